@@ -13,7 +13,7 @@ export interface HeldTransaction {
 }
 
 /**
- * Does `work` in a transaction and leaves that open: whoever wants the same rows stops in the middle of his own. With it
+ * Does `work` in a transaction and leaves that open: whoever wants the same rows stops in the middle of their own. With it
  * a test sees what a server says before its commit is done, or lets the site's change come first by a hair.
  */
 export async function holdTransaction(
@@ -50,8 +50,13 @@ export async function holdTransaction(
   return {
     async waitedFor() {
       await until('somebody waits for what is held', async () => {
+        // The statement that meetings share gives up on a row at once, and each then tries alone. A test that went on at
+        // its sight would find nobody waiting, so it counts only once it is seen to stay.
         const waiting = await administrator(url)`
-          select from pg_locks where not granted and ${pid}::int = any(pg_blocking_pids(pid))`
+          select from pg_locks join pg_stat_activity using (pid)
+          where not granted and ${pid}::int = any(pg_blocking_pids(pid)) and state = 'active'
+            and (query not like '%set_config(''lock_timeout''%' or locktype = 'relation'
+              or waitstart < now() - interval '1 second')`
         return waiting.length > 0
       })
     },

@@ -6,6 +6,7 @@ export type TestEvent = { type: string; data?: unknown }
 type Ended = EventData.TestPass | EventData.TestFail
 
 const slowestShown = 10
+const reasonLines = 12
 
 /** Counts the tests of many files, for the last lines of a run. */
 export class Tally {
@@ -31,7 +32,7 @@ export class Tally {
       // Where many files share a process, the one with the test.
       const { file: place = '' } = data as { file?: string }
       const named = place.endsWith('.test.ts') ? relative('', place) : file
-      this.#failures.push(`${named}, ${what}: ${name}`)
+      this.#failures.push(`${named}, ${what}: ${name}\n${reasonOf(cause)}`)
     } else if (!isSuite) this.passed++
   }
 
@@ -56,6 +57,13 @@ export class Tally {
     lines.push('', `${this.passed} passed, ${this.failed} failed, ${skipped} skipped`)
     return lines
   }
+}
+
+/** The beginning of an error, indented: of a long run often only the last lines are kept. */
+function reasonOf(error: Error): string {
+  const { stack, message } = error.cause instanceof Error ? error.cause : error
+  const lines = (stack ?? message).split('\n').slice(0, reasonLines)
+  return lines.map((line) => `    ${line.slice(0, 200)}`).join('\n')
 }
 
 const column = (seconds: number): string => seconds.toFixed(1).padStart(6)

@@ -8,11 +8,11 @@ import { Composer } from '../kit/talk/composer.tsx'
 import { LogView } from '../kit/talk/log-view.tsx'
 import type { LogWords } from '../kit/talk/log-view.tsx'
 import type { LogLine } from '../kit/talk/log.ts'
-import { isStuck } from '../kit/talk/outbox.ts'
-import type { Entry } from '../kit/talk/outbox.ts'
+import { isStuck } from '../kit/talk/command-queue.ts'
+import type { Entry } from '../kit/talk/command-queue.ts'
 import { RefusalView, WaitingView } from '../kit/talk/waiting-view.tsx'
 import { openVault, type Vault } from '../kit/vault.ts'
-import { badRequestCode, refusedCode, type Saying, type Talk, TalkSession } from './talk.ts'
+import { badRequestCode, refusedCode, type Saying, type Talk, ChatClient } from './talk.ts'
 import { textsFor } from './texts.ts'
 
 const { texts, language, tag } = textsFor(navigator.languages)
@@ -40,10 +40,10 @@ function takeKey(): string | null {
   return given ?? keptInTab(stored)
 }
 
-type AppProps = { talk: Talk; session: TalkSession; vault: Vault }
+type AppProps = { talk: Talk; client: ChatClient; vault: Vault }
 
-function App({ talk, session, vault }: AppProps): JSX.Element {
-  const { phase, user, error, outbox, refusals } = talk
+function App({ talk, client, vault }: AppProps): JSX.Element {
+  const { phase, user, error, queue, refusals } = talk
   const [text, write] = useKept(vault, 'draft', '')
   const [said, setSaid] = useState(0)
   const edit = (message: string): void => {
@@ -60,7 +60,7 @@ function App({ talk, session, vault }: AppProps): JSX.Element {
           isWell={phase !== 'waiting'}
         >
           {phase === 'waiting' && (
-            <button type="button" class="link" onClick={() => session.retryNow()}>
+            <button type="button" class="link" onClick={() => client.retryNow()}>
               {texts.tryNow}
             </button>
           )}
@@ -75,22 +75,22 @@ function App({ talk, session, vault }: AppProps): JSX.Element {
           unseen={talk.unseen}
           you={user}
           said={said}
-          isKnown={talk.live && outbox.length === 0}
-          onLook={(looking) => session.look(looking)}
+          isKnown={talk.live && queue.length === 0}
+          onLook={(looking) => client.look(looking)}
         >
           {user === null && mayWrite && (
             <p class="empty">
               {talk.isOriginRefused ? texts.originRefused(location.origin) : texts.connecting}
             </p>
           )}
-          {outbox.length > 0 && (
+          {queue.length > 0 && (
             <ul class="waiting" aria-label={texts.notSaidYet}>
-              {outbox.map((entry) => (
+              {queue.map((entry) => (
                 <EntryView
                   key={entry.id}
                   entry={entry}
                   phase={phase}
-                  session={session}
+                  client={client}
                   onEdit={mayWrite ? edit : null}
                 />
               ))}
@@ -110,12 +110,12 @@ function App({ talk, session, vault }: AppProps): JSX.Element {
               onEdit={
                 mayWrite
                   ? () => {
-                      session.dismissRefusal(key)
+                      client.dismissRefusal(key)
                       edit(message)
                     }
                   : null
               }
-              onDismiss={() => session.dismissRefusal(key)}
+              onDismiss={() => client.dismissRefusal(key)}
             />
           ))}
         </div>
@@ -126,7 +126,7 @@ function App({ talk, session, vault }: AppProps): JSX.Element {
             limit={longest}
             onWrite={write}
             onSay={(message) => {
-              session.say(message)
+              client.say(message)
               setSaid(said + 1)
             }}
           />
@@ -145,24 +145,24 @@ function whyRefused({ code, error }: Talk): string {
 type EntryProps = {
   entry: Entry<Saying>
   phase: Talk['phase']
-  session: TalkSession
+  client: ChatClient
   /** Puts it where one writes; null: there is no such place. */
   onEdit: ((message: string) => void) | null
 }
 
-function EntryView({ entry, phase, session, onEdit }: EntryProps): JSX.Element {
+function EntryView({ entry, phase, client, onEdit }: EntryProps): JSX.Element {
   const { id, command, asks, sentAt } = entry
   const isTroubled = asks || isStuck(entry)
   const isLost = phase !== 'in'
   const mayChange = isTroubled || phase === 'refused' || (isLost && sentAt === null)
-  const discard = (): void => session.discard(id)
+  const discard = (): void => client.discard(id)
   return (
     <WaitingView
       texts={texts}
       text={command.message}
       hint={asks ? texts.asks : isLost ? texts.waiting : isTroubled ? texts.stuck : texts.sending}
       isTroubled={isTroubled}
-      onSend={asks && !isLost ? () => session.insist(id) : null}
+      onSend={asks && !isLost ? () => client.insist(id) : null}
       onEdit={
         mayChange && onEdit
           ? () => {
@@ -212,9 +212,9 @@ else if (page && key !== null) {
   const days = new Intl.DateTimeFormat('en-CA', { year: 'numeric', month: '2-digit', day: '2-digit' })
   // An application may write times that no calendar of a browser has.
   const dayOf = (at: number): string => (Number.isNaN(at) ? '' : days.format(at))
-  const session = new TalkSession({ page: new URL(location.href), key, vault, dayOf }, (talk, news) => {
-    render(<App talk={talk} session={session} vault={vault} />, page)
+  const client = new ChatClient({ page: new URL(location.href), key, vault, dayOf }, (talk, news) => {
+    render(<App talk={talk} client={client} vault={vault} />, page)
     announce(news, talk)
   })
-  session.start()
+  client.start()
 }

@@ -4,8 +4,8 @@ import { randomId } from '../kit/id.ts'
 import { isRefusedHere } from '../kit/origin.ts'
 import { emptyLog, linesAfter } from '../kit/talk/log.ts'
 import type { DayOf, LogLine } from '../kit/talk/log.ts'
-import * as box from '../kit/talk/outbox.ts'
-import type { Entry, Moment, Outbox } from '../kit/talk/outbox.ts'
+import * as commandQueue from '../kit/talk/command-queue.ts'
+import type { Entry, Moment, CommandQueue } from '../kit/talk/command-queue.ts'
 import { extended, look } from '../kit/talk/reading.ts'
 import type { Reading } from '../kit/talk/reading.ts'
 import type { Vault } from '../kit/vault.ts'
@@ -21,7 +21,7 @@ export type Refusal = { key: string; text: string; message: string }
 export type Talk = Reading & {
   phase: 'connecting' | 'in' | 'waiting' | 'refused'
   user: string | null
-  outbox: Outbox<Saying>
+  queue: CommandQueue<Saying>
   refusals: readonly Refusal[]
   /** What the server has said last of something else than a line. */
   error: string | null
@@ -57,13 +57,13 @@ const maxWaitMs = 15_000
 const freshFor = (): number => 3_600_000
 const lookEveryMs = 1000
 
-const names = { outbox: 'outbox', refusals: 'refused', seen: 'seen' }
+const names = { queue: 'outbox', refusals: 'refused', seen: 'seen' }
 
 /** What is known of an entry by this tab alone: others send it on connections of their own. */
 type OfTab = Pick<Entry<Saying>, 'onWire' | 'waitUntil' | 'tries'>
 
 /** The page's side of a chat: one websocket at a time, and what has come by it. */
-export class TalkSession {
+export class ChatClient {
   talk: Talk
   readonly #address: URL
   readonly #vault: Vault
@@ -93,10 +93,10 @@ export class TalkSession {
     this.#dayOf = dayOf
     this.#changed = changed
     // How long ago another page has written something nobody knows where it did not know the time itself.
-    const left = vault.read<Outbox<Saying>>(names.outbox, [])
+    const left = vault.read<CommandQueue<Saying>>(names.queue, [])
     if (left.length > 0)
       vault.write(
-        names.outbox,
+        names.queue,
         left.map((entry) => ({ ...entry, asks: entry.asks || entry.madeAt === null })),
       )
     this.talk = {
@@ -106,7 +106,7 @@ export class TalkSession {
       seen: vault.read<number | null>(names.seen, null),
       looking: false,
       unseen: 0,
-      outbox: this.#outbox(),
+      queue: this.#queue(),
       refusals: this.#refusals(),
       error: null,
       code: 0,
@@ -115,14 +115,14 @@ export class TalkSession {
     }
     this.#heartbeat = new Heartbeat({
       ask: () => this.#socket?.send(JSON.stringify({ ping: true })),
-      awaits: () => box.isUnderWay(this.talk.outbox),
+      awaits: () => commandQueue.isUnderWay(this.talk.queue),
       lost: () => this.#giveUp(),
     })
   }
 
   start(): void {
     this.#connect()
-    this.#vault.watch(names.outbox, () => this.#update({ outbox: this.#outbox() }))
+    this.#vault.watch(names.queue, () => this.#update({ queue: this.#queue() }))
     this.#vault.watch(names.refusals, () => this.#update({ refusals: this.#refusals() }))
     this.#heartbeat.start()
     onWake(() => {
@@ -140,20 +140,20 @@ export class TalkSession {
 
   say(message: string): void {
     const id = randomId()
-    this.#own.set(id, box.untried)
-    this.#change((outbox) => box.enqueue(outbox, id, { type: 'message', message }, this.#now()))
+    this.#own.set(id, commandQueue.untried)
+    this.#change((queue) => commandQueue.enqueue(queue, id, { type: 'message', message }, this.#now()))
     this.#sendDue()
   }
 
   /** Sends what has asked whether it is to be sent. It is the same message: it is said once. */
   insist(id: string): void {
-    this.#own.set(id, box.untried)
-    this.#change((outbox) => box.insisted(outbox, id, id, this.#now()))
+    this.#own.set(id, commandQueue.untried)
+    this.#change((queue) => commandQueue.insisted(queue, id, id, this.#now()))
     this.#sendDue()
   }
 
   discard(id: string): void {
-    this.#change((outbox) => box.answered(outbox, id))
+    this.#change((queue) => commandQueue.answered(queue, id))
   }
 
   dismissRefusal(key: string): void {
@@ -214,17 +214,21 @@ export class TalkSession {
   #entered(user: string): void {
     this.#attempt = 0
     this.#heartbeat.entered()
-    this.#change((outbox) => box.entered(outbox, this.#now(), freshFor), { phase: 'in', user, error: null })
-    for (const { id } of this.talk.outbox) if (!this.#own.has(id)) this.#own.set(id, box.untried)
+    this.#change((queue) => commandQueue.entered(queue, this.#now(), freshFor), {
+      phase: 'in',
+      user,
+      error: null,
+    })
+    for (const { id } of this.talk.queue) if (!this.#own.has(id)) this.#own.set(id, commandQueue.untried)
     this.#sendDue()
   }
 
   #refused(id: string | null, text: string, again = false): void {
     if (id === null) return this.#update({ error: text })
-    const entry = this.talk.outbox.find((one) => one.id === id)
+    const entry = this.talk.queue.find((one) => one.id === id)
     // It was discarded meanwhile.
     if (!entry) return
-    if (again) this.#change((outbox) => box.again(outbox, id, this.#now(), freshFor))
+    if (again) this.#change((queue) => commandQueue.again(queue, id, this.#now(), freshFor))
     else {
       const refusal = { key: id, text, message: entry.command.message }
       this.#keepRefusals([...this.#refusals(), refusal])
@@ -237,13 +241,13 @@ export class TalkSession {
     const socket = this.#socket
     if (this.talk.phase !== 'in' || socket?.readyState !== WebSocket.OPEN) return
     const now = this.#now()
-    const next = box.due(
-      this.talk.outbox.filter(({ id }) => this.#own.has(id)),
+    const next = commandQueue.due(
+      this.talk.queue.filter(({ id }) => this.#own.has(id)),
       now,
     )
     if (!next) return
     socket.send(JSON.stringify({ message: next.command.message, id: next.id }))
-    this.#change((outbox) => box.sent(outbox, next.id, now))
+    this.#change((queue) => commandQueue.sent(queue, next.id, now))
   }
 
   #show(): void {
@@ -278,7 +282,7 @@ export class TalkSession {
     this.#socket = null
     this.#heartbeat.ended()
     // It is sent again: what the server has stored already it does not say twice.
-    this.#change((outbox) => box.lost(outbox))
+    this.#change((queue) => commandQueue.lost(queue))
     if (finalCodes.includes(code)) return this.#update({ phase: 'refused', code })
     const wait = Math.min(maxWaitMs, 500 * 2 ** this.#attempt++) * (0.5 + Math.random() / 2)
     this.#update({ phase: 'waiting', live: false })
@@ -286,21 +290,20 @@ export class TalkSession {
     this.#retry = setTimeout(() => this.#connect(), wait)
   }
 
-  #outbox(): Outbox<Saying> {
+  #queue(): CommandQueue<Saying> {
     return this.#vault
-      .read<Outbox<Saying>>(names.outbox, [])
-      .map((entry) => ({ ...entry, ...(this.#own.get(entry.id) ?? box.untried) }))
+      .read<CommandQueue<Saying>>(names.queue, [])
+      .map((entry) => ({ ...entry, ...(this.#own.get(entry.id) ?? commandQueue.untried) }))
   }
 
   /** What waits is kept before it is shown, and outlives the page. Other tabs may have changed it meanwhile. */
-  #change(change: (outbox: Outbox<Saying>) => Outbox<Saying>, more: Partial<Talk> = {}): void {
-    const before = this.#outbox()
-    const outbox = change(before)
-    for (const { id, onWire, waitUntil, tries } of outbox)
+  #change(change: (queue: CommandQueue<Saying>) => CommandQueue<Saying>, more: Partial<Talk> = {}): void {
+    const before = this.#queue()
+    const queue = change(before)
+    for (const { id, onWire, waitUntil, tries } of queue)
       if (this.#own.has(id)) this.#own.set(id, { onWire, waitUntil, tries })
-    if (outbox.length > 0 || before.length > 0)
-      this.#vault.write(names.outbox, outbox.length > 0 ? outbox : null)
-    this.#update({ ...more, outbox: this.#outbox() })
+    if (queue.length > 0 || before.length > 0) this.#vault.write(names.queue, queue.length > 0 ? queue : null)
+    this.#update({ ...more, queue: this.#queue() })
   }
 
   #refusals(): readonly Refusal[] {

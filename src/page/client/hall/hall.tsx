@@ -17,11 +17,11 @@ import type { HallTexts } from './texts.ts'
 
 /** A meeting for all who are in a hall: who speaks, what is asked, the time, how many have voted, and the result. No voter's name. */
 export function Hall({ words }: { words: HallTexts }): JSX.Element {
-  const { texts, session } = useTools()
-  const [state, set] = useState(session.state)
+  const { texts, client } = useTools()
+  const [state, set] = useState(client.state)
   useEffect(() => {
-    session.watch(set)
-    set(session.state)
+    client.watch(set)
+    set(client.state)
   }, [])
   const { phase, meeting, poll, pollEndsAt, result, here, assembly } = state
   const item = nowAndNext(state.agenda).now

@@ -1,6 +1,6 @@
 import { render } from 'preact'
 import { ToolsContext } from '../meeting/hooks.ts'
-import { MeetingSession } from '../meeting/session.ts'
+import { MeetingClient } from '../meeting/client.ts'
 import { textsFor } from '../meeting/texts/texts.ts'
 import { keepInTab, keptInTab, replaceAddress } from '../kit/tab.ts'
 import { openVault } from '../kit/vault.ts'
@@ -29,21 +29,21 @@ function takeAddress(): string {
 const { language, tag, texts } = textsFor(navigator.languages)
 const address = takeAddress()
 const vault = openVault(address)
-const session = new MeetingSession(address, vault, () => '')
+const client = new MeetingClient(address, vault, () => '')
 document.documentElement.lang = language
 const words = hallTextsFor(navigator.languages)
 const showTitle = (): void => {
-  document.title = `${session.state.meeting?.name ?? texts.meeting} – ${words.screen}`
+  document.title = `${client.state.meeting?.name ?? texts.meeting} – ${words.screen}`
 }
-session.watch(showTitle)
+client.watch(showTitle)
 const page = document.getElementById('page')
 if (page)
   render(
-    <ToolsContext.Provider value={{ texts, language: tag, session, vault }}>
+    <ToolsContext.Provider value={{ texts, language: tag, client, vault }}>
       <Hall words={words} />
     </ToolsContext.Provider>,
     page,
   )
 showTitle()
-session.start()
+client.start()
 stayAwake()

@@ -32,7 +32,7 @@ type AnnouncerProps = {
  * is silent, as its history would be read out line by line.
  */
 export function Announcer({ readsLines, spokenResult }: AnnouncerProps): JSX.Element {
-  const { texts, session } = useTools()
+  const { texts, client } = useTools()
   const [urgent, setUrgent] = useState<Said[]>([])
   const [calm, setCalm] = useState<Said[]>([])
   const count = useRef(0)
@@ -58,7 +58,7 @@ export function Announcer({ readsLines, spokenResult }: AnnouncerProps): JSX.Ele
           tell(setCalm, (name === '' ? inWords(text) : `${name}: ${text}`).slice(0, maxCharacters))
       lines = []
     }
-    session.watch((state, before) => {
+    client.watch((state, before) => {
       for (const notice of noticesOf(before, state))
         switch (notice.type) {
           case 'pollBegan':
@@ -86,7 +86,7 @@ export function Announcer({ readsLines, spokenResult }: AnnouncerProps): JSX.Ele
         }
     })
     const clock = setInterval(() => {
-      const { poll, pollEndsAt, vote } = session.state
+      const { poll, pollEndsAt, vote } = client.state
       if (!poll || vote?.poll === poll.id) return
       if (warned.poll !== poll.id) warned = { poll: poll.id, at: Infinity }
       const left = secondsLeft(pollEndsAt, steadyNow())

@@ -15,7 +15,7 @@ import { PollView, ResultView } from './poll-view.tsx'
 import { lastSaid } from '../kit/talk/log.ts'
 import { elsewhereCode, finishedCode, isForGood, kickedCode } from './protocol.ts'
 import type { Draft, Person } from './protocol.ts'
-import { isStuck } from '../kit/talk/outbox.ts'
+import { isStuck } from '../kit/talk/command-queue.ts'
 import { answerOf, isChair, ownVote, pendingVote } from './state.ts'
 import type { Phase, State } from './state.ts'
 import { TalkView } from './talk-view.tsx'
@@ -28,8 +28,8 @@ const recordAddress = `${location.pathname.replace(/\/+$/, '')}/record`
 
 /** The page of a meeting. */
 export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean) => void }): JSX.Element {
-  const { session, texts } = useTools()
-  const [state, set] = useState(session.state)
+  const { client, texts } = useTools()
+  const [state, set] = useState(client.state)
   const [view, setView] = useState<View>('talk')
   const [ask, setAsk] = useState<Ask | null>(null)
   const [refused, setRefused] = useState<Draft | null>(null)
@@ -38,8 +38,8 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const [readsLines, setReadsLines] = useKept('readsLines', true)
   const isWide = useMedia('(min-width: 60rem)')
   useEffect(() => {
-    session.watch(set)
-    set(session.state)
+    client.watch(set)
+    set(client.state)
   }, [])
   const askKick = useCallback(({ id, name }: Person) => setAsk({ type: 'kick', user: id, name }), [])
 
@@ -57,7 +57,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   ]
   const shown: View = views.includes(view) ? view : chair && isWide ? 'desk' : isWide ? 'people' : 'talk'
   const admins = meeting?.admins ?? noAdmins
-  const isVoteStuck = state.outbox.some((entry) => entry.command.type === 'vote' && isStuck(entry))
+  const isVoteStuck = state.queue.some((entry) => entry.command.type === 'vote' && isStuck(entry))
   const labels: Record<View, string> = {
     talk: texts.talk,
     people: texts.present,
@@ -322,12 +322,12 @@ function connectionWords(phase: Phase, wasIn: boolean, texts: Texts): string {
 }
 
 function Retry({ until }: { until: number }): JSX.Element {
-  const { texts, session } = useTools()
+  const { texts, client } = useTools()
   const now = useNow(500)
   return (
     <>
       <span class="wide-only">{texts.tryingIn(Math.max(1, Math.ceil((until - now) / 1000)))}</span>
-      <button type="button" class="link" onClick={() => session.retryNow()}>
+      <button type="button" class="link" onClick={() => client.retryNow()}>
         {texts.tryNow}
       </button>
     </>
@@ -336,7 +336,7 @@ function Retry({ until }: { until: number }): JSX.Element {
 
 /** What is left when the meeting goes on without this page, or not at all. */
 function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Element {
-  const { texts, session } = useTools()
+  const { texts, client } = useTools()
   const heading = useRef<HTMLHeadingElement>(null)
   useLayoutEffect(() => {
     // What had the focus went with the meeting.
@@ -360,7 +360,7 @@ function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Element {
         </p>
       )}
       {!isForGood(code) && (
-        <button type="button" class="main" onClick={() => session.comeBack()}>
+        <button type="button" class="main" onClick={() => client.comeBack()}>
           {code === 0 || code === kickedCode
             ? gone.comeBack
             : code === elsewhereCode

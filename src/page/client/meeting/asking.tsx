@@ -11,7 +11,7 @@ type AskingProps = { ask: Ask; state: State; onClose: () => void }
 
 /** The question before something that has no way back, with what follows from it. */
 export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
-  const { texts, session } = useTools()
+  const { texts, client } = useTools()
   const [canRejoin, setRejoin] = useState(true)
   const words = texts.ask
   switch (ask.type) {
@@ -22,7 +22,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
           yes={words.openYes}
           no={texts.cancel}
           isHarmless
-          onYes={() => session.give({ type: 'open' })}
+          onYes={() => client.give({ type: 'open' })}
           onClose={onClose}
         >
           <p>{words.openMore}</p>
@@ -35,7 +35,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
           title={words.finish}
           yes={words.finishYes}
           no={texts.cancel}
-          onYes={() => session.give({ type: 'finish' })}
+          onYes={() => client.give({ type: 'finish' })}
           onClose={onClose}
         >
           <p>{words.finishMore}</p>
@@ -48,7 +48,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
           title={words.abort}
           yes={words.abortYes}
           no={words.abortNo}
-          onYes={() => session.give({ type: 'abortpoll' })}
+          onYes={() => client.give({ type: 'abortpoll' })}
           onClose={onClose}
         >
           <p>
@@ -63,7 +63,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
           title={words.leave}
           yes={words.leaveYes}
           no={texts.cancel}
-          onYes={() => session.leave()}
+          onYes={() => client.leave()}
           onClose={onClose}
         >
           <p>{words.leaveMore}</p>
@@ -104,7 +104,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
           title={words.kick(ask.name)}
           yes={words.kickYes(ask.name)}
           no={texts.cancel}
-          onYes={() => session.give({ type: 'kick', user: ask.user, canrejoin: canRejoin })}
+          onYes={() => client.give({ type: 'kick', user: ask.user, canrejoin: canRejoin })}
           onClose={onClose}
         >
           <p>{words.kickMore}</p>
@@ -127,11 +127,11 @@ const askAgainMs = 500
 
 /** Who is here, and who could be. */
 function WhoIsHere({ state: { people, absent, phase } }: { state: State }): JSX.Element {
-  const { texts, session } = useTools()
+  const { texts, client } = useTools()
   const isConnected = phase.type === 'in'
   useEffect(() => {
     if (!isConnected) return
-    const timer = setTimeout(() => session.askAbsent(), absent ? askAgainMs : 0)
+    const timer = setTimeout(() => client.askAbsent(), absent ? askAgainMs : 0)
     return () => clearTimeout(timer)
   }, [people.size, isConnected])
   return (

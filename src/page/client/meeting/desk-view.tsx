@@ -151,7 +151,7 @@ function draftOf({ question, answers, minutes, kind, ...more }: Draft): Draft {
 }
 
 function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.Element {
-  const { texts, session } = useTools()
+  const { texts, client } = useTools()
   const [polls, keepPolls] = useKept<PreparedPolls>('prepared', [])
   const [edited, setEdited] = useState<Prepared | null>(null)
   /** Another poll has another form: whoever opens it, or is done with it, is at its beginning. */
@@ -178,7 +178,7 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
     !state.poll &&
     !isUnderWay(state, 'newpoll')
   const start = (draft: Draft): void => {
-    const give = (ready: Draft): void => void session.give({ type: 'newpoll', ...draftOf(ready) })
+    const give = (ready: Draft): void => void client.give({ type: 'newpoll', ...draftOf(ready) })
     if (assembly) assembly.startQuestion(state, draft, { onAsk, start: give })
     else give(draft)
   }

@@ -4,11 +4,11 @@ import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact
 import { steadyNow } from '../kit/clock.ts'
 import { useKept as useKeptIn } from '../kit/kept.ts'
 import type { Vault } from '../kit/vault.ts'
-import type { MeetingSession } from './session.ts'
+import type { MeetingClient } from './client.ts'
 import type { Texts } from './texts/texts.ts'
 
 /** What every part of the page needs. */
-export type Tools = { texts: Texts; language: string; session: MeetingSession; vault: Vault }
+export type Tools = { texts: Texts; language: string; client: MeetingClient; vault: Vault }
 
 export const ToolsContext = createContext<Tools>(null as never)
 export const useTools = (): Tools => useContext(ToolsContext)

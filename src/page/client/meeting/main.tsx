@@ -5,7 +5,7 @@ import { openVault } from '../kit/vault.ts'
 import { App } from './app.tsx'
 import { ToolsContext } from './hooks.ts'
 import { noticesOf } from './notices.ts'
-import { MeetingSession } from './session.ts'
+import { MeetingClient } from './client.ts'
 import { isAsked } from './state.ts'
 import type { State } from './state.ts'
 import { textsFor } from './texts/texts.ts'
@@ -15,7 +15,7 @@ const path = location.pathname.replace(/\/+$/, '')
 const vault = openVault(path)
 const days = new Intl.DateTimeFormat('en-CA', { year: 'numeric', month: '2-digit', day: '2-digit' })
 const address = `${location.origin.replace(/^http/, 'ws')}/ws${path}`
-const session = new MeetingSession(address, vault, (instant) => days.format(instant))
+const client = new MeetingClient(address, vault, (instant) => days.format(instant))
 const chime = new Chime()
 let isSoundOn = vault.read('sound', true)
 
@@ -38,7 +38,7 @@ function showTitle(state: State): void {
 }
 
 document.documentElement.lang = language
-session.watch((state, before) => {
+client.watch((state, before) => {
   showTitle(state)
   if (isSoundOn && noticesOf(before, state).some(({ type }) => type === 'pollBegan')) chime.play()
 })
@@ -46,7 +46,7 @@ keepFocus()
 const page = document.getElementById('page')
 if (page)
   render(
-    <ToolsContext.Provider value={{ texts, language: tag, session, vault }}>
+    <ToolsContext.Provider value={{ texts, language: tag, client, vault }}>
       <App
         sound={isSoundOn}
         onSound={(on) => {
@@ -58,5 +58,5 @@ if (page)
     </ToolsContext.Provider>,
     page,
   )
-showTitle(session.state)
-session.start()
+showTitle(client.state)
+client.start()

@@ -1,6 +1,6 @@
 import { linesAfter } from '../kit/talk/log.ts'
 import type { LogLine } from '../kit/talk/log.ts'
-import type { Entry } from './outbox.ts'
+import type { Entry } from './command-queue.ts'
 import type { Poll, Result } from './protocol.ts'
 import { troubled } from './state.ts'
 import type { State } from './state.ts'
@@ -18,7 +18,7 @@ export function noticesOf(before: State, after: State): Notice[] {
   const notices: Notice[] = []
   if (after.poll && after.newestPoll > before.newestPoll)
     notices.push({ type: 'pollBegan', poll: after.poll })
-  if (after.wasIn && after.outbox !== before.outbox) {
+  if (after.wasIn && after.queue !== before.queue) {
     const known = new Set(troubled(before).map(({ id }) => id))
     for (const entry of troubled(after)) if (!known.has(entry.id)) notices.push({ type: 'trouble', entry })
   }

@@ -30,7 +30,7 @@ export const PeopleView = memo(function PeopleView({
   voted,
   onRemove,
 }: PeopleProps): JSX.Element {
-  const { texts, language, session } = useTools()
+  const { texts, language, client } = useTools()
   const [search, setSearch] = useState('')
   const sorted = useMemo(() => {
     const collator = new Intl.Collator(language)
@@ -38,7 +38,7 @@ export const PeopleView = memo(function PeopleView({
   }, [people, language])
   const wanted = plain(search.trim())
   const isCrowd = here > 0
-  useSearch(search.trim(), isCrowd ? (name) => session.askPresent(name) : null)
+  useSearch(search.trim(), isCrowd ? (name) => client.askPresent(name) : null)
   const found =
     wanted === ''
       ? sorted

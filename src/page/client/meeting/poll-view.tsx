@@ -30,7 +30,7 @@ export const ballotKey = 'F8'
 /** The poll under way, and the own vote in it. Choosing is one thing and voting another, so that no slip is a vote. */
 export function PollView(props: PollViewProps): JSX.Element {
   const { poll, endsAt, own, pending, isConnected, isStuck } = props
-  const { texts, session } = useTools()
+  const { texts, client } = useTools()
   const [chosen, choose] = useState<number | null>(null)
   const current = pending ?? own
   const choice = chosen ?? current
@@ -55,7 +55,7 @@ export function PollView(props: PollViewProps): JSX.Element {
       isDone={own !== null && pending === null}
       status={status}
       onVote={() => {
-        if (canVote) session.give({ type: 'vote', poll: poll.id, question: poll.question, vote: choice })
+        if (canVote) client.give({ type: 'vote', poll: poll.id, question: poll.question, vote: choice })
       }}
       button={
         <button class="main" aria-disabled={!canVote}>

@@ -59,7 +59,7 @@ const welcome = (more: Partial<Welcome> = {}): Frame => ({
 const dayOf = (instant: number): string => new Date(instant).toISOString().slice(0, 10)
 const take = (state: State, ...frames: Frame[]): State =>
   frames.reduce((before, frame) => states.receive(before, frame, now, dayOf), state)
-const fresh = (): State => states.firstState({ outbox: [], refusals: [], seen: null, looking: true })
+const fresh = (): State => states.firstState({ queue: [], refusals: [], seen: null, looking: true })
 const entry = (current: Poll | null, more: Partial<Welcome> = {}, lines: Line[] = []): Frame[] => [
   welcome(more),
   { type: 'users', data: { users: [ada, ben] } },
@@ -123,13 +123,13 @@ test('a new poll is told, and has no vote yet', () => {
 test('a command stays until it is answered, and is sent again with its id after a loss', () => {
   let state = take(fresh(), ...entry(null))
   state = states.command(state, 'one', { type: 'message', message: 'Hello' }, now)
-  state = lose({ ...state, outbox: state.outbox.map((one) => ({ ...one, onWire: true, sentAt: now })) })
+  state = lose({ ...state, queue: state.queue.map((one) => ({ ...one, onWire: true, sentAt: now })) })
   assert.deepEqual(
-    state.outbox.map(({ id, onWire, asks }) => ({ id, onWire, asks })),
+    state.queue.map(({ id, onWire, asks }) => ({ id, onWire, asks })),
     [{ id: 'one', onWire: false, asks: false }],
   )
   state = take(state, ...entry(null), { type: 'ack', data: { id: 'one', now } })
-  assert.deepEqual(state.outbox, [])
+  assert.deepEqual(state.queue, [])
 })
 
 test('a vote is shown as cast when it is acknowledged, and dropped when its poll is over', () => {
@@ -141,7 +141,7 @@ test('a vote is shown as cast when it is acknowledged, and dropped when its poll
   const cast = take(state, { type: 'ack', data: { id: 'v', now } })
   assert.equal(states.ownVote(cast), 1)
   assert.equal(states.pendingVote(cast), null)
-  assert.equal(take(lose(state), ...entry(poll(8))).outbox.length, 1)
+  assert.equal(take(lose(state), ...entry(poll(8))).queue.length, 1)
 })
 
 test('a vote that came too late is told; of one that was sent the server knows whether it has counted', () => {
@@ -153,34 +153,34 @@ test('a vote that came too late is told; of one that was sent the server knows w
   const unsent = states.command(take(fresh(), ...entry(poll(8))), 'v', vote, now)
   for (const frames of [entry(poll(9)), entry(null), [ended, { type: 'poll', data: null } as const]]) {
     const late = take(lose(unsent), ...frames)
-    assert.deepEqual(late.outbox, [])
+    assert.deepEqual(late.queue, [])
     assert.match(late.refusals[0]?.text ?? '', /^The poll was over/)
   }
   // The last vote: the end of the poll comes before its answer.
   const sent = {
     ...unsent,
-    outbox: unsent.outbox.map((one) => ({ ...one, onWire: true, sentAt: now })),
+    queue: unsent.queue.map((one) => ({ ...one, onWire: true, sentAt: now })),
   }
   const over = take(sent, ended, { type: 'poll', data: null })
-  assert.equal(over.outbox.length, 1)
+  assert.equal(over.queue.length, 1)
   const answered = take(over, { type: 'ack', data: { id: 'v', now } })
-  assert.deepEqual([answered.outbox, answered.refusals], [[], []])
-  assert.equal(take(lose(over), ...entry(null)).outbox.length, 1)
+  assert.deepEqual([answered.queue, answered.refusals], [[], []])
+  assert.equal(take(lose(over), ...entry(null)).queue.length, 1)
 })
 
 test('a refusal names what was refused; one to be tried again waits', () => {
   let state = take(fresh(), ...entry(null))
   state = states.command(state, 'one', { type: 'message', message: 'Hello' }, now)
   const later = take(state, { type: 'error', msg: 'busy', id: 'one', again: true })
-  assert.ok((later.outbox[0]?.waitUntil ?? 0) > now)
+  assert.ok((later.queue[0]?.waitUntil ?? 0) > now)
   assert.deepEqual(later.refusals, [])
   const refused = take(state, { type: 'error', msg: 'Permission denied', id: 'one' })
-  assert.deepEqual(refused.outbox, [])
+  assert.deepEqual(refused.queue, [])
   assert.deepEqual(
     refused.refusals.map(({ text, command }) => ({ text, command })),
     [{ text: 'Permission denied', command: { type: 'message', message: 'Hello' } }],
   )
-  assert.equal(take(state, { type: 'error', msg: 'Invalid JSON' }).outbox.length, 1)
+  assert.equal(take(state, { type: 'error', msg: 'Invalid JSON' }).queue.length, 1)
 })
 
 test('the mark goes to where one ceased to look, and stays while one looks', () => {
@@ -196,9 +196,9 @@ test('the mark goes to where one ceased to look, and stays while one looks', () 
 
 test('after a reload what came meanwhile is new; at the first visit nothing is', () => {
   const lines = [line(1, 'a'), line(2, 'b'), line(3, 'c')]
-  const again = states.firstState({ outbox: [], refusals: [], seen: 1, looking: false })
+  const again = states.firstState({ queue: [], refusals: [], seen: 1, looking: false })
   assert.equal(take(again, ...entry(null, {}, lines)).unseen, 2)
-  const first = states.firstState({ outbox: [], refusals: [], seen: null, looking: false })
+  const first = states.firstState({ queue: [], refusals: [], seen: null, looking: false })
   assert.equal(take(first, ...entry(null, {}, lines)).unseen, 0)
 })
 
@@ -279,8 +279,8 @@ test('nothing that was written is lost when it is refused, however much it is', 
     for (const id of [`m${n}`, `k${n}`]) state = take(state, { type: 'error', msg: 'refused', id })
   }
   const of = (type: string) => state.refusals.filter(({ command }) => command?.type === type).length
-  assert.deepEqual([state.outbox.length, of('message'), of('kick')], [0, 20, 3])
-  const reloaded = states.firstState({ ...state, outbox: [], looking: true })
+  assert.deepEqual([state.queue.length, of('message'), of('kick')], [0, 20, 3])
+  const reloaded = states.firstState({ ...state, queue: [], looking: true })
   assert.equal(reloaded.refusals, state.refusals)
 })
 
@@ -330,7 +330,7 @@ test('in an assembly one is asked for each vote that one has, and each is on its
   // Of two for the same member that wait the last one counts.
   const changed = states.command(both, 'again', { ...cast, for: 130 }, now)
   assert.deepEqual(
-    changed.outbox.map(({ id }) => id),
+    changed.queue.map(({ id }) => id),
     ['own', 'again'],
   )
   const done = take(both, { type: 'votes', data: { poll: 8, votes: [vote(117, 1), vote(130, 0)] } })

@@ -1,8 +1,8 @@
 import { WallClock, zoneOf } from '../kit/zone.ts'
 import { emptyLog } from '../kit/talk/log.ts'
 import type { DayOf } from '../kit/talk/log.ts'
-import * as box from '../kit/talk/outbox.ts'
-import type { Moment } from '../kit/talk/outbox.ts'
+import * as commandQueue from '../kit/talk/command-queue.ts'
+import type { Moment } from '../kit/talk/command-queue.ts'
 import { extended } from '../kit/talk/reading.ts'
 import type { Reading } from '../kit/talk/reading.ts'
 import type { Assembly, Choice, Mandate, Officer, Papers, Seal, Votes } from './assembly/protocol.ts'
@@ -10,8 +10,8 @@ import { receiveOfAssembly } from './assembly/receive.ts'
 import type { Floor } from './floor/floor.ts'
 import type { Item } from './agenda/items.ts'
 import { addLines } from './log.ts'
-import { enqueue, freshFor, givenBy, lateVotes } from './outbox.ts'
-import type { Entry, Outbox } from './outbox.ts'
+import { enqueue, freshFor, givenBy, lateVotes } from './command-queue.ts'
+import type { Entry, CommandQueue } from './command-queue.ts'
 import { isFinal } from './protocol.ts'
 import type {
   Absent,
@@ -84,7 +84,7 @@ export type State = Reading &
     rememberedMs: number
     /** By how much the page's steady clock is ahead of the server's, at most. */
     skew: number
-    outbox: Outbox
+    queue: CommandQueue
     refusals: readonly Refusal[]
     farewell: string
     /** Whether the server takes no connections from pages of this address. */
@@ -92,7 +92,7 @@ export type State = Reading &
   }
 
 export type Given = {
-  outbox: Outbox
+  queue: CommandQueue
   refusals: readonly Refusal[]
   seen: number | null
   looking: boolean
@@ -102,7 +102,7 @@ export type Given = {
 const lateText = 'The poll was over before your vote could be sent'
 
 /** What the page knows before it is told anything. */
-export function firstState({ outbox, refusals, seen, looking }: Given): State {
+export function firstState({ queue, refusals, seen, looking }: Given): State {
   return {
     phase: { type: 'connecting', again: false },
     you: null,
@@ -140,7 +140,7 @@ export function firstState({ outbox, refusals, seen, looking }: Given): State {
     },
     rememberedMs: 3_600_000,
     skew: 0,
-    outbox: box.lost(outbox),
+    queue: commandQueue.lost(queue),
     refusals,
     farewell: '',
     isOriginRefused: false,
@@ -208,7 +208,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     }
     case 'ack': {
       const vote = givenBy(find(state, frame.data.id)) ?? state.vote
-      return { ...state, vote, outbox: box.answered(state.outbox, frame.data.id) }
+      return { ...state, vote, queue: commandQueue.answered(state.queue, frame.data.id) }
     }
     case 'error':
       return takeError(state, frame, now)
@@ -264,12 +264,12 @@ function showPoll(state: State, poll: Poll): State {
 
 /** Whoever has voted in vain is told. */
 function dropLateVotes(state: State, poll: number | null): State {
-  const late = new Set(lateVotes(state.outbox, poll))
+  const late = new Set(lateVotes(state.queue, poll))
   if (late.size === 0) return state
   const refusals = [...late].map(({ id, command }): Refusal => ({ key: id, text: lateText, command }))
   return {
     ...state,
-    outbox: state.outbox.filter((entry) => !late.has(entry)),
+    queue: state.queue.filter((entry) => !late.has(entry)),
     refusals: keepRefusals([...state.refusals, ...refusals]),
   }
 }
@@ -286,7 +286,7 @@ function completeEntry(state: State, { poll, vote, mandates }: Entering, now: nu
     mandates,
     // In an election `votes` has it.
     vote: poll && typeof vote === 'number' ? { poll: poll.id, answer: vote } : null,
-    outbox: box.entered(state.outbox, momentAt(state, now), freshFor(state.rememberedMs)),
+    queue: commandQueue.entered(state.queue, momentAt(state, now), freshFor(state.rememberedMs)),
   }
   return poll ? showPoll(inside, poll) : dropLateVotes(inside, null)
 }
@@ -306,10 +306,10 @@ function takeError(state: State, { msg, id, again }: Frame & { type: 'error' }, 
   if (!entry) return state
   if (again) {
     const fresh = freshFor(state.rememberedMs)
-    return { ...state, outbox: box.again(state.outbox, id, momentAt(state, now), fresh) }
+    return { ...state, queue: commandQueue.again(state.queue, id, momentAt(state, now), fresh) }
   }
-  const outbox = box.answered(state.outbox, id)
-  return refuse({ ...state, outbox }, { key: id, text: msg, command: entry.command })
+  const queue = commandQueue.answered(state.queue, id)
+  return refuse({ ...state, queue }, { key: id, text: msg, command: entry.command })
 }
 
 const refuse = (state: State, refusal: Refusal): State => ({
@@ -329,8 +329,8 @@ export const isWritten = (command: Command | null): boolean =>
 
 /** The connection has ended with this close code; `until`, by the steady clock, is when the next attempt is made. */
 export function disconnected(state: State, code: number, until: number, offline: boolean): State {
-  const outbox = box.lost(state.outbox)
-  const next: State = { ...state, outbox, entering: null }
+  const queue = commandQueue.lost(state.queue)
+  const next: State = { ...state, queue, entering: null }
   if (state.phase.type === 'left') return withoutYou(next)
   if (isFinal(code)) return { ...withoutYou(next), phase: { type: 'ended', code, text: state.farewell } }
   return { ...next, phase: { type: 'waiting', until, offline } }
@@ -345,15 +345,15 @@ function withoutYou(state: State): State {
 
 /** Gives a command to the server, now (by the page's steady clock) or when it can be reached. */
 export function command(state: State, id: string, command: Command, now: number): State {
-  return { ...state, outbox: enqueue(state.outbox, id, command, momentAt(state, now)) }
+  return { ...state, queue: enqueue(state.queue, id, command, momentAt(state, now)) }
 }
 
 export const isChair = ({ you, meeting }: State): boolean =>
   you !== null && meeting !== null && meeting.admins.includes(you.id)
 
 /** The vote that has not been confirmed yet; `principal`: of a member for whom one votes. */
-export function pendingVote({ outbox, poll }: State, principal?: number): Choice | null {
-  const entry = outbox.findLast(
+export function pendingVote({ queue, poll }: State, principal?: number): Choice | null {
+  const entry = queue.findLast(
     ({ command, asks }) =>
       !asks && command.type === 'vote' && command.poll === poll?.id && command.for === principal,
   )
@@ -364,8 +364,8 @@ export function pendingVote({ outbox, poll }: State, principal?: number): Choice
 export const answerOf = (choice: Choice | null): number | null => (typeof choice === 'number' ? choice : null)
 
 /** What the person who gave it is to be shown as not done: it waits for their word, or cannot be done now. */
-export const troubled = ({ outbox }: State): Entry[] =>
-  outbox.filter((entry) => entry.asks || box.isStuck(entry))
+export const troubled = ({ queue }: State): Entry[] =>
+  queue.filter((entry) => entry.asks || commandQueue.isStuck(entry))
 
 /** The answer that one has voted for in the poll under way. */
 export const ownVote = ({ vote, poll }: State): number | null =>
@@ -381,8 +381,8 @@ export function isAsked(state: State): boolean {
 }
 
 /** Whether a command of this kind is under way. */
-export const isUnderWay = ({ outbox }: State, type: Command['type']): boolean =>
-  outbox.some((entry) => entry.command.type === type && !entry.asks)
+export const isUnderWay = ({ queue }: State, type: Command['type']): boolean =>
+  queue.some((entry) => entry.command.type === type && !entry.asks)
 
 /** Those present who have not voted, as far as one may know it; null: not known. */
 export function missingVoters({ poll, people }: State): Person[] | null {
@@ -391,4 +391,4 @@ export function missingVoters({ poll, people }: State): Person[] | null {
   return [...people.values()].filter(({ id }) => !voted.has(id))
 }
 
-const find = (state: State, id: string): Entry | undefined => state.outbox.find((entry) => entry.id === id)
+const find = (state: State, id: string): Entry | undefined => state.queue.find((entry) => entry.id === id)

@@ -3,13 +3,13 @@ import { useMemo, useState } from 'preact/hooks'
 import { Composer } from '../kit/talk/composer.tsx'
 import { linked, LogView } from '../kit/talk/log-view.tsx'
 import type { LogWords } from '../kit/talk/log-view.tsx'
-import { isStuck } from '../kit/talk/outbox.ts'
+import { isStuck } from '../kit/talk/command-queue.ts'
 import { RefusalView, WaitingView } from '../kit/talk/waiting-view.tsx'
 import { assemblyPart } from './assembly/load.ts'
 import { useKept, useTools } from './hooks.ts'
 import type { Tools } from './hooks.ts'
 import { comingsOf, talliesOf, votersOf } from './log.ts'
-import type { Entry } from './outbox.ts'
+import type { Entry } from './command-queue.ts'
 import type { Draft } from './protocol.ts'
 import { sumOf } from './results.ts'
 import { isWritten } from './state.ts'
@@ -27,7 +27,7 @@ type TalkProps = {
 /** The log, what waits to be said, and where one writes. */
 export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Element {
   const tools = useTools()
-  const { texts, session } = tools
+  const { texts, client } = tools
   // With an assembly's part more lines are known.
   const words = useMemo(() => logWords(tools), [tools, assemblyPart()])
   const [text, write] = useKept('draft', '')
@@ -38,7 +38,7 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
   }
   // Not what is on its way for the blink of an eye.
   const isConnected = state.phase.type === 'in'
-  const waiting = state.outbox.filter((entry) => {
+  const waiting = state.queue.filter((entry) => {
     const { command, asks } = entry
     return command.type === 'message' || asks || isStuck(entry) || (!isConnected && command.type !== 'vote')
   })
@@ -55,7 +55,7 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
         you={state.you?.id ?? null}
         said={said}
         isKnown
-        onLook={(looking) => session.look(looking)}
+        onLook={(looking) => client.look(looking)}
       >
         {waiting.length > 0 && (
           <ul class="waiting" aria-label={texts.notSaidYet}>
@@ -85,11 +85,11 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
                 ? () => {
                     if (command?.type === 'message') edit(command.message)
                     if (command?.type === 'newpoll') onEditPoll(command)
-                    session.dismissRefusal(key)
+                    client.dismissRefusal(key)
                   }
                 : null
             }
-            onDismiss={() => session.dismissRefusal(key)}
+            onDismiss={() => client.dismissRefusal(key)}
           />
         ))}
       </div>
@@ -100,7 +100,7 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
           limit={state.limits.message}
           onWrite={write}
           onSay={(message) => {
-            session.give({ type: 'message', message })
+            client.give({ type: 'message', message })
             setSaid(said + 1)
           }}
         />
@@ -113,20 +113,20 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
 type EntryProps = { entry: Entry; state: State; onEdit: (text: string) => void }
 
 function EntryView({ entry, state, onEdit }: EntryProps): JSX.Element {
-  const { texts, session } = useTools()
+  const { texts, client } = useTools()
   const isConnected = state.phase.type === 'in'
   const { id, asks, command, sentAt, onWire } = entry
   const isTroubled = asks || isStuck(entry)
   const hint = asks ? texts.asks : !isConnected ? texts.waiting : isTroubled ? texts.stuck : texts.sending
   const mayChange = isTroubled || (!isConnected && sentAt === null)
-  const discard = (): void => session.discard(id)
+  const discard = (): void => client.discard(id)
   return (
     <WaitingView
       texts={texts}
       text={wordsOf(command, state, texts)}
       hint={isTroubled || !isConnected || !onWire ? hint : null}
       isTroubled={isTroubled}
-      onSend={asks ? () => session.insist(id) : null}
+      onSend={asks ? () => client.insist(id) : null}
       onEdit={
         mayChange && command.type === 'message'
           ? () => {
@@ -143,10 +143,10 @@ function EntryView({ entry, state, onEdit }: EntryProps): JSX.Element {
 /** So many are named of those who came in, or voted. */
 const maxNames = 2
 
-const logWords = ({ texts, language, session }: Tools): LogWords => ({
+const logWords = ({ texts, language, client }: Tools): LogWords => ({
   texts,
   language,
-  timeOf: ({ stamp }) => texts.inZone(stamp, session.state.clock.zone.name),
+  timeOf: ({ stamp }) => texts.inZone(stamp, client.state.clock.zone.name),
   SystemText,
   inShort(lines) {
     const named = (names: readonly string[], say: typeof texts.cameIn): string[] =>

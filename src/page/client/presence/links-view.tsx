@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Link } from './module/api.ts'
-import type { LinkView } from './session.ts'
+import type { LinkView } from './client.ts'
 import { texts } from './words.ts'
 
 type Props = {

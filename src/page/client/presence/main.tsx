@@ -9,7 +9,7 @@ import { LinksView } from './links-view.tsx'
 import type { Self } from './module/api.ts'
 import { NewsView } from './news-view.tsx'
 import { PeopleView } from './people-view.tsx'
-import { Session, type State } from './session.ts'
+import { PresenceClient, type State } from './client.ts'
 import { language, texts } from './words.ts'
 
 keepFocus()
@@ -35,7 +35,7 @@ function device(): string {
   return kept
 }
 
-function App({ state, session }: { state: State; session: Session }): JSX.Element {
+function App({ state, client }: { state: State; client: PresenceClient }): JSX.Element {
   const { connection, people, links, news, refusal } = state
   const { phase } = connection
   const isOnline = phase === 'online'
@@ -49,7 +49,7 @@ function App({ state, session }: { state: State; session: Session }): JSX.Elemen
           isForGood={phase === 'ended'}
         >
           {phase === 'waiting' && (
-            <button type="button" class="link" onClick={() => session.retryNow()}>
+            <button type="button" class="link" onClick={() => client.retryNow()}>
               {texts.tryNow}
             </button>
           )}
@@ -67,24 +67,24 @@ function App({ state, session }: { state: State; session: Session }): JSX.Elemen
           fault={refusal === null ? '' : texts.refusal(refusal)}
           onWatch={(wanted) => {
             showPeople(wanted)
-            void session.watch(wanted)
+            void client.watch(wanted)
           }}
-          onLink={isOnline ? (user) => void session.link(user) : null}
+          onLink={isOnline ? (user) => void client.link(user) : null}
         />
         <LinksView
           links={links}
-          onSay={(link, text) => session.say(link, text)}
-          onEnd={(link) => void session.unlink(link)}
+          onSay={(link, text) => client.say(link, text)}
+          onEnd={(link) => void client.unlink(link)}
         />
         <NewsView news={news} />
-        {isOnline && <TabView self={connection.self} session={session} />}
+        {isOnline && <TabView self={connection.self} client={client} />}
       </main>
     </div>
   )
 }
 
 /** What this tab is to the server, and what may happen to it. */
-function TabView({ self, session }: { self: Self; session: Session }): JSX.Element {
+function TabView({ self, client }: { self: Self; client: PresenceClient }): JSX.Element {
   const facts = [
     [texts.sid, self.sid],
     [texts.device, self.client],
@@ -103,10 +103,10 @@ function TabView({ self, session }: { self: Self; session: Session }): JSX.Eleme
         ))}
       </dl>
       <div class="row">
-        <button type="button" onClick={() => session.reconnect()}>
+        <button type="button" onClick={() => client.reconnect()}>
           {texts.lose}
         </button>
-        <button type="button" onClick={() => session.leave()}>
+        <button type="button" onClick={() => client.leave()}>
           {texts.leave}
         </button>
       </div>
@@ -136,10 +136,10 @@ if (page) {
   url.protocol = url.protocol.replace('http', 'ws')
   url.hash = ''
   const options = { url: url.href, client: device(), ...(token !== null && { token: () => token }) }
-  const session: Session = new Session(options, (state) =>
-    render(<App state={state} session={session} />, page),
+  const client: PresenceClient = new PresenceClient(options, (state) =>
+    render(<App state={state} client={client} />, page),
   )
-  session.start(people)
+  client.start(people)
   // Another link to this page, in the same tab.
   window.addEventListener('hashchange', () => location.reload())
 }

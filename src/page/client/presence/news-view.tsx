@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useFollowing } from '../kit/follow.ts'
-import type { News } from './session.ts'
+import type { News } from './client.ts'
 import { tag, texts } from './words.ts'
 
 const clock = new Intl.DateTimeFormat(tag, { timeStyle: 'medium' })

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useFieldText } from '../kit/field-text.ts'
 import { namesOf } from './fragment.ts'
-import type { Person } from './session.ts'
+import type { Person } from './client.ts'
 import { texts } from './words.ts'
 
 type Props = {

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { maxPoints, type Point, sheet, type Stroke } from './entries.ts'
 import { type Names, Painter } from './painter.ts'
-import type { Pointer } from './session.ts'
+import type { Pointer } from './client.ts'
 import type { Texts } from './texts.ts'
 
 const step = 20

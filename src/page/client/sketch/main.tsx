@@ -9,7 +9,7 @@ import { cleanName, pictureOf, type Stroke, widths } from './entries.ts'
 import { NamesView } from './names-view.tsx'
 import { type Names, paletteOf } from './painter.ts'
 import { measureNames, pngOf, saveFile, svgOf } from './picture-file.ts'
-import { type Sketch, SketchSession } from './session.ts'
+import { type Sketch, SketchClient } from './client.ts'
 import { textsFor } from './texts.ts'
 import { type Format, Tools } from './tools.tsx'
 
@@ -59,7 +59,7 @@ const announcer = createAnnouncer(texts)
 const noNames: Names = new Map()
 const namesKept = 'sketch: show names'
 
-function App({ sketch, session }: { sketch: Sketch; session: SketchSession }): JSX.Element {
+function App({ sketch, client }: { sketch: Sketch; client: SketchClient }): JSX.Element {
   const [pen, setPen] = useState<Pen>({ color: 0, width: widths[1] })
   const { entries, pending, phase } = sketch
   const picture = useMemo(() => pictureOf([...entries, ...pending]), [entries, pending])
@@ -73,24 +73,24 @@ function App({ sketch, session }: { sketch: Sketch; session: SketchSession }): J
   const mayDraw = sketch.closed === null && phase !== 'gone' && phase !== 'denied' && phase !== 'refused'
   const undo = (): void => {
     if (target === undefined || !mayDraw) return
-    session.add({ type: 'undo', id: randomName(6), by, target })
+    client.add({ type: 'undo', id: randomName(6), by, target })
     announcer.say(texts.undone)
   }
   const redo = (): void => {
     if (again === undefined || !mayDraw) return
-    session.add({ type: 'redo', id: randomName(6), by, target: again })
+    client.add({ type: 'redo', id: randomName(6), by, target: again })
     announcer.say(texts.redone)
   }
   const clear = (): void => {
     if (picture.strokes.length === 0 || !mayDraw) return
-    session.add({ type: 'clear', id: randomName(6), by })
+    client.add({ type: 'clear', id: randomName(6), by })
     announcer.say(texts.cleared)
   }
   const draw = (stroke: Pick<Stroke, 'color' | 'width' | 'points'>): void =>
-    session.add({ ...stroke, type: 'stroke', id: randomName(6), by })
+    client.add({ ...stroke, type: 'stroke', id: randomName(6), by })
   const rename = (given: string): void => {
     const name = cleanName(given)
-    if (name !== (picture.names.get(by) ?? '')) session.add({ type: 'name', id: randomName(6), by, name })
+    if (name !== (picture.names.get(by) ?? '')) client.add({ type: 'name', id: randomName(6), by, name })
     announcer.say(name === '' ? texts.named.none : texts.named.as(name))
   }
   const save = async (format: Format): Promise<void> => {
@@ -125,7 +125,7 @@ function App({ sketch, session }: { sketch: Sketch; session: SketchSession }): J
   return (
     <div class={`page ${phase}`}>
       <Header title={texts.title}>
-        <State sketch={sketch} session={session} />
+        <State sketch={sketch} client={client} />
       </Header>
       <main>
         <div class="room">
@@ -137,7 +137,7 @@ function App({ sketch, session }: { sketch: Sketch; session: SketchSession }): J
             others={sketch.others}
             mayDraw={mayDraw}
             summary={summary}
-            onPoint={(at) => session.point(at)}
+            onPoint={(at) => client.point(at)}
             onStroke={draw}
             say={announcer.say}
           />
@@ -190,7 +190,7 @@ const isoDate = (date: Date): string =>
     String(date.getDate()).padStart(2, '0'),
   ].join('-')
 
-function State({ sketch, session }: { sketch: Sketch; session: SketchSession }): JSX.Element {
+function State({ sketch, client }: { sketch: Sketch; client: SketchClient }): JSX.Element {
   const { phase, others, pending, closed } = sketch
   const here = new Set([by, ...Array.from(others.values(), (other) => other.by)]).size
   const mayRetry = phase === 'waiting' || phase === 'refused'
@@ -212,7 +212,7 @@ function State({ sketch, session }: { sketch: Sketch; session: SketchSession }):
       isForGood={phase !== 'waiting'}
     >
       {mayRetry && (
-        <button type="button" class="link" onClick={() => session.retryNow()}>
+        <button type="button" class="link" onClick={() => client.retryNow()}>
           {texts.tryNow}
         </button>
       )}
@@ -257,9 +257,9 @@ if (page) {
     write: (lines: string | null) => keepInTab(keptName, lines),
   }
   const given = { page: new URL(location.href), id: name, by, keeping }
-  const session = new SketchSession(given, (sketch, news) => {
-    render(<App sketch={sketch} session={session} />, page)
+  const client = new SketchClient(given, (sketch, news) => {
+    render(<App sketch={sketch} client={client} />, page)
     announcer.tell(news)
   })
-  session.start()
+  client.start()
 }

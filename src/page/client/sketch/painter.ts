@@ -1,7 +1,7 @@
 import { colors, sheet, type Point, type Stroke } from './entries.ts'
 import { beginOnSheet, placeLabels } from './labels.ts'
 import { tracePath } from './path.ts'
-import type { Pointer } from './session.ts'
+import type { Pointer } from './client.ts'
 
 const pointerRadius = 16
 const trailWidth = 6

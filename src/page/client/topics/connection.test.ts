@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readEvent, readFrame } from './connection.ts'
-import { chooseWay, type Way } from './session.ts'
+import { chooseWay, type Way } from './client.ts'
 
 test('both wires tell the same', () => {
   const frames = [

@@ -7,7 +7,7 @@ import { keepInTab, keptInTab, replaceAddress } from '../kit/tab.ts'
 import { openVault } from '../kit/vault.ts'
 import { FeedView } from './feed-view.tsx'
 import { askedOf, patternsOf, readFragment, writeFragment } from './filter.ts'
-import { FeedSession, type State } from './session.ts'
+import { FeedClient, type State } from './client.ts'
 import { language, texts } from './words.ts'
 
 keepFocus()
@@ -26,11 +26,11 @@ function takeFragment(): ReturnType<typeof readFragment> {
 const showFilter = (patterns: readonly string[]): boolean =>
   replaceAddress(location.pathname + location.search + writeFragment(patterns))
 
-function App({ state, session }: { state: State; session: FeedSession }): JSX.Element {
+function App({ state, client }: { state: State; client: FeedClient }): JSX.Element {
   const { patterns, phase } = state
   const filter = useCallback((next: readonly string[]) => {
     showFilter(next)
-    session.filter(next)
+    client.filter(next)
   }, [])
   const onlyThis = useCallback((topic: string) => filter([topic]), [])
   return (
@@ -43,7 +43,7 @@ function App({ state, session }: { state: State; session: FeedSession }): JSX.El
           isForGood={phase === 'refused'}
         >
           {phase === 'waiting' && (
-            <button type="button" class="link" onClick={() => session.retryNow()}>
+            <button type="button" class="link" onClick={() => client.retryNow()}>
               {texts.tryNow}
             </button>
           )}
@@ -124,15 +124,15 @@ document.title = texts.title
 if (page) {
   const { patterns, token } = takeFragment()
   const request = { page: location.href, patterns, token }
-  const session: FeedSession = new FeedSession(request, (state) =>
-    render(<App state={state} session={session} />, page),
+  const client: FeedClient = new FeedClient(request, (state) =>
+    render(<App state={state} client={client} />, page),
   )
-  session.start()
+  client.start()
   // Another link to this page, in the same tab.
   window.addEventListener('hashchange', () => {
     const isNewToken = readFragment(location.hash).token !== null
     const { patterns } = takeFragment()
     if (isNewToken) location.reload()
-    else session.filter(patterns)
+    else client.filter(patterns)
   })
 }

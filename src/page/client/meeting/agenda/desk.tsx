@@ -50,7 +50,7 @@ export const SecretaryView = (props: AgendaDeskProps): JSX.Element | null => {
 }
 
 function AddForm({ state }: { state: State }): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const [text, write] = useState('')
   const titles = text.split('\n').filter((line) => line.trim() !== '')
   const canAdd = state.phase.type === 'in' && titles.length > 0
@@ -62,7 +62,7 @@ function AddForm({ state }: { state: State }): JSX.Element {
         onSubmit={(event) => {
           event.preventDefault()
           if (!canAdd) return
-          for (const title of titles) session.give({ type: 'item', title })
+          for (const title of titles) client.give({ type: 'item', title })
           write('')
         }}
       >
@@ -78,7 +78,7 @@ type UploadProps = { state: State; polls: PreparedPolls; onKeep: (polls: Prepare
 
 /** What this browser alone knows is offered to all chairs, once: then it is on the agenda, and here no more. */
 export function Upload({ state, polls, onKeep }: UploadProps): JSX.Element | null {
-  const { session } = useTools()
+  const { client } = useTools()
   const waiting = polls.filter(({ held }) => !held)
   if (waiting.length === 0) return null
   const canSend = state.phase.type === 'in'
@@ -93,7 +93,7 @@ export function Upload({ state, polls, onKeep }: UploadProps): JSX.Element | nul
           if (!canSend) return
           for (const { id: _, held: __, ...draft } of waiting) {
             const title = Array.from(draft.question).slice(0, maxTitle).join('')
-            session.give({
+            client.give({
               type: 'item',
               title,
               kind: draft.kind === 'motion' || draft.kind === 'election' ? draft.kind : 'other',

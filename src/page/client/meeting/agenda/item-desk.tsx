@@ -21,14 +21,14 @@ type DraftProps = { draft: Draft; onPrepare: (draft: Draft | null) => void }
 
 /** One item at the desk, with all that can be done with it. */
 export function ItemDesk({ item, state, onAsk }: ItemProps): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const { id, parent, proposed } = item
   const { draft, onPrepare } = useDraft(item, state)
   const isConnected = state.phase.type === 'in'
   const isNow = item.state === 'now'
   const canGo = isConnected && state.meeting?.state === 'open' && !state.poll && !isUnderWay(state, 'goto')
   const change = (patch: ItemPatch): void => {
-    if (isConnected) session.give({ type: 'item', item: id, ...patch })
+    if (isConnected) client.give({ type: 'item', item: id, ...patch })
   }
   return (
     <li class={parent === null ? '' : 'under'} aria-current={isNow ? 'step' : undefined}>
@@ -42,7 +42,7 @@ export function ItemDesk({ item, state, onAsk }: ItemProps): JSX.Element {
             class={item.state === 'planned' ? 'main' : ''}
             aria-disabled={!canGo}
             aria-label={isNow ? undefined : words.beginIt(item.title)}
-            onClick={() => canGo && session.give({ type: 'goto', item: isNow ? null : id })}
+            onClick={() => canGo && client.give({ type: 'goto', item: isNow ? null : id })}
           >
             {isNow ? words.close : words.begin}
           </button>
@@ -68,7 +68,7 @@ export function ItemDesk({ item, state, onAsk }: ItemProps): JSX.Element {
 
 /** The question of an item as it is prepared here, also while that is being stored: it may be changed further, or put. */
 function useDraft(item: Item, state: State): DraftProps {
-  const { session, texts } = useTools()
+  const { client, texts } = useTools()
   const [changed, change] = useState<Draft | null>(null)
   const isSaving = isUnderWay(state, 'item')
   useEffect(() => {
@@ -79,14 +79,14 @@ function useDraft(item: Item, state: State): DraftProps {
     onPrepare(draft) {
       if (state.phase.type !== 'in') return
       change(draft)
-      session.give({ type: 'item', item: item.id, draft })
+      client.give({ type: 'item', item: item.id, draft })
     },
   }
 }
 
 /** Puts the prepared question of an item, as the rules want it; to an election on those who stand. */
 function PutIt({ item, draft, state, onAsk }: ItemProps & Pick<DraftProps, 'draft'>): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const hasNames =
     item.candidates.length === 0 ? draft.answers.length > 0 : item.candidates.some(({ stands }) => stands)
   const canPut =
@@ -108,7 +108,7 @@ function PutIt({ item, draft, state, onAsk }: ItemProps & Pick<DraftProps, 'draf
           { ...draft, answers },
           {
             onAsk,
-            start: (ready) => void session.give({ type: 'newpoll', ...ready, item: item.id }),
+            start: (ready) => void client.give({ type: 'newpoll', ...ready, item: item.id }),
           },
         )
       }}
@@ -298,7 +298,7 @@ function Wording({ item, onChange }: Omit<FieldsProps, 'state'>): JSX.Element {
 }
 
 function AmendmentForm({ item }: { item: Item }): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const [title, write] = useState('')
   return (
     <div class="row">
@@ -314,7 +314,7 @@ function AmendmentForm({ item }: { item: Item }): JSX.Element {
         aria-disabled={title.trim() === ''}
         onClick={() => {
           if (title.trim() === '') return
-          session.give({ type: 'item', title, kind: 'amendment', parent: item.id })
+          client.give({ type: 'item', title, kind: 'amendment', parent: item.id })
           write('')
         }}
       >

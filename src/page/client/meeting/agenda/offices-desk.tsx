@@ -9,7 +9,7 @@ import { words } from './words.ts'
 
 /** Who helps the chair, and whom the chair appoints. */
 export function OfficesDesk({ state }: { state: State }): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const [user, choose] = useState<number | null>(null)
   const [role, setRole] = useState<Officer['role']>('secretary')
   const isConnected = state.phase.type === 'in'
@@ -29,7 +29,7 @@ export function OfficesDesk({ state }: { state: State }): JSX.Element {
               aria-label={words.dismiss(one.name, words.roles[one.role])}
               onClick={() =>
                 isConnected &&
-                session.give({ type: 'appoint', user: one.user, role: one.role, appointed: false })
+                client.give({ type: 'appoint', user: one.user, role: one.role, appointed: false })
               }
             >
               <Cross />
@@ -42,7 +42,7 @@ export function OfficesDesk({ state }: { state: State }): JSX.Element {
         onSubmit={(event) => {
           event.preventDefault()
           if (user === null || !isConnected) return
-          session.give({ type: 'appoint', user, role, appointed: true })
+          client.give({ type: 'appoint', user, role, appointed: true })
           choose(null)
         }}
       >

@@ -88,7 +88,7 @@ function ItemLine({ item, state: known }: { item: Item; state: State }): JSX.Ele
 }
 
 function ProposalForm({ state }: { state: State }): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const [title, setTitle] = useState('')
   const [text, setText] = useState('')
   const canSend = state.phase.type === 'in' && title.trim() !== '' && !isUnderWay(state, 'propose')
@@ -100,7 +100,7 @@ function ProposalForm({ state }: { state: State }): JSX.Element {
         onSubmit={(event) => {
           event.preventDefault()
           if (!canSend) return
-          session.give({ type: 'propose', title, text })
+          client.give({ type: 'propose', title, text })
           setTitle('')
           setText('')
         }}

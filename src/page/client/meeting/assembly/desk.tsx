@@ -17,12 +17,12 @@ type DeskProps = { state: State; onAsk: (ask: Ask) => void }
 
 /** What the chair's desk has besides in an assembly: who speaks, its rules, the roll with the quorum, and the proxies. */
 export function AssemblyDesk({ state, onAsk }: DeskProps): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const canAsk = state.phase.type === 'in' && state.assembly !== null
   // When the meeting is opened the roll is another one.
   const isFixed = state.assembly?.forecast === false
   useEffect(() => {
-    if (canAsk) session.askMembers('')
+    if (canAsk) client.askMembers('')
   }, [canAsk, isFixed])
   return (
     <>
@@ -36,7 +36,7 @@ export function AssemblyDesk({ state, onAsk }: DeskProps): JSX.Element {
 }
 
 function RollDesk({ state, onAsk }: DeskProps): JSX.Element | null {
-  const { session } = useTools()
+  const { client } = useTools()
   const { assembly, absent, phase } = state
   if (!assembly) return null
   const isConnected = phase.type === 'in'
@@ -49,14 +49,14 @@ function RollDesk({ state, onAsk }: DeskProps): JSX.Element | null {
       </p>
       {assembly.forecast && <p class="hint">{words.rollForecast}</p>}
       <div class="row">
-        <button type="button" aria-disabled={!isConnected} onClick={() => session.askAbsent()}>
+        <button type="button" aria-disabled={!isConnected} onClick={() => client.askAbsent()}>
           {words.whoIsMissing}
         </button>
         {!assembly.forecast && (
           <button
             type="button"
             aria-disabled={!canCount}
-            onClick={() => canCount && session.give({ type: 'census' })}
+            onClick={() => canCount && client.give({ type: 'census' })}
           >
             {words.writeCount}
           </button>
@@ -79,7 +79,7 @@ function RollDesk({ state, onAsk }: DeskProps): JSX.Element | null {
 
 /** Somebody is added to the roll, or struck from it, with a reason. */
 function RollForm({ state, onAsk }: DeskProps): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const [user, choose] = useState<number | null>(null)
   const [reason, write] = useState('')
   const canChange =
@@ -93,7 +93,7 @@ function RollForm({ state, onAsk }: DeskProps): JSX.Element {
       more: words.ask.rollMore(reason.trim()),
       yes: words.ask.rollYes,
       onYes() {
-        session.give({ type: 'roll', user, entitled, reason: reason.trim() })
+        client.give({ type: 'roll', user, entitled, reason: reason.trim() })
         choose(null)
         write('')
       },

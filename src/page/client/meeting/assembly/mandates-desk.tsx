@@ -13,7 +13,7 @@ type MandatesProps = { state: State; onAsk: (ask: Ask) => void }
 
 /** All proxies, and where the chair records one that is on paper. */
 export function MandatesDesk({ state, onAsk }: MandatesProps): JSX.Element | null {
-  const { session } = useTools()
+  const { client } = useTools()
   const { assembly, mandates, phase } = state
   if (!assembly?.rules.mandates.allowed && mandates.length === 0) return null
   const canSend = phase.type === 'in' && !isUnderWay(state, 'mandate')
@@ -42,7 +42,7 @@ export function MandatesDesk({ state, onAsk }: MandatesProps): JSX.Element | nul
                     title: words.ask.endProxy(principalName),
                     more: words.ask.endProxyMore(holderName),
                     yes: words.ask.endProxyYes,
-                    onYes: () => session.give({ type: 'mandate', principal, holder: null, note: '' }),
+                    onYes: () => client.give({ type: 'mandate', principal, holder: null, note: '' }),
                   })
                 }
               >
@@ -58,7 +58,7 @@ export function MandatesDesk({ state, onAsk }: MandatesProps): JSX.Element | nul
 }
 
 function PaperForm({ state, canSend }: { state: State; canSend: boolean }): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const [principal, choosePrincipal] = useState<number | null>(null)
   const [holder, chooseHolder] = useState<number | null>(null)
   const [note, write] = useState('')
@@ -71,7 +71,7 @@ function PaperForm({ state, canSend }: { state: State; canSend: boolean }): JSX.
         onSubmit={(event) => {
           event.preventDefault()
           if (!canRecord) return
-          session.give({ type: 'mandate', principal, holder, note: note.trim() })
+          client.give({ type: 'mandate', principal, holder, note: note.trim() })
           choosePrincipal(null)
           write('')
         }}

@@ -89,13 +89,13 @@ export const everyone = ({ people, members }: Pick<State, 'people' | 'members'>)
 
 /** Where a chair chooses anybody, here or not. */
 export function MemberField({ state: { people, members }, ...field }: MemberFieldProps): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const all = useMemo(() => everyone({ people, members }), [members, people])
   return (
     <PersonField
       {...field}
       people={all}
-      onSearch={members.isPart ? (name) => session.askMembers(name) : null}
+      onSearch={members.isPart ? (name) => client.askMembers(name) : null}
     />
   )
 }

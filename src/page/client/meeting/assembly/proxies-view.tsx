@@ -8,7 +8,7 @@ import { words } from './words.ts'
 
 /** The proxies of the one who reads this: whom they have given theirs, and for whom they vote. */
 export function ProxiesView({ state }: { state: State }): JSX.Element | null {
-  const { session } = useTools()
+  const { client } = useTools()
   const [holder, choose] = useState<number | null>(null)
   const { assembly, mandates, you, people, present, here, phase } = state
   // In a crowd one knows only some.
@@ -23,7 +23,7 @@ export function ProxiesView({ state }: { state: State }): JSX.Element | null {
   const canGive = allowed && (until === 'end' || assembly.forecast)
   const canSend = phase.type === 'in' && !isUnderWay(state, 'delegate')
   const give = (to: number | null): void => {
-    if (canSend) session.give({ type: 'delegate', holder: to })
+    if (canSend) client.give({ type: 'delegate', holder: to })
   }
   if (held.length === 0 && !given && !canGive) return null
   return (
@@ -64,7 +64,7 @@ export function ProxiesView({ state }: { state: State }): JSX.Element | null {
                 id="proxy-holder"
                 label={words.giveTo}
                 people={known}
-                onSearch={here > 0 ? (name) => session.askPresent(name) : null}
+                onSearch={here > 0 ? (name) => client.askPresent(name) : null}
                 but={[you.id]}
                 chosen={holder}
                 onChoose={choose}

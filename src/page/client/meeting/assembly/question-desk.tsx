@@ -17,7 +17,7 @@ type DeskProps = { state: State; onAsk: (ask: Ask) => void }
 
 /** What the chair can do with a question under way: give it more time, or end it. */
 export function QuestionDesk({ state, onAsk }: DeskProps): JSX.Element | null {
-  const { session } = useTools()
+  const { client } = useTools()
   const { poll, phase } = state
   if (poll?.number === undefined) return null
   const { cast = 0, electors = 0 } = poll
@@ -34,7 +34,7 @@ export function QuestionDesk({ state, onAsk }: DeskProps): JSX.Element | null {
             key={minutes}
             type="button"
             aria-disabled={!canExtend}
-            onClick={() => canExtend && session.give({ type: 'extendpoll', minutes })}
+            onClick={() => canExtend && client.give({ type: 'extendpoll', minutes })}
           >
             {words.extend(minutes)}
           </button>
@@ -74,9 +74,9 @@ type EndButtonProps = DeskProps & { label: string; title: string; more: string; 
 
 /** Ends the question under way once the chair has said so twice. */
 function EndButton({ state, onAsk, label, ...asked }: EndButtonProps): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const isConnected = state.phase.type === 'in'
-  const onYes = (): void => void session.give({ type: 'endpoll' })
+  const onYes = (): void => void client.give({ type: 'endpoll' })
   return (
     <button
       type="button"
@@ -90,7 +90,7 @@ function EndButton({ state, onAsk, label, ...asked }: EndButtonProps): JSX.Eleme
 
 /** While ballot papers are given out: who has none, and the end of it. */
 function PapersDesk({ state, onAsk }: DeskProps): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const { poll, people, phase } = state
   const { papers = 0, electors = 0, without = [] } = poll ?? {}
   const isConnected = phase.type === 'in'
@@ -117,7 +117,7 @@ function PapersDesk({ state, onAsk }: DeskProps): JSX.Element {
             title: secret.openAsk,
             more: secret.openMore,
             yes: secret.openYes,
-            onYes: () => session.give({ type: 'openurn' }),
+            onYes: () => client.give({ type: 'openurn' }),
           })
         }
       >
@@ -151,7 +151,7 @@ type AfterProps = DeskProps & { onPrepare: (draft: Draft) => void }
 
 /** What the last question has left to the chair: a tie to be decided, or a choice that nobody has won. */
 export function TieDesk({ state, onAsk, onPrepare }: AfterProps): JSX.Element | null {
-  const { session } = useTools()
+  const { client } = useTools()
   const { result, poll } = state
   const { outcome, kind, majority, roles, answers = [] } = result ?? {}
   if (result?.seal && !poll && !outcome) return <VoidDesk result={result} onPrepare={onPrepare} />
@@ -183,7 +183,7 @@ export function TieDesk({ state, onAsk, onPrepare }: AfterProps): JSX.Element | 
                       title: words.ask.tie(answer),
                       more: words.ask.tieMore,
                       yes: words.ask.tieYes,
-                      onYes: () => session.give({ type: 'tiebreak', poll: result.id, answer: index, by }),
+                      onYes: () => client.give({ type: 'tiebreak', poll: result.id, answer: index, by }),
                     })
                   }
                 >

@@ -101,7 +101,7 @@ function useVotes(
   changed: Row[]
   cast: () => void
 } {
-  const { session } = useTools()
+  const { client } = useTools()
   const [chosen, setChosen] = useState<Readonly<Record<number, Choice | null>>>({})
   const own = state.you?.id
   const principalOf = (id: number): number | undefined => (id === own ? undefined : id)
@@ -131,7 +131,7 @@ function useVotes(
     cast() {
       for (const row of changed) {
         const principal = principalOf(row.for)
-        session.give({
+        client.give({
           type: 'vote',
           poll: poll.id,
           question: poll.question,

@@ -52,7 +52,7 @@ const Explained = ({ rules }: { rules: Rules }): JSX.Element => (
 
 /** Where rules are chosen; each is explained before it is used. */
 function NewRules({ state, onAsk, onChosen }: RulesProps & { onChosen: () => void }): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const known = state.assembly?.rules
   const [choice, choose] = useState<Choice>(
     choices.find((name) => name === known?.preset) ?? (known ? 'own' : 'pgeu'),
@@ -73,7 +73,7 @@ function NewRules({ state, onAsk, onChosen }: RulesProps & { onChosen: () => voi
           yes: words.ask.rulesYes,
           isHarmless: true,
           onYes() {
-            session.give({ type: 'rules', rules })
+            client.give({ type: 'rules', rules })
             onChosen()
           },
         })

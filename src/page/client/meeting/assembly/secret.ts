@@ -56,7 +56,7 @@ export function sealOf({ log }: State, { tellers, number = 0 }: Poll): Seal | un
 
 /** Papers and ballots of the question under way, once that part of the page is loaded. */
 export function useBallots(state: State, poll: Poll): { ballots: Ballots | null; isWrongKey: boolean } {
-  const { session, vault } = hooks.useTools()
+  const { client, vault } = hooks.useTools()
   const [, redraw] = useReducer((n: number) => n + 1, 0)
   const [isWrongKey, setWrongKey] = useState(false)
   const { id, question, answers, key = '', stampKey = '', electors = 0, number = 0, election } = poll
@@ -86,7 +86,7 @@ export function useBallots(state: State, poll: Poll): { ballots: Ballots | null;
           vault,
           seal,
           urn: urnAddress(id),
-          ask: (paper) => void session.give({ type: 'paper', ...paper }),
+          ask: (paper) => void client.give({ type: 'paper', ...paper }),
           changed: () => listeners.forEach((listener) => listener()),
         })
         opened.set(id, ballots)

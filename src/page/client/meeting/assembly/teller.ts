@@ -22,7 +22,7 @@ export type TellerStanding = { key: 'named' | 'unnamed' | 'none'; signed: Counte
  * for, and opens the urn once it is closed. Null where one is no teller of it, or the page does not know yet.
  */
 export function useTeller(state: State, poll: Poll): TellerStanding | null {
-  const { vault, session } = hooks.useTools()
+  const { vault, client } = hooks.useTools()
   const [keys, know] = useState<TellerKeys | null | undefined>()
   const { id, phase, tellers = [], signers } = poll
   const you = state.you?.id ?? -1
@@ -45,7 +45,7 @@ export function useTeller(state: State, poll: Poll): TellerStanding | null {
     if (!keys) return
     const { key, signs } = keys
     if (!isGiven && phase === 'papers')
-      session.give({ type: 'sealurn', poll: id, key, ...(signs !== undefined && { signs }) })
+      client.give({ type: 'sealurn', poll: id, key, ...(signs !== undefined && { signs }) })
     if (isGiven && phase === 'closed') void load().then(({ openUrn }) => openUrn(urnAddress(id), keys))
   }, [keys, isGiven, phase])
   const isNamed = useNamed(state, poll, isGiven ? keys : null)
@@ -70,7 +70,7 @@ function useCountersigner(
   { id: poll, phase }: Poll,
   keys: TellerKeys | null,
 ): Countersigner | null {
-  const { vault, session } = hooks.useTools()
+  const { vault, client } = hooks.useTools()
   const [, redraw] = useReducer((n: number) => n + 1, 0)
   const [signer, use] = useState<Countersigner | null>(null)
   const taken = useRef(new Set<object>())
@@ -81,7 +81,7 @@ function useCountersigner(
       use(
         new Countersigner({
           ...{ vault, keys: { poll, signs, signer } },
-          give: (papers) => void session.give({ type: 'countersign', ...papers }),
+          give: (papers) => void client.give({ type: 'countersign', ...papers }),
           changed: () => redraw(null),
         }),
       ),

@@ -18,13 +18,13 @@ const fieldOf = ({ id }: Item): string => `item-candidate-${id}`
 
 /** The candidates of an item at the desk, where it is also recorded what those have said who cannot do so on this page. */
 export function CandidatesDesk({ item, state }: { item: Item; state: State }): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const [typed, write] = useState('')
   const isConnected = state.phase.type === 'in'
   const say: Say = (type, person, accept = true) => {
     const command: AssemblyCommand =
       type === 'stand' ? { type, item: item.id, accept, ...person } : { type, item: item.id, ...person }
-    if (isConnected) session.give(command)
+    if (isConnected) client.give(command)
   }
   const people = Array.from(everyone(state).values())
   const name = typed.trim()

@@ -47,7 +47,7 @@ export function Candidates({ item, state }: CandidatesProps): JSX.Element | null
 
 /** Members stand for election, accept or decline a nomination, and withdraw. */
 function OwnCandidacy({ item, state }: CandidatesProps): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const own = ownOf(item, state)
   const canSay = state.phase.type === 'in' && !isUnderWay(state, 'stand')
   const button = (label: string, accept: boolean): JSX.Element => (
@@ -55,7 +55,7 @@ function OwnCandidacy({ item, state }: CandidatesProps): JSX.Element {
       type="button"
       aria-disabled={!canSay}
       aria-label={`${label}: ${item.title}`}
-      onClick={() => canSay && session.give({ type: 'stand', item: item.id, accept })}
+      onClick={() => canSay && client.give({ type: 'stand', item: item.id, accept })}
     >
       {label}
     </button>
@@ -70,7 +70,7 @@ function OwnCandidacy({ item, state }: CandidatesProps): JSX.Element {
 }
 
 function NominationForm({ item, state }: CandidatesProps): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const [user, choose] = useState<number | null>(null)
   const named = [state.you?.id ?? null, ...item.candidates.map((one) => one.user)]
   const canSend = state.phase.type === 'in' && user !== null && !isUnderWay(state, 'nominate')
@@ -82,7 +82,7 @@ function NominationForm({ item, state }: CandidatesProps): JSX.Element {
         onSubmit={(event) => {
           event.preventDefault()
           if (!canSend) return
-          session.give({ type: 'nominate', item: item.id, user })
+          client.give({ type: 'nominate', item: item.id, user })
           choose(null)
         }}
       >

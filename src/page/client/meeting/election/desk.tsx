@@ -9,7 +9,7 @@ type DeskProps = { result: Result; onAsk: (ask: Ask) => void; onPrepare: (draft:
 
 /** What an election has left to the chair: a run-off, or a lot that people draw. */
 export function ElectionDesk({ result, onAsk, onPrepare }: DeskProps): JSX.Element | null {
-  const { session } = useTools()
+  const { client } = useTools()
   const { answers, election, outcome } = result
   const { runOff = [], elected = [] } = outcome?.election ?? {}
   if (!election || !outcome || runOff.length === 0) return null
@@ -38,7 +38,7 @@ export function ElectionDesk({ result, onAsk, onPrepare }: DeskProps): JSX.Eleme
                   title: shared.ask.tie(answers[answer] ?? ''),
                   more: shared.ask.tieMore,
                   yes: shared.ask.tieYes,
-                  onYes: () => session.give({ type: 'tiebreak', poll: result.id, answer, by: 'lot' }),
+                  onYes: () => client.give({ type: 'tiebreak', poll: result.id, answer, by: 'lot' }),
                 })
               }
             >

@@ -62,14 +62,14 @@ const kinds = ['order', 'reply', 'question'] as const satisfies readonly Request
 type HandProps = { state: State; floor: Floor; isYou: boolean }
 
 function YourHand({ state, floor, isYou }: HandProps): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const [note, write] = useState('')
   const more = useRef<HTMLDetailsElement>(null)
   const { yourPlace, yourKinds, open, speaker } = floor
   const canSend = state.phase.type === 'in' && !isUnderWay(state, 'raise') && !isUnderWay(state, 'lower')
   const raise = (kind: RequestKind): void => {
     if (!canSend) return
-    session.give({ type: 'raise', kind, note: kind === 'speak' ? '' : note.trim() })
+    client.give({ type: 'raise', kind, note: kind === 'speak' ? '' : note.trim() })
     write('')
     if (!more.current?.open) return
     more.current.open = false
@@ -86,7 +86,7 @@ function YourHand({ state, floor, isYou }: HandProps): JSX.Element {
         <button
           type="button"
           aria-disabled={!canSend}
-          onClick={() => canSend && session.give({ type: 'endspeech' })}
+          onClick={() => canSend && client.give({ type: 'endspeech' })}
         >
           {words.done}
         </button>
@@ -94,7 +94,7 @@ function YourHand({ state, floor, isYou }: HandProps): JSX.Element {
         <button
           type="button"
           aria-disabled={!canSend}
-          onClick={() => canSend && session.give({ type: 'lower' })}
+          onClick={() => canSend && client.give({ type: 'lower' })}
         >
           {words.lower}
         </button>
@@ -134,7 +134,7 @@ type HandsProps = { floor: Floor; hands: Exclude<Floor['hands'], null>; canSend:
 
 /** What is asked by a show of hands. */
 function Hands({ floor, hands, canSend }: HandsProps): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   return (
     <div class="hands" role="group" aria-label={words.hands}>
       <b dir="auto">{hands.question}</b>
@@ -144,7 +144,7 @@ function Hands({ floor, hands, canSend }: HandsProps): JSX.Element {
           type="button"
           aria-pressed={floor.yourHand === yes}
           aria-disabled={!canSend}
-          onClick={() => canSend && session.give({ type: 'hands', yes })}
+          onClick={() => canSend && client.give({ type: 'hands', yes })}
         >
           {yes ? words.yes : words.no}
         </button>

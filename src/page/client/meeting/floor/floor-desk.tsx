@@ -14,7 +14,7 @@ type DeskProps = { state: State; floor: Floor }
 
 /** Where the chair gives people the floor. */
 export function FloorDesk({ state }: { state: State }): JSX.Element | null {
-  const { session } = useTools()
+  const { client } = useTools()
   const { floor, meeting, phase } = state
   if (!floor || meeting?.state !== 'open') return null
   const { speaker, queue, waiting, open } = floor
@@ -30,7 +30,7 @@ export function FloorDesk({ state }: { state: State }): JSX.Element | null {
           class="main"
           aria-disabled={!canSend || isUnderWay(state, 'call')}
           onClick={() =>
-            canSend && !isUnderWay(state, 'call') && session.give({ type: 'call', user: next.user })
+            canSend && !isUnderWay(state, 'call') && client.give({ type: 'call', user: next.user })
           }
         >
           <bdi>{words.callNext(next.name)}</bdi>
@@ -55,7 +55,7 @@ export function FloorDesk({ state }: { state: State }): JSX.Element | null {
               aria-label={words.remove(name)}
               title={words.remove(name)}
               aria-disabled={!canSend}
-              onClick={() => canSend && session.give({ type: 'lower', user, kind })}
+              onClick={() => canSend && client.give({ type: 'lower', user, kind })}
             >
               <Cross />
             </button>
@@ -67,7 +67,7 @@ export function FloorDesk({ state }: { state: State }): JSX.Element | null {
       <button
         type="button"
         aria-disabled={!canSend}
-        onClick={() => canSend && session.give({ type: 'queue', open: !open })}
+        onClick={() => canSend && client.give({ type: 'queue', open: !open })}
       >
         {open ? words.closeList : words.openList}
       </button>
@@ -80,7 +80,7 @@ export function FloorDesk({ state }: { state: State }): JSX.Element | null {
 type SpeakerProps = { floor: Floor; speaker: Exclude<Floor['speaker'], null>; canSend: boolean }
 
 function SpeakerDesk({ floor, speaker, canSend }: SpeakerProps): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   return (
     <>
       <p>
@@ -91,7 +91,7 @@ function SpeakerDesk({ floor, speaker, canSend }: SpeakerProps): JSX.Element {
           <button
             type="button"
             aria-disabled={!canSend}
-            onClick={() => canSend && session.give({ type: 'pause', paused: !speaker.paused })}
+            onClick={() => canSend && client.give({ type: 'pause', paused: !speaker.paused })}
           >
             {speaker.paused ? words.goOn : words.pause}
           </button>
@@ -99,7 +99,7 @@ function SpeakerDesk({ floor, speaker, canSend }: SpeakerProps): JSX.Element {
         <button
           type="button"
           aria-disabled={!canSend}
-          onClick={() => canSend && session.give({ type: 'endspeech' })}
+          onClick={() => canSend && client.give({ type: 'endspeech' })}
         >
           {words.end}
         </button>
@@ -113,7 +113,7 @@ const lastLines = 100
 
 /** Those who use a page without a button for it, and have written that they want to speak. */
 function Written({ state, floor }: DeskProps): JSX.Element | null {
-  const { session } = useTools()
+  const { client } = useTools()
   const lines = state.log.chunks
     .slice(-2)
     .flatMap((chunk) => chunk.lines)
@@ -132,7 +132,7 @@ function Written({ state, floor }: DeskProps): JSX.Element | null {
             <button
               type="button"
               aria-label={words.enlistOne(name)}
-              onClick={() => session.give({ type: 'enqueue', user: id })}
+              onClick={() => client.give({ type: 'enqueue', user: id })}
             >
               {words.enlist}
             </button>
@@ -145,11 +145,11 @@ function Written({ state, floor }: DeskProps): JSX.Element | null {
 
 /** Somebody gets the floor who has not asked for it, or is put on the list. */
 function Somebody({ state }: DeskProps): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const [user, choose] = useState<number | null>(null)
   const give = (type: 'call' | 'enqueue'): void => {
     if (user === null) return
-    session.give({ type, user })
+    client.give({ type, user })
     choose(null)
   }
   return (
@@ -178,7 +178,7 @@ function Somebody({ state }: DeskProps): JSX.Element {
 
 /** Where the chair asks for a show of hands. */
 function HandsDesk({ floor: { hands } }: DeskProps): JSX.Element {
-  const { session } = useTools()
+  const { client } = useTools()
   const [question, write] = useState('')
   if (hands)
     return (
@@ -186,7 +186,7 @@ function HandsDesk({ floor: { hands } }: DeskProps): JSX.Element {
         <p>
           <b dir="auto">{hands.question}</b> {words.handsSoFar(hands.yes, hands.no)}
         </p>
-        <button type="button" onClick={() => session.give({ type: 'hands', question: null })}>
+        <button type="button" onClick={() => client.give({ type: 'hands', question: null })}>
           {words.endHands}
         </button>
       </div>
@@ -199,7 +199,7 @@ function HandsDesk({ floor: { hands } }: DeskProps): JSX.Element {
         onSubmit={(event) => {
           event.preventDefault()
           if (question.trim() === '') return
-          session.give({ type: 'hands', question: question.trim() })
+          client.give({ type: 'hands', question: question.trim() })
           write('')
         }}
       >

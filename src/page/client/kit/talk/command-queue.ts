@@ -22,7 +22,7 @@ export type Entry<Command extends Given> = {
   tries: number
 }
 
-export type Outbox<Command extends Given> = readonly Entry<Command>[]
+export type CommandQueue<Command extends Given> = readonly Entry<Command>[]
 
 /** One moment by the page's steady clock and by the server's, where that is known. */
 export type Moment = { steady: number; server: number | null }
@@ -41,11 +41,11 @@ export const untried = { onWire: false, waitUntil: 0, tries: 0 } as const
 
 /** Puts a command in line. */
 export const enqueue = <Command extends Given>(
-  outbox: Outbox<Command>,
+  queue: CommandQueue<Command>,
   id: string,
   command: Command,
   { server }: Moment,
-): Outbox<Command> => [...outbox, { id, command, madeAt: server, sentAt: null, asks: false, ...untried }]
+): CommandQueue<Command> => [...queue, { id, command, madeAt: server, sentAt: null, asks: false, ...untried }]
 
 /** Whether the server has been asked several times in vain, so that nobody knows when it will be done. */
 export const isStuck = ({ tries }: Pick<Entry<Given>, 'tries'>): boolean => tries >= stuckTries
@@ -56,12 +56,12 @@ export const isStuck = ({ tries }: Pick<Entry<Given>, 'tries'>): boolean => trie
  * of another kind: no line keeps its speaker from voting.
  */
 export function due<Command extends Given>(
-  outbox: Outbox<Command>,
+  queue: CommandQueue<Command>,
   { steady }: Moment,
 ): Entry<Command> | null {
-  if (isUnderWay(outbox)) return null
+  if (isUnderWay(queue)) return null
   const stuck = new Set<string>()
-  for (const entry of outbox) {
+  for (const entry of queue) {
     if (entry.asks || stuck.has(entry.command.type)) continue
     if (entry.waitUntil <= steady) return entry
     if (!isStuck(entry)) return null
@@ -72,23 +72,23 @@ export function due<Command extends Given>(
 
 /** The command with this id has just been sent; the first time counts. */
 export const sent = <Command extends Given>(
-  outbox: Outbox<Command>,
+  queue: CommandQueue<Command>,
   id: string,
   { server }: Moment,
-): Outbox<Command> =>
-  change(outbox, id, (entry) => ({ ...entry, onWire: true, sentAt: entry.sentAt ?? server }))
+): CommandQueue<Command> =>
+  change(queue, id, (entry) => ({ ...entry, onWire: true, sentAt: entry.sentAt ?? server }))
 
 /** The connection has ended: nobody knows what became of what was under way. */
-export const lost = <Command extends Given>(outbox: Outbox<Command>): Outbox<Command> =>
-  outbox.map((entry) => ({ ...entry, onWire: false }))
+export const lost = <Command extends Given>(queue: CommandQueue<Command>): CommandQueue<Command> =>
+  queue.map((entry) => ({ ...entry, onWire: false }))
 
 /** One is in again. */
 export const entered = <Command extends Given>(
-  outbox: Outbox<Command>,
+  queue: CommandQueue<Command>,
   moment: Moment,
   freshFor: FreshFor<Command>,
-): Outbox<Command> =>
-  outbox.map((entry) => ({ ...entry, ...untried, asks: entry.asks || isOld(entry, moment, freshFor) }))
+): CommandQueue<Command> =>
+  queue.map((entry) => ({ ...entry, ...untried, asks: entry.asks || isOld(entry, moment, freshFor) }))
 
 /**
  * What the server may have forgotten asks before it is sent, and so does what has grown old unsent: nobody expects their
@@ -103,17 +103,19 @@ function isOld<Command extends Given>(
   return server !== null && since !== null && server - since > freshFor(command)
 }
 
-export const answered = <Command extends Given>(outbox: Outbox<Command>, id: string): Outbox<Command> =>
-  outbox.filter((entry) => entry.id !== id)
+export const answered = <Command extends Given>(
+  queue: CommandQueue<Command>,
+  id: string,
+): CommandQueue<Command> => queue.filter((entry) => entry.id !== id)
 
 /** The server could not do it, or does not know whether it has. It is tried again while it is not too old for that. */
 export function again<Command extends Given>(
-  outbox: Outbox<Command>,
+  queue: CommandQueue<Command>,
   id: string,
   moment: Moment,
   freshFor: FreshFor<Command>,
-): Outbox<Command> {
-  return change(outbox, id, (entry) => {
+): CommandQueue<Command> {
+  return change(queue, id, (entry) => {
     const tries = entry.tries + 1
     return {
       ...entry,
@@ -127,12 +129,12 @@ export function again<Command extends Given>(
 
 /** The user wants it sent: as something new, as the server may not know any more that it was done. */
 export const insisted = <Command extends Given>(
-  outbox: Outbox<Command>,
+  queue: CommandQueue<Command>,
   id: string,
   newId: string,
   { server }: Moment,
-): Outbox<Command> =>
-  change(outbox, id, ({ command }) => ({
+): CommandQueue<Command> =>
+  change(queue, id, ({ command }) => ({
     id: newId,
     command,
     madeAt: server,
@@ -142,11 +144,11 @@ export const insisted = <Command extends Given>(
   }))
 
 /** Whether the answer to a command is awaited. */
-export const isUnderWay = (outbox: readonly Pick<Entry<Given>, 'onWire'>[]): boolean =>
-  outbox.some(({ onWire }) => onWire)
+export const isUnderWay = (queue: readonly Pick<Entry<Given>, 'onWire'>[]): boolean =>
+  queue.some(({ onWire }) => onWire)
 
 const change = <Command extends Given>(
-  outbox: Outbox<Command>,
+  queue: CommandQueue<Command>,
   id: string,
   by: (entry: Entry<Command>) => Entry<Command>,
-): Outbox<Command> => outbox.map((entry) => (entry.id === id ? by(entry) : entry))
+): CommandQueue<Command> => queue.map((entry) => (entry.id === id ? by(entry) : entry))

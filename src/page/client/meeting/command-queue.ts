@@ -1,23 +1,23 @@
-import * as box from '../kit/talk/outbox.ts'
-import type { FreshFor, Moment } from '../kit/talk/outbox.ts'
+import * as commandQueue from '../kit/talk/command-queue.ts'
+import type { FreshFor, Moment } from '../kit/talk/command-queue.ts'
 import type { Command } from './protocol.ts'
 
-export type Entry = box.Entry<Command>
-export type Outbox = box.Outbox<Command>
+export type Entry = commandQueue.Entry<Command>
+export type CommandQueue = commandQueue.CommandQueue<Command>
 
 /** For how long a chair's command that was lost on its way is worth to be done without being asked for again. */
 const deskMs = 60_000
 
 /** Puts a command in line. Of votes for the same member that have not gone out the last one counts. */
-export function enqueue(outbox: Outbox, id: string, command: Command, now: Moment): Outbox {
+export function enqueue(queue: CommandQueue, id: string, command: Command, now: Moment): CommandQueue {
   const others =
     command.type === 'vote'
-      ? outbox.filter(
+      ? queue.filter(
           (entry) =>
             entry.command.type !== 'vote' || entry.command.for !== command.for || entry.sentAt !== null,
         )
-      : outbox
-  return box.enqueue(others, id, command, now)
+      : queue
+  return commandQueue.enqueue(others, id, command, now)
 }
 
 /** What everybody says and votes, and what pages send by themselves in a secret vote. */
@@ -33,8 +33,8 @@ export const freshFor =
  * Votes that have come too late, now that this poll is under way, or none. One that was sent is not: the server knows
  * whether it has counted it, and says so when it gets it again.
  */
-export function lateVotes(outbox: Outbox, poll: number | null): Entry[] {
-  return outbox.filter(
+export function lateVotes(queue: CommandQueue, poll: number | null): Entry[] {
+  return queue.filter(
     ({ command, sentAt, asks }) =>
       command.type === 'vote' && command.poll !== poll && (sentAt === null || asks),
   )

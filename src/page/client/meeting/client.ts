@@ -3,9 +3,9 @@ import { Heartbeat, onOffline, onWake } from '../kit/heartbeat.ts'
 import { randomId } from '../kit/id.ts'
 import { isRefusedHere } from '../kit/origin.ts'
 import type { Vault } from '../kit/vault.ts'
-import * as box from '../kit/talk/outbox.ts'
+import * as commandQueue from '../kit/talk/command-queue.ts'
 import { look } from '../kit/talk/reading.ts'
-import type { Outbox } from './outbox.ts'
+import type { CommandQueue } from './command-queue.ts'
 import { isFinal, leavingCode, lostCode, retryDelay, subprotocol } from './protocol.ts'
 import type { Command, Frame } from './protocol.ts'
 import * as states from './state.ts'
@@ -18,7 +18,7 @@ const lookEveryMs = 1000
  * The page's side of a meeting: one websocket at a time, what is known by it, and what waits to be said. Whoever shows
  * it is told once for each frame of the screen, however much came.
  */
-export class MeetingSession {
+export class MeetingClient {
   state: State
   readonly #address: string
   readonly #vault: Vault
@@ -38,7 +38,7 @@ export class MeetingSession {
   readonly #probes = new Set<string>()
   /** Whether the steady clock may have stood still since the server's was last heard. */
   #mayHaveSlept = false
-  /** Of which state the outbox and the refusals are in the vault. */
+  /** Of which state the queue and the refusals are in the vault. */
   #kept: State
   /** So many commands may go out at once (the server's limit), and since when that is known. */
   #tokens = { left: 1, at: 0 }
@@ -50,12 +50,12 @@ export class MeetingSession {
     this.#dayOf = dayOf
     this.#heartbeat = new Heartbeat({
       ask: () => this.#ask(),
-      awaits: () => box.isUnderWay(this.state.outbox),
+      awaits: () => commandQueue.isUnderWay(this.state.queue),
       lost: () => this.#giveUp(),
     })
-    const { outbox, refusals } = this.#stored()
+    const { queue, refusals } = this.#stored()
     const seen = vault.read<number | null>('seen', null)
-    this.state = states.firstState({ outbox, refusals, seen, looking: false })
+    this.state = states.firstState({ queue, refusals, seen, looking: false })
     this.#shown = this.state
     this.#kept = this.state
   }
@@ -87,13 +87,18 @@ export class MeetingSession {
 
   /** Sends what has asked whether it is to be sent. */
   insist(id: string): void {
-    const outbox = box.insisted(this.state.outbox, id, randomId(), states.momentAt(this.state, steadyNow()))
-    this.#update({ ...this.state, outbox })
+    const queue = commandQueue.insisted(
+      this.state.queue,
+      id,
+      randomId(),
+      states.momentAt(this.state, steadyNow()),
+    )
+    this.#update({ ...this.state, queue })
     this.#sendDue()
   }
 
   discard(id: string): void {
-    this.#update({ ...this.state, outbox: box.answered(this.state.outbox, id) })
+    this.#update({ ...this.state, queue: commandQueue.answered(this.state.queue, id) })
   }
 
   dismissRefusal(key: string): void {
@@ -140,9 +145,9 @@ export class MeetingSession {
     this.#connect()
   }
 
-  #stored(): { outbox: Outbox; refusals: readonly Refusal[] } {
+  #stored(): { queue: CommandQueue; refusals: readonly Refusal[] } {
     return {
-      outbox: box.lost(this.#vault.read<Outbox>('outbox', [])),
+      queue: commandQueue.lost(this.#vault.read<CommandQueue>('outbox', [])),
       refusals: this.#vault.read<readonly Refusal[]>('refused', []),
     }
   }
@@ -238,11 +243,11 @@ export class MeetingSession {
     const left = this.#tokens.left + ((now - this.#tokens.at) / 1000) * perSecond
     this.#tokens = { left: Math.min(burst - 2, left), at: now }
     const moment = states.momentAt(this.state, now)
-    const next = box.due(this.state.outbox, moment)
+    const next = commandQueue.due(this.state.queue, moment)
     if (!next || (isLimited && this.#tokens.left < 1)) return
     this.#tokens.left--
     socket.send(JSON.stringify({ ...next.command, id: next.id }))
-    this.#update({ ...this.state, outbox: box.sent(this.state.outbox, next.id, moment) })
+    this.#update({ ...this.state, queue: commandQueue.sent(this.state.queue, next.id, moment) })
   }
 
   #update(state: State): void {
@@ -251,8 +256,7 @@ export class MeetingSession {
     if (state.phase.type !== 'ended') {
       const kept = this.#kept
       this.#kept = state
-      if (state.outbox !== kept.outbox)
-        this.#vault.write('outbox', state.outbox.length > 0 ? state.outbox : null)
+      if (state.queue !== kept.queue) this.#vault.write('outbox', state.queue.length > 0 ? state.queue : null)
       if (state.refusals !== kept.refusals) {
         const written = state.refusals.filter(({ command }) => states.isWritten(command))
         this.#vault.write('refused', written.length > 0 ? written : null)

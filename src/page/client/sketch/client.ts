@@ -51,7 +51,7 @@ export type Keeping = { read: () => string | null; write: (lines: string | null)
  * ends as far as is known here; one append is under way at a time, and whoever was second appends anew after what was
  * first. After a lost connection only what is new is asked for.
  */
-export class SketchSession {
+export class SketchClient {
   sketch: Sketch = {
     phase: 'connecting',
     entries: [],

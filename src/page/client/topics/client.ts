@@ -48,7 +48,7 @@ export function chooseWay(failures: number, worked: ReadonlySet<Way>): Way {
 }
 
 /** The page's side of a feed: one connection at a time, and what has come by it. */
-export class FeedSession {
+export class FeedClient {
   state: State
   readonly #page: string
   readonly #token: string | null

@@ -41,7 +41,7 @@ const maxNews = 200
 const measureMs = 2000
 
 /** What the page knows: who is online, what has happened, and the links of this tab. */
-export class Session {
+export class PresenceClient {
   state: State
   readonly #presence: Presence
   readonly #url: string

@@ -83,7 +83,7 @@ export class Listeners {
     const opened = await this.#open(listener, app, places, this.#options.certificate)
     for (const { server } of opened) {
       this.#servers.push(server)
-      this.#admit(server, listener)
+      this.#limitConnections(server, listener)
       attach(server)
     }
     return opened
@@ -107,7 +107,7 @@ export class Listeners {
     return opened
   }
 
-  #admit(server: AnyServer, listener: ListenerName): void {
+  #limitConnections(server: AnyServer, listener: ListenerName): void {
     const { connectionLimits } = this.#options
     // Of TLS too this is the TCP connection, before its handshake.
     server.on('connection', (socket) => connectionLimits.connected(socket, listener))

@@ -102,17 +102,17 @@ async function play() {
 test('who has all gets nothing but what is said, in the form they asked for', async () => {
   const { take, join } = await play()
   const old = join('Alice')
-  const newer = join('Bob', { ids: true })
+  const v1 = join('Bob', { ids: true })
   await turns()
   assert.deepEqual(old.socket.heard(), ['{"authenticated":true}'])
   assert.match(
-    newer.socket.heard().join(),
+    v1.socket.heard().join(),
     /^\{"authenticated":true,"user":"Bob","room":7,"now":\d+\},\{"live":true\}$/,
   )
   take([line(11), line(12)])
   await turns()
   assert.deepEqual(old.socket.heard(), [bare(11), bare(12)])
-  assert.deepEqual(newer.socket.heard(), [json(11), json(12)])
+  assert.deepEqual(v1.socket.heard(), [json(11), json(12)])
 })
 
 test('who has nearly all gets the rest from memory; who lacks more, page by page', async () => {

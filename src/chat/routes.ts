@@ -18,7 +18,7 @@ export function chatRoutes(deps: ChatRouteDeps): Hono {
   const [check, upgrade] = upgradeRoute(deps, {
     name: 'chat',
     closed: () => (hub() ? null : 'the chat is not served here now'),
-    enter(c) {
+    upgrade(c) {
       const query = parseQuery(c.req.query())
       return (socket) => {
         if (isRejection(query)) {

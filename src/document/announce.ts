@@ -130,10 +130,10 @@ const appendOf = (at: number, data: Buffer): Told => ({
   3: new Message(appendHead(3, at), data),
 })
 
-/** `newer`: the form of version 3, where that is another. */
-function toLive(message: Message, newer = message) {
+/** `v1Message`: the form of version 3, where that is another. */
+function toLive(message: Message, v1Message = message) {
   const { frame: stock, length } = message
-  const v1 = newer === message ? stock : newer.frame
+  const v1 = v1Message === message ? stock : v1Message.frame
   return { to: 'live', stock, v1, long: length > longBytes ? length : undefined } as const
 }
 

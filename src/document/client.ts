@@ -195,7 +195,7 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
   }
 
   /** The room that it joins, and how far it has the document; what it sends waits until it is live. */
-  enter(room: DocumentClientRoom, offset: number): void {
+  attach(room: DocumentClientRoom, offset: number): void {
     this.#room = room
     this.behind = offset
     this.#fragmenter = new Fragmenter(appendHead(this.version, offset), this.longest)

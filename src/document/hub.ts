@@ -45,7 +45,7 @@ export type DocumentHubDeps = {
 }
 
 type QueuedJob =
-  | { type: 'enter'; client: DocumentClient }
+  | { type: 'join'; client: DocumentClient }
   | { type: 'update'; user: string; letters: string; done: () => void; failed: (error: unknown) => void }
 
 const maxWaiting = 20_000
@@ -101,10 +101,10 @@ export class DocumentHub {
   }
 
   /** For a client whose init message has come. */
-  enter(client: DocumentClient): void {
+  join(client: DocumentClient): void {
     if (this.#closed || this.#queue.full) return client.close()
     this.#clients.add(client)
-    this.#queue.push({ type: 'enter', client })
+    this.#queue.push({ type: 'join', client })
   }
 
   /** The connection has ended. */
@@ -193,7 +193,7 @@ export class DocumentHub {
   }
 
   #drop(job: QueuedJob): void {
-    if (job.type === 'enter') job.client.close()
+    if (job.type === 'join') job.client.close()
     else job.failed(new Error('the documents are not served here now'))
   }
 
@@ -205,7 +205,7 @@ export class DocumentHub {
     }
     const clients: DocumentClient[] = []
     for (const job of jobs) {
-      if (job.type !== 'enter' || clients.length === maxAtOnce) break
+      if (job.type !== 'join' || clients.length === maxAtOnce) break
       clients.push(job.client)
     }
     await this.#retention.counted
@@ -244,7 +244,7 @@ export class DocumentHub {
     if (short && authThrottle.lockedMs('token', address) !== null) return client.close()
     if (access.type === 'access') {
       if (short && access.user !== null) authThrottle.proven('token', address)
-      return client.grant(access, () => this.#room(access.document).enter(client))
+      return client.grant(access, () => this.#room(access.document).join(client))
     }
     const fault = access.type === 'fault' ? access : faults.denied
     log({ level: 'info', event: 'documentRefused', document: '', address, request, reason: fault.text })

@@ -122,8 +122,8 @@ export class DocumentRoom implements DocumentClientRoom {
   }
 
   /** `client.init` and what it grants are known. */
-  enter(client: DocumentClient): void {
-    this.#room.alone(() => this.#enter(client)).catch(() => client.close())
+  join(client: DocumentClient): void {
+    this.#room.alone(() => this.#join(client)).catch(() => client.close())
   }
 
   /** Makes the document by `make`, in order with all else; resolves to what that says. */
@@ -200,7 +200,7 @@ export class DocumentRoom implements DocumentClientRoom {
       databaseFailed: notStored,
       // The same is said of each that is refused, with its number.
       notStored: () => undefined,
-      invalidated: (error) => (error instanceof Conflict ? this.#distrust(error) : this.close()),
+      invalidated: (error) => (error instanceof Conflict ? this.#invalidateView(error) : this.close()),
       reloaded: () => undefined,
       fenced: (error) => {
         notStored(error)
@@ -219,7 +219,7 @@ export class DocumentRoom implements DocumentClientRoom {
     return { maxSize, maxTotal, left: counted ? quota.left : Infinity }
   }
 
-  async #enter(client: DocumentClient): Promise<void> {
+  async #join(client: DocumentClient): Promise<void> {
     try {
       const { init } = client
       const opened = await this.#open(client)
@@ -231,7 +231,7 @@ export class DocumentRoom implements DocumentClientRoom {
       const { view, isNew } = opened
       if (this.#replica.subscribers.size === 0) this.#deps.onUse(view.number, true)
       const offset = isNew ? view.length : init.offset
-      client.enter(this, offset)
+      client.attach(this, offset)
       this.#log('documentEntered', client)
       this.#replica.subscribe(client, offset)
     } catch (error) {
@@ -294,7 +294,7 @@ export class DocumentRoom implements DocumentClientRoom {
   }
 
   #cannotRead(client: DocumentClient, error: unknown): void {
-    if (error instanceof Conflict) return this.#distrust(error)
+    if (error instanceof Conflict) return this.#invalidateView(error)
     if (error instanceof BytesMissing) {
       this.#logRead(error)
       return this.dismiss(client, faults.unreadable)
@@ -334,7 +334,7 @@ export class DocumentRoom implements DocumentClientRoom {
   }
 
   /** The stored document is not what it was: it is gone, or somebody else has written to it. */
-  #distrust(error: Conflict): void {
+  #invalidateView(error: Conflict): void {
     if (this.#closed) return
     this.#deps.log({ level: 'warn', event: 'documentDistrusted', reason: error.message })
     if (error instanceof DocumentGone) {

@@ -18,12 +18,12 @@ export function documentRoutes(deps: DocumentRouteDeps): Hono {
   const [check, upgrade] = upgradeRoute(deps, {
     name: 'document',
     closed: () => (hub() ? null : 'the documents are not served here now'),
-    enter: () => (socket) => {
+    upgrade: () => (socket) => {
       const client: DocumentClient = new DocumentClient(socket, {
         ...deps,
         join: (client) => {
           const serving = hub()
-          if (serving) serving.enter(client)
+          if (serving) serving.join(client)
           else client.close()
         },
       })

@@ -25,7 +25,7 @@ export type UpgradeOptions = {
   /** Why nobody can be let in now, in words; null if one can. */
   closed: () => string | null
   /** Called at the request: what it returns takes the connection once that is open. */
-  enter: (context: Context) => (socket: Socket) => SocketHandlers
+  upgrade: (context: Context) => (socket: Socket) => SocketHandlers
   /** Time between two pings, where it is not that of all doors. */
   pingMs?: number
 }
@@ -79,7 +79,7 @@ export function upgradeRoute(
   const upgrade = deps.upgradeWebSocket(
     (c) => {
       const caller = callerOf(c)
-      const opened = door.enter(c)
+      const opened = door.upgrade(c)
       return {
         onOpen(_event, { raw }) {
           if (!(raw instanceof Connection) || raw.readyState !== Connection.OPEN) return

@@ -117,11 +117,11 @@ const said = (id: number): Fact => ({ type: 'said', id })
 
 test('who joins without a fact hears of what comes, in the form they take', async () => {
   const { replica, join, publish } = play()
-  const [old, newer] = [join(null), join(null, 10, 'v1')]
+  const [old, v1] = [join(null), join(null, 10, 'v1')]
   publish(said(11), said(12))
   await turns()
   assert.deepEqual(
-    [old.socket.heard(), newer.socket.heard()],
+    [old.socket.heard(), v1.socket.heard()],
     [
       ['l11', 'l12'],
       ['l11 v1', 'l12 v1'],
@@ -130,7 +130,7 @@ test('who joins without a fact hears of what comes, in the form they take', asyn
   replica.end(old.socket.id, null)
   publish(said(13))
   await turns()
-  assert.deepEqual([old.socket.heard(), newer.socket.heard()], [[], ['l13 v1']])
+  assert.deepEqual([old.socket.heard(), v1.socket.heard()], [[], ['l13 v1']])
 })
 
 test('who lacks little gets it from memory in the same turn; who lacks more, page by page', async () => {

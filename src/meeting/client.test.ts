@@ -5,8 +5,8 @@ import type { Metrics } from '../edge/metrics.ts'
 import { reject } from '../hub/rejection.ts'
 import { Client } from './client.ts'
 
-function play({ newer = false, isIn = true, ratePerSecond = 5 } = {}) {
-  const socket = new RecordingSocket(newer ? 'plenum.v1' : '')
+function play({ isV1 = false, isIn = true, ratePerSecond = 5 } = {}) {
+  const socket = new RecordingSocket(isV1 ? 'plenum.v1' : '')
   const asked: string[] = []
   const time = { now: 0 }
   const client = new Client(socket, {
@@ -80,7 +80,7 @@ test('times of a disconnect are those of the record', (t) => {
 })
 
 test('ends: newer clients get a code, the stock page none, for good or for now', () => {
-  for (const [newer, codes] of [
+  for (const [isV1, codes] of [
     [true, [4000, 1012, 4505]],
     [false, [null, null, null]],
   ] as const) {
@@ -91,7 +91,7 @@ test('ends: newer clients get a code, the stock page none, for good or for now',
     ]
     assert.deepEqual(
       ends.map((end) => {
-        const { client, socket } = play({ newer })
+        const { client, socket } = play({ isV1 })
         end(client)
         assert.equal(client.open, false)
         return socket.endedBy
@@ -102,12 +102,12 @@ test('ends: newer clients get a code, the stock page none, for good or for now',
 })
 
 test('twenty commands at once, then five a second; newer clients are told which one was too fast', () => {
-  for (const newer of [true, false]) {
-    const { socket, asked, send, time } = play({ newer })
+  for (const isV1 of [true, false]) {
+    const { socket, asked, send, time } = play({ isV1 })
     for (let n = 0; n < 21; n++) send(line('hi', `n${n}`))
     assert.equal(asked.length, 20)
     assert.deepEqual(socket.heard(), [
-      newer
+      isV1
         ? '{"type":"error","msg":"You are sending too fast","id":"n20","again":true}'
         : '{"type":"error","msg":"You are sending too fast"}',
     ])
@@ -115,12 +115,12 @@ test('twenty commands at once, then five a second; newer clients are told which 
     send(line('hi', 'early'))
     time.now = 200
     send(line('hi', 'late'))
-    assert.deepEqual(asked.slice(20), [newer ? 'hi late' : 'hi null'])
+    assert.deepEqual(asked.slice(20), [isV1 ? 'hi late' : 'hi null'])
   }
 })
 
 test('what is no text is refused; what is ignored is acknowledged where it has an id', () => {
-  const { client, socket, asked, send } = play({ newer: true })
+  const { client, socket, asked, send } = play({ isV1: true })
   client.frame(Buffer.from([0xc3]), false)
   client.frame(Buffer.from('{"type":"open"}'), true)
   send(line(' '))
@@ -150,7 +150,7 @@ test('who waits for its being decided hears of it once: joined, refused, ended',
 })
 
 test('a rejection is answered with what it says', () => {
-  const { client, socket } = play({ newer: true })
+  const { client, socket } = play({ isV1: true })
   client.reply(reject('Invalid vote'), 'a')
   client.reply(reject('Busy', { again: true }), null)
   assert.deepEqual(socket.heard(), [

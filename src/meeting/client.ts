@@ -18,14 +18,14 @@ import {
   subprotocol,
 } from './protocol.ts'
 import type { Audience } from './rules/announce.ts'
-import type { Command, NewerCommand } from './rules/commands.ts'
+import type { Command, V1Command } from './rules/commands.ts'
 
 export type ClientDeps = { ratePerSecond: () => number; clock: () => number; metrics: Metrics }
 
 /** What a client needs of the room that it is in, or about to join. */
 export type ClientRoom = {
   /** `id`: under which the client wants an answer. */
-  command: (client: Client, command: Command | NewerCommand | Question, id: string | null) => void
+  command: (client: Client, command: Command | V1Command | Question, id: string | null) => void
   ended: (client: Client, how: Ending) => void
   joined: (client: Client, arrival: string) => void
   /** The room has let go of it: by a word, or without one. */
@@ -171,9 +171,9 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     }
     this.#rate ??= new RateLimit(burst, this.#deps.ratePerSecond)
     const isInTime = this.#rate.pass(this.#deps.clock())
-    const newer = this.format === 'v1'
-    if (!isInTime && !newer) return this.reply(tooFast, null)
-    const { id, command } = text === null ? { id: null, command: notText } : parseRequest(text, newer)
+    const isV1 = this.format === 'v1'
+    if (!isInTime && !isV1) return this.reply(tooFast, null)
+    const { id, command } = text === null ? { id: null, command: notText } : parseRequest(text, isV1)
     if (!isInTime) this.reply(tooFast, id)
     else if (command === null) {
       if (id !== null) this.acknowledge(id)

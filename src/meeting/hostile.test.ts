@@ -11,7 +11,7 @@ import { toBase64url } from './ballot/texts.ts'
 import { isQuestion, parseRequest } from './protocol.ts'
 import { type CommandJob, decideRun, type MeetingDecision } from './rules/batch.ts'
 import { factsOf } from './rules/committed.ts'
-import type { Command, NewerCommand } from './rules/commands.ts'
+import type { Command, V1Command } from './rules/commands.ts'
 import { due } from './rules/due.ts'
 import { apply, type Meeting } from './rules/view.ts'
 
@@ -47,7 +47,7 @@ function carryOut(meeting: Meeting, decision: Pick<MeetingDecision, 'write' | 'f
 }
 
 /** Of those who may do it, as somebody else is refused before anything is looked at. */
-function whoMay(command: Command | NewerCommand, random: Random): number {
+function whoMay(command: Command | V1Command, random: Random): number {
   if (command.type !== 'ballot') return random.pick(users)
   const asked = command.command
   if (asked.type === 'drawPaper') return isRejection(asked.paper) ? 1 : asked.paper.member

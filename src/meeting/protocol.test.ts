@@ -257,8 +257,8 @@ test('how connections end: each text for good has a close code from 4500 on, tho
 })
 
 /** What a frame asks for; a rejection as its text. What is wrong in an admin's command stands inside it. */
-function understood(text: string, newer = false): { id: string | null; command: unknown } {
-  const { id, command } = parseRequest(text, newer)
+function understood(text: string, isV1 = false): { id: string | null; command: unknown } {
+  const { id, command } = parseRequest(text, isV1)
   return { id, command: isRejection(command) ? command.text : command }
 }
 const asked = (message: unknown): unknown => understood(JSON.stringify(message)).command
@@ -293,8 +293,8 @@ test('what is no JSON object with a type is refused in words', () => {
     ['{"__proto__":{"type":"open"}}', 'Invalid or no type'],
   ]
   for (const [text, why] of cases)
-    for (const newer of [false, true])
-      assert.deepEqual(understood(text, newer), { id: null, command: why }, text.slice(0, 40))
+    for (const isV1 of [false, true])
+      assert.deepEqual(understood(text, isV1), { id: null, command: why }, text.slice(0, 40))
 })
 
 test('commands without fields: others are ignored, and of a field that is there twice the last one counts', () => {
@@ -479,9 +479,9 @@ test('whatever text comes, it is a command, to be ignored, or refused', () => {
     fc.string({ unit: 'binary' }),
   )
   fc.assert(
-    fc.property(text, fc.boolean(), (text, newer) => {
-      const { id, command } = parseRequest(text, newer)
-      assert.ok(id === null || (newer && /^[\w-]{1,64}$/.test(id)))
+    fc.property(text, fc.boolean(), (text, isV1) => {
+      const { id, command } = parseRequest(text, isV1)
+      assert.ok(id === null || (isV1 && /^[\w-]{1,64}$/.test(id)))
       if (command === null || isRejection(command)) return
       if (command.type === 'say') assert.ok(command.text !== '' && command.text === command.text.trim())
       if (command.type === 'vote') assert.ok(command.answer === null || Number.isSafeInteger(command.answer))

@@ -13,12 +13,12 @@ import type {
   PaperData,
   VotesData,
 } from './assembly/data.ts'
-import { parseDraft, parseNewer, parseVoteFor } from './assembly/protocol.ts'
+import { parseDraft, parseV1, parseVoteFor } from './assembly/protocol.ts'
 import { questionData, shownTally } from './assembly/frames.ts'
 import { whereToVote } from './ballot/state.ts'
 import { mostNames } from './election/marks.ts'
 import { atMost, idField, textField } from './fields.ts'
-import type { Command, NewerCommand } from './rules/commands.ts'
+import type { Command, V1Command } from './rules/commands.ts'
 import type { MessageData } from './rules/facts.ts'
 import { isReserved } from './rules/marks.ts'
 import { choicesIn, foldText, type Poll, type PollDraft, type PollResult, tally } from './rules/poll.ts'
@@ -52,7 +52,7 @@ const Vote = v.object({
 })
 
 /** Of newer clients, which can mark several names in an election. */
-const VoteOfNewer = v.object({
+const V1Vote = v.object({
   ...Vote.entries,
   vote: v.fallback(
     v.nullable(
@@ -142,16 +142,16 @@ export const isQuestion = (command: { type: string }): command is Question =>
   command.type === 'askAbsent' || command.type === 'askPresent' || command.type === 'askMembers'
 
 /** What one frame asks for: a command, or why it is none; null: to be ignored. `id` is the client's, to be answered. */
-export type Request = { id: string | null; command: Command | NewerCommand | Question | Rejection | null }
+export type Request = { id: string | null; command: Command | V1Command | Question | Rejection | null }
 
 /**
  * Parses one text frame of a member (meeting door spec, What the client may say). What is wrong in an admin's command
- * stands inside it, so that others are told first that they may not. `newer`: whether the client speaks `plenum.v1`.
+ * stands inside it, so that others are told first that they may not. `isV1`: whether the client speaks `plenum.v1`.
  */
-export function parseRequest(text: string, newer: boolean): Request {
+export function parseRequest(text: string, isV1: boolean): Request {
   const json = parseObject(text)
   if (isRejection(json)) return { id: null, command: json }
-  if (!newer) return { id: null, command: parseCommand(json, false) }
+  if (!isV1) return { id: null, command: parseCommand(json, false) }
   const parsed = readFields(CommandId, json)
   if (isRejection(parsed)) return { id: null, command: parsed }
   return { id: parsed.id, command: parseCommand(json, true) }
@@ -161,8 +161,8 @@ const unknown = reject('Unknown command')
 
 function parseCommand(
   json: Readonly<Record<string, unknown>>,
-  newer: boolean,
-): Command | NewerCommand | Question | Rejection | null {
+  isV1: boolean,
+): Command | V1Command | Question | Rejection | null {
   const { type } = json
   if (typeof type !== 'string') return reject('Invalid or no type')
   switch (type) {
@@ -172,11 +172,11 @@ function parseCommand(
       return parsed.message === '' ? null : { type: 'say', text: parsed.message }
     }
     case 'vote': {
-      const parsed = readFields(newer ? VoteOfNewer : Vote, json)
+      const parsed = readFields(isV1 ? V1Vote : Vote, json)
       if (isRejection(parsed)) return parsed
-      const named = newer ? readFields(VoteInPoll, json) : { poll: null }
+      const named = isV1 ? readFields(VoteInPoll, json) : { poll: null }
       if (isRejection(named)) return named
-      const whose = newer ? parseVoteFor(json) : {}
+      const whose = isV1 ? parseVoteFor(json) : {}
       if (isRejection(whose)) return whose
       return { type: 'vote', question: parsed.question, poll: named.poll, answer: parsed.vote, ...whose }
     }
@@ -185,23 +185,23 @@ function parseCommand(
     case 'finish':
       return { type: 'finish' }
     case 'newpoll':
-      return { type: 'newPoll', draft: newer ? parseDraft(json, parsePoll) : parsePoll(json) }
+      return { type: 'newPoll', draft: isV1 ? parseDraft(json, parsePoll) : parsePoll(json) }
     case 'abortpoll':
       return { type: 'abortPoll' }
     case 'kick':
       return { type: 'kick', target: readFields(KickFields, json) }
     case 'absent':
-      return newer ? { type: 'askAbsent' } : unknown
+      return isV1 ? { type: 'askAbsent' } : unknown
     case 'present': {
-      const parsed = newer ? readFields(PresentFields, json) : unknown
+      const parsed = isV1 ? readFields(PresentFields, json) : unknown
       return isRejection(parsed) ? parsed : { type: 'askPresent', ...parsed }
     }
     case 'members': {
-      const parsed = newer ? readFields(PresentFields, json) : unknown
+      const parsed = isV1 ? readFields(PresentFields, json) : unknown
       return isRejection(parsed) ? parsed : { type: 'askMembers', search: parsed.search }
     }
     default:
-      return (newer ? parseNewer(type, json) : null) ?? unknown
+      return (isV1 ? parseV1(type, json) : null) ?? unknown
   }
 }
 

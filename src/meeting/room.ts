@@ -24,7 +24,7 @@ import { announcer, type Audience, greetScreen } from './rules/announce.ts'
 import { type Server, serverOf } from './rules/server.ts'
 import type { Credential } from './rules/attendance.ts'
 import type { Answer, CastJob, Job, JoinJob, OpenJob, ScreenJob, Timing } from './rules/batch.ts'
-import type { Command, NewerCommand } from './rules/commands.ts'
+import type { Command, V1Command } from './rules/commands.ts'
 import { aboutOne, hearsOfEach, linesFor } from './rules/crowd.ts'
 import type { Fact, Write } from './rules/facts.ts'
 import { type Meeting, siteFingerprint } from './rules/view.ts'
@@ -176,7 +176,7 @@ export class MeetingRoom implements ClientRoom {
     this.#room.push({ type: 'ended', subscriber, member, how })
   }
 
-  command(client: Client, command: Command | NewerCommand | Question, id: string | null): void {
+  command(client: Client, command: Command | V1Command | Question, id: string | null): void {
     // As if it had come after the end: nobody was told that it was heard.
     if (this.#room.draining) return
     if (client.isScreen) return client.reply(notPermitted, id)

@@ -24,7 +24,7 @@ export function meetingRoutes(deps: MeetingRouteDeps): Hono {
     ...upgradeRoute(deps, {
       name: 'meeting',
       closed: () => (hub() ? null : 'the meetings are not served here now'),
-      enter(c) {
+      upgrade(c) {
         const { meeting, key, rest } = c.req.param() as Record<'meeting' | 'key' | 'rest', string>
         const isScreen = rest.startsWith(screen)
         const first = isScreen ? rest.slice(screen.length) : rest

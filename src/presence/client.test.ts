@@ -11,7 +11,7 @@ test('who says nothing stays away, and who cannot be let in in time is to come a
   const open = (): { socket: RecordingSocket; client: Client } => {
     const socket = new RecordingSocket('plenum.v1')
     const deps = {
-      hub: { enter: nothing, command: nothing, left: nothing },
+      hub: { join: nothing, command: nothing, left: nothing },
       metrics: { rejected: nothing } as unknown as Metrics,
       clock: () => 0,
       ratePerSecond: () => 5,

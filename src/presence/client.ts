@@ -14,7 +14,7 @@ export type ClientCommand = Exclude<Command, Hello | { type: 'leave' } | { type:
 /** What a connection needs of the hub. */
 export type ClientHub = Readonly<{
   /** Lets it in by `welcome`, or ends it. None of these throws. */
-  enter: (client: Client, hello: Hello) => void
+  join: (client: Client, hello: Hello) => void
   command: (client: Client, endpoint: Endpoint, id: string | null, command: ClientCommand) => void
   left: (client: Client, endpoint: Endpoint | null, why: Why) => void
 }>
@@ -77,7 +77,7 @@ export class Client implements PresenceClient, Watcher {
     if (!this.#greeted) {
       if (isRejection(command) || command.type !== 'hello') return this.end('unreadable')
       this.#greeted = true
-      return this.#deps.hub.enter(this, command)
+      return this.#deps.hub.join(this, command)
     }
     if (this.#early) {
       this.#earlyLength += JSON.stringify(command).length

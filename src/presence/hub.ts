@@ -75,7 +75,7 @@ export class PresenceHub {
     this.#log = deps.node.log
     this.#arrivals = new Arrivals(deps.endpoints, deps.node)
     this.#asClient = {
-      enter: (client, hello) => this.#guard(() => this.#enter(client, hello)),
+      join: (client, hello) => this.#guard(() => this.#join(client, hello)),
       command: (client, endpoint, id, command) => deps.requests.do(client, endpoint, id, command),
       left: (client, endpoint, why) => this.#left(client, endpoint, why),
     }
@@ -134,7 +134,7 @@ export class PresenceHub {
     )
   }
 
-  async #enter(client: Client, hello: Hello): Promise<void> {
+  async #join(client: Client, hello: Hello): Promise<void> {
     let identity: Identity | null
     try {
       identity = await this.#deps.access.identify(hello, client.visit)
@@ -151,11 +151,11 @@ export class PresenceHub {
     const resumed = hello.resume && this.#resume(client, identity, hello.resume)
     // It may have another token than before.
     if (resumed) await this.#deps.links.endForbidden(resumed).catch(this.#deps.onFailed)
-    else await this.#admit(client, identity, hello.resume)
+    else await this.#joinAs(client, identity, hello.resume)
     if (client.open && hello.watch.length > 0) this.#deps.requests.watch(client, identity, null, hello.watch)
   }
 
-  async #admit(client: Client, identity: Identity, resume: Hello['resume']): Promise<void> {
+  async #joinAs(client: Client, identity: Identity, resume: Hello['resume']): Promise<void> {
     const refusal = this.#arrivals.refusal(identity)
     if (refusal) {
       this.#deps.node.metrics.counted('presence_refused', { reason: refusal })
@@ -166,7 +166,7 @@ export class PresenceHub {
     const endpoint = new Endpoint(newSid(this.#deps.network.number), identity, client.socket.remote)
     this.#arrivals.coming.add(endpoint)
     try {
-      await this.#letIn(client, endpoint, resume)
+      await this.#attach(client, endpoint, resume)
     } catch (error) {
       // Else they would be online for ever.
       this.#remove(endpoint, 'lost')
@@ -177,7 +177,7 @@ export class PresenceHub {
     }
   }
 
-  async #letIn(client: Client, endpoint: Endpoint, resume: Hello['resume']): Promise<void> {
+  async #attach(client: Client, endpoint: Endpoint, resume: Hello['resume']): Promise<void> {
     const { identity } = endpoint
     // It may have been greeted where it was.
     const former = resume && this.#formerNode(resume.key)
@@ -193,7 +193,7 @@ export class PresenceHub {
     }
     let number: number
     try {
-      number = await this.#deps.links.enter(endpoint)
+      number = await this.#deps.links.register(endpoint)
     } catch (error) {
       this.#remove(endpoint, 'lost')
       return this.#unavailable(client, error)

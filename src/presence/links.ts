@@ -6,7 +6,7 @@ import { type Endpoint, type Endpoints, nodeOfSid, type Target } from './endpoin
 import type { Network } from './network.ts'
 import {
   disconnect,
-  enterLinks,
+  registerLinks,
   findEnded,
   type Link,
   maxTogether,
@@ -76,13 +76,13 @@ export class Links {
   constructor(sql: Sql, endpoints: Endpoints, network: Network<LinkMessage | CrowdMessage>) {
     this.#sql = sql
     this.#crowds = new Batcher((parties) => this.#findCrowds(parties))
-    this.#entries = new Batcher((keys) => enterLinks(sql, keys), maxTogether)
+    this.#entries = new Batcher((keys) => registerLinks(sql, keys), maxTogether)
     this.#endpoints = endpoints
     this.#network = network
   }
 
   /** For a connection that others can see by now: finds its links, and returns its number. Rejects as the database does. */
-  async enter(endpoint: Endpoint): Promise<number> {
+  async register(endpoint: Endpoint): Promise<number> {
     const { number, links } = await this.#entries.ask(endpoint.identity)
     await Promise.all(
       links

@@ -29,7 +29,7 @@ export type RequestsDeps = Readonly<{
 }>
 
 /** Whom somebody is to be linked with, and by what that one knows them. */
-type Wish = Readonly<{ other: Party; info: unknown }>
+type LinkTarget = Readonly<{ other: Party; info: unknown }>
 
 /** Links that one person may ask for at once, and a minute. */
 const newLinks = { burst: 20, perMinute: 20 }
@@ -136,9 +136,9 @@ export class Requests {
     const rate = this.#linkRates.get(name) ?? new RateLimit(newLinks.burst, () => newLinks.perMinute / 60)
     this.#linkRates.set(name, rate)
     if (!rate.pass(clock())) return refuse('LIMIT')
-    const wish = await this.#decide(endpoint, query)
-    if (typeof wish === 'string') return refuse(wish)
-    const { other, info } = wish
+    const target = await this.#decide(endpoint, query)
+    if (typeof target === 'string') return refuse(target)
+    const { other, info } = target
     // People are linked with people, and devices with devices.
     const own = { user, client: other.client === null ? null : device }
     if (own.user === other.user && own.client === other.client) return refuse('DENIED')
@@ -151,7 +151,7 @@ export class Requests {
   }
 
   /** With whom this is to be a link: the application says it, or the rights of who asks. */
-  async #decide({ identity, sid }: Endpoint, query: unknown): Promise<Wish | LinkError> {
+  async #decide({ identity, sid }: Endpoint, query: unknown): Promise<LinkTarget | LinkError> {
     const { hooks, config } = this.#deps
     const { domain, user, client, domestic, links: allowed } = identity
     const url = config.hooks.peer

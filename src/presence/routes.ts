@@ -25,9 +25,9 @@ export function presenceRoutes(deps: ApiDeps): Hono {
     name: 'presence',
     pingMs: config.pingMs,
     closed,
-    enter(c) {
+    upgrade(c) {
       const visit = visitOf(c, deps)
-      return (socket) => enter(socket, visit, service())
+      return (socket) => openClient(socket, visit, service())
     },
   })
   app.get(presencePath, check, upgrade)
@@ -38,7 +38,7 @@ export function presenceRoutes(deps: ApiDeps): Hono {
   return app
 }
 
-function enter(socket: Socket, visit: Visit, service: PresenceService | null): SocketHandlers {
+function openClient(socket: Socket, visit: Visit, service: PresenceService | null): SocketHandlers {
   if (!service || socket.protocol !== subprotocol) {
     v1Wire.end(socket, service ? 'unreadable' : 'stopping')
     return { frame: () => undefined, ended: () => undefined }

@@ -59,10 +59,10 @@ test('who wants the same is one audience, found once by whatever matches, and go
     { text: '', end: 'prefix' },
     { text: 'a.*', end: 'exact' },
   ]
-  const first = audiences.enter(patterns)
-  const second = audiences.enter([...patterns].reverse())
+  const first = audiences.join(patterns)
+  const second = audiences.join([...patterns].reverse())
   assert.equal(first, second)
-  const other = audiences.enter(patterns.slice(0, 1))
+  const other = audiences.join(patterns.slice(0, 1))
   const found: Audience<string>[] = []
   audiences.match('a.b', (audience) => found.push(audience))
   assert.deepEqual(new Set(found), new Set([first, other]))

@@ -44,7 +44,7 @@ export class Audiences<Member> {
   }
 
   /** The audience of these patterns, no two of which are the same. `leave` is to be called as often as this. */
-  enter(patterns: readonly Pattern[]): Audience<Member> {
+  join(patterns: readonly Pattern[]): Audience<Member> {
     const wanted = patterns.map((pattern) => this.#want(pattern))
     // Ids are short, where patterns may have 50 KB.
     const key = wanted

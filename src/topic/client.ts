@@ -64,11 +64,11 @@ export class TopicClient implements SocketHandlers {
     this.#socket = socket
     this.#deps = deps
     this.#rights = rights
-    const isNewer = socket.protocol === subprotocol
-    this.#reader = new Reader(isNewer ? 'v1' : 'old', socket, rights.read)
+    const isV1 = socket.protocol === subprotocol
+    this.#reader = new Reader(isV1 ? 'v1' : 'old', socket, rights.read)
     this.#watchExpiry()
     deps.topics.join(this.#reader)
-    if (isNewer) this.#welcome()
+    if (isV1) this.#welcome()
   }
 
   frame(data: Buffer, isBinary: boolean): void {

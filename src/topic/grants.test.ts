@@ -7,7 +7,7 @@ import type { Pattern } from './pattern.ts'
 test('a token that allows a thousand topics costs no more than what one can have of them', () => {
   let looks = 0
   const held = Array.from({ length: maxPatterns }, (_, n) => {
-    const wish = patternOf(`${'*.'.repeat(n % 10)}#`)
+    const requested = patternOf(`${'*.'.repeat(n % 10)}#`)
     const pattern: Pattern = {
       text: `old${n}`,
       get end() {
@@ -15,7 +15,7 @@ test('a token that allows a thousand topics costs no more than what one can have
         return 'any' as const
       },
     }
-    return { wish, pattern, since: n }
+    return { requested, pattern, since: n }
   })
   const allowed = Array.from({ length: 1000 }, (_, n) => patternOf(`${'a.'.repeat(10)}new${n}`))
   const grants = grantAnew(held, allowed, 7)

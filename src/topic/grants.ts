@@ -4,7 +4,7 @@ import { contains, narrow, type Pattern, patternKey, patternText } from './patte
 /** A pattern that a reader gets. */
 export type Grant = {
   /** What it has asked for, which may be wider. */
-  readonly wish: Pattern
+  readonly requested: Pattern
   readonly pattern: Pattern
   /** It has got, or will have, all that came after this position. */
   readonly since: number
@@ -18,12 +18,12 @@ const tooMany = (name: string): Rejection =>
 type Granted = Readonly<{ grants: readonly Grant[]; refused: readonly Rejection[] }>
 
 /**
- * What a reader that has `held` gets when it asks for `wishes` besides. `allowed`: what it may read, null is everything. `hasRoomFor`:
+ * What a reader that has `held` gets when it asks for `requests` besides. `allowed`: what it may read, null is everything. `hasRoomFor`:
  * whether one pattern more can be looked for.
  */
 export function grant(
   held: readonly Grant[],
-  wishes: readonly Pattern[],
+  requests: readonly Pattern[],
   options: Readonly<{
     allowed: readonly Pattern[] | null
     since: number
@@ -33,15 +33,15 @@ export function grant(
   const { allowed, since, hasRoomFor } = options
   const grants = new Map(held.map((grant) => [keyOf(grant), grant]))
   const refused: Rejection[] = []
-  for (const wish of wishes) {
-    const patterns = allowed ? narrow(wish, allowed) : [wish]
-    const name = JSON.stringify(patternText(wish))
+  for (const requested of requests) {
+    const patterns = allowed ? narrow(requested, allowed) : [requested]
+    const name = JSON.stringify(patternText(requested))
     if (patterns.length === 0) refused.push(reject(`You may not read ${name}`))
     else if (patterns.length > maxPatterns) refused.push(tooMany(name))
     else if (!patterns.every(hasRoomFor))
       refused.push(reject(`There is no room for ${name}: too many patterns are wanted here`, { again: true }))
     else {
-      const added = patterns.map((pattern) => ({ wish, pattern, since }))
+      const added = patterns.map((pattern) => ({ requested, pattern, since }))
       const isTooMany = grants.size + added.filter((grant) => !grants.has(keyOf(grant))).length > maxPatterns
       if (isTooMany) refused.push(tooMany(name))
       else
@@ -60,22 +60,22 @@ export function grantAnew(
   allowed: readonly Pattern[] | null,
   now: number,
 ): readonly Grant[] {
-  const wishes = new Map(held.map(({ wish }) => [patternKey(wish), wish]))
+  const requests = new Map(held.map(({ requested }) => [patternKey(requested), requested]))
   const grants: Grant[] = []
-  for (const wish of wishes.values())
-    for (const pattern of allowed ? narrow(wish, allowed) : [wish]) {
+  for (const requested of requests.values())
+    for (const pattern of allowed ? narrow(requested, allowed) : [requested]) {
       // Each is compared with all that was held: a token may have a thousand for each wish.
       if (grants.length === maxPatterns) return grants
       const had = held.filter((grant) => contains(grant.pattern, pattern)).map(({ since }) => since)
-      grants.push({ wish, pattern, since: Math.min(now, ...had) })
+      grants.push({ requested, pattern, since: Math.min(now, ...had) })
     }
   return grants
 }
 
 /** What is left when a reader wants some patterns no more. */
-export function revoke(held: readonly Grant[], wishes: readonly Pattern[]): readonly Grant[] {
-  const gone = new Set(wishes.map(patternKey))
-  return held.filter(({ wish }) => !gone.has(patternKey(wish)))
+export function revoke(held: readonly Grant[], requests: readonly Pattern[]): readonly Grant[] {
+  const gone = new Set(requests.map(patternKey))
+  return held.filter(({ requested }) => !gone.has(patternKey(requested)))
 }
 
 /** The patterns, each once. */
@@ -84,4 +84,4 @@ export const patternsOf = (grants: readonly Grant[]): readonly Pattern[] =>
     ? grants.map(({ pattern }) => pattern)
     : Array.from(new Map(grants.map(({ pattern }) => [patternKey(pattern), pattern])).values())
 
-const keyOf = ({ wish, pattern }: Grant): string => `${patternKey(wish)}\0${patternKey(pattern)}`
+const keyOf = ({ requested, pattern }: Grant): string => `${patternKey(requested)}\0${patternKey(pattern)}`

@@ -10,7 +10,7 @@ import type { SourceMessage } from './source.ts'
 type Said = { topic: string; body: number }
 
 /** What somebody wants from the message with this index on, and up to another one. */
-type Wish = { pattern: Pattern; from: number; to: number }
+type SubscribeRequest = { pattern: Pattern; from: number; to: number }
 
 test('whatever readers ask for, and however they read, they get all of it, once', async () => {
   let cut = 0
@@ -26,7 +26,7 @@ test('whatever readers ask for, and however they read, they get all of it, once'
     const patterns = ['#', 'a.#', 'a.*', '*.x', 'a.x', 'prefix:a.', 'b.>', 'b']
     type Session = {
       client: Client
-      wishes: Wish[]
+      requests: SubscribeRequest[]
       hasGap: boolean
       hasRevoked: boolean
       got: Map<number, number>
@@ -37,7 +37,7 @@ test('whatever readers ask for, and however they read, they get all of it, once'
     const begin = (): Session => {
       const session = {
         client: new Client(hub),
-        wishes: [],
+        requests: [],
         hasGap: false,
         hasRevoked: false,
         got: new Map(),
@@ -62,7 +62,7 @@ test('whatever readers ask for, and however they read, they get all of it, once'
         if (replay === 'gap') gaps++
         if (replay === 'exact') exact++
         session.hasGap ||= replay === 'gap'
-        session.wishes.push({ pattern, from: after?.at ?? said.length, to: Infinity })
+        session.requests.push({ pattern, from: after?.at ?? said.length, to: Infinity })
       })
     }
     for (let step = 0; step < 300; step++) {
@@ -86,9 +86,9 @@ test('whatever readers ask for, and however they read, they get all of it, once'
         const pattern = patternOf(random.pick(patterns))
         session.hasRevoked = true
         hub.unsubscribe(client.reader, [pattern], () => {
-          for (const wish of session.wishes)
-            if (wish.pattern.text === pattern.text && wish.pattern.end === pattern.end)
-              wish.to = Math.min(wish.to, said.length)
+          for (const requested of session.requests)
+            if (requested.pattern.text === pattern.text && requested.pattern.end === pattern.end)
+              requested.to = Math.min(requested.to, said.length)
         })
       } else if (dice < 0.8) client.socket.isSlow = true
       else if (dice < 0.9) client.socket.read()
@@ -99,9 +99,9 @@ test('whatever readers ask for, and however they read, they get all of it, once'
     await settled()
     for (const session of sessions) {
       read(session)
-      const { client, wishes, got, hasGap } = session
+      const { client, requests, got, hasGap } = session
       const wanted = said.filter(({ topic, body }) =>
-        wishes.some(({ pattern, from, to }) => body >= from && body < to && matches(pattern, topic)),
+        requests.some(({ pattern, from, to }) => body >= from && body < to && matches(pattern, topic)),
       )
       const expected = new Set(wanted.map(({ body }) => body))
       for (const body of got.keys()) assert.ok(expected.has(body), `seed ${seed}: ${body} was not asked for`)

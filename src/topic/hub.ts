@@ -134,20 +134,24 @@ export class TopicHub implements Topics {
 
   subscribe(
     reader: Reader,
-    wishes: readonly Pattern[],
+    requests: readonly Pattern[],
     after: string | null,
     answer: (subscribed: Subscribed) => void,
   ): void {
-    if (!this.#isCaughtUp(reader, () => this.subscribe(reader, wishes, after, answer))) return
-    if (after !== null) return this.#resume(reader, wishes, after, answer)
-    const { grants, refused } = this.#grant(reader, wishes, reader.upTo)
+    if (!this.#isCaughtUp(reader, () => this.subscribe(reader, requests, after, answer))) return
+    if (after !== null) return this.#resume(reader, requests, after, answer)
+    const { grants, refused } = this.#grant(reader, requests, reader.upTo)
     answer({ patterns: patternsOf(grants), refused, replay: 'live' })
     this.#become(reader, grants)
   }
 
-  unsubscribe(reader: Reader, wishes: readonly Pattern[], answer: (left: readonly Pattern[]) => void): void {
-    if (!this.#isCaughtUp(reader, () => this.unsubscribe(reader, wishes, answer))) return
-    this.#become(reader, revoke(reader.grants, wishes))
+  unsubscribe(
+    reader: Reader,
+    requests: readonly Pattern[],
+    answer: (left: readonly Pattern[]) => void,
+  ): void {
+    if (!this.#isCaughtUp(reader, () => this.unsubscribe(reader, requests, answer))) return
+    this.#become(reader, revoke(reader.grants, requests))
     answer(patternsOf(reader.grants))
   }
 
@@ -254,9 +258,9 @@ export class TopicHub implements Topics {
     for (const command of waiting) command()
   }
 
-  #grant(reader: Reader, wishes: readonly Pattern[], since: number): ReturnType<typeof grant> {
+  #grant(reader: Reader, requests: readonly Pattern[], since: number): ReturnType<typeof grant> {
     const hasRoomFor = (pattern: Pattern): boolean => this.#audiences.hasRoomFor(pattern)
-    return grant(reader.grants, wishes, { allowed: reader.allowed, since, hasRoomFor })
+    return grant(reader.grants, requests, { allowed: reader.allowed, since, hasRoomFor })
   }
 
   /** It gets this from now on. */
@@ -264,7 +268,7 @@ export class TopicHub implements Topics {
     const { audience: old } = reader
     const patterns = patternsOf(grants)
     reader.grants = grants
-    reader.audience = patterns.length > 0 ? this.#audiences.enter(patterns) : null
+    reader.audience = patterns.length > 0 ? this.#audiences.join(patterns) : null
     old?.members.delete(reader)
     if (old) this.#audiences.leave(old)
     if (!reader.recovery) reader.audience?.members.add(reader)
@@ -273,31 +277,31 @@ export class TopicHub implements Topics {
   /** Finds out what a reader lacks, when it is its turn: to look through all that there is takes time. */
   #resume(
     reader: Reader,
-    wishes: readonly Pattern[],
+    requests: readonly Pattern[],
     after: string,
     answer: (subscribed: Subscribed) => void,
   ): void {
     reader.recovery = { ...allThatComes, movedAt: this.#deps.clock(), waiting: [] }
     reader.audience?.members.delete(reader)
-    this.#recoveries.add(this.#begin(reader, wishes, after, answer))
+    this.#recoveries.add(this.#begin(reader, requests, after, answer))
   }
 
   *#begin(
     reader: Reader,
-    wishes: readonly Pattern[],
+    requests: readonly Pattern[],
     after: string,
     answer: (subscribed: Subscribed) => void,
   ): Generator<undefined, void> {
     if (!reader.open) return
-    const asked = new Set(wishes)
+    const asked = new Set(requests)
     const freshOf = (grants: readonly Grant[]): readonly Pattern[] =>
-      patternsOf(grants.filter(({ wish }) => asked.has(wish)))
-    const wanted = matcherOf(freshOf(this.#grant(reader, wishes, reader.upTo).grants))
+      patternsOf(grants.filter(({ requested }) => asked.has(requested)))
+    const wanted = matcherOf(freshOf(this.#grant(reader, requests, reader.upTo).grants))
     const { from, replay } = yield* this.#timeline.place(after, wanted)
     // Meanwhile it may have left, or shown another token.
     if (!reader.open) return
     const { upTo, grants: old } = reader
-    const { grants, refused } = this.#grant(reader, wishes, from ?? upTo)
+    const { grants, refused } = this.#grant(reader, requests, from ?? upTo)
     const fresh = freshOf(grants)
     this.#replays[replay]++
     answer({ patterns: patternsOf(grants), refused, replay })

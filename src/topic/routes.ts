@@ -49,9 +49,9 @@ function websocketRoute(deps: TopicRouteDeps): Handlers {
   const [check, upgrade] = upgradeRoute(deps, {
     name: 'topic',
     closed: () => (service()?.isStarting === false ? null : notHere),
-    enter(c) {
+    upgrade(c) {
       const own = rights.get(c.req.raw) ?? null
-      return (socket) => enter(socket, own, deps, clientDeps)
+      return (socket) => openClient(socket, own, deps, clientDeps)
     },
   })
 
@@ -67,11 +67,11 @@ function websocketRoute(deps: TopicRouteDeps): Handlers {
       await waits(c, deps, patience)
       return response
     },
-    async function admit(c, next) {
+    async function authorize(c, next) {
       const found = (await service()?.access.rightsOf(tokenOf(c))) ?? null
-      const isNewer = c.req.header('sec-websocket-protocol') === subprotocol
+      const isV1 = c.req.header('sec-websocket-protocol') === subprotocol
       // Newer clients are told by a close code, and may still show a token.
-      if (!isNewer && (found === null || found.read?.length === 0)) {
+      if (!isV1 && (found === null || found.read?.length === 0)) {
         countRefusal(deps, 'token')
         await waits(c, deps, patience)
         return answer(c, 401, tokenWanted)
@@ -98,7 +98,7 @@ function sharedDeps(deps: TopicRouteDeps): (serving: TopicService) => TopicClien
   }
 }
 
-function enter(
+function openClient(
   socket: Socket,
   rights: Rights | null,
   deps: TopicRouteDeps,

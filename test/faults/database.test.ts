@@ -467,11 +467,11 @@ suite('faults of the database', { concurrency: 4 }, () => {
       t.after(goOn)
       const fixture = await openServerFixture(t, { grace: 2 })
       const { sql, url } = fixture.db
-      const forwarder = await openTcpProxy(Number(new URL(url).port))
-      t.after(() => forwarder.close())
+      const proxy = await openTcpProxy(Number(new URL(url).port))
+      t.after(() => proxy.close())
       // Else a write would not wait in the database for long enough to be caught there.
       const database = urlWith(url, {
-        port: forwarder.port,
+        port: proxy.port,
         parameters: { lock_timeout: '0', ...parameters },
       })
       const plenum = await fixture.start({ database })
@@ -485,7 +485,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
         plenum,
         meeting,
         members,
-        cut: () => forwarder.cut(),
+        cut: () => proxy.cut(),
         /** Has the database read nothing of what is sent to it. */
         haltSessions: async (): Promise<void> => {
           halted.push(...(await workingSessions(sql)))

@@ -40,7 +40,7 @@ test('patterns that take long to look at, and come and go', async () => {
 })
 
 test('to catch up with all that is kept, of 100,000 topics', async () => {
-  const client = await TopicClient.newer(plenum)
+  const client = await TopicClient.v1(plenum)
   const after = client.frames[0]?.data?.cursor
   const publisher = await TopicClient.old(plenum)
   for (let batch = 0; batch < 100; batch++) {

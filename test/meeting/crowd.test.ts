@@ -4,7 +4,7 @@ import type { Member } from '../support/meeting-client.ts'
 import { gather, type MeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
-const newer = { protocols: ['plenum.v1'] }
+const v1 = { protocols: ['plenum.v1'] }
 
 /** Whatever a question says, that it is asked is for everybody. */
 const asked = 'Is it as Ada voted in May?'
@@ -32,7 +32,7 @@ test('in a crowd arrivals, departures and votes of members are told to admins al
   await settle(chair, second, third)
   assert.deepEqual(seenBy(second, meeting), ['0', '1', '2'], 'three are no crowd')
 
-  const fourth = await meeting.connect(3, newer)
+  const fourth = await meeting.connect(3, v1)
   await settle(chair, second, third, fourth)
   assert.deepEqual(seenBy(chair, meeting), ['0', '1', '2', '3'])
   assert.deepEqual(seenBy(second, meeting), ['0'], 'admins, and who has spoken')
@@ -66,7 +66,7 @@ test('in a crowd arrivals, departures and votes of members are told to admins al
   assert.ok(general.length < later.length - 4)
   assert.deepEqual(toldTo(second).slice(-general.length), general)
   // From memory, and from the database: whoever comes anew gets no more than those who are there.
-  const [sixth, seventh] = [await meeting.connect(5, newer), await meeting.connect(6, { first: 1 })]
+  const [sixth, seventh] = [await meeting.connect(5, v1), await meeting.connect(6, { first: 1 })]
   for (const late of [sixth, seventh]) {
     await settle(chair, late)
     assert.deepEqual(late.texts().filter(isPersonal), [])

@@ -9,7 +9,7 @@ import { gather, shown } from '../support/meeting-fixture.ts'
 import { checkerOf, draw, post, secretPollOf, secretRules } from '../support/secret-vote.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
-const newer = { protocols: ['plenum.v1'] }
+const v1 = { protocols: ['plenum.v1'] }
 const names = ['Ann', 'Ben', 'Cy', 'Dan', 'Eve']
 const board = {
   ...{ type: 'newpoll', kind: 'election', question: 'The board?', answers: names, minutes: 5 },
@@ -36,7 +36,7 @@ test('three of five are elected: a crash, equal votes for the last seat, a hidde
   const target = { socketUrl: (path: string) => plenum.socketUrl(path) }
   const meeting = await gather(sql, target, 7, { allowrejoin: true })
   await enroll(sql, meeting, [0, 1, 2, 3, 4, 5])
-  const enterAll = () => Promise.all([0, 1, 2, 3, 4, 5].map((index) => meeting.enter(index, newer)))
+  const enterAll = () => Promise.all([0, 1, 2, 3, 4, 5].map((index) => meeting.enter(index, v1)))
   let members = await enterAll()
   const stock = await meeting.enter(6)
   const chairOf = ([chair]: Member[]): Member => chair ?? assert.fail()
@@ -176,14 +176,14 @@ test('three of five are elected: a crash, equal votes for the last seat, a hidde
   // The record has all three, as does whoever comes after a restart.
   await plenum.kill()
   plenum = await fixture.restart(plenum)
-  const back = await meeting.enter(1, newer)
+  const back = await meeting.enter(1, v1)
   const { result } = (await back.next('welcome')).data
   assert.deepEqual((result as unknown as Ended | null)?.outcome, third.outcome)
   const page = await plenum.get(`/meeting/${meeting.id}/${meeting.key(1)}/record`)
   assert.match(page.body, /Elected by lot: Dan, by 3 of 6 \(50\.0 %\)/)
 
   // So have the minutes, and whoever checks them counts the same.
-  assert.equal(await ask(await meeting.enter(0, newer), { type: 'finish' }), 'done')
+  assert.equal(await ask(await meeting.enter(0, v1), { type: 'finish' }), 'done')
   const minutes = await plenum.get(`/meeting/${meeting.id}/${meeting.key(1)}/minutes.json`)
   const checks = await checkMinutes(JSON.parse(minutes.body) as object, null)
   assert.deepEqual(

@@ -7,7 +7,7 @@ import { gather } from '../support/meeting-fixture.ts'
 import { Random } from '../support/random.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
-const newer = { protocols: ['plenum.v1'] }
+const v1 = { protocols: ['plenum.v1'] }
 const called = { mode: 'called', quietFirst: true, seconds: { speak: 60 } } as const
 const kinds = ['speak', 'speak', 'speak', 'order', 'reply', 'question'] as const
 const seed = 20260101
@@ -32,7 +32,7 @@ test('fifty people see the same list at all times, also after a crash', async (t
   })
   const indexes = meeting.members.map((_, index) => index)
   await enroll(sql, meeting, indexes)
-  const enterAll = () => Promise.all(indexes.slice(0, 50).map((index) => meeting.enter(index, newer)))
+  const enterAll = () => Promise.all(indexes.slice(0, 50).map((index) => meeting.enter(index, v1)))
   let people = await enterAll()
   const [chair, ben] = people as [Member, Member]
   const stock = await meeting.enter(50)

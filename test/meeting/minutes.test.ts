@@ -9,7 +9,7 @@ import { gather } from '../support/meeting-fixture.ts'
 import { runPlenum } from '../support/server.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
-const newer = { protocols: ['plenum.v1'] }
+const v1 = { protocols: ['plenum.v1'] }
 
 test('an assembly has its record sealed and its minutes signed, through a crash and a second opening', async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'plenum-test-'))
@@ -21,7 +21,7 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
   let plenum = await fixture.start()
   const meeting = await gather(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 4, { allowrejoin: true })
   await enroll(sql, meeting, [0, 1, 2, 3])
-  const chair = await meeting.enter(0, newer)
+  const chair = await meeting.enter(0, v1)
   const stock = await meeting.enter(1)
   assert.equal(await ask(chair, { type: 'rules', rules: houseRules }), 'done')
   assert.equal(await ask(chair, { type: 'open' }), 'done')
@@ -42,7 +42,7 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
     sql`update membership_meetingmessagelog set message = ${text} where id = ${last.id}`
   await change('Carried: 2 of 2')
   plenum = await fixture.restart(plenum)
-  const again = await meeting.enter(0, newer)
+  const again = await meeting.enter(0, v1)
   await again.line(`The record does not match its digest of line ${seal.line}`)
   await plenum.logged(({ event }) => event === 'recordChanged')
   const read = async (name: string, index = 1): Promise<string> => {

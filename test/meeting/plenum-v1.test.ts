@@ -12,7 +12,7 @@ import type { Plenum } from '../support/server.ts'
 import { slowness } from '../support/patience.ts'
 import { until } from '../support/until.ts'
 
-const newer = { protocols: ['plenum.v1'] }
+const v1 = { protocols: ['plenum.v1'] }
 const open = { state: 1, allowrejoin: true } as const
 const draft = { type: 'newpoll', question: 'Shall we?', answers: ['yes', 'no'], minutes: 5 }
 const unavailable = 'The meeting database is not available, please try again'
@@ -69,7 +69,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
       await plainWith(plenum, meeting, protocols)
     const stock = await meeting.enter(1)
     assert.equal(stock.ws.protocol, '')
-    const chair = await meeting.enter(0, newer)
+    const chair = await meeting.enter(0, v1)
     await ask(chair, 'a', { type: 'open' })
     await ask(chair, 'b', draft)
     await ask(chair, 'c', { type: 'abortpoll' })
@@ -93,7 +93,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const { sql } = fixture.db
     const meeting = await gather(sql, plenum, 2, open)
     const before = Date.now()
-    const chair = await meeting.enter(0, newer)
+    const chair = await meeting.enter(0, v1)
     const { data: welcome } = await chair.next('welcome')
     const { now, ...others } = welcome
     assert.ok(before - 1000 <= now && now <= Date.now() + 1000)
@@ -123,10 +123,10 @@ suite('plenum.v1', { concurrency: 4 }, () => {
       chair.frames.slice(0, 5).map(({ type }) => type),
       ['welcome', 'users', 'status', 'poll', 'messages'],
     )
-    const guest = await meeting.enter(1, newer)
+    const guest = await meeting.enter(1, v1)
     await ask(chair, 'p', draft)
     await ask(guest, 'v', { type: 'vote', question: draft.question, vote: 1 })
-    const back = await meeting.enter(1, newer)
+    const back = await meeting.enter(1, v1)
     assert.equal((await back.next('welcome')).data.vote, 1)
     assert.deepEqual(await back.next('welcome', () => true, 10).catch(() => null), null)
   })
@@ -136,8 +136,8 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const plenum = await fixture.start()
     const { sql } = fixture.db
     const meeting = await gather(sql, plenum, 3, { admins: 2 })
-    const chair = await meeting.enter(0, newer)
-    const watcher = await meeting.enter(2, newer)
+    const chair = await meeting.enter(0, v1)
+    const watcher = await meeting.enter(2, v1)
     const told = (predicate: (data: object) => boolean) =>
       watcher.next('meeting', ({ data }) => predicate(data))
     const second = await meeting.enter(1)
@@ -168,7 +168,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const plenum = await fixture.start()
     const { sql } = fixture.db
     const meeting = await gather(sql, plenum, 4)
-    const [chair, guest] = [await meeting.enter(0, newer), await meeting.enter(1, newer)]
+    const [chair, guest] = [await meeting.enter(0, v1), await meeting.enter(1, v1)]
     const named = (...indexes: number[]) =>
       indexes.map((index) => ({ id: meeting.user(index), name: meeting.name(index) }))
     const answer = async (id: string) => {
@@ -181,11 +181,11 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     await sql`insert into plenum.ban (meeting_id, member_id, banned_by) values (${meeting.id}, ${meeting.user(3)}, ${meeting.user(0)})`
     assert.deepEqual(await answer('a2'), { count: 2, people: named(1, 2) })
     const many = await gather(sql, plenum, 150)
-    const other = await many.enter(0, newer)
+    const other = await many.enter(0, v1)
     other.send({ type: 'absent' })
     const { count, people } = (await other.next('absent')).data
     assert.deepEqual([count, people.length], [149, 100])
-    const member = await many.enter(1, newer)
+    const member = await many.enter(1, v1)
     assert.deepEqual(await ask(member, 'm', { type: 'absent' }), {
       type: 'error',
       msg: 'Permission denied',
@@ -201,8 +201,8 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await gather(fixture.db.sql, plenum, 2, open)
-    const chair = await meeting.enter(0, newer)
-    const guest = await meeting.enter(1, newer)
+    const chair = await meeting.enter(0, v1)
+    const guest = await meeting.enter(1, v1)
     assert.deepEqual(await ask(guest, 'one', { type: 'message', message: 'hear' }), acked('one'))
     const order = guest.frames.map((frame) =>
       frame.type === 'message' ? frame.data.message : frame.type === 'ack' ? frame.data.id : '',
@@ -250,8 +250,8 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     let plenum: Plenum = await fixture.start()
     const { sql } = fixture.db
     const meeting = await gather(sql, plenum, 2, open)
-    const chair = await meeting.enter(0, newer)
-    let guest = await meeting.enter(1, newer)
+    const chair = await meeting.enter(0, v1)
+    let guest = await meeting.enter(1, v1)
     const line = { type: 'message', message: 'just once', id: 'l' }
     for (let n = 0; n < 5; n++) guest.send(line)
     await until('five answers', () => answersTo(guest, 'l').length === 5)
@@ -273,12 +273,12 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     }
     await again()
     guest.ws.terminate()
-    guest = await meeting.enter(1, newer)
+    guest = await meeting.enter(1, v1)
     await again()
     await plenum.kill()
     plenum = await fixture.restart(plenum)
-    guest = await meeting.enter(1, newer)
-    const chairAgain = await meeting.enter(0, newer)
+    guest = await meeting.enter(1, v1)
+    const chairAgain = await meeting.enter(0, v1)
     await again()
     assert.deepEqual(await ask(chairAgain, 'p', draft), acked('p'))
     assert.equal(await said(meeting, 'A new poll has been posted for Shall we?'), 1)
@@ -293,12 +293,12 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const { sql } = fixture.db
     const meeting = await gather(sql, plenum, 1, open)
     const line = { type: 'message', message: 'hourly' }
-    const before = await meeting.enter(0, newer)
+    const before = await meeting.enter(0, v1)
     await ask(before, 'l', line)
     await plenum.kill()
     await sql`update plenum.command set done_at = now() - interval '61 minutes'`
     await fixture.restart(plenum)
-    const after = await meeting.enter(0, newer)
+    const after = await meeting.enter(0, v1)
     assert.deepEqual(await ask(after, 'l', line), acked('l'))
     assert.deepEqual(await ask(after, 'l', line), acked('l'))
     assert.equal(await said(meeting, 'hourly'), 2)
@@ -309,8 +309,8 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const plenum = await fixture.start()
     const { sql } = fixture.db
     const meeting = await gather(sql, plenum, 2, open)
-    const chair = await meeting.enter(0, newer)
-    const guest = await meeting.enter(1, newer)
+    const chair = await meeting.enter(0, v1)
+    const guest = await meeting.enter(1, v1)
     await ask(chair, 'p', draft)
     const { data: poll } = await guest.next('poll', ({ data }) => data !== null)
     const voting = { type: 'vote', question: draft.question, vote: 1 }
@@ -329,8 +329,8 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     let plenum: Plenum = await fixture.start()
     const { sql } = fixture.db
     const meeting = await gather(sql, plenum, 2, open)
-    let chair = await meeting.enter(0, newer)
-    let guest = await meeting.enter(1, newer)
+    let chair = await meeting.enter(0, v1)
+    let guest = await meeting.enter(1, v1)
     const results: unknown[] = []
     const ended = async (): Promise<void> => {
       const { data } = await guest.next('pollend')
@@ -361,8 +361,8 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     await plenum.kill()
     await sql`update plenum.poll set closes_at = now() + ${4 * slowness()} * interval '1 second' where ended_at is null`
     plenum = await fixture.restart(plenum)
-    chair = await meeting.enter(0, newer)
-    guest = await meeting.enter(1, newer)
+    chair = await meeting.enter(0, v1)
+    guest = await meeting.enter(1, v1)
     assert.equal((await guest.next('welcome')).data.vote, 0)
     await ended()
     await newPoll('finished')
@@ -381,7 +381,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
         await plenum.kill()
         plenum = await fixture.restart(plenum)
       }
-      const back = await meeting.enter(0, newer)
+      const back = await meeting.enter(0, v1)
       const { id: _, ...result } = (await back.next('welcome')).data.result!
       assert.deepEqual(result, results[3])
     }
@@ -392,7 +392,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const plenum = await fixture.start()
     const { sql, url } = fixture.db
     const meeting = await gather(sql, plenum, 1, open)
-    const member = await meeting.enter(0, newer)
+    const member = await meeting.enter(0, v1)
     // Its commit is under way and its connection is lost: nobody knows whether it was stored.
     const held = await holdTransaction(
       url,
@@ -422,23 +422,23 @@ suite('plenum.v1', { concurrency: 4 }, () => {
       const last = member.frames.at(-1)?.type
       assert.equal(last === 'disconnect', code >= 4500, `${code}: ${last}`)
     }
-    await ends(await connect(plenum, `/ws/meeting/${meeting.id}/${'x'.repeat(54)}/0`, newer), 4500)
+    await ends(await connect(plenum, `/ws/meeting/${meeting.id}/${'x'.repeat(54)}/0`, v1), 4500)
 
-    const chair = await meeting.enter(0, newer)
-    const guest = await meeting.enter(1, newer)
-    const second = await meeting.enter(1, newer)
+    const chair = await meeting.enter(0, v1)
+    const guest = await meeting.enter(1, v1)
+    const second = await meeting.enter(1, v1)
     await ends(guest, 4504)
     await ask(chair, 'k', { type: 'kick', user: meeting.user(1), canrejoin: true })
     await ends(second, 4505)
     await sql`
       update membership_membermeetingkey set allowrejoin = false
       where meeting_id = ${meeting.id} and member_id = ${meeting.user(2)}`
-    await ends(await meeting.connect(2, newer), 4502)
+    await ends(await meeting.connect(2, v1), 4502)
     await ask(chair, 'f', { type: 'finish' })
-    await ends(await meeting.connect(2, newer), 4501)
+    await ends(await meeting.connect(2, v1), 4501)
 
     const doomed = await gather(sql, plenum, 1, open)
-    const last = await doomed.enter(0, newer)
+    const last = await doomed.enter(0, v1)
     // At once, as the site does: a look between two of them would have a line written.
     await sql.begin(async (tx) => {
       await tx`delete from membership_meetingmessagelog where meeting_id = ${doomed.id}`
@@ -449,14 +449,14 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     await ends(last, 4506)
 
     const early = await gather(sql, plenum, 2, { state: 0 })
-    const waiting = await early.enter(0, newer)
+    const waiting = await early.enter(0, v1)
     // As if another process had taken over: the fence refuses the next write.
     await sql`update plenum.lease set epoch = epoch + 1 where door = 'meetings'`
     waiting.say('to nobody')
     await ends(waiting, 4000)
     await ends(chair, 4000)
     await until('it serves again', async () => (await plenum.get('/readyz')).status === 200)
-    const late = await early.enter(1, newer)
+    const late = await early.enter(1, v1)
     const stopped = plenum.stop()
     await ends(late, 1012)
     assert.equal(await stopped, 0)

@@ -43,7 +43,7 @@ const unopened = 'The database refuses this document: please tell the organisers
 const unwritable = 'The database lacks one of these characters: please leave it out'
 const keptOut = 'The meeting database refuses to let you in. Please tell the organisers.'
 const open = { state: 1, allowrejoin: true } as const
-const newer = { protocols: ['plenum.v1'] }
+const v1 = { protocols: ['plenum.v1'] }
 const draft = { type: 'newpoll', question: 'Shall we?', answers: ['yes', 'no'], minutes: 5 }
 
 const errorsOf = (member: Member): string[] =>
@@ -107,7 +107,7 @@ suite('what the database refuses of one', () => {
 
   test('without an error, by a trigger that leaves lines out or changes them, is told as it is', async () => {
     const meeting = await gather(sql, plenum, 3, open)
-    const [bad, good] = await Promise.all([meeting.enter(1, newer), meeting.enter(2, newer)])
+    const [bad, good] = await Promise.all([meeting.enter(1, v1), meeting.enter(2, v1)])
     await sql.unsafe(`
       create function filter_lines() returns trigger language plpgsql as $$ begin
         if new.message like 'skipped%' then return null; end if;
@@ -143,7 +143,7 @@ suite('what the database refuses of one', () => {
 
   test('is answered in plenum.v1 by an error without "again", and what follows is done', async () => {
     const meeting = await gather(sql, plenum, 2, open)
-    const member = await meeting.enter(1, newer)
+    const member = await meeting.enter(1, v1)
     await sql.unsafe(
       `alter table membership_meetingmessagelog add constraint short check (length(message) < 2000)`,
     )
@@ -348,7 +348,7 @@ suite('history that cannot be read', () => {
     t.after(restore)
     const late = await meeting.connect(1, elsewhere())
     assert.equal(await farewell(late), keptOut)
-    const withCode = await meeting.connect(2, newer)
+    const withCode = await meeting.connect(2, v1)
     assert.equal((await withCode.next('disconnect')).data.message, keptOut)
     assert.equal((await withCode.closed).code, 4507)
     await settle(chair)
@@ -536,7 +536,7 @@ test('a row that cannot be read keeps out its member, with a word, and nobody wh
   )
   assert.equal(await farewell(unread!), keptOut)
   for (const other of others) await other.next('messages')
-  const withCode = await meeting.connect(3, newer)
+  const withCode = await meeting.connect(3, v1)
   assert.equal((await withCode.next('disconnect')).data.message, keptOut)
   assert.equal((await withCode.closed).code, 4507)
   const { status, body } = await server.get(`/meeting/${meeting.id}/${meeting.key(3)}/record`)

@@ -18,7 +18,7 @@ import {
 } from '../support/secret-vote.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
-const newer = { protocols: ['plenum.v1'] }
+const v1 = { protocols: ['plenum.v1'] }
 const motion = { ...secretMotion, seal: 'tellers' }
 
 test('a sealed urn: nobody can count before a teller’s key is there, and without one the vote is void', async (t) => {
@@ -30,7 +30,7 @@ test('a sealed urn: nobody can count before a teller’s key is there, and witho
   })
   await enroll(sql, meeting, [0, 1, 2, 3, 4, 5])
   const enter = (): Promise<Member[]> =>
-    Promise.all([0, 1, 2, 3, 4, 5].map((index) => meeting.enter(index, newer)))
+    Promise.all([0, 1, 2, 3, 4, 5].map((index) => meeting.enter(index, v1)))
   let members = await enter()
   const by = (index: number): Member => members[index] ?? assert.fail()
   assert.equal(await ask(by(0), { type: 'rules', rules: secretRules }), 'done')

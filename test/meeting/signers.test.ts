@@ -18,7 +18,7 @@ import {
 } from '../support/secret-vote.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
-const newer = { protocols: ['plenum.v1'] }
+const v1 = { protocols: ['plenum.v1'] }
 const motion = { ...secretMotion, seal: 'tellers', signers: true }
 
 test('papers that two tellers countersign: none is good without both, over a restart in the middle', async (t) => {
@@ -30,7 +30,7 @@ test('papers that two tellers countersign: none is good without both, over a res
   })
   const indexes = [0, 1, 2, 3, 4, 5]
   await enroll(sql, meeting, indexes)
-  const enter = (): Promise<Member[]> => Promise.all(indexes.map((index) => meeting.enter(index, newer)))
+  const enter = (): Promise<Member[]> => Promise.all(indexes.map((index) => meeting.enter(index, v1)))
   let members = await enter()
   const by = (index: number): Member => members[index] ?? assert.fail()
   const all = async (index: number, ...commands: object[]): Promise<void> => {

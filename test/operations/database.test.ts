@@ -274,10 +274,10 @@ suite('database', { concurrency: 4 }, () => {
     async function loseAnswer(t: TestContext, act: (meeting: MeetingFixture, members: Member[]) => void) {
       const fixture = await openServerFixture(t, { grace: 2 })
       const { sql, url } = fixture.db
-      const forwarder = await openTcpProxy(Number(new URL(url).port))
-      t.after(() => forwarder.close())
+      const proxy = await openTcpProxy(Number(new URL(url).port))
+      t.after(() => proxy.close())
       // Without an end to its patience, so that what is written is what was sent first.
-      const database = urlFor(url, { port: forwarder.port, lockTimeout: '0' })
+      const database = urlFor(url, { port: proxy.port, lockTimeout: '0' })
       const plenum = await fixture.start({ database })
       const meeting = await gather(sql, plenum, 3, open)
       const members = await meeting.enterAll(0, 1, 2)
@@ -292,10 +292,10 @@ suite('database', { concurrency: 4 }, () => {
       )
       act(meeting, members)
       await held.waitedFor()
-      forwarder.holdAnswers()
+      proxy.holdAnswers()
       await held.rollback()
       await until('it is stored', async () => (await meeting.texts()).length > before.length)
-      forwarder.cut()
+      proxy.cut()
       return { sql, meeting, members, before }
     }
 

@@ -251,8 +251,8 @@ test('with the rights that docs/operations.md grants and no other a meeting can 
   const [chair, guest, other] = (await createAssociation(sql, 3)) as [Fellow, Fellow, Fellow]
   const meeting = await createMeeting(sql, { members: [chair, guest, other], admins: [chair] })
   const plenum = await startPlenum({ database: url, flags: ['-rate', '5'] })
-  const newer = { protocols: ['plenum.v1'] }
-  const early = await join(plenum, meeting.id, meeting.keys.get(chair.id), newer)
+  const v1 = { protocols: ['plenum.v1'] }
+  const early = await join(plenum, meeting.id, meeting.keys.get(chair.id), v1)
   early.send({ type: 'absent' })
   await early.next('absent')
   early.send({ type: 'present' })
@@ -261,13 +261,9 @@ test('with the rights that docs/operations.md grants and no other a meeting can 
   await first.next('messages')
   const second = await join(plenum, meeting.id, meeting.keys.get(guest.id))
   await second.next('messages')
-  const third = await join(plenum, meeting.id, meeting.keys.get(other.id), newer)
+  const third = await join(plenum, meeting.id, meeting.keys.get(other.id), v1)
   await third.next('messages')
-  const screen = await connect(
-    plenum,
-    `/ws/meeting/${meeting.id}/${meeting.keys.get(other.id)}/hall/0`,
-    newer,
-  )
+  const screen = await connect(plenum, `/ws/meeting/${meeting.id}/${meeting.keys.get(other.id)}/hall/0`, v1)
   await screen.next('here')
   screen.ws.close()
   second.send({ type: 'open' })
@@ -281,7 +277,7 @@ test('with the rights that docs/operations.md grants and no other a meeting can 
   second.send({ type: 'vote', question: 'Well?', vote: 0 })
   third.send({ type: 'vote', question: 'Well?', vote: 0, id: 'v' })
   await third.next('pollend')
-  const again = await join(plenum, meeting.id, meeting.keys.get(other.id), newer)
+  const again = await join(plenum, meeting.id, meeting.keys.get(other.id), v1)
   await again.next('messages')
   for (let n = 0; n < 25; n++) again.send({ type: 'message', message: 'Well!', id: `m${n}` })
   await again.next('error')

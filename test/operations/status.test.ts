@@ -129,9 +129,9 @@ suite('log', () => {
     )
     const { sql, url } = fixture.db
     const { password, port } = new URL(url)
-    let forwarder = await openTcpProxy(Number(port))
-    t.after(() => forwarder.close())
-    const throughIt = url.replace(`:${port}/`, `:${forwarder.port}/`)
+    let proxy = await openTcpProxy(Number(port))
+    t.after(() => proxy.close())
+    const throughIt = url.replace(`:${port}/`, `:${proxy.port}/`)
     const plenum = await fixture.start({ database: throughIt, flags: ['-behindproxy'] })
     const meeting = await gather(sql, plenum, 5)
     const strangersKeys = Array.from({ length: 3 }, newKey)
@@ -180,11 +180,11 @@ suite('log', () => {
     again.send('x'.repeat(70_000))
     await again.closed
 
-    await forwarder.close()
+    await proxy.close()
     await plenum.logged(({ event }) => event === 'databaseLost', 15_000)
     chair.say(secret)
     await chair.next('error')
-    forwarder = await openTcpProxy(Number(port), forwarder.port)
+    proxy = await openTcpProxy(Number(port), proxy.port)
     await plenum.logged(({ event }) => event === 'databaseBack', 15_000)
     await recoveredAndSettled(chair)
     assert.equal(await plenum.stop(), 0)

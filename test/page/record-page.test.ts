@@ -792,16 +792,16 @@ suite('a record of 20,000 lines', () => {
   })
 
   test('a database that goes away in the middle leaves a part that nobody takes for the whole', async (t) => {
-    let forwarder: Awaited<ReturnType<typeof openTcpProxy>> | undefined
+    let proxy: Awaited<ReturnType<typeof openTcpProxy>> | undefined
     const { plenum, meeting } = await longRecord(t, async (own) => {
       const { port } = new URL(own)
-      forwarder = await openTcpProxy(Number(port))
-      return own.replace(`:${port}/`, `:${forwarder.port}/`)
+      proxy = await openTcpProxy(Number(port))
+      return own.replace(`:${port}/`, `:${proxy.port}/`)
     })
     const response = await ask(plenum, pathOf(meeting, 'record.csv'))
     response.pause()
     await wait(500)
-    await forwarder?.close()
+    await proxy?.close()
     await plenum.logged(({ event }) => event === 'databaseLost', 15_000)
     const failed = await response
       .resume()

@@ -18,7 +18,7 @@ const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the sa
 
 const question = 'Shall the board be discharged?'
 
-const newer = { protocols: ['plenum.v1'] }
+const v1 = { protocols: ['plenum.v1'] }
 
 /** Chooses, and puts it into the urn. */
 async function cast(page: Page, answer: string): Promise<void> {
@@ -45,11 +45,11 @@ suite('a secret vote in the browser', { skip }, async () => {
   async function beginMeeting(): Promise<{ meeting: MeetingFixture; scripts: Member[] }> {
     const meeting = await gather(db.sql, plenum, 6, { allowrejoin: true })
     await enroll(db.sql, meeting, [0, 1, 2, 3, 4, 5])
-    const opener = await meeting.enter(0, newer)
+    const opener = await meeting.enter(0, v1)
     assert.equal(await ask(opener, { type: 'rules', rules: secretRules }), 'done')
     assert.equal(await ask(opener, { type: 'open' }), 'done')
     await opener.close()
-    const scripts = await Promise.all([2, 3, 4, 5].map((index) => meeting.enter(index, newer)))
+    const scripts = await Promise.all([2, 3, 4, 5].map((index) => meeting.enter(index, v1)))
     return { meeting, scripts }
   }
 
@@ -165,7 +165,7 @@ suite('a secret vote in the browser', { skip }, async () => {
     await chair
       .getByText('A sealed urn needs a teller who is here: appoint one under “Offices” first.')
       .waitFor()
-    const again = await meeting.enter(0, newer)
+    const again = await meeting.enter(0, v1)
     assert.equal(await ask(again, { type: 'appoint', user: meeting.user(1), role: 'teller' }), 'done')
     const motion = { ...secretMotion, question: 'Shall we sell the boat?', seal: 'tellers', signers: true }
     assert.equal(await ask(again, motion), 'done')

@@ -1,28 +1,31 @@
 import { createInterface } from 'node:readline'
 import { openSource, parseSourceUrl } from '../../src/topic/sources/open.ts'
 import { NotPublished, type Source } from '../../src/topic/source.ts'
-import type { Told, Wish } from './source-process.ts'
+import type { Told, SourceRequest } from './source-process.ts'
 
 // Sources in a process of their own, on either runtime: wishes come as lines, and what is told goes out as lines.
 
 const sources = new Map<number, Source>()
 const say = (told: Told): void => void process.stdout.write(`${JSON.stringify(told)}\n`)
 
-for await (const line of createInterface({ input: process.stdin })) void grant(JSON.parse(line) as Wish)
+for await (const line of createInterface({ input: process.stdin }))
+  void grant(JSON.parse(line) as SourceRequest)
 process.exit(0)
 
-async function grant(wish: Wish): Promise<void> {
-  const { source: n } = wish
+async function grant(request: SourceRequest): Promise<void> {
+  const { source: n } = request
   const source = sources.get(n)
-  switch (wish.type) {
+  switch (request.type) {
     case 'open':
-      return open(n, wish)
+      return open(n, request)
     case 'pause':
       return source?.pause()
     case 'resume':
       return source?.resume()
     case 'publish': {
-      const answers = wish.messages.map(async ([topic, body]) => source?.publish?.(topic, Buffer.from(body)))
+      const answers = request.messages.map(async ([topic, body]) =>
+        source?.publish?.(topic, Buffer.from(body)),
+      )
       const [failed] = (await Promise.allSettled(answers)).filter((answer) => answer.status === 'rejected')
       const error: unknown = failed?.reason
       if (error !== undefined && !(error instanceof NotPublished)) throw error
@@ -38,7 +41,7 @@ async function grant(wish: Wish): Promise<void> {
   }
 }
 
-async function open(n: number, { url, options }: Extract<Wish, { type: 'open' }>): Promise<void> {
+async function open(n: number, { url, options }: Extract<SourceRequest, { type: 'open' }>): Promise<void> {
   const source = await openSource(parseSourceUrl(url), { ...options, clock: Date.now })
   sources.set(n, source)
   source.start({

@@ -16,7 +16,7 @@ import { until } from './until.ts'
 type Connections = { up: number; wanted: number }
 
 /** What is wanted of a source, by its number. */
-export type Wish = { source: number } & (
+export type SourceRequest = { source: number } & (
   | { type: 'open'; url: string; options: Omit<SourceOptions, 'clock'> }
   | { type: 'pause' | 'resume' | 'stop' }
   | { type: 'publish'; messages: [topic: string, body: string][] }
@@ -36,20 +36,20 @@ export type Told = { source: number } & (
 /** A source of `src/topic/sources/` in another process. */
 export class RemoteSource {
   readonly told: Told[] = []
-  readonly #wish: (wish: Wish) => void
+  readonly #request: (request: SourceRequest) => void
   readonly #n: number
 
-  constructor(n: number, wish: (wish: Wish) => void) {
+  constructor(n: number, request: (request: SourceRequest) => void) {
     this.#n = n
-    this.#wish = wish
+    this.#request = request
   }
 
   pause(): void {
-    this.#wish({ source: this.#n, type: 'pause' })
+    this.#request({ source: this.#n, type: 'pause' })
   }
 
   resume(): void {
-    this.#wish({ source: this.#n, type: 'resume' })
+    this.#request({ source: this.#n, type: 'resume' })
   }
 
   /** Resolves when all are confirmed, or when one is not; with why. */
@@ -57,13 +57,13 @@ export class RemoteSource {
     ...messages: [topic: string, body: string][]
   ): Promise<{ text: string; again: boolean } | null> {
     const before = this.of('published').length
-    this.#wish({ source: this.#n, type: 'publish', messages })
+    this.#request({ source: this.#n, type: 'publish', messages })
     await until('it is published', () => this.of('published').length > before, 20_000)
     return this.of('published').at(before)?.error ?? null
   }
 
   async stop(): Promise<void> {
-    this.#wish({ source: this.#n, type: 'stop' })
+    this.#request({ source: this.#n, type: 'stop' })
     await until('the source has stopped', () => this.of('stopped').length > 0)
   }
 
@@ -120,8 +120,9 @@ export class SourceProcess {
   }
 
   open(url: string, options: Partial<Omit<SourceOptions, 'clock'>> = {}): RemoteSource {
-    const wish = (wish: Wish): void => void this.#child.stdin.write(`${JSON.stringify(wish)}\n`)
-    const source = new RemoteSource(this.#sources.length, wish)
+    const request = (request: SourceRequest): void =>
+      void this.#child.stdin.write(`${JSON.stringify(request)}\n`)
+    const source = new RemoteSource(this.#sources.length, request)
     const whole = {
       maxBodyBytes: 256 * 1024,
       retained: 0,
@@ -134,7 +135,7 @@ export class SourceProcess {
       credentials: null,
       ...options,
     }
-    wish({ source: this.#sources.length, type: 'open', url, options: whole })
+    request({ source: this.#sources.length, type: 'open', url, options: whole })
     this.#sources.push(source)
     return source
   }

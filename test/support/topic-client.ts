@@ -51,7 +51,7 @@ export class TopicClient {
     return client
   }
 
-  static async newer(target: Target, path = '/ws/topics'): Promise<TopicClient> {
+  static async v1(target: Target, path = '/ws/topics'): Promise<TopicClient> {
     const client = await new TopicClient(target, { path, protocol: 'plenum.v1' }).opened()
     await until('it is welcomed', () => client.frames.length > 0)
     return client

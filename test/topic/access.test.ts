@@ -30,10 +30,10 @@ const publish = (body: object | string, token: string | null = member): Promise<
     body: typeof body === 'string' ? body : JSON.stringify(body),
   })
 
-const enter = (token: string): Promise<TopicClient> => TopicClient.newer(plenum, `/ws/topics?token=${token}`)
+const enter = (token: string): Promise<TopicClient> => TopicClient.v1(plenum, `/ws/topics?token=${token}`)
 
 test('who asks for more gets what is allowed, and who asks for something else is refused', async () => {
-  const stranger = await TopicClient.newer(plenum)
+  const stranger = await TopicClient.v1(plenum)
   const known = await enter(member)
   const wish = { type: 'subscribe', topics: ['#'] }
   assert.deepEqual((await stranger.ask(wish)).data?.topics, ['news.#'])
@@ -93,7 +93,7 @@ test('nobody becomes anonymous unnoticed: a token that is wrong is refused for p
   }
   const unknown = await new EventReader(plenum.url('/topics/events?topic=team.a')).ended()
   assert.equal(unknown.status, 403)
-  const stranger = await TopicClient.newer(plenum)
+  const stranger = await TopicClient.v1(plenum)
   await stranger.ask({ type: 'subscribe', topics: ['team.a'] })
   assert.equal(await stranger.ended(), 4520)
 })
@@ -132,7 +132,7 @@ test('an application publishes what its token and the server allow, and is told 
 })
 
 test('browsers publish what their token allows; no token reaches the log', async () => {
-  const [writer, stranger] = [await enter(member), await TopicClient.newer(plenum)]
+  const [writer, stranger] = [await enter(member), await TopicClient.v1(plenum)]
   assert.equal((await writer.ask({ type: 'publish', topic: 'team.a', body: 1 })).type, 'ack')
   for (const [client, topic] of [
     [writer, 'team.a.b'],

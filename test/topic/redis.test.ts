@@ -53,14 +53,14 @@ sourceContract(
         return plenum
       }
       const plenum = await serve()
-      const client = await TopicClient.newer(plenum)
+      const client = await TopicClient.v1(plenum)
       await client.ask({ type: 'subscribe', topics: ['#'] })
       const publish = (body: number) => client.ask({ type: 'publish', topic: 'a', body })
       await publish(1)
       const { cursor: after } = await client.hears(1)
       await publish(2)
       for (const server of [plenum, await serve()]) {
-        const again = await TopicClient.newer(server)
+        const again = await TopicClient.v1(server)
         const { data } = await again.ask({ type: 'subscribe', topics: ['#'], after })
         assert.equal(data?.replay, 'exact')
         await again.hears(2)

@@ -11,8 +11,8 @@ after(() => plenum.kill())
 
 test('who does not read costs a megabyte at most, holds up nobody, and has missed nothing when they read again', async () => {
   const [slow, other, publisher] = [
-    await TopicClient.newer(plenum),
-    await TopicClient.newer(plenum),
+    await TopicClient.v1(plenum),
+    await TopicClient.v1(plenum),
     await TopicClient.old(plenum),
   ]
   for (const client of [slow, other]) await client.ask({ type: 'subscribe', topics: ['#'] })

@@ -135,7 +135,7 @@ suite("Moksha's wire", () => {
 
 suite('plenum.v1', () => {
   test('one is told what is in force, what is wrong, and how far one is', async () => {
-    const client = await TopicClient.newer(plenum)
+    const client = await TopicClient.v1(plenum)
     const [welcome] = client.frames
     assert.equal(welcome?.type, 'welcome')
     assert.deepEqual(
@@ -171,7 +171,7 @@ suite('plenum.v1', () => {
   })
 
   test('commands that are wrong are refused under their id, and the next one works', async () => {
-    const client = await TopicClient.newer(plenum)
+    const client = await TopicClient.v1(plenum)
     const wrong: [command: object, msg: RegExp][] = [
       [{}, /type/],
       [{ type: 'dance' }, /type/],
@@ -200,7 +200,7 @@ suite('plenum.v1', () => {
   })
 
   test('who comes back by a cursor gets what was missed, once, before what is new', async () => {
-    const client = await TopicClient.newer(plenum)
+    const client = await TopicClient.v1(plenum)
     await client.ask({ type: 'subscribe', topics: ['eleven.#'] })
     const [first] = publish('eleven')
     const { cursor } = await client.hears(first)
@@ -208,7 +208,7 @@ suite('plenum.v1', () => {
     await client.ended()
     const missed = publish('eleven.a', 'twelve', 'eleven.b')
     await settle(await TopicClient.old(plenum, 'mark'))
-    const back = await TopicClient.newer(plenum)
+    const back = await TopicClient.v1(plenum)
     const answer = back.ask({ type: 'subscribe', topics: ['eleven.#', 'mark'], after: cursor })
     const [fresh] = publish('eleven.c')
     assert.equal((await answer).data?.replay, 'exact')
@@ -223,7 +223,7 @@ suite('plenum.v1', () => {
   })
 
   test('too much at once is refused, to be sent again', async () => {
-    const client = await TopicClient.newer(plenum)
+    const client = await TopicClient.v1(plenum)
     for (let count = 0; count < 250; count++) client.ws.send('{"type":"unsubscribe","id":"x"}')
     await until('it is refused', () => client.frames.some(({ again }) => again === true))
     assert.ok(client.frames.filter(({ type }) => type === 'ack').length >= 200)
@@ -233,7 +233,7 @@ suite('plenum.v1', () => {
 
 test('a restart is told by a code to newer clients, and by the end of the connection to old ones', async () => {
   const other = await startPlenum({ database: 'none', flags: ['-topic', 'local:'] })
-  const clients = [await TopicClient.old(other, '*'), await TopicClient.newer(other)]
+  const clients = [await TopicClient.old(other, '*'), await TopicClient.v1(other)]
   const stopped = other.stop()
   assert.deepEqual(await Promise.all(clients.map((client) => client.ended())), [1006, 1012])
   assert.equal(await stopped, 0)

@@ -154,7 +154,7 @@ export class Nodes {
   }
 
   /** Has a room hear of what concerns it. Returns what ends that. */
-  enter(name: string, room: NodeRoom): () => void {
+  register(name: string, room: NodeRoom): () => void {
     this.#rooms.set(name, room)
     return () => {
       if (this.#rooms.get(name) === room) this.#rooms.delete(name)

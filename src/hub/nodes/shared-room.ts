@@ -63,7 +63,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     this.#deps = deps
     this.#reachedAt = deps.clock()
     this.#pending = new Pending(() => deps.nodes.nextNumber(), this.#reachedAt)
-    this.#leave = deps.nodes.enter(deps.name, this)
+    this.#leave = deps.nodes.register(deps.name, this)
     void this.#find(false)
   }
 

@@ -5,7 +5,7 @@ import { assemblyWith, ada, bob, eve, meetingOf, outcomeOf, teaPoll } from '../.
 import { isRejection } from '../../hub/rejection.ts'
 import { isInAssembly, type InAssembly } from '../assembly/part.ts'
 import { parts } from '../assembly/parts.ts'
-import { parseNewer } from '../assembly/protocol.ts'
+import { parseV1 } from '../assembly/protocol.ts'
 import { authorise, decide } from '../rules/commands.ts'
 import type { PollEnding } from '../rules/poll.ts'
 import { apply, type Attendee, type MeetingState } from '../rules/view.ts'
@@ -25,7 +25,7 @@ function agendaOf(state: MeetingState): { meeting: InAssembly; ask: typeof ask }
     command: { type: string; [field: string]: unknown },
     by: Attendee = bob,
   ): string[] | string => {
-    const parsed = parseNewer(command.type, command)
+    const parsed = parseV1(command.type, command)
     assert.ok(parsed)
     if (isRejection(parsed)) return parsed.text
     const decided = authorise(by, parsed, meeting) ?? decide(meeting, by, parsed, 0)

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { houseRules } from '../../../test/support/assembly.ts'
 import { assemblyWith, ada, attendeeOf, bob, eve, meetingOf, teaPoll } from '../../../test/support/view.ts'
 import { isRejection } from '../../hub/rejection.ts'
-import { authorise, decide, type NewerCommand } from '../rules/commands.ts'
+import { authorise, decide, type V1Command } from '../rules/commands.ts'
 import type { Attendee, Meeting, MeetingState } from '../rules/view.ts'
 import { packQuestion } from './question.ts'
 import { countAssembly } from './state.ts'
@@ -43,9 +43,9 @@ const commands = {
   },
   endpoll: { type: 'endPoll' },
   extendpoll: { type: 'extendPoll', minutes: 3 },
-} as const satisfies Record<string, NewerCommand>
+} as const satisfies Record<string, V1Command>
 
-function judge(meeting: Meeting, by: Attendee, command: NewerCommand): string {
+function judge(meeting: Meeting, by: Attendee, command: V1Command): string {
   const decided = authorise(by, command, meeting) ?? decide(meeting, by, command, 50_000)
   return isRejection(decided) ? decided.text : 'done'
 }
@@ -80,7 +80,7 @@ test('who may do what in which state', () => {
     endpoll: [[noPoll, noPoll, 'done', noPoll, closed, noPoll], denied],
     extendpoll: [[noPoll, noPoll, 'done', noPoll, closed, noPoll], denied],
   }
-  for (const [name, command] of Object.entries(commands) as [keyof typeof commands, NewerCommand][])
+  for (const [name, command] of Object.entries(commands) as [keyof typeof commands, V1Command][])
     for (const [n, [state, make]] of Object.entries(states).entries()) {
       const [chair, member] = expected[name]
       assert.equal(judge(make(), ada, command), chair[n], `${name}, ${state}, a chair`)
@@ -90,7 +90,7 @@ test('who may do what in which state', () => {
 })
 
 test('a vote is given to one who can use it', () => {
-  const give = (by: Attendee, holder: number | null): NewerCommand & { by: Attendee } => ({
+  const give = (by: Attendee, holder: number | null): V1Command & { by: Attendee } => ({
     ...{ type: 'assembly', command: { type: 'delegate', holder }, by },
   })
   const withMandates = (...given: [number, number][]): Meeting => {
@@ -101,7 +101,7 @@ test('a vote is given to one who can use it', () => {
       })
     return meeting
   }
-  const refusal = (meeting: Meeting, { by, ...command }: NewerCommand & { by: Attendee }): string =>
+  const refusal = (meeting: Meeting, { by, ...command }: V1Command & { by: Attendee }): string =>
     judge(meeting, by, command)
   const chain = 'A proxy cannot be passed on'
   assert.equal(refusal(withMandates(), give(bob, 3)), 'done')

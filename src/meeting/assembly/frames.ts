@@ -10,13 +10,13 @@ import type { Assembly } from './state.ts'
 const none = { mandates: new Map<MemberId, Mandate>() }
 
 /**
- * What is shown of the votes while they come in. In a hidden vote that is how many there are: `newer` clients have a field for
+ * What is shown of the votes while they come in. In a hidden vote that is how many there are: `isV1` clients have a field for
  * it, the stock page adds up what it gets.
  */
-export function shownTally(poll: Poll, { mode }: Question, newer: boolean): number[] | null {
+export function shownTally(poll: Poll, { mode }: Question, isV1: boolean): number[] | null {
   if (mode === 'named') return tally(poll)
   const cast = poll.assembly?.secret?.urn.size ?? poll.votes.size
-  return newer ? null : poll.answers.map((_, index) => (index === 0 ? cast : 0))
+  return isV1 ? null : poll.answers.map((_, index) => (index === 0 ? cast : 0))
 }
 
 export function questionData(

@@ -5,7 +5,7 @@ import { readFields } from '../../hub/json.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import { methods } from '../election/marks.ts'
 import { atMost, idField, textField } from '../fields.ts'
-import type { NewerCommand } from '../rules/commands.ts'
+import type { V1Command } from '../rules/commands.ts'
 import type { PollDraft } from '../rules/poll.ts'
 import type { AssemblyCommand } from './commands.ts'
 import { bytes } from '../ballot/fields.ts'
@@ -96,8 +96,8 @@ const countersignFields = v.object({
 })
 
 /** Reads a command that is about an assembly; null where it is none of these. */
-export function parseNewer(type: string, json: object): NewerCommand | Rejection | null {
-  const ofAssembly = (command: AssemblyCommand): NewerCommand => ({ type: 'assembly', command })
+export function parseV1(type: string, json: object): V1Command | Rejection | null {
+  const ofAssembly = (command: AssemblyCommand): V1Command => ({ type: 'assembly', command })
   switch (type) {
     case 'rules': {
       const read = readFields(fields.rules, json)

@@ -13,7 +13,7 @@ import {
   outcomeOf,
 } from '../../../test/support/view.ts'
 import { isRejection } from '../../hub/rejection.ts'
-import { decide, type NewerCommand, vote } from '../rules/commands.ts'
+import { decide, type V1Command, vote } from '../rules/commands.ts'
 import { factsOf } from '../rules/committed.ts'
 import { due } from '../rules/due.ts'
 import type { Change } from '../rules/facts.ts'
@@ -181,7 +181,7 @@ test('a mandate ends when its principal enters, not when they come back or take 
 test('the roll stays as it is while a question is put to the vote', () => {
   const meeting = assemblyOf([ada, bob, eve])
   const change = { member: 2, entitled: false, reason: 'has left' }
-  const strike: NewerCommand = { type: 'assembly', command: { type: 'changeRoll', change } }
+  const strike: V1Command = { type: 'assembly', command: { type: 'changeRoll', change } }
   assert.equal(refusal(meeting, ada, strike), 'done')
   put(meeting)
   assert.equal(refusal(meeting, ada, strike), 'The roll cannot be changed during a question')
@@ -199,7 +199,7 @@ function tiedBy(tie: Majority['tie'], barred: number[] = []): { meeting: Meeting
   return { meeting, result: meeting.result }
 }
 
-const breakTie = ({ id }: PollResult, by: 'chair' | 'lot'): NewerCommand => ({
+const breakTie = ({ id }: PollResult, by: 'chair' | 'lot'): V1Command => ({
   ...{ type: 'assembly', command: { type: 'breakTie', tiebreak: { poll: id, answer: 0, by } } },
 })
 

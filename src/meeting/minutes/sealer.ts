@@ -23,9 +23,9 @@ type Deps = Readonly<{
 }>
 
 /** What is asked of the sealer: each begins with what the one before it does. */
-type Wish = Readonly<{ isSaid: boolean; isWhole: boolean; isFinal: boolean }>
+type SealRequest = Readonly<{ isSaid: boolean; isWhole: boolean; isFinal: boolean }>
 
-const wishOf = (fact: Fact): Wish | null => {
+const requestOf = (fact: Fact): SealRequest | null => {
   const quiet = { isSaid: false, isWhole: false, isFinal: false }
   if (fact.type === 'stateChanged' && fact.state === 'finished')
     return { isSaid: true, isWhole: true, isFinal: true }
@@ -35,7 +35,7 @@ const wishOf = (fact: Fact): Wish | null => {
   return isDecided || isTieBroken ? { ...quiet, isSaid: true } : null
 }
 
-const both = (one: Wish | null, other: Wish): Wish => ({
+const both = (one: SealRequest | null, other: SealRequest): SealRequest => ({
   isSaid: other.isSaid || one?.isSaid === true,
   isWhole: other.isWhole || one?.isWhole === true,
   isFinal: other.isFinal || one?.isFinal === true,
@@ -47,7 +47,7 @@ const both = (one: Wish | null, other: Wish): Wish => ({
  */
 export class Sealer {
   readonly #deps: Deps
-  #wish: Wish | null = null
+  #request: SealRequest | null = null
   #isBusy = false
   #isBegun = false
   #timer: NodeJS.Timeout | null = null
@@ -63,8 +63,8 @@ export class Sealer {
     if (!this.#isBegun) this.#ask({ isSaid: false, isWhole: true, isFinal: view.state === 'finished' })
     this.#isBegun = true
     for (const fact of facts) {
-      const wish = wishOf(fact)
-      if (wish) this.#ask(wish)
+      const request = requestOf(fact)
+      if (request) this.#ask(request)
     }
   }
 
@@ -73,8 +73,8 @@ export class Sealer {
     if (this.#timer) clearTimeout(this.#timer)
   }
 
-  #ask(wish: Wish): void {
-    this.#wish = both(this.#wish, wish)
+  #ask(request: SealRequest): void {
+    this.#request = both(this.#request, request)
     if (!this.#isBusy) void this.#work()
   }
 
@@ -83,11 +83,11 @@ export class Sealer {
     this.#isBusy = true
     if (this.#timer) clearTimeout(this.#timer)
     // Who finishes a meeting may be the last one who leaves: the end is sealed all the same.
-    while (this.#wish && (!this.#isClosed || this.#wish.isFinal)) {
-      const wish = this.#wish
-      this.#wish = null
+    while (this.#request && (!this.#isClosed || this.#request.isFinal)) {
+      const request = this.#request
+      this.#request = null
       try {
-        await this.#seal(wish)
+        await this.#seal(request)
       } catch (error) {
         if (!this.#isClosed) this.#deps.failed(error)
       }
@@ -98,7 +98,7 @@ export class Sealer {
     this.#timer.unref()
   }
 
-  async #seal({ isSaid, isWhole, isFinal }: Wish): Promise<void> {
+  async #seal({ isSaid, isWhole, isFinal }: SealRequest): Promise<void> {
     const sealed = await this.#deps.seal(isWhole)
     if (!sealed) return
     const { seal, changed } = sealed

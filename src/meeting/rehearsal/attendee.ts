@@ -36,16 +36,16 @@ export type Around = Readonly<{
 }>
 
 /** As the pages wait before they come back. */
-const returnMs = { stock: 2000, newer: 1000 }
+const returnMs = { stock: 2000, v1: 1000 }
 const againMs = 300
 
 /**
- * A member as a page is: they come back when the line is lost, and with `plenum.v1` send again what was not acknowledged. `isNewer`:
+ * A member as a page is: they come back when the line is lost, and with `plenum.v1` send again what was not acknowledged. `isV1`:
  * they speak that, else as pgeu-system's own page does.
  */
 export class Attendee {
   readonly seat: Seat
-  readonly isNewer: boolean
+  readonly isV1: boolean
   readonly #around: Around
   #socket: WebSocket | null = null
   readonly #pending = new Map<string, Pending>()
@@ -60,9 +60,9 @@ export class Attendee {
   assembly: AssemblyData | null = null
   votes: VotesData | null = null
 
-  constructor(seat: Seat, isNewer: boolean, around: Around) {
+  constructor(seat: Seat, isV1: boolean, around: Around) {
     this.seat = seat
-    this.isNewer = isNewer
+    this.isV1 = isV1
     this.#around = around
   }
 
@@ -76,7 +76,7 @@ export class Attendee {
   }
 
   /** Enters for the first time. Rejects with `Refused` where the way is closed, with `Fault` where the server lets them not in. */
-  async enter(): Promise<void> {
+  async join(): Promise<void> {
     const begun = performance.now()
     await this.#connect().catch((error: unknown) => {
       throw this.#gone === null ? error : new Fault(`${this.seat.name} was not let in: ${this.#gone}`)
@@ -102,14 +102,14 @@ export class Attendee {
   /** Whether this question is on the screen, with the votes that one has. */
   canVote(question: string): boolean {
     if (this.poll?.question !== question) return false
-    if (!this.isNewer) return true
+    if (!this.isV1) return true
     return this.votes !== null && this.votes.poll === this.poll.id && this.votes.votes.length > 0
   }
 
   /** Casts all votes that one has, one's own and those of others, for one answer. Resolves to how many these are. */
   async vote(question: string, answer: number): Promise<number> {
     const vote = { type: 'vote', question, vote: answer }
-    if (!this.isNewer) {
+    if (!this.isV1) {
       this.send(vote)
       return 1
     }
@@ -151,7 +151,7 @@ export class Attendee {
           this.#lost()
         })
       }
-      openSocket(url, this.isNewer ? [subprotocol] : [], prepare).catch(reject)
+      openSocket(url, this.isV1 ? [subprotocol] : [], prepare).catch(reject)
     })
   }
 
@@ -166,7 +166,7 @@ export class Attendee {
     const lostAt = performance.now()
     const wasKilled = !isServed()
     while (!signal.aborted && this.#gone === null) {
-      const delay = this.isNewer ? returnMs.newer * (0.75 + Math.random() / 2) : returnMs.stock
+      const delay = this.isV1 ? returnMs.v1 * (0.75 + Math.random() / 2) : returnMs.stock
       await wait(delay, undefined, { signal }).catch(() => undefined)
       const wasServed = isServed()
       try {
@@ -188,7 +188,7 @@ export class Attendee {
         return this.#hear([frame.data])
       case 'messages':
         this.#hear(frame.data)
-        return this.#enter()
+        return this.#join()
       case 'disconnect':
         this.#gone = frame.data.message
         return
@@ -218,7 +218,7 @@ export class Attendee {
     }
   }
 
-  #enter(): void {
+  #join(): void {
     if (this.#isIn) return
     this.#isIn = true
     for (const { text } of this.#pending.values()) this.#socket?.send(text)

@@ -40,7 +40,7 @@ export async function playEvening(evening: Evening): Promise<void> {
   const talk = new Talk(people, around)
   const play: Play = { ...evening, people, chair, talk, pass, sent: new Map() }
   try {
-    await enter(play)
+    await join(play)
     await openMeeting(play)
     talk.begin()
     await pass(0.2)
@@ -58,10 +58,10 @@ export async function playEvening(evening: Evening): Promise<void> {
   }
 }
 
-async function enter({ people, chair, around, ms, explain, done }: Play): Promise<void> {
+async function join({ people, chair, around, ms, explain, done }: Play): Promise<void> {
   const arrive = async (one: Attendee): Promise<void> => {
     try {
-      await one.enter()
+      await one.join()
     } catch (error) {
       throw error instanceof Refused ? new Fault(explain(error)) : error
     }
@@ -76,10 +76,10 @@ async function enter({ people, chair, around, ms, explain, done }: Play): Promis
       await arrive(one)
     }),
   )
-  const newer = people.filter(({ isNewer }) => isNewer).length
+  const v1 = people.filter(({ isV1 }) => isV1).length
   done(
     'entry',
-    `${people.length} members are in: ${newer} by plenum.v1, ${people.length - newer} as by the site's own page`,
+    `${people.length} members are in: ${v1} by plenum.v1, ${people.length - v1} as by the site's own page`,
   )
 }
 

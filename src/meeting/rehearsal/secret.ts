@@ -17,7 +17,7 @@ const atOnce = 20
 /** A secret vote, in the middle of which the server is killed. Only who speaks `plenum.v1` can vote. */
 export async function secretQuestion(play: Play): Promise<void> {
   const { people, chair, around, server, pass, sent, done } = play
-  const voters = people.filter(({ isNewer }) => isNewer)
+  const voters = people.filter(({ isV1 }) => isV1)
   const asked = { type: 'newpoll', kind: 'motion', mode: 'secret', question, minutes: pollMinutes(play) }
   await chair.ask(asked)
   await until(

@@ -45,7 +45,7 @@ export class Talk {
     this.#around.figures.sending(message)
     const line = { type: 'message', message }
     // Nobody tells pgeu-system's page whether its line has arrived.
-    if (!one.isNewer) return one.send(line)
+    if (!one.isV1) return one.send(line)
     const asked = one.ask(line).then(
       () => void this.said.push(message),
       () => undefined,

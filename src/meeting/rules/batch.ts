@@ -16,17 +16,8 @@ import {
   regardless,
   screenRefusal,
 } from './attendance.ts'
-import {
-  authorise,
-  type Command,
-  countUrn,
-  decide,
-  type NewerCommand,
-  remember,
-  say,
-  vote,
-} from './commands.ts'
-import { both, type Change, change, type DoneCommand, type Fact, type Write } from './facts.ts'
+import { authorise, type Command, countUrn, decide, type V1Command, remember, say, vote } from './commands.ts'
+import { both, type Change, change, type IdempotencyKey, type Fact, type Write } from './facts.ts'
 import { type SealJob, tellSeal } from '../minutes/minutes.ts'
 import { followSite, type SiteState } from './site.ts'
 import { type Attendee, attendeeBy, isDone, type Meeting } from './view.ts'
@@ -36,7 +27,7 @@ export type CommandJob = {
   type: 'command'
   subscriber: number
   member: MemberId
-  command: Command | NewerCommand
+  command: Command | V1Command
   id: string | null
 }
 
@@ -314,6 +305,6 @@ function carryOut(
 }
 
 /** Those that are to be remembered. */
-function named(commands: readonly Seated[]): DoneCommand[] {
+function named(commands: readonly Seated[]): IdempotencyKey[] {
   return commands.flatMap(({ attendee, job: { id } }) => (id === null ? [] : [{ member: attendee.id, id }]))
 }

@@ -19,7 +19,7 @@ import {
   type CastVote,
   type Change,
   change,
-  type DoneCommand,
+  type IdempotencyKey,
   type LineDraft,
   systemLine,
 } from './facts.ts'
@@ -47,7 +47,7 @@ export type Command =
   | { type: 'kick'; target: { member: MemberId; canRejoin: boolean } | Rejection }
 
 /** What clients of `plenum.v1` may ask for besides. */
-export type NewerCommand =
+export type V1Command =
   | { type: 'assembly'; command: AssemblyCommand }
   | { type: 'ballot'; command: BallotCommand }
   | PartCommand
@@ -61,7 +61,7 @@ const tieFirst = reject('The tie has to be decided first')
 /** Which commands are an admin's. The one place where a role is checked. */
 export function authorise(
   attendee: Attendee,
-  command: Command | NewerCommand,
+  command: Command | V1Command,
   { assembly }: Pick<Meeting, 'assembly'> = {},
 ): Rejection | null {
   const isOfficer = (role: Role): boolean => hasOffice(assembly?.parts.office ?? [], attendee.id, role)
@@ -95,7 +95,7 @@ export function authorise(
 }
 
 /** `change`, and that it does `commands`. */
-export function remember({ write, facts }: Change, commands: DoneCommand[]): Change {
+export function remember({ write, facts }: Change, commands: IdempotencyKey[]): Change {
   if (commands.length === 0) return { write, facts }
   return { write: { ...write, done: commands }, facts: [...facts, { type: 'commandsDone', commands }] }
 }
@@ -147,7 +147,7 @@ const isSecretive = (poll: Poll | null): boolean => (poll?.assembly?.mode ?? 'na
 export function decide(
   meeting: Meeting,
   by: Attendee,
-  command: Exclude<Command, { type: 'say' | 'vote' }> | NewerCommand,
+  command: Exclude<Command, { type: 'say' | 'vote' }> | V1Command,
   now: Millis,
 ): Change | Rejection {
   if (meeting.state === 'closed') return closed

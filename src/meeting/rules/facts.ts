@@ -37,7 +37,7 @@ export type Joined = Person & {
 }
 
 /** A command that a member has given an `id`, to send it again without its being done again. */
-export type DoneCommand = { member: MemberId; id: string }
+export type IdempotencyKey = { member: MemberId; id: string }
 
 /** Somebody whose connection `subscriber` is in the meeting no more; null where they had none. */
 type Gone = { member: MemberId; subscriber: number | null; told: DisconnectWord | null }
@@ -83,7 +83,7 @@ export type Fact =
   | { type: 'pollEnded'; ending: PollEnding; outcome?: Outcome }
   | { type: 'assembly'; fact: AssemblyFact }
   | PartFact
-  | { type: 'commandsDone'; commands: DoneCommand[] }
+  | { type: 'commandsDone'; commands: IdempotencyKey[] }
   /** The site has been followed up to here. */
   | { type: 'followed'; fingerprint: string }
   | { type: 'vanished' }
@@ -110,7 +110,7 @@ export type Write = {
   ballot?: BallotWrite
   parts?: PartWrites
   /** The commands with an id that this does. */
-  done?: DoneCommand[]
+  done?: IdempotencyKey[]
 }
 
 /** What is to be written, and what is true then: part of a decision. */

@@ -13,7 +13,7 @@ import {
   type StoredAssembly,
 } from '../assembly/state.ts'
 import { countCrowd, type Crowd, crowdOf, hearSpeakers } from './crowd.ts'
-import type { DoneCommand, Fact } from './facts.ts'
+import type { IdempotencyKey, Fact } from './facts.ts'
 import { type Poll, type PollEnding, type PollResult, resultOf, sameQuestionMs } from './poll.ts'
 
 export type MeetingState = 'pending' | 'open' | 'finished' | 'closed'
@@ -72,10 +72,10 @@ export type Meeting = {
 export const rememberedMs = 3_600_000
 
 /** By what a view knows a command. */
-export const doneKey = ({ member, id }: DoneCommand): string => `${member} ${id}`
+export const doneKey = ({ member, id }: IdempotencyKey): string => `${member} ${id}`
 
 /** Whether a command has been done before (docs/protocol.md, Acknowledged commands). */
-export function isDone(meeting: Meeting, command: DoneCommand): boolean {
+export function isDone(meeting: Meeting, command: IdempotencyKey): boolean {
   return meeting.done.has(doneKey(command))
 }
 
@@ -120,7 +120,7 @@ export type StoredMeeting = {
       } & Partial<QuestionResult>)
     | null
   /** The commands with an id that were done within the last `rememberedMs`, in that order. */
-  done: (DoneCommand & { doneAgoMs: number })[]
+  done: (IdempotencyKey & { doneAgoMs: number })[]
   lastLine: { id: number; time: string | null }
   assembly?: StoredAssembly
 }

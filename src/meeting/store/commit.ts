@@ -1,7 +1,7 @@
 import type { ISql, PendingQuery, Row, Sql, TransactionSql } from 'postgres'
 import type { MemberId } from '../rules/member.ts'
 import { Conflict } from '../../hub/room-rules.ts'
-import type { DoneCommand, LineDraft, Write } from '../rules/facts.ts'
+import type { IdempotencyKey, LineDraft, Write } from '../rules/facts.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { MeetingState } from '../rules/view.ts'
 import { type Fence, serverStart } from './load.ts'
@@ -25,7 +25,7 @@ export type StoredLine = { id: number; t: string; time: string; date: string; me
 export type LineWrite = Readonly<{
   fence: Fence
   lines: readonly LineDraft[]
-  done: readonly DoneCommand[]
+  done: readonly IdempotencyKey[]
   lastTime: string | null
 }>
 

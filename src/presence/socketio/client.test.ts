@@ -11,7 +11,7 @@ import { Tickets } from './ticket.ts'
 import { socketIoWire } from './wire.ts'
 
 /** A client of Socket.IO at a door that writes down what it is asked for. */
-function enter(revision: Revision, ticket: string | null = null) {
+function join(revision: Revision, ticket: string | null = null) {
   const socket = new RecordingSocket()
   const requests: Request[] = []
   const endings: string[] = []
@@ -35,7 +35,7 @@ function enter(revision: Revision, ticket: string | null = null) {
 const hello = { type: 'hello', token: null, client: null, domestic: 'd', resume: null, watch: [] }
 
 test('who comes from polling is nobody before the websocket has taken over', () => {
-  const { socket, say, commands } = enter(3, 'ticket')
+  const { socket, say, commands } = join(3, 'ticket')
   say('2probe')
   assert.deepEqual(socket.heard(), ['3probe'])
   assert.deepEqual(commands(), [])
@@ -45,21 +45,21 @@ test('who comes from polling is nobody before the websocket has taken over', () 
 })
 
 test('a newer client says who it is, in what it has posted or in its first message', async () => {
-  const direct = enter(4)
+  const direct = join(4)
   assert.match(direct.socket.heard()[0] ?? '', /^0\{"sid":"[\w-]+","upgrades":\[\]/)
   assert.deepEqual(direct.commands(), [])
   direct.say('40{"token":"t","client":"phone","other":1}')
   const known = [null, { ...hello, token: 't', client: 'phone' }]
   assert.deepEqual(direct.commands(), [known])
 
-  const upgraded = enter(4, 'ticket')
+  const upgraded = join(4, 'ticket')
   await upgraded.polls.post('ticket', ['0/x,', '0{"token":"t","client":"phone"}'])
   upgraded.say('2probe', '5')
   assert.deepEqual(upgraded.commands(), [known])
   assert.deepEqual(upgraded.socket.heard(), ['3probe', '44/x,{"message":"Invalid namespace"}'])
   for (const { client } of [direct, upgraded]) client.ended('left')
   // Its first message was lost: it comes back and says it again.
-  const lost = enter(4, 'ticket')
+  const lost = join(4, 'ticket')
   lost.say('2probe', '5')
   assert.equal(lost.socket.endedBy, null)
   lost.client.ended('left')
@@ -77,7 +77,7 @@ test('strangers cannot have nodes keep more than a client has to say, nor tell e
 })
 
 test('events of submergence are the commands of all others', () => {
-  const { socket, say, commands } = enter(3)
+  const { socket, say, commands } = join(3)
   commands()
   socket.heard()
   const [token, to] = ['t'.repeat(28), 's'.repeat(28)]
@@ -105,15 +105,15 @@ test('events of submergence are the commands of all others', () => {
 
 test('what is no packet ends the connection, and so does an event of somebody unknown', () => {
   for (const text of ['', '9', 'hello', '4', '42{}', '42["a"'] as const) {
-    const { socket, say } = enter(3)
+    const { socket, say } = join(3)
     say(text)
     assert.equal(socket.endedBy, null, text)
   }
-  const early = enter(4)
+  const early = join(4)
   early.say('42["link","bob"]')
   assert.equal(early.socket.endedBy, null)
   assert.deepEqual(early.commands(), [])
-  const binary = enter(3)
+  const binary = join(3)
   binary.say('451-["a",{"_placeholder":true,"num":0}]')
   binary.client.frame(Buffer.of(4, 1, 2), true)
   assert.equal(binary.socket.endedBy, undefined)
@@ -136,7 +136,7 @@ test('whatever comes, nothing throws', () => {
   )
   fc.assert(
     fc.property(fc.constantFrom(3, 4), fc.array(message), (revision, messages) => {
-      const { client, say, commands } = enter(revision)
+      const { client, say, commands } = join(revision)
       say('40', ...messages)
       client.ended('lost')
       for (const [, command] of commands() as [unknown, unknown][]) assert.equal(typeof command, 'object')

@@ -10,7 +10,7 @@ import type { Tickets } from './ticket.ts'
 import { socketIoWire } from './wire.ts'
 
 /** What the request for a websocket has said. */
-export type Entrance = Readonly<{
+export type UpgradeRequest = Readonly<{
   revision: Revision
   /** Of a client that polled before; null of one that begins with the websocket. */
   ticket: string | null
@@ -28,18 +28,18 @@ export type SocketIoDeps = Readonly<{
 /** One websocket of socket.io-client: 1 and 2 by revision 3 of Engine.IO, 3 and 4 by revision 4. */
 export class SocketIoClient implements SocketHandlers {
   readonly #socket: Socket
-  readonly #entrance: Entrance
+  readonly #request: UpgradeRequest
   readonly #deps: SocketIoDeps
   readonly #client: PresenceClient
   /** It comes from its polling first, then says who it is where its protocol has that, and is let in. */
   #phase: 'polling' | 'connecting' | 'in'
   #heartbeat: NodeJS.Timeout | null = null
 
-  constructor(socket: Socket, entrance: Entrance, deps: SocketIoDeps) {
+  constructor(socket: Socket, request: UpgradeRequest, deps: SocketIoDeps) {
     this.#socket = socket
-    this.#entrance = entrance
+    this.#request = request
     this.#deps = deps
-    const { revision, ticket, visit } = entrance
+    const { revision, ticket, visit } = request
     this.#client = deps.accept(socket, socketIoWire(revision), visit)
     this.#phase = 'polling'
     if (ticket !== null) return
@@ -55,8 +55,8 @@ export class SocketIoClient implements SocketHandlers {
     if (!packet) return this.#socket.destroy()
     switch (packet.type) {
       case 'ping':
-        if (packet.data === 'probe' && this.#entrance.ticket !== null)
-          this.#deps.polls.probed(this.#entrance.ticket)
+        if (packet.data === 'probe' && this.#request.ticket !== null)
+          this.#deps.polls.probed(this.#request.ticket)
         return this.#write(packetText({ type: 'pong', data: packet.data }))
       case 'upgrade':
         return this.#begin()
@@ -80,8 +80,8 @@ export class SocketIoClient implements SocketHandlers {
   #begin(): void {
     if (this.#phase !== 'polling') return
     this.#phase = 'connecting'
-    const { revision, ticket } = this.#entrance
-    if (revision === 3) this.#enter(null)
+    const { revision, ticket } = this.#request
+    if (revision === 3) this.#join(null)
     else
       this.#heartbeat = setInterval(
         () => this.#write(packetText({ type: 'ping', data: '' })),
@@ -100,18 +100,18 @@ export class SocketIoClient implements SocketHandlers {
     const { type, namespace } = packet
     if (namespace !== '/') {
       if (type === 'connect')
-        this.#write(frames.refused('Invalid namespace', this.#entrance.revision === 4, namespace))
+        this.#write(frames.refused('Invalid namespace', this.#request.revision === 4, namespace))
     } else if (type === 'connect') {
-      if (this.#phase === 'connecting') this.#enter(packet.data)
+      if (this.#phase === 'connecting') this.#join(packet.data)
     } else if (this.#phase !== 'in') this.#socket.destroy()
     else if (type === 'disconnect') this.#leave()
     else if (type === 'event') this.#event(packet)
   }
 
   /** `auth`: what the client has in its options under this name. */
-  #enter(auth: unknown): void {
+  #join(auth: unknown): void {
     this.#phase = 'in'
-    const { domestic } = this.#entrance
+    const { domestic } = this.#request
     const { token, client } = textsOf(auth)
     const command = parseCommand({ type: 'hello', token, client, domestic })
     this.#client.receive({ id: null, command })

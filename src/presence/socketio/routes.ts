@@ -53,7 +53,7 @@ export function socketIoRoutes(deps: SocketIoRouteDeps): Hono<Known> {
     name: 'socket.io',
     pingMs: deps.config.pingMs,
     closed: deps.closed,
-    enter: (c) => enter(c, deps),
+    upgrade: (c) => prepareClient(c, deps),
   })
   const [check, upgrade] = websocket.map(forUpgrades) as typeof websocket
   const asked = readAsked(deps)
@@ -127,9 +127,12 @@ async function post(c: Context<Known>): Promise<Response> {
   return c.text('ok', 200, { 'cache-control': 'no-store' })
 }
 
-function enter(c: Context<Known>, { visitOf }: SocketIoRouteDeps): (socket: Socket) => SocketHandlers {
+function prepareClient(
+  c: Context<Known>,
+  { visitOf }: SocketIoRouteDeps,
+): (socket: Socket) => SocketHandlers {
   const { revision, ticket } = c.get('asked')
   const { hub, polls, tickets } = c.get('service')
-  const entrance = { revision, ticket, visit: visitOf(c), domestic: c.req.query('_domestic') ?? null }
-  return (socket) => new SocketIoClient(socket, entrance, { accept: hub.accept, polls, tickets })
+  const request = { revision, ticket, visit: visitOf(c), domestic: c.req.query('_domestic') ?? null }
+  return (socket) => new SocketIoClient(socket, request, { accept: hub.accept, polls, tickets })
 }

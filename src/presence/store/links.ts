@@ -96,7 +96,7 @@ export async function findEnded(sql: ISql, tokens: readonly string[]): Promise<s
  * Gives each connection its number, higher than those of all that have been there before, and then looks for its links. (The ids of
  * transactions are such numbers, in the whole cluster, and need no rights.)
  */
-export async function enterLinks(
+export async function registerLinks(
   sql: Sql,
   keys: readonly Key[],
 ): Promise<{ number: number; links: Link[] }[]> {

@@ -193,7 +193,7 @@ export class ChatClient {
 
   #heard({ authenticated, now, ack, live, error, again, id, time = '', user = '', message }: Frame): void {
     if (now !== undefined) this.#ahead = now - steadyNow()
-    if (authenticated) this.#entered(user)
+    if (authenticated) this.#joined(user)
     else if (ack !== undefined) {
       // Its line has come before: from one to the next moment it stands there.
       this.#show()
@@ -211,10 +211,10 @@ export class ChatClient {
     }
   }
 
-  #entered(user: string): void {
+  #joined(user: string): void {
     this.#attempt = 0
-    this.#heartbeat.entered()
-    this.#change((queue) => commandQueue.entered(queue, this.#now(), freshFor), {
+    this.#heartbeat.joined()
+    this.#change((queue) => commandQueue.joined(queue, this.#now(), freshFor), {
       phase: 'in',
       user,
       error: null,

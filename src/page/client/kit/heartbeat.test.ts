@@ -37,7 +37,7 @@ suite('the heartbeat of a connection', () => {
   }
 
   test('whoever is silent is asked, and lost without an answer, all within 40 s', () => {
-    heartbeat.entered()
+    heartbeat.joined()
     pass(25)
     assert.deepEqual(asked, [])
     pass(30)
@@ -47,7 +47,7 @@ suite('the heartbeat of a connection', () => {
   })
 
   test('whatever comes is a sign of life', () => {
-    heartbeat.entered()
+    heartbeat.joined()
     for (let times = 0; times < 20; times++) {
       pass(20)
       heartbeat.heard()
@@ -60,7 +60,7 @@ suite('the heartbeat of a connection', () => {
   })
 
   test('an answer that is awaited is asked for sooner', () => {
-    heartbeat.entered()
+    heartbeat.joined()
     isAwaiting = true
     pass(20)
     assert.deepEqual(asked, [6000])
@@ -68,7 +68,7 @@ suite('the heartbeat of a connection', () => {
   })
 
   test('a server that answers and takes its time for the rest is not given up', () => {
-    heartbeat.entered()
+    heartbeat.joined()
     isAwaiting = true
     for (let times = 0; times < 100; times++) {
       pass(7)
@@ -78,7 +78,7 @@ suite('the heartbeat of a connection', () => {
   })
 
   test('where the network may have been away it has little time, however often that is said', () => {
-    heartbeat.entered()
+    heartbeat.joined()
     for (let times = 0; times < 8; times++) {
       heartbeat.check()
       pass(1)
@@ -88,7 +88,7 @@ suite('the heartbeat of a connection', () => {
   })
 
   test('what was on its way before a sleep is no sign of life after it', () => {
-    heartbeat.entered()
+    heartbeat.joined()
     heartbeat.check()
     now += 100
     heartbeat.heard()
@@ -98,7 +98,7 @@ suite('the heartbeat of a connection', () => {
   })
 
   test('an answer that comes at once after a sleep is asked for once more, and then believed', () => {
-    heartbeat.entered()
+    heartbeat.joined()
     heartbeat.check()
     heartbeat.heard()
     pass(1)
@@ -115,7 +115,7 @@ suite('the heartbeat of a connection', () => {
   })
 
   test('a page that has a turn a minute gives up nothing that answers', () => {
-    heartbeat.entered()
+    heartbeat.joined()
     for (let times = 0; times < 10; times++) {
       pass(60, 60)
       heartbeat.heard()
@@ -126,7 +126,7 @@ suite('the heartbeat of a connection', () => {
   })
 
   test('what came while the page was stopped is heard before it is judged', () => {
-    heartbeat.entered()
+    heartbeat.joined()
     pass(26)
     now += 3_600_000
     heartbeat.look()

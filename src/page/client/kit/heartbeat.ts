@@ -14,7 +14,7 @@ const silenceMs = { usual: 25_000, awaiting: 5000 }
 /** So long may the answer take: in the middle of everything, and where the network may have been away. */
 const answerMs = { usual: 10_000, awake: 5000 }
 /** So long may a connection take to be made, and then from one word to the next until one is in. */
-const entryMs = { usual: 20_000, awake: 10_000 }
+const joinMs = { usual: 20_000, awake: 10_000 }
 /** What comes so soon after the page was away may have been on its way, or have waited, since before. */
 const staleMs = 500
 const lookEveryMs = 1000
@@ -34,7 +34,7 @@ function everyLook(look: () => void, ends: AbortSignal): void {
 export class Heartbeat {
   readonly #connection: Connection
   readonly #clock: () => number
-  #phase: 'off' | 'entering' | 'in' = 'off'
+  #phase: 'off' | 'joining' | 'in' = 'off'
   #heardAt = 0
   /** Since when something from the server is awaited, and for how long at most; null: nothing is. */
   #awaited: { since: number; limitMs: number } | null = null
@@ -54,13 +54,13 @@ export class Heartbeat {
 
   /** A connection is being made. */
   began(): void {
-    this.#phase = 'entering'
+    this.#phase = 'joining'
     this.#isDoubtful = false
     this.heard()
   }
 
   /** One is in: from now on what is asked is answered. */
-  entered(): void {
+  joined(): void {
     this.heard()
     this.#phase = 'in'
     this.#awaited = null
@@ -77,7 +77,7 @@ export class Heartbeat {
     }
     this.#heardAt = now
     this.#isDoubtful = false
-    this.#awaited = this.#phase === 'entering' ? { since: this.#heardAt, limitMs: entryMs.usual } : null
+    this.#awaited = this.#phase === 'joining' ? { since: this.#heardAt, limitMs: joinMs.usual } : null
   }
 
   /** There is no connection any more. */
@@ -88,7 +88,7 @@ export class Heartbeat {
   /** The machine, the page or the network may have been away: the connection has to show soon that it is alive. */
   check(): void {
     if (this.#phase === 'off') return
-    const limitMs = this.#phase === 'entering' ? entryMs.awake : answerMs.awake
+    const limitMs = this.#phase === 'joining' ? joinMs.awake : answerMs.awake
     // Of several reasons to ask the first one counts.
     if (this.#awaited?.limitMs === limitMs) return
     this.#await(limitMs)

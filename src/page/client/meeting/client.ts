@@ -195,7 +195,7 @@ export class MeetingClient {
     }
     if (state.phase.type === 'in' && this.state.phase.type !== 'in') {
       this.#attempt = 0
-      this.#heartbeat.entered()
+      this.#heartbeat.joined()
       this.#tokens = { left: state.limits.burst - 2, at: steadyNow() }
     }
     this.#update(state)

@@ -42,14 +42,14 @@ test('what was sent is not sent again on the same connection, and is on the next
   let queue = commandQueue.sent(commandQueue.enqueue([], 'a', say('a'), at(0)), 'a', at(5))
   assert.equal(due(queue, 10), null)
   assert.equal(commandQueue.isUnderWay(queue), true)
-  queue = commandQueue.entered(commandQueue.lost(queue), at(20), fresh)
+  queue = commandQueue.joined(commandQueue.lost(queue), at(20), fresh)
   assert.equal(commandQueue.isUnderWay(queue), false)
   assert.equal(due(queue, 20), 'a')
 })
 
 test('nobody is asked whether a teller’s page is to send its key', () => {
   const key = { type: 'sealurn', poll: 8, key: 'B' } as const
-  const queue = commandQueue.entered(commandQueue.enqueue([], 'key', key, at(0)), at(100_000), fresh)
+  const queue = commandQueue.joined(commandQueue.enqueue([], 'key', key, at(0)), at(100_000), fresh)
   assert.equal(due(queue, 100_000), 'key')
 })
 
@@ -57,7 +57,7 @@ test('what the server may have forgotten asks first, and so does a chair’s com
   let queue = commandQueue.sent(commandQueue.enqueue([], 'old', say('old'), at(0)), 'old', at(0))
   queue = commandQueue.enqueue(queue, 'new', say('new'), at(hour))
   queue = commandQueue.enqueue(queue, 'finish', { type: 'finish' }, at(hour - 100_000))
-  queue = commandQueue.entered(commandQueue.lost(queue), at(hour + 1), fresh)
+  queue = commandQueue.joined(commandQueue.lost(queue), at(hour + 1), fresh)
   assert.deepEqual(
     queue.map(({ id, asks }) => [id, asks]),
     [

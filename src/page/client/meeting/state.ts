@@ -40,7 +40,7 @@ export type Refusal = { key: string; text: string; command: Command | null }
 /** Whom a chair can name in an assembly, here or not; `isPart`: there are others, whom the server finds by name. */
 export type Members = Readonly<{ people: ReadonlyMap<number, Absent['people'][number]>; isPart: boolean }>
 
-type Entering = { poll: Poll | null; vote: Choice | null; mandates: readonly Mandate[] }
+type Joining = { poll: Poll | null; vote: Choice | null; mandates: readonly Mandate[] }
 
 export type State = Reading &
   Papers & {
@@ -50,7 +50,7 @@ export type State = Reading &
     /** Whether a whole entry has been received, ever. */
     wasIn: boolean
     /** The poll and the proxies as the frames of an entry tell them, until they are complete. */
-    entering: Entering | null
+    joining: Joining | null
     people: ReadonlyMap<number, Person>
     /** Who was missing when it was asked; null: it was not yet. */
     absent: Absent | null
@@ -108,7 +108,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     you: null,
     meeting: null,
     wasIn: false,
-    entering: null,
+    joining: null,
     people: new Map(),
     absent: null,
     present: null,
@@ -161,7 +161,7 @@ function welcome(state: State, data: Welcome, now: number): State {
     you,
     meeting,
     clock: sameZone ? state.clock : new WallClock(zoneOf(timezone, utcOffset)),
-    entering: { poll: null, vote, mandates: [] },
+    joining: { poll: null, vote, mandates: [] },
     result,
     limits,
     here: 0,
@@ -204,7 +204,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
       return takeLines(state, [frame.data], dayOf)
     case 'messages': {
       const taken = takeLines(state, frame.data, dayOf)
-      return taken.entering ? completeEntry(taken, taken.entering, now) : taken
+      return taken.joining ? completeJoin(taken, taken.joining, now) : taken
     }
     case 'ack': {
       const vote = givenBy(find(state, frame.data.id)) ?? state.vote
@@ -243,18 +243,18 @@ export function awoken(state: State, now: number, serverNow: number): State {
 }
 
 function takePoll(state: State, poll: Poll | null, now: number): State {
-  if (!poll) return state.entering ? { ...state, entering: { ...state.entering, poll } } : { ...state, poll }
+  if (!poll) return state.joining ? { ...state, joining: { ...state.joining, poll } } : { ...state, poll }
   // The difference of both is right even if somebody sets the server's clock; the frame that was delayed least is the best.
   const endsAt = now + poll.closesAt - poll.now
   // Whoever gives it more time gives it whole minutes: what is later by less is a late frame.
   const isExtended = endsAt > state.pollEndsAt + 30_000
-  const isKnown = !state.entering && state.poll?.id === poll.id && !isExtended
+  const isKnown = !state.joining && state.poll?.id === poll.id && !isExtended
   const timed: State = {
     ...state,
     skew: Math.min(state.skew, now - poll.now),
     pollEndsAt: isKnown ? Math.min(state.pollEndsAt, endsAt) : endsAt,
   }
-  return timed.entering ? { ...timed, entering: { ...timed.entering, poll } } : showPoll(timed, poll)
+  return timed.joining ? { ...timed, joining: { ...timed.joining, poll } } : showPoll(timed, poll)
 }
 
 function showPoll(state: State, poll: Poll): State {
@@ -274,19 +274,19 @@ function dropLateVotes(state: State, poll: number | null): State {
   }
 }
 
-function completeEntry(state: State, { poll, vote, mandates }: Entering, now: number): State {
+function completeJoin(state: State, { poll, vote, mandates }: Joining, now: number): State {
   const inside: State = {
     ...state,
     phase: { type: 'in' },
     wasIn: true,
     isOriginRefused: false,
-    entering: null,
+    joining: null,
     farewell: '',
     poll: null,
     mandates,
     // In an election `votes` has it.
     vote: poll && typeof vote === 'number' ? { poll: poll.id, answer: vote } : null,
-    queue: commandQueue.entered(state.queue, momentAt(state, now), freshFor(state.rememberedMs)),
+    queue: commandQueue.joined(state.queue, momentAt(state, now), freshFor(state.rememberedMs)),
   }
   return poll ? showPoll(inside, poll) : dropLateVotes(inside, null)
 }
@@ -330,7 +330,7 @@ export const isWritten = (command: Command | null): boolean =>
 /** The connection has ended with this close code; `until`, by the steady clock, is when the next attempt is made. */
 export function disconnected(state: State, code: number, until: number, offline: boolean): State {
   const queue = commandQueue.lost(state.queue)
-  const next: State = { ...state, queue, entering: null }
+  const next: State = { ...state, queue, joining: null }
   if (state.phase.type === 'left') return withoutYou(next)
   if (isFinal(code)) return { ...withoutYou(next), phase: { type: 'ended', code, text: state.farewell } }
   return { ...next, phase: { type: 'waiting', until, offline } }

@@ -172,7 +172,7 @@ export class SketchClient {
         // Bytes are missing, or come twice: what is here is right, and the rest is asked for anew.
         if (heard.offset !== this.#length) return this.#drop()
         this.#take(heard.data)
-        if (this.sketch.phase !== 'in') this.#entered()
+        if (this.sketch.phase !== 'in') this.#joined()
         return this.#flush()
       case 'answer':
         return this.#answered(heard.result, heard.length)
@@ -184,10 +184,10 @@ export class SketchClient {
     }
   }
 
-  #entered(): void {
+  #joined(): void {
     this.#attempt = 0
     this.#wasIn = true
-    this.#heartbeat.entered()
+    this.#heartbeat.joined()
     this.#update({ phase: 'in', fault: null, stepRefused: false })
     // A name that no earlier connection had: the key of a lost one stays until the server has found that out.
     this.#key = `pointer ${Math.random().toString(36).slice(2)}`

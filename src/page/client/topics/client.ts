@@ -161,8 +161,8 @@ export class FeedClient {
         return
       case 'served':
         return this.#update({ served: arrival.patterns })
-      case 'entered':
-        return this.#entered(arrival.replay)
+      case 'joined':
+        return this.#joined(arrival.replay)
       case 'source':
         if (arrival.hasGap) this.#tellGap()
         return this.#update({ isSourceUp: arrival.isUp })
@@ -177,10 +177,10 @@ export class FeedClient {
     }
   }
 
-  #entered(replay: Replay): void {
+  #joined(replay: Replay): void {
     this.#failures = 0
     this.#worked.add(this.state.way)
-    this.#heartbeat.entered()
+    this.#heartbeat.joined()
     if (replay === 'gap') this.#tellGap()
     if (replay === 'overlap') {
       this.#take()

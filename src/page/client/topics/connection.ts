@@ -19,7 +19,7 @@ export type Arrival =
   /** By which patterns messages come: fewer than were asked for, where not all may be read. */
   | { type: 'served'; patterns: readonly string[] }
   /** From now on they come. */
-  | { type: 'entered'; replay: Replay }
+  | { type: 'joined'; replay: Replay }
   | { type: 'source'; isUp: boolean; hasGap: boolean }
   /** What the server does not take of what was asked for, in its words. */
   | { type: 'refusal'; text: string }
@@ -93,12 +93,12 @@ export function readFrame(text: string): Arrival[] {
       return [sourceOf(data.state, data.gap)]
     case 'ack':
       return data.id === subscription
-        ? [servedBy(data), { type: 'entered', replay: data.replay ?? 'live' }]
+        ? [servedBy(data), { type: 'joined', replay: data.replay ?? 'live' }]
         : [{ type: 'sign' }]
     case 'error': {
       const refusal = { type: 'refusal', text: msg } as const
       // Nothing of what was asked for is served: the connection stands all the same.
-      return id === subscription ? [refusal, { type: 'entered', replay: 'live' }] : [refusal]
+      return id === subscription ? [refusal, { type: 'joined', replay: 'live' }] : [refusal]
     }
     default:
       return [{ type: 'sign' }]
@@ -148,7 +148,7 @@ export function readEvent(name: string, id: string, data: string): Arrival[] {
     case 'replay':
       return [
         ...(id === '' ? [] : [{ type: 'tick', cursor: id } as const]),
-        { type: 'entered', replay: data as Replay },
+        { type: 'joined', replay: data as Replay },
       ]
     case 'topics':
       return [servedBy(JSON.parse(data) as Served)]

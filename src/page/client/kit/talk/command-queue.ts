@@ -83,7 +83,7 @@ export const lost = <Command extends Given>(queue: CommandQueue<Command>): Comma
   queue.map((entry) => ({ ...entry, onWire: false }))
 
 /** One is in again. */
-export const entered = <Command extends Given>(
+export const joined = <Command extends Given>(
   queue: CommandQueue<Command>,
   moment: Moment,
   freshFor: FreshFor<Command>,

@@ -8,8 +8,8 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
     case 'assembly':
       return { ...state, assembly: frame.data }
     case 'mandates':
-      return state.entering
-        ? { ...state, entering: { ...state.entering, mandates: frame.data } }
+      return state.joining
+        ? { ...state, joining: { ...state.joining, mandates: frame.data } }
         : { ...state, mandates: frame.data }
     case 'votes':
       return { ...state, votes: frame.data }

@@ -51,10 +51,10 @@ export class Line {
   }
 
   /** The server has let it in: what is said from now on arrives, or the connection is lost. */
-  entered(): void {
+  joined(): void {
     this.#isIn = true
     this.#failures = 0
-    this.#heartbeat.entered()
+    this.#heartbeat.joined()
   }
 
   get isIn(): boolean {

@@ -137,7 +137,7 @@ export class Presence implements api.Presence {
 
   #welcome(frame: Frame & { type: 'welcome' }): void {
     const { sid, domain, user, client, domestic, resumed } = frame
-    this.#line.entered()
+    this.#line.joined()
     this.#resume = { key: frame.resume, n: resumed ? (this.#resume?.n ?? 0) : 0 }
     this.#iceServers = frame.iceServers
     const tokens = frame.links.map(({ token }) => token)

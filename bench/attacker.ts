@@ -61,7 +61,7 @@ async function manyLengths(): Promise<void> {
   const writer = await open('/socket')
   writer.send(initMessage(id))
   await wait(200)
-  for (let n = 0; n < 60; n++) (await open('/socket')).send(initMessage(id, { longest: 64 + n }))
+  for (let n = 0; n < 60; n++) (await open('/socket')).send(initMessage(id, { maxFrameBytes: 64 + n }))
   const long = Buffer.alloc(15_000_000, 'x')
   for (let offset = 0; !isOver() && writer.readyState === writer.OPEN; offset += long.length) {
     for (const message of [appendMessage(offset, long), broadcastMessage(long)])

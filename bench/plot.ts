@@ -77,15 +77,15 @@ function ticks(values: readonly number[]): number[] {
   const steps = Array.from({ length: 16 }, (_, power) =>
     [1, 2, 5].map((step) => step * 10 ** (power - 6)),
   ).flat()
-  const least = steps.findLastIndex((step) => step <= Math.min(...values))
+  const min = steps.findLastIndex((step) => step <= Math.min(...values))
   const greatest = steps.findIndex((step) => step >= Math.max(...values))
-  return steps.slice(Math.max(0, least), greatest + 1)
+  return steps.slice(Math.max(0, min), greatest + 1)
 }
 
 function scale(values: readonly number[], length: number): (value: number) => number {
-  const least = Math.log(Math.min(...values))
-  const span = Math.log(Math.max(...values)) - least || 1
-  return (value) => ((Math.log(value) - least) / span) * length
+  const min = Math.log(Math.min(...values))
+  const span = Math.log(Math.max(...values)) - min || 1
+  return (value) => ((Math.log(value) - min) / span) * length
 }
 
 const short = (value: number): string => Number(value.toPrecision(3)).toLocaleString('en')

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { type Comparison, playAgainst } from './against.ts'
 import { draw } from './plot.ts'
-import { isReached, type Outcome, type Scenario, usualRounds } from './scenario.ts'
+import { isReached, type Outcome, type Scenario, defaultRounds } from './scenario.ts'
 import { attacks } from './scenarios/attacks.ts'
 import { burst } from './scenarios/burst.ts'
 import { chat, chatHistory } from './scenarios/chat.ts'
@@ -120,7 +120,7 @@ console.log(
 const now = await Stage.open({
   runtime,
   profileFolder: profile,
-  rounds: against === undefined ? usualRounds : 1,
+  rounds: against === undefined ? defaultRounds : 1,
 })
 const before =
   against === undefined

@@ -17,7 +17,7 @@ export type Outcome = {
 export type Scenario = { name: string; about: string; play: (stage: Stage) => Promise<Outcome> }
 
 /** How often a scenario measures, for the medians of its figures. */
-export const usualRounds = 3
+export const defaultRounds = 3
 
 export const isReached = (goal: Goal): boolean =>
   'atMost' in goal ? goal.value <= goal.atMost : goal.value >= goal.atLeast

@@ -18,7 +18,7 @@ const subjects = [
 const pages = ['Home', 'Bylaws', 'How to become a member', 'Board']
 
 const anyOf = <Item>(items: readonly Item[]): Item => items[Math.floor(Math.random() * items.length)] as Item
-const upTo = (most: number): number => 1 + Math.floor(Math.random() * most)
+const upTo = (max: number): number => 1 + Math.floor(Math.random() * max)
 
 /** What the other programs of an association would say. */
 const life: readonly (() => News)[] = [

@@ -66,7 +66,7 @@ const examples: readonly (readonly [string, string])[] = [
 ]
 
 const withoutFlags = new Set(['version', 'help', ...localCommands.map(({ name }) => name)])
-const longestLine = 78
+const maxLine = 78
 
 /** The manual page plenum(1), in the macros of man(7). Commands and flags are those of src/config/. */
 export function manual({ version, date }: { version: string; date: Date }): string {
@@ -194,8 +194,8 @@ function fold(text: string): string[] {
   let line = ''
   for (const word of text.split(/\s+/)) {
     const longer = line ? `${line} ${word}` : word
-    if (longer.length > longestLine) lines.push(line)
-    line = longer.length > longestLine ? word : longer
+    if (longer.length > maxLine) lines.push(line)
+    line = longer.length > maxLine ? word : longer
   }
   return [...lines, line]
 }

@@ -50,14 +50,14 @@ function readFile(path: string | number): string | null {
 }
 
 /** At most so many bytes of a file from its beginning. */
-function readBytes(path: string, most: number): Uint8Array | null {
+function readBytes(path: string, maxBytes: number): Uint8Array | null {
   let descriptor: number | null = null
   try {
     descriptor = openSync(path, 'r')
-    const bytes = Buffer.alloc(most)
+    const bytes = Buffer.alloc(maxBytes)
     let length = 0
     for (let got = -1; got !== 0; length += got)
-      got = readSync(descriptor, bytes, length, most - length, null)
+      got = readSync(descriptor, bytes, length, maxBytes - length, null)
     return bytes.subarray(0, length)
   } catch {
     return null
@@ -134,7 +134,7 @@ async function serve(
   const sink = new LogSink(stderrFd, (gap) => tell({ level: 'warn', event: 'logIncomplete', ...gap }))
   const write = createLog((line) => sink.write(line), {
     format: config.logFormat === 'auto' ? suitingFormat() : config.logFormat,
-    least: config.logLevel,
+    minLevel: config.logLevel,
     now: () => new Date(),
   })
   const supervisor = new Supervisor(supervisorOptions(), (error) =>

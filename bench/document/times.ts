@@ -3,15 +3,15 @@ import { Histogram } from '../../src/edge/histogram.ts'
 /** Microseconds from one screen to another: how they spread, and their ends and sum. */
 export class Times {
   histogram = new Histogram()
-  least = Infinity
-  most = 0
+  min = Infinity
+  max = 0
   sum = 0
   count = 0
 
   add(microseconds: number): void {
     this.histogram.add(microseconds / 1000)
-    this.least = Math.min(this.least, microseconds)
-    this.most = Math.max(this.most, microseconds)
+    this.min = Math.min(this.min, microseconds)
+    this.max = Math.max(this.max, microseconds)
     this.sum += microseconds
     this.count++
   }
@@ -27,8 +27,8 @@ export class Times {
 
   merge(other: Times): void {
     this.histogram.merge(other.histogram)
-    this.least = Math.min(this.least, other.least)
-    this.most = Math.max(this.most, other.most)
+    this.min = Math.min(this.min, other.min)
+    this.max = Math.max(this.max, other.max)
     this.sum += other.sum
     this.count += other.count
   }
@@ -39,10 +39,10 @@ export class Times {
   }
 
   get spread(): Spread {
-    const { histogram, least, most, sum, count } = this
-    return { counts: histogram.counts, least, most, sum, count }
+    const { histogram, min, max, sum, count } = this
+    return { counts: histogram.counts, min, max, sum, count }
   }
 }
 
 /** What goes from process to process. */
-export type Spread = { counts: number[]; least: number; most: number; sum: number; count: number }
+export type Spread = { counts: number[]; min: number; max: number; sum: number; count: number }

@@ -92,7 +92,7 @@ export class BenchPage {
 /** Opens `count` of them, so many at the same time. Returns how many seconds all took, and in milliseconds how long each. */
 export async function openAll(
   count: number,
-  most: number,
+  max: number,
   open: (n: number) => Promise<void>,
 ): Promise<{ seconds: number; times: number[] }> {
   const begun = performance.now()
@@ -105,7 +105,7 @@ export async function openAll(
       times.push(performance.now() - from)
     }
   }
-  await Promise.all(Array.from({ length: most }, one))
+  await Promise.all(Array.from({ length: max }, one))
   return { seconds: (performance.now() - begun) / 1000, times }
 }
 

@@ -45,7 +45,7 @@ async function play(stage: Stage, way: string): Promise<Outcome> {
     )
   }
   const before = residentBytes(plenum.pid)
-  let most = before
+  let max = before
   const quiet: Round[] = []
   const attacked: Round[] = []
   for (let n = 0; n < rounds; n++) {
@@ -61,7 +61,7 @@ async function play(stage: Stage, way: string): Promise<Outcome> {
     await wait(aheadMs)
     const { result, peak } = await peakResident(plenum.pid, round())
     attacked.push(result)
-    most = Math.max(most, peak)
+    max = Math.max(max, peak)
     await ended
   }
   const all = [...quiet, ...attacked]
@@ -74,12 +74,12 @@ async function play(stage: Stage, way: string): Promise<Outcome> {
       'p99 ms, without': p99(quiet),
       'p99 ms': p99(attacked),
       'memory MB, before': before / 2 ** 20,
-      'memory MB, at most': most / 2 ** 20,
+      'memory MB, at most': max / 2 ** 20,
       'members cut': all.reduce((sum, { ended }) => sum + ended, 0),
     },
     goals: [
       { name: 'p99, of that without', value: ratio, atMost: 2 },
-      { name: 'memory MB more', value: (most - before) / 2 ** 20, atMost: 256 },
+      { name: 'memory MB more', value: (max - before) / 2 ** 20, atMost: 256 },
     ],
     lost: all.reduce((sum, { lost }) => sum + lost, 0),
     repeated: all.reduce((sum, { repeated }) => sum + repeated, 0),

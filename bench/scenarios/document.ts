@@ -3,7 +3,7 @@ import type { Door } from '../document/client.ts'
 import { DocumentCrowd, type Report, type Taken } from '../document/crowd.ts'
 import { Times } from '../document/times.ts'
 import { cpuSeconds, heldBytes, median, peakResident } from '../process.ts'
-import { type Outcome, type Scenario, usualRounds } from '../scenario.ts'
+import { type Outcome, type Scenario, defaultRounds } from '../scenario.ts'
 import type { Stage } from '../stage.ts'
 
 export type Stress = { teachers: number; students: number; seconds: number }
@@ -59,9 +59,9 @@ async function compareWhole({ teachers, students, newcomer, id }: Class): Promis
 
 function spreadFigures(times: Times): Record<string, number> {
   return {
-    'screen to screen ms, min': times.least / 1000,
+    'screen to screen ms, min': times.min / 1000,
     'screen to screen ms, average': times.sum / times.count / 1000,
-    'screen to screen ms, max': times.most / 1000,
+    'screen to screen ms, max': times.max / 1000,
     'screen to screen ms, p50': times.quantile(0.5),
     'screen to screen ms, p99': times.quantile(0.99),
   }
@@ -137,7 +137,7 @@ export async function stressAt(url: string, given: Stress): Promise<{ about: str
   }
   try {
     const all = await assemble(open, door, given)
-    const round = await teach(all, given.seconds * usualRounds, null)
+    const round = await teach(all, given.seconds * defaultRounds, null)
     const { times, length, refused, wrong } = round
     return {
       about: `${given.teachers} change a document now and then, ${given.students} watch, at ${url}`,

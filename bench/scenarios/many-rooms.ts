@@ -52,12 +52,12 @@ export const manyRooms: Scenario = {
 
 /** Looks now and then how many connections the server has; the function returned ends that and says the most. */
 function maxConnections(sql: Sql): () => Promise<number> {
-  let most = 0
+  let max = 0
   let looks = Promise.resolve()
   const look = async (): Promise<void> => {
     const [row] = await sql<{ count: number }[]>`
       select count(*)::int from pg_stat_activity where application_name = 'plenum'`
-    most = Math.max(most, row?.count ?? 0)
+    max = Math.max(max, row?.count ?? 0)
   }
   const timer = setInterval(() => {
     looks = looks.then(look)
@@ -65,6 +65,6 @@ function maxConnections(sql: Sql): () => Promise<number> {
   return async () => {
     clearInterval(timer)
     await looks
-    return most
+    return max
   }
 }

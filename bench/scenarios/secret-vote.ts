@@ -18,7 +18,7 @@ const voters = 500
 const speakers = 20
 /** As pages do: papers are asked for at so many a second, and a ballot is on its way within so long. */
 const papersPerSecond = 50
-const longestCastMs = 30_000
+const maxCastMs = 30_000
 const calmSeconds = 5
 const lines = { speakers, perSecond: 10, length: 60 }
 
@@ -73,10 +73,10 @@ export const secretVote: Scenario = {
     const ballots = await Promise.all(
       papers.map(async ({ unblind }, index) => await (await unblind(signed[index] ?? ''))(index % 3)),
     )
-    const casting = await during(longestCastMs / 1000, () =>
+    const casting = await during(maxCastMs / 1000, () =>
       Promise.all(
         ballots.map(async (ballot, index) => {
-          await wait((index / voters) * longestCastMs)
+          await wait((index / voters) * maxCastMs)
           await stampOf(plenum, poll.id, ballot)
         }),
       ),

@@ -141,7 +141,7 @@ const memory: Scenario = {
   async play(stage) {
     const figures: Record<string, number> = {}
     const goals: Goal[] = []
-    for (const [name, most] of [
+    for (const [name, max] of [
       ['websocket', 12],
       ['events', 14],
     ] as const) {
@@ -152,7 +152,7 @@ const memory: Scenario = {
       await withReaders(entrance, patterns, async () => {
         const value = ((await heldBytes(server.plenum.pid)) - empty) / patterns / 1024
         figures[`KiB a reader, ${name}`] = value
-        goals.push({ name: `KiB a reader, ${name}`, value, atMost: most })
+        goals.push({ name: `KiB a reader, ${name}`, value, atMost: max })
       })
       await server.stop()
       await server.plenum.stop()

@@ -98,21 +98,21 @@ const ownPatterns: Scenario = {
     await server.stop()
     await floor.stop()
     const idle = median(silent)
-    const [cpu, least] = [played, bares].map((list) => of(list, ({ perDelivery }) => perDelivery)) as [
+    const [cpu, min] = [played, bares].map((list) => of(list, ({ perDelivery }) => perDelivery)) as [
       number,
       number,
     ]
     return {
       figures: {
         'cpu µs a delivery': cpu,
-        'cpu µs a delivery, floor': least,
+        'cpu µs a delivery, floor': min,
         '% of a core in silence': idle / seconds / 1e4,
         'p99 ms': of(played, ({ p99 }) => p99),
       },
       goals: [
         {
           name: 'cpu µs a delivery above the floor',
-          value: cpu - idle / (perSecond * seconds) - least,
+          value: cpu - idle / (perSecond * seconds) - min,
           atMost: 3,
         },
       ],
@@ -127,7 +127,7 @@ const storm: Scenario = {
   async play(stage) {
     const count = 10_000
     const floor = await bare(stage)
-    const least = await withReaders(floor.entrance, count, async (_readers, seconds) => seconds, count)
+    const min = await withReaders(floor.entrance, count, async (_readers, seconds) => seconds, count)
     await floor.stop()
     const server = await serve(stage)
     const play = async (readers: Readers, seconds: number): Promise<Outcome> => {
@@ -136,7 +136,7 @@ const storm: Scenario = {
       return {
         figures: {
           'seconds until all are in': seconds,
-          'seconds until all are in, floor': least,
+          'seconds until all are in, floor': min,
           'p99 ms of 10 messages a second then': round.p99,
         },
         goals: [{ name: 'seconds until all are in', value: seconds, atMost: 5 }],
@@ -155,7 +155,7 @@ const refused: Scenario = {
     const floor = await bare(stage)
     return await withReaders(server.entrance, 1, async (readers) => {
       const ours = await beRefused(readers, server, '/')
-      const least = await beRefused(readers, floor, '/refused')
+      const min = await beRefused(readers, floor, '/refused')
       await server.stop()
       await floor.stop()
       return {
@@ -163,7 +163,7 @@ const refused: Scenario = {
           'requests a second': ours.perSecond,
           '% of a core': ours.core,
           'cpu µs a request': ours.cpu,
-          'cpu µs a request, floor': least.cpu,
+          'cpu µs a request, floor': min.cpu,
         },
         goals: [
           { name: 'requests a second', value: ours.perSecond, atMost: 200 },

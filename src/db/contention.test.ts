@@ -9,17 +9,17 @@ const locked = (): Error =>
 function lock() {
   let held = true
   let trying = 0
-  let most = 0
+  let max = 0
   return {
     release: () => (held = false),
     /** How many tried at the same time, at most, since this was last asked. */
     maxAtOnce: (): number => {
-      const found = most
-      most = 0
+      const found = max
+      max = 0
       return found
     },
     transaction: async (): Promise<string> => {
-      most = Math.max(most, ++trying)
+      max = Math.max(max, ++trying)
       await new Promise((resolve) => setTimeout(resolve, 5))
       trying--
       if (held) throw locked()

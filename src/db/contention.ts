@@ -17,7 +17,7 @@ const lockedState = '55P03'
  * statements behind that one. The driver has forgotten the plan then, and outside of a transaction asks again by itself.
  */
 const outdatedPlanStates = ['0A000', '25P02']
-const pauseMs = { first: 50, longest: 500 }
+const pauseMs = { first: 50, max: 500 }
 
 /**
  * Does a transaction, and does it again for as long as somebody else holds what it needs. Gives what it gives, or throws
@@ -46,7 +46,7 @@ export class Contention {
     return async <T>(transaction: () => Promise<T>): Promise<T> => {
       const end = this.#clock() + this.#patienceMs
       let isRepeated = false
-      for (let pause = pauseMs.first; ; pause = Math.min(pause * 2, pauseMs.longest)) {
+      for (let pause = pauseMs.first; ; pause = Math.min(pause * 2, pauseMs.max)) {
         try {
           // Whoever was blocked is likely to be so once more: others are not to wait for that.
           const result = await (blocked ? this.#retry(transaction) : transaction())

@@ -11,7 +11,7 @@ const opened = (length = 0, keys: readonly Key[] = []): View =>
   viewOf({ number: '7', counted: true, length, keys })
 
 /** The messages in a frame of the broadcaster, for a client that takes frames of up to 4096 bytes. */
-function heard(frame: Buffer | ((longest: number) => Buffer) | null) {
+function heard(frame: Buffer | ((maxFrameBytes: number) => Buffer) | null) {
   const bytes = typeof frame === 'function' ? frame(4096) : (frame ?? Buffer.alloc(0))
   const { frames } = readServerFrames(bytes)
   const messages: Buffer[] = []
@@ -93,7 +93,7 @@ test('what is long is made ready for those who are to get it, in their form, and
   const data = Buffer.alloc(300 * 1024, 'x')
   const fact: Fact = { type: 'appended', by: ann, at: 0, data }
   const one = (id: number, version: 2 | 3, behind: number | null) =>
-    [id, { version, longest: 4096, behind } as Listener] as const
+    [id, { version, maxFrameBytes: 4096, behind } as Listener] as const
   const listeners = new Map([one(1, 2, null), one(2, 3, 0)])
   await prepare([fact], listeners, () => true)
   const told = toldToAll(opened(), fact)

@@ -20,7 +20,10 @@ import { apply, type Fact, keyId, type Refusal, type View } from './view.ts'
 export type Audience = 'live'
 
 /** Somebody who has the document open, as far as it matters for what they are told. */
-export type Listener = Listening<Audience, Fault> & { readonly version: Version; readonly longest: number }
+export type Listener = Listening<Audience, Fault> & {
+  readonly version: Version
+  readonly maxFrameBytes: number
+}
 
 type Telling = HubTelling<Audience, Fault, Listener, Buffer>
 
@@ -118,10 +121,10 @@ async function prepareAll(
   for (const told of long)
     while (isOpen()) {
       const lacking = Array.from(listeners.values()).find(
-        ({ version, longest, behind }) => behind === null && !told[version].isReady(longest),
+        ({ version, maxFrameBytes, behind }) => behind === null && !told[version].isReady(maxFrameBytes),
       )
       if (!lacking) break
-      await told[lacking.version].prepare(lacking.longest)
+      await told[lacking.version].prepare(lacking.maxFrameBytes)
     }
 }
 

@@ -34,11 +34,11 @@ export class Budget {
 
   #relieve(): void {
     let largest: Holder | null = null
-    let most = 0
+    let max = 0
     for (const [holder, kept] of this.#kept) {
       // What is under way with the database is given back when that is done.
-      if (kept <= most || this.#shed.has(holder)) continue
-      most = kept
+      if (kept <= max || this.#shed.has(holder)) continue
+      max = kept
       largest = holder
     }
     if (!largest) return

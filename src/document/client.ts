@@ -131,8 +131,8 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
   }
 
   /** The longest frame that it takes. */
-  get longest(): number {
-    return this.init.longest
+  get maxFrameBytes(): number {
+    return this.init.maxFrameBytes
   }
 
   part(data: Buffer): void {
@@ -198,7 +198,7 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
   attach(room: DocumentClientRoom, offset: number): void {
     this.#room = room
     this.behind = offset
-    this.#fragmenter = new Fragmenter(appendHead(this.version, offset), this.longest)
+    this.#fragmenter = new Fragmenter(appendHead(this.version, offset), this.maxFrameBytes)
     // They may be large, and have been used.
     const none = Buffer.alloc(0)
     this.#init = { ...this.init, id: none, data: none }

@@ -65,11 +65,11 @@ test('no frame is longer than the client takes, and together they are the messag
     fc.property(
       fc.uint8Array({ minLength: 2, maxLength: 700 }),
       fc.integer({ min: 64, max: 300 }),
-      (array, longest) => {
+      (array, maxFrameBytes) => {
         const message = Buffer.from(array)
         message[1] = 0
-        const frames = payloads(frameMessage(message.subarray(0, 2), message.subarray(2), longest))
-        assert.ok(frames.every(({ length }) => length <= longest))
+        const frames = payloads(frameMessage(message.subarray(0, 2), message.subarray(2), maxFrameBytes))
+        assert.ok(frames.every(({ length }) => length <= maxFrameBytes))
         assert.deepEqual(
           frames.map((frame) => frame[1]),
           frames.map((_, index) => Number(index < frames.length - 1)),

@@ -92,21 +92,21 @@ export class Reassembler {
   }
 }
 
-/** The websocket frames of one message for a client that takes none longer than `longest`. */
-export function frameMessage(head: Buffer, data: Buffer, longest: number): Buffer {
-  return new Fragmenter(head, longest).end(data)
+/** The websocket frames of one message for a client that takes none longer than `maxFrameBytes`. */
+export function frameMessage(head: Buffer, data: Buffer, maxFrameBytes: number): Buffer {
+  return new Fragmenter(head, maxFrameBytes).end(data)
 }
 
 /** Cuts a message of which more is yet to come into websocket frames; the last of them is held until that is known. */
 export class Fragmenter {
-  readonly #longest: number
+  readonly #maxFrameBytes: number
   #head: Buffer
   #rest: Buffer = noBytes
 
   /** `head` has the type, MORE and what else belongs to the first frame. */
-  constructor(head: Buffer, longest: number) {
+  constructor(head: Buffer, maxFrameBytes: number) {
     this.#head = head
-    this.#longest = longest
+    this.#maxFrameBytes = maxFrameBytes
   }
 
   /** The frames that are whole with `data`, and not the last. */
@@ -131,7 +131,7 @@ export class Fragmenter {
       head = continuation
       from = to
     }
-    while (total - from > this.#longest - head.length) add(from + this.#longest - head.length, 1)
+    while (total - from > this.#maxFrameBytes - head.length) add(from + this.#maxFrameBytes - head.length, 1)
     if (isLast) add(total, 0)
     const frames = Buffer.allocUnsafeSlow(size)
     let at = 0

@@ -1,7 +1,7 @@
 import { binaryFrame } from '../edge/frame.ts'
 import type { Frame } from '../hub/broadcaster.ts'
 import { Fragmenter, frameMessage } from './fragments.ts'
-import { minLongest } from './protocol.ts'
+import { minFrameBytes } from './protocol.ts'
 
 const sliceBytes = 512 * 1024
 
@@ -24,26 +24,26 @@ export class Message {
 
   /** For the broadcaster. */
   get frame(): Frame {
-    if (this.length <= minLongest) return binaryFrame([this.#head, this.#data])
-    return (longest) => this.framesFor(longest)
+    if (this.length <= minFrameBytes) return binaryFrame([this.#head, this.#data])
+    return (maxFrameBytes) => this.framesFor(maxFrameBytes)
   }
 
   /** For a client that takes no longer frames. */
-  framesFor(longest: number): Buffer {
-    const known = this.#frames?.get(this.#form(longest))
+  framesFor(maxFrameBytes: number): Buffer {
+    const known = this.#frames?.get(this.#form(maxFrameBytes))
     if (known) return known
-    const frames = frameMessage(this.#head, this.#data, longest)
-    this.#keep(longest, frames)
+    const frames = frameMessage(this.#head, this.#data, maxFrameBytes)
+    this.#keep(maxFrameBytes, frames)
     return frames
   }
 
-  isReady(longest: number): boolean {
-    return this.#frames?.has(this.#form(longest)) ?? false
+  isReady(maxFrameBytes: number): boolean {
+    return this.#frames?.has(this.#form(maxFrameBytes)) ?? false
   }
 
   /** Makes the frames for this maximum, a slice in each turn of the event loop. */
-  async prepare(longest: number): Promise<void> {
-    const fragmenter = new Fragmenter(this.#head, longest)
+  async prepare(maxFrameBytes: number): Promise<void> {
+    const fragmenter = new Fragmenter(this.#head, maxFrameBytes)
     const slices: Buffer[] = []
     let size = 0
     for (let at = 0; at < this.#data.length; at += sliceBytes) {
@@ -59,18 +59,18 @@ export class Message {
       at += slice.copy(all, at)
       await nextTurn()
     }
-    this.#keep(longest, all)
+    this.#keep(maxFrameBytes, all)
   }
 
-  #keep(longest: number, frames: Buffer): void {
+  #keep(maxFrameBytes: number, frames: Buffer): void {
     // Most are short and need no map.
     this.#frames ??= new Map()
-    this.#frames.set(this.#form(longest), frames)
+    this.#frames.set(this.#form(maxFrameBytes), frames)
   }
 
   /** Where it is one frame it is the same for all. */
-  #form(longest: number): number {
-    return Math.min(longest, this.length)
+  #form(maxFrameBytes: number): number {
+    return Math.min(maxFrameBytes, this.length)
   }
 }
 

@@ -22,9 +22,9 @@ const bytes = fc.uint8Array({ maxLength: 300 }).map((array) => Buffer.from(array
 test('there are few lengths of frames: a client gets the longest that it takes', () => {
   const asked = [0, 1, 64, 4096, 16_383, 16_384, 102_399, 102_400, 262_143, 262_144, 2 ** 32 - 1]
   assert.deepEqual(
-    asked.map((longest) => {
-      const init = parseInit(initMessage('d', { longest }))
-      return init.type === 'init' ? init.longest : null
+    asked.map((maxFrameBytes) => {
+      const init = parseInit(initMessage('d', { maxFrameBytes }))
+      return init.type === 'init' ? init.maxFrameBytes : null
     }),
     [102_400, 4096, 4096, 4096, 4096, 16_384, 65_536, 102_400, 102_400, 262_144, 262_144],
   )
@@ -35,18 +35,18 @@ test('init is read as it was written, in both versions', () => {
     id: fc.uint8Array({ minLength: 1, maxLength: 255 }),
     version: fc.constantFrom(2, 3),
     offset: fc.bigInt(0n, 2n ** 64n - 1n),
-    longest: fc.integer({ min: 0, max: 2 ** 32 - 1 }),
+    maxFrameBytes: fc.integer({ min: 0, max: 2 ** 32 - 1 }),
     data: bytes,
   })
   fc.assert(
-    fc.property(cases, ({ id, version, offset, longest, data }) => {
-      const init = parseInit(initMessage(Buffer.from(id), { version, offset, longest, data }))
+    fc.property(cases, ({ id, version, offset, maxFrameBytes, data }) => {
+      const init = parseInit(initMessage(Buffer.from(id), { version, offset, maxFrameBytes, data }))
       assert.ok(init.type === 'init')
       assert.deepEqual([...init.id], [...id])
       assert.deepEqual(init.data, data)
       assert.equal(init.version, version)
       assert.equal(init.offset, offset > BigInt(Number.MAX_SAFE_INTEGER) ? Infinity : Number(offset))
-      assert.ok(init.longest >= 4096 && (longest < 4096 || init.longest <= longest))
+      assert.ok(init.maxFrameBytes >= 4096 && (maxFrameBytes < 4096 || init.maxFrameBytes <= maxFrameBytes))
     }),
   )
 })
@@ -87,7 +87,7 @@ test('keys are written one behind the other', () => {
 const said = (message: Buffer): string => message.toString('hex')
 
 test('the worked examples, from the client: understood byte for byte', () => {
-  const init = { type: 'init', longest: 102_400, mode: 'openOrCreate', offset: 0, id: Buffer.from('d') }
+  const init = { type: 'init', maxFrameBytes: 102_400, mode: 'openOrCreate', offset: 0, id: Buffer.from('d') }
   assert.deepEqual(parseInit(hex('01 00 0002 00000000 00 0000000000000000 01 64')), {
     ...init,
     version: 2,
@@ -191,8 +191,8 @@ test('init: what is wrong is said, and creation modes beyond the known ones are 
     const init = parseInit(hex(`01 00 0002 00000000 ${mode} 0000000000000000 01 64`))
     assert.equal(init.type === 'init' && init.mode, meaning, mode)
   }
-  const longest = initMessage('x'.repeat(1024))
-  const init = parseInit(longest)
+  const maxFrameBytes = initMessage('x'.repeat(1024))
+  const init = parseInit(maxFrameBytes)
   assert.equal(init.type === 'init' && init.id.length, 1024)
 })
 

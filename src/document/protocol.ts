@@ -41,7 +41,7 @@ export type Init = Readonly<{
   type: 'init'
   version: Version
   /** The longest frame that the client takes. */
-  longest: number
+  maxFrameBytes: number
   mode: Mode
   offset: number
   /** A document's id, or what stands for one. */
@@ -66,14 +66,14 @@ export type Command = Append | SetKey | Broadcast
 export type Key = Readonly<{ name: Buffer; value: Buffer; version: number }>
 
 /** What the reference sends to clients that say nothing of it. */
-const defaultLongest = 102_400
+const defaultFrameBytes = 102_400
 /**
  * Frames are cut anew for each of these, so that there are few: a client gets the longest that is not longer than what it
  * asks for. The shortest is for all who ask for less. Longer ones are asked for by nobody.
  */
-const maxFrameClasses = [262_144, defaultLongest, 65_536, 16_384, 4096] as const
+const maxFrameClasses = [262_144, defaultFrameBytes, 65_536, 16_384, 4096] as const
 /** What every client takes as one frame. */
-export const minLongest = 4096
+export const minFrameBytes = 4096
 /** Broadcasts are for pointers and the like: what is told to everyone and kept nowhere. */
 const maxBroadcast = 64 * 1024
 const maxIdLengths = { 2: 255, 3: 1024 } as const
@@ -93,8 +93,10 @@ const broadcastHead = 6
 export const maxLengthOf = (kind: number, limit: number): number =>
   kind === types.broadcast ? Math.min(broadcastHead + maxBroadcast, limit) : limit
 
-const classOf = (longest: number): number =>
-  longest === 0 ? defaultLongest : (maxFrameClasses.find((most) => most <= longest) ?? minLongest)
+const classOf = (maxFrameBytes: number): number =>
+  maxFrameBytes === 0
+    ? defaultFrameBytes
+    : (maxFrameClasses.find((max) => max <= maxFrameBytes) ?? minFrameBytes)
 
 /** Understands the beginning of a client's first message, up to its id; null where more of it has to come. */
 export function parseInitHead(bytes: Buffer): (Omit<Init, 'data'> & { length: number }) | Fault | null {
@@ -110,11 +112,11 @@ export function parseInitHead(bytes: Buffer): (Omit<Init, 'data'> & { length: nu
   if (length < 1 || length > maxIdLengths[version])
     return fault(`an id has 1 to ${maxIdLengths[version]} bytes in version ${version}`)
   if (bytes.length < at.id + length) return null
-  const longest = bytes.readUInt32BE(4)
+  const maxFrameBytes = bytes.readUInt32BE(4)
   return {
     type: 'init',
     version,
-    longest: classOf(longest),
+    maxFrameBytes: classOf(maxFrameBytes),
     mode: modeOf(bytes.readUInt8(8)),
     offset: readOffset(bytes, at.offset),
     id: bytes.subarray(at.id, at.id + length),

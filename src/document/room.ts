@@ -311,7 +311,7 @@ export class DocumentRoom implements DocumentClientRoom {
       keysHead,
       Buffer.concat(Array.from(view.keys.values(), ({ encoded }) => encoded)),
     )
-    const keys = view.keys.size > 0 ? [this.#keys.framesFor(client.longest)] : []
+    const keys = view.keys.size > 0 ? [this.#keys.framesFor(client.maxFrameBytes)] : []
     client.finish(Buffer.concat(parts), keys)
   }
 

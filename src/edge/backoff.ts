@@ -6,6 +6,6 @@ const lastMs = 5000
  * each time, up to 5 s. Up to half of it is taken off at random, so that many who were cut at once do not come at once.
  */
 export function backoffMs(failures: number): number {
-  const longest = Math.min(firstMs * 2 ** Math.max(0, failures - 1), lastMs)
-  return longest * (1 - Math.random() / 2)
+  const maxMs = Math.min(firstMs * 2 ** Math.max(0, failures - 1), lastMs)
+  return maxMs * (1 - Math.random() / 2)
 }

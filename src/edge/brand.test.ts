@@ -22,9 +22,9 @@ function read(file: unknown, logo?: string | Uint8Array): Brand {
   writeFileSync(path, typeof file === 'string' ? file : JSON.stringify(file))
   if (logo !== undefined) writeFileSync(join(folder, 'logo'), logo)
   return readBrand(path, {
-    read(name, most) {
+    read(name, maxBytes) {
       try {
-        return readFileSync(name).subarray(0, most)
+        return readFileSync(name).subarray(0, maxBytes)
       } catch {
         return null
       }

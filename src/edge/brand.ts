@@ -19,7 +19,7 @@ export class BrandError extends Error {}
 
 export type BrandFiles = {
   /** At most so many bytes of a file from its beginning; null where it cannot be read. */
-  read: (path: string, most: number) => Uint8Array | null
+  read: (path: string, maxBytes: number) => Uint8Array | null
   /** Says so in words. */
   cannotRead: (path: string) => string
 }
@@ -41,8 +41,8 @@ const fields = v.strictObject({
  * @throws BrandError
  */
 export function readBrand(path: string, files: BrandFiles): Brand {
-  const read = (file: string, most: number): Uint8Array => {
-    const bytes = files.read(file, most + 1)
+  const read = (file: string, maxBytes: number): Uint8Array => {
+    const bytes = files.read(file, maxBytes + 1)
     if (bytes === null) throw new BrandError(`-brand: ${files.cannotRead(file)}`)
     return bytes
   }
@@ -101,7 +101,7 @@ const unshowable = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\u061c\u200e\u200f\u202a-\u202e\u20
 const longColor = (color: string): string =>
   (color.length === 4 ? color.replaceAll(/[\da-f]/gi, '$&$&') : color).toLowerCase()
 
-function readLogo(path: string, read: (file: string, most: number) => Uint8Array): Brand['logo'] {
+function readLogo(path: string, read: (file: string, maxBytes: number) => Uint8Array): Brand['logo'] {
   const bytes = read(path, maxLogoBytes)
   try {
     const type = logoType(bytes)

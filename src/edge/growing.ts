@@ -1,4 +1,4 @@
-const least = 1024
+const minBytes = 1024
 const small = 16
 
 /**
@@ -6,13 +6,13 @@ const small = 16
  * each would cost a hundred bytes more, and a client may send millions of them.
  */
 export class GrowingBuffer {
-  readonly #most: number
+  readonly #maxBytes: number
   #bytes = Buffer.alloc(0)
   #length = 0
 
-  /** `most`: how many bytes there can be; it makes room for no more. */
-  constructor(most: number) {
-    this.#most = most
+  /** `maxBytes`: how many bytes there can be; it makes room for no more. */
+  constructor(maxBytes: number) {
+    this.#maxBytes = maxBytes
   }
 
   get length(): number {
@@ -33,7 +33,7 @@ export class GrowingBuffer {
     const length = this.#length + part.length
     if (length > this.#bytes.length) {
       // Twice as much each time, so that all copies together are no more than what there is in the end.
-      const capacity = Math.max(length, Math.min(Math.max(this.#bytes.length * 2, least), this.#most))
+      const capacity = Math.max(length, Math.min(Math.max(this.#bytes.length * 2, minBytes), this.#maxBytes))
       const bytes = Buffer.allocUnsafeSlow(capacity)
       this.view.copy(bytes)
       this.#bytes = bytes

@@ -4,13 +4,13 @@ import process from 'node:process'
 import { isatty } from 'node:tty'
 
 /** How much may wait for a reader that does not keep up. */
-const defaultMostBytes = 1024 * 1024
+const defaultMaxBytes = 1024 * 1024
 const retryMs = 50
 /** How long a last word waits for its reader. */
 const maxWaitMs = 1000
 
 /** The kernel takes no more than 1,024 lines in one write (IOV_MAX). */
-const mostAtOnce = 256
+const maxAtOnce = 256
 
 /** Writes a part of what it is given and says how many bytes. Throws an error with code EAGAIN instead of waiting. */
 type WriteSome = (lines: readonly Uint8Array[]) => number
@@ -44,7 +44,7 @@ export class LogSink {
   constructor(
     descriptor: number,
     onRecovered: (gap: { lost: number; reason: string }) => void,
-    maxBytes: number = defaultMostBytes,
+    maxBytes: number = defaultMaxBytes,
   ) {
     this.#writeSome = withoutWaiting(descriptor)
     this.#onRecovered = onRecovered
@@ -99,7 +99,7 @@ export class LogSink {
         this.#writeSome([Buffer.from('\n')])
         this.#torn = false
       }
-      const [first, ...others] = this.#queue.slice(0, mostAtOnce)
+      const [first, ...others] = this.#queue.slice(0, maxAtOnce)
       if (first) this.#written(this.#writeSome([first.subarray(this.#writtenBytes), ...others]))
     } catch (error) {
       if (codeOf(error) === 'EAGAIN') return false

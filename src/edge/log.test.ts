@@ -6,7 +6,7 @@ function journal(entry: LogEntry): string {
   let said = ''
   const log = createLog((line) => (said += line), {
     format: 'journal',
-    least: 'debug',
+    minLevel: 'debug',
     now: () => new Date(0),
   })
   log(entry)

@@ -16,10 +16,10 @@ export type Log<Entry extends LogEntry = ServerEntry> = (entry: Entry) => void
  */
 export type LogFormat = 'json' | 'plain' | 'journal'
 
-/** Logs one line an entry through `write`, from `least` on; `now` gives the time. */
+/** Logs one line an entry through `write`, from `minLevel` on; `now` gives the time. */
 export function createLog(
   write: (line: string) => void,
-  { format, least, now }: { format: LogFormat; least: LogLevel; now: () => Date },
+  { format, minLevel, now }: { format: LogFormat; minLevel: LogLevel; now: () => Date },
 ): Log<LogEntry> {
   const formats: Record<LogFormat, (entry: LogEntry) => string> = {
     json: (entry) => JSON.stringify({ time: now().toISOString(), ...entry }),
@@ -27,7 +27,7 @@ export function createLog(
     journal: (entry) => `<${priorities[entry.level]}>${words(entry)}`,
   }
   return (entry) => {
-    if (priorities[entry.level] <= priorities[least]) write(`${formats[format](entry)}\n`)
+    if (priorities[entry.level] <= priorities[minLevel]) write(`${formats[format](entry)}\n`)
   }
 }
 

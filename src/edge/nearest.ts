@@ -4,13 +4,13 @@
  */
 export function nearest(given: string, known: readonly string[]): string | null {
   const wanted = given.toLowerCase()
-  const most = Math.max(1, Math.floor(wanted.length / 3))
+  const max = Math.max(1, Math.floor(wanted.length / 3))
   let best: { word: string; distance: number } | null = null
   for (const word of known) {
     // Longer by more than that it is further away, too.
-    if (Math.abs(word.length - wanted.length) > most) continue
+    if (Math.abs(word.length - wanted.length) > max) continue
     const distance = distanceOf(wanted, word.toLowerCase())
-    if (distance <= most && distance < (best?.distance ?? Infinity)) best = { word, distance }
+    if (distance <= max && distance < (best?.distance ?? Infinity)) best = { word, distance }
   }
   if (best) return best.word
   const [only, ...others] = known.filter(

@@ -38,7 +38,7 @@ const quietMs = 60_000
 const lingerMs = 1000
 
 /** Those whose cause is seldom a person who wants to come in: a public port is scanned all day. */
-const usual: ReadonlySet<RefusalReason> = new Set<RefusalReason>([
+const routine: ReadonlySet<RefusalReason> = new Set<RefusalReason>([
   'malformed',
   'no websocket',
   'too slow',
@@ -106,7 +106,7 @@ export class Refusals {
 
   #write({ host, ...told }: Told): void {
     this.#log({
-      level: usual.has(told.reason) ? 'info' : 'warn',
+      level: routine.has(told.reason) ? 'info' : 'warn',
       event: 'requestRefused',
       ...told,
       ...(host === undefined ? {} : { host: shortHeader(host) }),

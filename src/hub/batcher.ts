@@ -12,19 +12,19 @@ type Asked<Question, Answer> = Readonly<{
  */
 export class Batcher<Question, Answer> {
   readonly #ask: (questions: readonly Question[]) => Promise<readonly Answer[]>
-  readonly #most: number
+  readonly #max: number
   readonly #atOnce: number
   #waiting: Asked<Question, Answer>[] = []
   #asking = 0
 
   /**
-   * `ask` gives an answer for each question, in their order; it gets `most` of them together. Where it is called for the next ones
+   * `ask` gives an answer for each question, in their order; it gets `max` of them together. Where it is called for the next ones
    * only when it is done, the first one waits for what else is asked in its turn of the event loop; `atOnce`: how often it may be
    * under way, and with more than one nobody waits.
    */
-  constructor(ask: (questions: readonly Question[]) => Promise<readonly Answer[]>, most = 500, atOnce = 1) {
+  constructor(ask: (questions: readonly Question[]) => Promise<readonly Answer[]>, max = 500, atOnce = 1) {
     this.#ask = ask
-    this.#most = most
+    this.#max = max
     this.#atOnce = atOnce
   }
 
@@ -40,7 +40,7 @@ export class Batcher<Question, Answer> {
     this.#asking++
     if (this.#atOnce === 1) await new Promise((resolve) => setImmediate(resolve))
     while (this.#waiting.length > 0) {
-      const batch = this.#waiting.splice(0, this.#most)
+      const batch = this.#waiting.splice(0, this.#max)
       try {
         await doInPortions(
           batch,

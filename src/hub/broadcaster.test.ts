@@ -119,8 +119,11 @@ test('what is withdrawn reaches nobody but the one who gets something else', () 
 })
 
 test('a message is cut for those who take no long pieces', () => {
-  const cut = (longest: number): Buffer => frame(`<${longest}>`)
-  const { writes, broadcaster } = room({ ann: { ...member, longest: 64 }, bob: { ...member, longest: 100 } })
+  const cut = (maxFrameBytes: number): Buffer => frame(`<${maxFrameBytes}>`)
+  const { writes, broadcaster } = room({
+    ann: { ...member, maxFrameBytes: 64 },
+    bob: { ...member, maxFrameBytes: 100 },
+  })
   broadcaster.send('everyone', cut)
   broadcaster.flush()
   assert.deepEqual(writes, { ann: ['<64>'], bob: ['<100>'] })

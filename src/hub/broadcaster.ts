@@ -2,7 +2,7 @@ import type { Socket } from '../edge/socket.ts'
 import type { Format, Subscriber } from './subscriber.ts'
 
 /** The bytes of a message, or how to cut it for subscribers who take no longer pieces; null is nothing. */
-export type Frame = Buffer | ((longest: number) => Buffer) | null
+export type Frame = Buffer | ((maxFrameBytes: number) => Buffer) | null
 
 /** What one subscriber gets in place of what all others get; null is nothing. */
 type Exception = Readonly<{ socket: Socket; frame: Buffer | null }>
@@ -67,13 +67,13 @@ export class Broadcaster<Audience extends string> {
     // Where nothing is to be cut all of the same format get the same.
     const isCut = queue.some(({ stock, v1 }) => typeof stock === 'function' || typeof v1 === 'function')
     let deliveries = 0
-    for (const { socket, audiences, format, longest = 0 } of this.#subscribers.values()) {
+    for (const { socket, audiences, format, maxFrameBytes = 0 } of this.#subscribers.values()) {
       const known = shares.get(audiences) ?? new Map<number, Share>()
       shares.set(audiences, known)
-      const kind = (isCut ? longest * 2 : 0) + Number(format === 'v1')
+      const kind = (isCut ? maxFrameBytes * 2 : 0) + Number(format === 'v1')
       let share = known.get(kind)
       if (!share) {
-        share = join(queue, audiences, format, longest)
+        share = join(queue, audiences, format, maxFrameBytes)
         known.set(kind, share)
       }
       const own = exceptions.get(socket)
@@ -112,7 +112,7 @@ function join<Audience extends string>(
   queue: readonly Entry<Audience>[],
   audiences: readonly Audience[],
   format: Format,
-  longest: number,
+  maxFrameBytes: number,
 ): Share {
   const ends: number[] = []
   const frames: Buffer[] = []
@@ -120,7 +120,7 @@ function join<Audience extends string>(
   for (const { to, stock, v1 } of queue) {
     const frame = format === 'v1' ? v1 : stock
     const isFor = frame !== null && to !== null && (to === 'everyone' || audiences.includes(to))
-    const own = isFor ? (typeof frame === 'function' ? frame(longest) : frame) : null
+    const own = isFor ? (typeof frame === 'function' ? frame(maxFrameBytes) : frame) : null
     if (own) {
       frames.push(own)
       end += own.length

@@ -31,21 +31,21 @@ export async function doInPortions<Item>(
  * doubling portions again. One in a thousand costs some fifty tries, and all of them little more than one each.
  */
 export class Portion {
-  #most = Infinity
+  #max = Infinity
 
   /** The part of `items` that is next, from the front. */
   of<Item>(items: readonly Item[]): readonly Item[] {
-    return items.length <= this.#most ? items : items.slice(0, this.#most)
+    return items.length <= this.#max ? items : items.slice(0, this.#max)
   }
 
   /** The last portion was done. */
   done(): void {
-    this.#most *= 2
+    this.#max *= 2
   }
 
   /** The last portion, so many items, was refused: returns whether a smaller one is to be tried. */
   refused(length: number): boolean {
-    this.#most = Math.max(1, Math.ceil(length / 2))
+    this.#max = Math.max(1, Math.ceil(length / 2))
     return length > 1
   }
 }

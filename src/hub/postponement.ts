@@ -4,7 +4,7 @@ import type { Millis } from './telling.ts'
 export type Postponed = ReadonlyMap<string, Millis>
 
 /** What is refused is tried again after so long: twice as long each time. */
-const postponeMs = { first: 1000, most: 60_000 } as const
+const postponeMs = { first: 1000, max: 60_000 } as const
 
 /** What is due by itself, by names, and is put off because the database has refused it. */
 export class Postponement {
@@ -24,7 +24,7 @@ export class Postponement {
 
   postpone(names: readonly string[], now: Millis): void {
     for (const name of names) {
-      const delay = Math.min(postponeMs.most, 2 * (this.#delays.get(name) ?? postponeMs.first / 2))
+      const delay = Math.min(postponeMs.max, 2 * (this.#delays.get(name) ?? postponeMs.first / 2))
       this.#delays.set(name, delay)
       this.#until.set(name, now + delay)
     }

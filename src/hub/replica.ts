@@ -340,7 +340,7 @@ export class Replica<
   ): void {
     this.#broadcaster.flush()
     for (const { one, upTo, arrival, frames, behind } of joining) {
-      const { socket, format, longest = 0 } = one
+      const { socket, format, maxFrameBytes = 0 } = one
       one.behind = behind
       this.#place(one)
       this.#subscribers.set(socket.id, one)
@@ -348,7 +348,7 @@ export class Replica<
       const own = lines.flatMap((line) => {
         if (line.to !== 'everyone' && !one.audiences.includes(line.to)) return []
         const frame = line[format]
-        return typeof frame === 'function' ? frame(longest) : (frame ?? [])
+        return typeof frame === 'function' ? frame(maxFrameBytes) : (frame ?? [])
       })
       socket.write(behind === null ? [...frames, ...own] : frames)
       if (behind !== null) void this.#recover(one, upTo)

@@ -10,5 +10,5 @@ export type Subscriber<Audience extends string> = {
   readonly audiences: readonly Audience[]
   readonly format: Format
   /** The longest message that it takes in one piece, where the door's protocol has that. */
-  readonly longest?: number
+  readonly maxFrameBytes?: number
 }

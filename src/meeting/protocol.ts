@@ -16,7 +16,7 @@ import type {
 import { parseDraft, parseV1, parseVoteFor } from './assembly/protocol.ts'
 import { questionData, shownTally } from './assembly/frames.ts'
 import { whereToVote } from './ballot/state.ts'
-import { mostNames } from './election/marks.ts'
+import { maxNames } from './election/marks.ts'
 import { atMost, idField, textField } from './fields.ts'
 import type { Command, V1Command } from './rules/commands.ts'
 import type { MessageData } from './rules/facts.ts'
@@ -58,7 +58,7 @@ const V1Vote = v.object({
     v.nullable(
       v.union([
         v.pipe(v.number(), v.safeInteger()),
-        v.pipe(v.array(v.unknown()), v.maxLength(mostNames), v.array(v.picklist([1, 0, -1]))),
+        v.pipe(v.array(v.unknown()), v.maxLength(maxNames), v.array(v.picklist([1, 0, -1]))),
       ]),
     ),
     null,
@@ -111,7 +111,7 @@ const pollFields = (minAnswers: number, maxAnswers: number) =>
   }) satisfies v.GenericSchema<unknown, PollDraft>
 
 const PollFields = pollFields(minAnswers, maxAnswers)
-const ElectionFields = pollFields(1, mostNames)
+const ElectionFields = pollFields(1, maxNames)
 
 const KickFields = v.pipe(
   v.object({

@@ -23,7 +23,7 @@ type People = {
   failed: (error: unknown) => void
 }
 
-const mostSearches = 50
+const maxSearches = 50
 
 /** Answers what clients of `plenum.v1` ask about people, which changes nothing. */
 export class Questions {
@@ -59,7 +59,7 @@ export class Questions {
 
   async #ask({ member }: Client, meeting: Meeting | null, question: Question): Promise<Buffer | Rejection> {
     if (question.type === 'askPresent') {
-      if (this.#searches.pendingCount >= mostSearches) return busy
+      if (this.#searches.pendingCount >= maxSearches) return busy
       const { search, skip } = question
       return presentFrame(await this.#searches(() => this.#people.present(search, skip)))
     }

@@ -28,7 +28,7 @@ export type Identity = Key &
 type Verify = (token: string) => Promise<Verified | null>
 type Options = Pick<PresenceConfig, 'domain' | 'tokenKey' | 'audience' | 'foreign' | 'watch' | 'links'>
 
-const usualClient = 'default'
+const defaultClient = 'default'
 const maxPatterns = 1000
 
 /** Finds out who comes. */
@@ -88,7 +88,7 @@ export class Access {
   }
 
   #readClaims({ claims, leftMs }: Verified, named: string | null): Identity | null {
-    const { sub: user, dom: domain = this.#options.domain, client = named ?? usualClient, iat } = claims
+    const { sub: user, dom: domain = this.#options.domain, client = named ?? defaultClient, iat } = claims
     if (!isName(user, nameLimits.user)) return null
     if (!isName(domain, nameLimits.domain) || !isName(client, nameLimits.client)) return null
     const issuedAt = typeof iat === 'number' ? iat : 0

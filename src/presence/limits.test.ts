@@ -118,9 +118,9 @@ test('whoever comes and goes without end is slowed down', async (t) => {
 })
 
 test('after a restart the application is not asked for everybody at once', async (t) => {
-  let [waiting, most] = [0, 0]
+  let [waiting, max] = [0, 0]
   const url = await listen(t, (_request, response) => {
-    most = Math.max(most, ++waiting)
+    max = Math.max(max, ++waiting)
     setTimeout(() => {
       waiting--
       response.end()
@@ -128,7 +128,7 @@ test('after a restart the application is not asked for everybody at once', async
   })
   const hooks = new Hooks({ secret: 'x', clock, log: () => undefined })
   await Promise.all(Array.from({ length: 300 }, () => hooks.tell('connect', url, {}, 600_000)))
-  assert.ok(most > 1 && most <= 100, `${most} at once`)
+  assert.ok(max > 1 && max <= 100, `${max} at once`)
 })
 
 test('who has many connections may not ask for more links than others', async (t) => {

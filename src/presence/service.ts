@@ -112,7 +112,7 @@ export class PresenceService implements DoorHub<PresenceStats> {
     const webhook =
       url === null
         ? null
-        : await Webhook.open({ url, hooks, sql, clock, usualDomain: config.domain, onFailed })
+        : await Webhook.open({ url, hooks, sql, clock, defaultDomain: config.domain, onFailed })
     return new PresenceService(node, config, { access, hooks, webhook, tickets, onFailed }, nodes)
   }
 

@@ -11,7 +11,7 @@ export type WebhookDeps = Readonly<{
   hooks: Hooks
   sql: Sql
   clock: () => number
-  usualDomain: string
+  defaultDomain: string
   onFailed: (error: unknown) => void
 }>
 
@@ -57,7 +57,7 @@ export class Webhook {
 
   /** Tells what comes from now on, and what is owed. Rejects as the database does. */
   static async open(deps: WebhookDeps): Promise<Webhook> {
-    await beginReading(deps.sql, deps.usualDomain)
+    await beginReading(deps.sql, deps.defaultDomain)
     return new Webhook(deps)
   }
 

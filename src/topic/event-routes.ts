@@ -14,7 +14,7 @@ import type { TopicService } from './service.ts'
 
 const path = '/topics/events'
 /** What a browser waits before it comes back, in milliseconds: drawn, so that not all do at once. */
-const usualRetry = [2000, 8000] as const
+const defaultRetry = [2000, 8000] as const
 const refusedRetry = [5000, 15_000] as const
 
 const retryLine = ([min, max]: readonly [number, number]): string =>
@@ -78,7 +78,7 @@ function begin(
   if (!stream) return answer(c, 400, 'one request at a time')
   const reader = new Reader('sse', stream, rights.read)
   const expiry = atExpiry(rights.leftMs, () => stream.end())
-  stream.write([Buffer.from(retryLine(usualRetry)), sourceFrame('sse', topics.source)])
+  stream.write([Buffer.from(retryLine(defaultRetry)), sourceFrame('sse', topics.source)])
   topics.join(reader)
   // What a browser sends that comes back by itself is newer than what its page once gave.
   const after = c.req.header('last-event-id') || c.req.query('after') || null

@@ -314,12 +314,12 @@ test('however much comes at once, each connection is given a part of it at a tim
   const { hub, source } = open()
   const client = new Client(hub)
   await client.subscribe(['#'])
-  let most = 0
+  let max = 0
   let written = 0
   const write = client.socket.write.bind(client.socket)
   client.socket.write = (frames) => {
     const bytes = Buffer.concat(frames).length
-    most = Math.max(most, bytes)
+    max = Math.max(max, bytes)
     written += bytes
     write(frames)
   }
@@ -327,7 +327,7 @@ test('however much comes at once, each connection is given a part of it at a tim
   for (let count = 0; count < 200; count++) source.say('a', body)
   await until('all of it is there', () => written > 2_000_000)
   assert.equal(client.heard().length, 200)
-  assert.ok(most < 512 * 1024, `${most} bytes at once`)
+  assert.ok(max < 512 * 1024, `${max} bytes at once`)
 })
 
 test('quiet readers hear how far they are, each in its form, and hear of the source', async () => {

@@ -19,7 +19,7 @@ const startMs = 5000
 /** At most so long nothing is heard of server-sent events; -ping may ask for less, where a proxy is less patient. */
 const maxEventTickMs = 20_000
 /** Of a stream, which is read at the start: a message takes so many bytes, about. */
-const usualBytes = 4096
+const defaultBytes = 4096
 
 /** The topics of one bus, and who may read and publish them: what the door has while it is served. */
 export class TopicService implements DoorHub<TopicStats> {
@@ -49,7 +49,7 @@ export class TopicService implements DoorHub<TopicStats> {
     const source = await openSource(config.source, {
       ...config.files,
       maxBodyBytes: config.maxBodyBytes,
-      retained: keep === 0 ? 0 : Math.ceil(maxBytes / usualBytes),
+      retained: keep === 0 ? 0 : Math.ceil(maxBytes / defaultBytes),
       retainedBytes: maxBytes,
       pingMs: 10_000,
       confirmMs: 10_000,

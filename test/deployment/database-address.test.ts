@@ -58,14 +58,14 @@ suite('database address', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t)
     const { sql } = fixture.db
     const plenum = await fixture.start()
-    let most = 0
+    let max = 0
     let watching = true
     const watch = (async () => {
       while (watching) {
         const [row] = await sql<{ n: number }[]>`
           select count(*)::int n from pg_stat_activity
           where datname = current_database() and application_name = 'plenum'`
-        most = Math.max(most, row?.n ?? 0)
+        max = Math.max(max, row?.n ?? 0)
       }
     })()
     const meetings = await Promise.all(Array.from({ length: 15 }, () => gather(sql, plenum, 4)))
@@ -78,6 +78,6 @@ suite('database address', { concurrency: 4 }, () => {
     )
     watching = false
     await watch
-    assert.ok(most <= 10 && most > 2, `${most} connections`)
+    assert.ok(max <= 10 && max > 2, `${max} connections`)
   })
 })

@@ -47,7 +47,7 @@ suite('against a model', () => {
         new SketchClient(() => plenum, id, {
           name: `c${n}`,
           version: n % 2 === 0 ? 2 : 3,
-          longest: random.pick([0, 64, 100, 5000]),
+          maxFrameBytes: random.pick([0, 64, 100, 5000]),
         }),
     )
     t.after(() => clients.forEach((client) => client.end()))
@@ -75,7 +75,7 @@ suite('against a model', () => {
       assert.ok(whole.subarray(offset, offset + data.length).equals(data), `at ${offset}`)
     for (const [index, { offset, data }] of written.entries())
       assert.ok(offset + data.length <= (written[index + 1]?.offset ?? Infinity), 'two appends at one place')
-    const fresh = new SketchClient(() => plenum, id, { name: 'fresh', version: 3, longest: 0 })
+    const fresh = new SketchClient(() => plenum, id, { name: 'fresh', version: 3, maxFrameBytes: 0 })
     t.after(() => fresh.end())
     await until('it is in', () => fresh.isLive)
     await until('it has the keys', () => fresh.keys.size === clients[0]?.keys.size)
@@ -123,7 +123,7 @@ suite('a large document', () => {
       client.ws.pause()
     }
     const times: number[] = []
-    let most = 0
+    let max = 0
     let length = 90_000_000 + part.length
     for (let n = 0; n < 60; n++) {
       const begun = performance.now()
@@ -131,7 +131,7 @@ suite('a large document', () => {
       assert.equal((await writer.hears('answer', 2 + n)).status, 1)
       times.push(performance.now() - begun)
       length += 100
-      most = Math.max(most, await resident())
+      max = Math.max(max, await resident())
       // They read in gulps, and half of them not at all.
       for (const client of slow.slice(0, 3)) {
         client.ws.resume()
@@ -152,7 +152,7 @@ suite('a large document', () => {
       where document = (select number from plenum.document where id = ${id}) and at < ${got.data.length}`
     assert.equal(createHash('md5').update(got.data).digest('hex'), hash?.md5)
     await until('it has all', () => lengthOf(one) === length, 5000)
-    const grown = Math.round((most - before) / 1e6)
+    const grown = Math.round((max - before) / 1e6)
     times.sort((a, b) => a - b)
     t.diagnostic(`grown by ${grown} MB; an append took ${Math.round(times.at(-2) ?? 0)} ms at most`)
     assert.ok(grown < 150, `the server has grown by ${grown} MB`)
@@ -219,10 +219,10 @@ function lengthOf({ heard }: DocumentClient): number {
   )
 }
 
-function cutIn(message: Buffer, longest: number): Buffer[] {
-  const frames = [Buffer.from(message.subarray(0, longest))]
-  for (let at = longest; at < message.length; at += longest)
-    frames.push(Buffer.concat([Buffer.from([0xff, 1]), message.subarray(at, at + longest)]))
+function cutIn(message: Buffer, maxFrameBytes: number): Buffer[] {
+  const frames = [Buffer.from(message.subarray(0, maxFrameBytes))]
+  for (let at = maxFrameBytes; at < message.length; at += maxFrameBytes)
+    frames.push(Buffer.concat([Buffer.from([0xff, 1]), message.subarray(at, at + maxFrameBytes)]))
   for (const [index, frame] of frames.entries()) frame[1] = Number(index < frames.length - 1)
   return frames
 }

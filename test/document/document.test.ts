@@ -210,8 +210,8 @@ suite('the examples of the protocol, byte by byte', () => {
     )
     assert.equal(usual.frames[0]?.subarray(0, 2).toString('hex'), '0501')
     assert.equal(usual.frames[1]?.subarray(0, 2).toString('hex'), 'ff00')
-    for (const longest of [1, 64, 4096, 5000]) {
-      const small = await open(id, { longest, version: 2 })
+    for (const maxFrameBytes of [1, 64, 4096, 5000]) {
+      const small = await open(id, { maxFrameBytes, version: 2 })
       assert.ok(small.frames.every(({ length }) => length <= 4096))
       assert.deepEqual(small.all('append')[0]?.data, data)
     }
@@ -298,7 +298,7 @@ suite('entering', () => {
     })()
     const readers: DocumentClient[] = []
     for (let n = 0; n < 40; n++) {
-      readers.push(await open(id, { version: n % 2 === 0 ? 2 : 3, longest: n % 3 === 0 ? 1000 : 0 }))
+      readers.push(await open(id, { version: n % 2 === 0 ? 2 : 3, maxFrameBytes: n % 3 === 0 ? 1000 : 0 }))
       await wait(5)
     }
     writing = false
@@ -397,11 +397,11 @@ suite('what comes later', () => {
 
   test('a message that comes in frames of any size is one', async () => {
     const id = newId()
-    const [ann, bob] = [await open(id), await open(id, { version: 2, longest: 100 })]
+    const [ann, bob] = [await open(id), await open(id, { version: 2, maxFrameBytes: 100 })]
     const data = randomBytes(300)
-    for (const longest of [2, 3, 50, 313]) {
+    for (const maxFrameBytes of [2, 3, 50, 313]) {
       const before = bytesOf(bob).length
-      ann.send(...cut(appendMessage(before, data), Math.max(longest, 3)))
+      ann.send(...cut(appendMessage(before, data), Math.max(maxFrameBytes, 3)))
       await ann.hears('answer', ann.all('answer').length + 1)
       await until('it has it', () => bytesOf(bob).length === before + 300)
     }

@@ -14,7 +14,7 @@ import { until } from '../support/until.ts'
 const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 const kills = isLong ? 100 : 6
 const members = 5
-const longestLifeMs = 1500
+const maxLifeMs = 1500
 const patienceMs = 60_000
 const names = ['Ada', 'Ben', 'Cy']
 
@@ -85,7 +85,7 @@ test(`${kills} times kill -9 in agenda, floor, elections and sealing: all that w
   const indexes = meeting.members.map((_, index) => index)
   await enroll(sql, meeting, indexes)
   const server = new KilledServer(fixture, first, {
-    ...{ random: new Random(seed), times: kills, longestLifeMs },
+    ...{ random: new Random(seed), times: kills, maxLifeMs },
   })
   const people = indexes.map((index) => new Resender(meeting, index))
   t.after(() => Promise.all(people.map((person) => person.leave())))

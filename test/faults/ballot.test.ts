@@ -20,7 +20,7 @@ const kills = Number(process.env['PLENUM_FAULT_KILLS'] ?? (isLong ? 100 : 4))
 const present = 40
 const holders = 10
 /** Ballots gather for two seconds before they are stored: a server that never lives longer stores none. */
-const longestLifeMs = 5000
+const maxLifeMs = 5000
 const patienceMs = 60_000
 
 /** Members who vote secretly, some for somebody else too, and do not give up. */
@@ -164,7 +164,7 @@ test(`${kills} times kill -9 in secret votes of ${present} who hold ${holders} v
     meeting.members.map((_, index) => index),
   )
   const server = new KilledServer(fixture, first, {
-    ...{ random: new Random(seed), times: kills, longestLifeMs },
+    ...{ random: new Random(seed), times: kills, maxLifeMs },
   })
   const voters = new SecretVoters(meeting, server, new Random(seed + 1))
   t.after(() => Promise.all(voters.clients.map((client) => client.leave())))

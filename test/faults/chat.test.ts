@@ -21,7 +21,7 @@ const clientsEach = 50
 const rooms = [0, 1, 2]
 const lines = isLong ? 50_000 : 10_000
 const lineEveryMs = isLong ? 3 : 2.5
-const longestPauseMs = 900
+const maxPauseMs = 900
 
 /**
  * A client that comes back with the highest id that it has, to either process, and says again what was not acknowledged.
@@ -157,7 +157,7 @@ test(`two processes and an application on one database, ${clientsEach} clients o
   }
   const harm = async (): Promise<void> => {
     for (let n = 0; talking; n++) {
-      await wait(random.below(longestPauseMs))
+      await wait(random.below(maxPauseMs))
       if (n % 3 === 0) {
         const place = random.below(2)
         const former = servers[place] as Plenum

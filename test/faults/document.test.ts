@@ -30,7 +30,7 @@ test('kills, stops and lost database connections while people write: each has th
         new SketchClient(() => server, id, {
           name: `${place}.${n}`,
           version: 2 + (n % 2),
-          longest: n % 3 === 0 ? 1000 : 0,
+          maxFrameBytes: n % 3 === 0 ? 1000 : 0,
           returnAfterMs: 50,
         }),
     ),

@@ -16,8 +16,8 @@ const kills = isLong ? 200 : 10
 const members = 6
 /** Longer than a server is away, however long it takes to start. */
 const graceSeconds = 60
-const longestLifeMs = isLong ? 3000 : 700
-const longestStartMs = 400
+const maxLifeMs = isLong ? 3000 : 700
+const maxStartMs = 400
 
 test(`${kills} times kill -9 at any moment: nothing that was told is lost, doubled or out of order, and polls go on`, async (t) => {
   t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
@@ -40,7 +40,7 @@ test(`${kills} times kill -9 at any moment: nothing that was told is lost, doubl
     const ready = !random.chance(0.15)
     if (server.hasExited) server = await fixture.restart(server, { ready })
     // A server that lives no longer than its members take to come back is no test of what they do.
-    await wait(random.below(ready ? longestLifeMs : longestStartMs) * Math.min(3, slowness()))
+    await wait(random.below(ready ? maxLifeMs : maxStartMs) * Math.min(3, slowness()))
     await server.kill()
     if (await script.check()) duringPolls++
     if (random.chance(0.1)) await script.hasten(1)
@@ -75,10 +75,10 @@ test(`${kills} times kill -9 at any moment: nothing that was told is lost, doubl
   )
   assert.ok(duringPolls > kills / 4, `${duringPolls} kills during a poll`)
   // A poll may last through many of them.
-  for (const [name, least] of [
+  for (const [name, min] of [
     ['lines of members', kills / 4],
     ['votes and changes stored', kills / 4],
     ['polls', kills / 20],
   ] as const)
-    assert.ok(Number(figures[name]) > least, `${name}: ${figures[name]}`)
+    assert.ok(Number(figures[name]) > min, `${name}: ${figures[name]}`)
 })

@@ -15,7 +15,7 @@ import { openPages } from '../support/server-fixture.ts'
 const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 const rounds = isLong ? 100 : 3
 /** In the long form a node is given up by the others now and then, which takes 10 s. */
-const mostMs = isLong ? 14_000 : 1500
+const maxMs = isLong ? 14_000 : 1500
 /** Longer than anything lasts: nobody is away for so long. */
 const graceSeconds = 120
 /** Milliseconds between two things that somebody does: so something is always under way, and there is time for other tests. */
@@ -42,7 +42,7 @@ test(`${rounds} times something happens to three nodes, their bus or their datab
     members.resume(paceMs)
     script.resume()
     await wait(random.below(700))
-    t.diagnostic(`${round}: ${await faulty.happen(mostMs, kind)}`)
+    t.diagnostic(`${round}: ${await faulty.happen(maxMs, kind)}`)
     await Promise.all([members.settle(30_000), script.settle(30_000)])
     assert.deepEqual(faultsOf(await members.history()), [])
   }

@@ -90,7 +90,7 @@ interface Talk {
   lines: number
   p50: number
   p99: number
-  most: number
+  max: number
 }
 
 /** Three members of a meeting talk while it goes on. They miss nothing; says how long their lines took (ms). */
@@ -125,8 +125,8 @@ async function whileOthersTalk(action: () => Promise<void>): Promise<Talk> {
   }
   for (const member of members) await member.close(1001)
   took.sort((a, b) => a - b)
-  const [p50, p99, most] = [0.5, 0.99, 1].map((part) => Math.round(quantile(took, part) * 10) / 10)
-  return { lines: said.length, p50: p50 ?? NaN, p99: p99 ?? NaN, most: most ?? NaN }
+  const [p50, p99, max] = [0.5, 0.99, 1].map((part) => Math.round(quantile(took, part) * 10) / 10)
+  return { lines: said.length, p50: p50 ?? NaN, p99: p99 ?? NaN, max: max ?? NaN }
 }
 
 /** What is alive, once nothing is left of connections that have ended. */

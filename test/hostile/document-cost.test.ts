@@ -61,7 +61,7 @@ const mebibyte = 2 ** 20
 /** Of a message, in MiB: the server takes 16. */
 const [largest, watching, readers, stored] = isLong ? [16, 8, 10, 50] : [4, 4, 5, 16]
 const maxima = Array.from({ length: watching }, (_, n) => ({
-  longest: 64 + n * 13_000,
+  maxFrameBytes: 64 + n * 13_000,
   version: 2 + (n % 2),
 }))
 
@@ -154,7 +154,7 @@ suite('no turn of the event loop is long, whatever one client does', () => {
         for (const { name, value } of heard.keys) names[value === '' ? 'gone' : 'set'].add(name)
       }
       const others = await Promise.all(
-        Array.from({ length: 198 }, (_, n) => flooder(id, { longest: n < stay ? 64 + n : 0 })),
+        Array.from({ length: 198 }, (_, n) => flooder(id, { maxFrameBytes: n < stay ? 64 + n : 0 })),
       )
       const owners = others.slice(stay)
       for (const [n, { connection }] of owners.entries())
@@ -200,7 +200,7 @@ suite('no turn of the event loop is long, whatever one client does', () => {
       insert into plenum.document_part
       select number, n * 1048576, decode(repeat(md5(n::text), 65536), 'hex') from made, generate_series(0, ${stored - 1}) n`
     const clients = await Promise.all(
-      Array.from({ length: readers }, (_, n) => open(id, { longest: 64 * (n + 1) })),
+      Array.from({ length: readers }, (_, n) => open(id, { maxFrameBytes: 64 * (n + 1) })),
     )
     for (const client of clients) client.leave()
   })
@@ -251,13 +251,13 @@ suite('memory', () => {
         return raw
       }),
     )
-    let most = before
+    let max = before
     for (let n = 0; n < 10; n++) {
       await wait(200)
-      most = Math.max(most, await figure('process_resident_memory_bytes'))
+      max = Math.max(max, await figure('process_resident_memory_bytes'))
       assert.ok((await figure('plenum_document_held_bytes')) <= 10 * 131_072)
     }
-    const grown = Math.round((most - before) / 2 ** 20)
+    const grown = Math.round((max - before) / 2 ** 20)
     t.diagnostic(`grown by ${grown} MiB`)
     assert.ok(grown < 60, `the server has grown by ${grown} MiB`)
     for (const { connection } of floods) await connection.reset()

@@ -36,9 +36,9 @@ const patienceMs = 30_000
 /** Many times what a round takes on a quiet machine. */
 const roundMs = 100_000
 /** In a row. Nobody kicks and ends that often. */
-const mostRefusals = 20
+const maxRefusals = 20
 /** Then all stop: what has come says enough, and each of them may have been waited for. */
-const mostComplaints = 10
+const maxComplaints = 10
 const beyondAllIds = 2 ** 31 - 1
 
 /** The pool opens connections, and closes them, as it likes. */
@@ -110,7 +110,7 @@ function pathOf(meeting: TestMeeting, { id }: Fellow): string {
 /** Sends hostile requests, and waits for an answer where there has to be one. */
 async function sendRequests(random: Random, count: number, complaints: string[]): Promise<void> {
   const held: RawConnection[] = []
-  for (let sent = 0; sent < count && complaints.length < mostComplaints; sent++) {
+  for (let sent = 0; sent < count && complaints.length < maxComplaints; sent++) {
     const { bytes, next } = hostileRequest(random, () => pathOf(wild, random.pick(hostiles)))
     const connection = await openRaw(plenum.port)
     connection.write(bytes)
@@ -149,7 +149,7 @@ async function sendFrames(
   let left = count
   // Where something of each connection stays, the server takes no more of them one day: not to be asked for ever.
   let refusals = 0
-  while (left > 0 && refusals < mostRefusals && complaints.length < mostComplaints) {
+  while (left > 0 && refusals < maxRefusals && complaints.length < maxComplaints) {
     const meeting = isWild ? wild : shared.meeting
     // Half of them as the site's own page does.
     const isAssembly = isWild && random.chance(0.5)
@@ -164,7 +164,7 @@ async function sendFrames(
     if (!greeting || !/^\{"type":"(users|welcome)"/.test(greeting)) {
       // Another admin may have kicked this one, or ended the meeting.
       refusals++
-      if (!isWild || refusals === mostRefusals)
+      if (!isWild || refusals === maxRefusals)
         complaints.push(`a hostile member was not let in: ${greeting ?? 'without a word'}`)
       if (isWild && wild === meeting) wild = await createWildMeeting()
       continue
@@ -240,10 +240,10 @@ async function runRound(round: number): Promise<string[]> {
   clearTimeout(watchdog)
   if (plenum.hasExited) return complaints
   for (const result of results) if (result.status === 'rejected') complaints.push(String(result.reason))
-  if (complaints.length > 0) return complaints.slice(0, mostComplaints)
+  if (complaints.length > 0) return complaints.slice(0, maxComplaints)
   calm.assertUndisturbed()
   shared.company.assertUndisturbed()
-  return complaints.slice(0, mostComplaints)
+  return complaints.slice(0, maxComplaints)
 }
 
 /** What there is of connections that have ended, in words; null where it is nothing. */

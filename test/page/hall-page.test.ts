@@ -149,7 +149,7 @@ suite('the big screen', { skip }, async () => {
           isWhole: main.scrollHeight <= main.clientHeight && root.scrollHeight <= innerHeight && root.scrollWidth <= innerWidth,
         }
       })()`)
-    for (const [poll, least] of [
+    for (const [poll, min] of [
       [tea, 0.035],
       [long, 0.02],
     ] as const) {
@@ -164,7 +164,7 @@ suite('the big screen', { skip }, async () => {
         await page.setViewportSize(viewport)
         await until(`all of it is to be seen: ${name}`, async () => (await look()).isWhole)
         const { smallest } = await look()
-        assert.ok(smallest >= least, `${name}: ${smallest}`)
+        assert.ok(smallest >= min, `${name}: ${smallest}`)
         await picture(page, `hall-${poll === tea ? 'short' : 'long'}-${name}`)
       }
       chair.send({ type: 'abortpoll' })

@@ -43,18 +43,18 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
 
   /**
    * Looks from now on whether the page says that its connection is lost, if only for a moment. What it gives back lets seconds
-   * of the page's clock go by until that has been so: not more than `most`.
+   * of the page's clock go by until that has been so: not more than `max`.
    */
-  async function expectLoss(page: Page): Promise<(most: number) => Promise<void>> {
+  async function expectLoss(page: Page): Promise<(max: number) => Promise<void>> {
     await page.evaluate(`{
       window.wasLost = false
       const place = document.getElementById('page')
       const look = () => (window.wasLost ||= place.textContent.includes('Connection lost'))
       new MutationObserver(look).observe(place, { subtree: true, childList: true, characterData: true })
     }`)
-    return async (most) => {
+    return async (max) => {
       for (let seconds = 0; !(await page.evaluate('window.wasLost')); seconds++) {
-        assert.ok(seconds < most, `the loss is not shown within ${most} s`)
+        assert.ok(seconds < max, `the loss is not shown within ${max} s`)
         await page.clock.runFor(1000)
       }
     }

@@ -73,7 +73,7 @@ suite('what the status page is told', { concurrency: 3 }, () => {
     assert.equal(history.everySeconds, 5)
     const lengths = new Set(Object.values(history.series).map(({ length }) => length))
     assert.equal(lengths.size, 1)
-    const most = (name: keyof typeof history.series): number =>
+    const max = (name: keyof typeof history.series): number =>
       Math.max(...(history.series[name] ?? []).map((value) => value ?? 0))
     for (const name of [
       'linesPerSecond',
@@ -92,9 +92,9 @@ suite('what the status page is told', { concurrency: 3 }, () => {
       'heapBytes',
       'cpuPercent',
     ] as const)
-      assert.ok(most(name) > 0, name)
-    assert.ok(most('deliveriesPerSecond') >= most('linesPerSecond'))
-    assert.ok(most('commitP50') <= most('commitP99') && most('commitP99') < 5000)
+      assert.ok(max(name) > 0, name)
+    assert.ok(max('deliveriesPerSecond') >= max('linesPerSecond'))
+    assert.ok(max('commitP50') <= max('commitP99') && max('commitP99') < 5000)
   })
 
   test('with -adminlisten it is there alone; a record is not', async (t) => {
@@ -223,9 +223,9 @@ suite('the status page in Chromium', { skip }, () => {
     assert.ok([10, 20, 50].includes(top), `${top}`)
     assert.deepEqual([half, zero], [top / 2, 0])
     const { series } = (await report(plenum.listen)).history
-    const most = Math.max(...(series.linesPerSecond ?? []).map((value) => value ?? 0))
+    const max = Math.max(...(series.linesPerSecond ?? []).map((value) => value ?? 0))
     const height = Number(await page.evaluate("document.querySelector('path.bars').getBBox().height"))
-    assert.ok(Math.abs(height - (64 * most) / top) < 0.2, `${height} for ${most} of ${top}`)
+    assert.ok(Math.abs(height - (64 * max) / top) < 0.2, `${height} for ${max} of ${top}`)
     // Each measured delay has a bar of a width that can be seen: none is a crumb.
     const delays = card('Database commit').locator('path.bars.pale')
     const drawn = ((await delays.getAttribute('d')) ?? '').split('Z').filter((bar) => bar !== '')

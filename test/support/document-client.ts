@@ -15,21 +15,21 @@ const number = (value: number | bigint, bytes: 1 | 2 | 4 | 8): Buffer => {
 
 export interface InitOptions {
   version?: number
-  longest?: number
+  maxFrameBytes?: number
   mode?: number
   offset?: number | bigint
   data?: Buffer | string
 }
 
 export function initMessage(id: Buffer | string, options: InitOptions = {}): Buffer {
-  const { version = 3, longest = 0, mode = 0, offset = 0, data = '' } = options
+  const { version = 3, maxFrameBytes = 0, mode = 0, offset = 0, data = '' } = options
   const name = Buffer.from(id)
   const generation = version === 2 ? [] : [number(0, 4)]
   const length = number(name.length, version === 2 ? 1 : 4)
   return Buffer.concat([
     Buffer.from([1, 0]),
     number(version, 2),
-    number(longest, 4),
+    number(maxFrameBytes, 4),
     number(mode, 1),
     ...generation,
     number(offset, 8),
@@ -71,14 +71,14 @@ export function setKeyMessage({ request = 1, stored = true, old, version, name, 
   ])
 }
 
-/** A message cut into frames of at most `longest` bytes, as a client cuts it. */
-export function cut(message: Buffer, longest: number): Buffer[] {
-  if (message.length <= longest) return [message]
-  const frames = [Buffer.from(message.subarray(0, longest))]
+/** A message cut into frames of at most `maxFrameBytes` bytes, as a client cuts it. */
+export function cut(message: Buffer, maxFrameBytes: number): Buffer[] {
+  if (message.length <= maxFrameBytes) return [message]
+  const frames = [Buffer.from(message.subarray(0, maxFrameBytes))]
   frames[0]![1] = 1
-  for (let at = longest; at < message.length; at += longest - 2) {
-    const part = message.subarray(at, at + longest - 2)
-    frames.push(Buffer.concat([Buffer.from([0xff, Number(at + longest - 2 < message.length)]), part]))
+  for (let at = maxFrameBytes; at < message.length; at += maxFrameBytes - 2) {
+    const part = message.subarray(at, at + maxFrameBytes - 2)
+    frames.push(Buffer.concat([Buffer.from([0xff, Number(at + maxFrameBytes - 2 < message.length)]), part]))
   }
   return frames
 }

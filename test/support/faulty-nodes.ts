@@ -104,17 +104,17 @@ export class FaultyNodes {
   }
 
   /**
-   * Has something happen, at any node, and what ends it. `mostMs`: how long it may last; `kind`: only packets are lost on the way to a
+   * Has something happen, at any node, and what ends it. `maxMs`: how long it may last; `kind`: only packets are lost on the way to a
    * node in a network of its own. Says what it was.
    */
-  async happen(mostMs: number, kind: 'anything' | 'lost packets' = 'anything'): Promise<string> {
+  async happen(maxMs: number, kind: 'anything' | 'lost packets' = 'anything'): Promise<string> {
     const random = this.#random
     const isLoss = kind === 'lost packets'
     const numbers = Array.from(this.#places.keys())
     const number = random.pick(isLoss ? numbers.filter((one) => this.#places[one]?.network) : numbers)
     const [node, place] = [this.house.nodes[number], this.#places[number]]
     if (!node || !place) throw new Error('there are no nodes')
-    const milliseconds = 300 + random.below(mostMs)
+    const milliseconds = 300 + random.below(maxMs)
     const lasts = (): Promise<void> => wait(milliseconds * Math.min(3, slowness()))
     const partitions = this.#partitions(place, lasts)
     const faults = isLoss ? partitions : { ...partitions, ...this.#faults(node, number, place, lasts) }

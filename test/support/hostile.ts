@@ -19,7 +19,7 @@ export interface HostileFrames {
   fatal: boolean
 }
 
-const longest = 64 * 1024
+const maxBytes = 64 * 1024
 const bracketed = 60 * 1024
 const commandTypes = words('message vote open finish newpoll abortpoll kick')
 const prototypeNames = words('__proto__ constructor prototype toString valueOf hasOwnProperty')
@@ -204,10 +204,10 @@ function fatalFrames(random: Random, knowledge: Knowledge): Buffer {
         announced: random.pick([2n ** 63n, 2n ** 63n - 1n, 2n ** 53n, 2n ** 64n - 1n]),
       })
     case 8:
-      return clientFrame(Buffer.alloc(longest + 1 + random.below(1000), ' '))
+      return clientFrame(Buffer.alloc(maxBytes + 1 + random.below(1000), ' '))
     case 9: {
-      const half = clientFrame(Buffer.alloc(longest / 2 + 1, ' '), { fin: false })
-      const rest = clientFrame(Buffer.alloc(longest / 2, ' '), { opcode: opcodes.continuation })
+      const half = clientFrame(Buffer.alloc(maxBytes / 2 + 1, ' '), { fin: false })
+      const rest = clientFrame(Buffer.alloc(maxBytes / 2, ' '), { opcode: opcodes.continuation })
       return Buffer.concat([half, rest])
     }
     case 10:

@@ -4,7 +4,7 @@ import type { Random } from './random.ts'
 import type { ServerFixture } from './server-fixture.ts'
 import type { Plenum } from './server.ts'
 
-type Kills = { random: Random; times: number; longestLifeMs: number }
+type Kills = { random: Random; times: number; maxLifeMs: number }
 
 /** A server that is killed and started again, so many times. */
 export class KilledServer {
@@ -24,9 +24,9 @@ export class KilledServer {
   }
 
   async run(): Promise<void> {
-    const { random, longestLifeMs } = this.#kills
+    const { random, maxLifeMs } = this.#kills
     while (!this.isOver) {
-      await wait(random.below(longestLifeMs) * Math.min(3, slowness()))
+      await wait(random.below(maxLifeMs) * Math.min(3, slowness()))
       await this.now.kill()
       this.killed++
       this.now = await this.#fixture.restart(this.now)

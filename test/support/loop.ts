@@ -56,11 +56,11 @@ export const maxTurnMs = 20
  */
 const attempts = 3
 
-/** Returns what fails where `attack`, after a first time, makes a turn of the event loop longer than `most` milliseconds. */
+/** Returns what fails where `attack`, after a first time, makes a turn of the event loop longer than `max` milliseconds. */
 export function turnLimit(
   loop: () => Promise<LoopReport>,
-): (what: string, attack: () => Promise<void>, most?: number) => Promise<void> {
-  return async (what, attack, most = maxTurnMs) => {
+): (what: string, attack: () => Promise<void>, max?: number) => Promise<void> {
+  return async (what, attack, max = maxTurnMs) => {
     await attack()
     const longest: number[] = []
     let isShort = false
@@ -70,7 +70,7 @@ export function turnLimit(
       const { longestMs } = await loop()
       longest.push(longestMs)
       // On a busy machine the same work takes longer, as its caches are shared.
-      isShort = longestMs < most * Math.min(2, slowness())
+      isShort = longestMs < max * Math.min(2, slowness())
     }
     const figures = longest.map((ms) => ms.toFixed(1)).join(', ')
     if (process.env['LOOP_FIGURES']) console.error(`# ${what}: ${figures}`)

@@ -5,13 +5,13 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 // process reads.
 
 /** A quiet machine, too, may halt a process for a moment; and a limit that is never reached costs nothing. */
-const leastFactor = 3
+const minFactor = 3
 const greatestFactor = 40
 /** However slow the machine is, what hangs says so after that, unless a quiet machine would have waited longer. */
 const longestMs = 600_000
 const readEveryMs = 200
 
-let known = { factor: leastFactor, at: -Infinity }
+let known = { factor: minFactor, at: -Infinity }
 
 /** The limit in milliseconds, a whole number, that holds now, for one that is `milliseconds` on a quiet machine. */
 export function patience(milliseconds: number): number {
@@ -20,7 +20,7 @@ export function patience(milliseconds: number): number {
 
 /** How many times as long as on a quiet machine something takes that is to happen in the middle of other work: 1 or more. */
 export function slowness(): number {
-  return factor() / leastFactor
+  return factor() / minFactor
 }
 
 /** A point in time that moves away while the machine is slow, and comes nearer as usual as soon as it is not. */
@@ -51,12 +51,12 @@ export class Deadline {
 
 /** Tells all tests that read `file` how many times slower than a quiet machine this one is. */
 export function tellSlowness(file: string, slowness: number): void {
-  const factor = Math.min(greatestFactor, leastFactor * slowness)
+  const factor = Math.min(greatestFactor, minFactor * slowness)
   writeFileSync(`${file}.new`, String(factor))
   renameSync(`${file}.new`, file)
 }
 
-const longestFor = (milliseconds: number): number => Math.max(longestMs, milliseconds * leastFactor)
+const longestFor = (milliseconds: number): number => Math.max(longestMs, milliseconds * minFactor)
 
 function factor(): number {
   const file = process.env['PLENUM_TEST_PATIENCE']

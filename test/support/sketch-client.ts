@@ -12,7 +12,7 @@ import type { Heard } from './document-client.ts'
 export interface SketcherOptions {
   name: string
   version: number
-  longest: number
+  maxFrameBytes: number
   returnAfterMs?: number
 }
 
@@ -98,10 +98,12 @@ export class SketchClient {
   #connect(): void {
     if (this.#ended) return
     this.returns++
-    const { version, longest } = this.#options
+    const { version, maxFrameBytes } = this.#options
     const client = new DocumentClient(this.#server())
     this.#client = client
-    client.ws.on('open', () => client.send(initMessage(this.#id, { version, longest, offset: this.#length })))
+    client.ws.on('open', () =>
+      client.send(initMessage(this.#id, { version, maxFrameBytes, offset: this.#length })),
+    )
     client.onHeard = (heard) => this.#hear(client, heard)
     client.ws.on('close', () => this.#lost(client))
   }

@@ -9,7 +9,7 @@ import { parseV1 } from '../assembly/protocol.ts'
 import { authorise, decide } from '../rules/commands.ts'
 import type { PollEnding } from '../rules/poll.ts'
 import { apply, type Attendee, type MeetingState } from '../rules/view.ts'
-import { difference, itemNow, putRefusal, usualItem } from './items.ts'
+import { difference, itemNow, putRefusal, defaultItem } from './items.ts'
 
 /** A meeting of Ada, its chair, Bob, its secretary, and Eve. */
 function agendaOf(state: MeetingState): { meeting: InAssembly; ask: typeof ask } {
@@ -140,7 +140,7 @@ test('a question is on the item under way, but where that is a motion', () => {
   ask(add('Accounts', { kind: 'report' }))
   ask(add('Fees', { kind: 'motion' }))
   meeting.state = 'open'
-  const usual = () => usualItem(meeting.assembly.parts.agenda)
+  const usual = () => defaultItem(meeting.assembly.parts.agenda)
   assert.equal(usual(), null)
   ask({ type: 'goto', item: 1 })
   assert.equal(usual(), 1)

@@ -1,6 +1,6 @@
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import type { InAssembly } from '../assembly/part.ts'
-import { mostNames } from '../election/marks.ts'
+import { maxNames } from '../election/marks.ts'
 import { notPermitted } from '../rejections.ts'
 import type { MemberId } from '../rules/member.ts'
 import { foldText } from '../rules/poll.ts'
@@ -21,7 +21,7 @@ type Person = Pick<Candidate, 'user' | 'name'>
 const noElection = reject('There is no election to come on this item')
 const noMember = reject('There is no such member')
 const sameName = reject('Another candidate has this name')
-const tooMany = reject(`Too many candidates, at most ${mostNames}`)
+const tooMany = reject(`Too many candidates, at most ${maxNames}`)
 
 /** By their ids where both have one: whoever was typed as a name may enter later. */
 const isSame = (one: Person, other: Person): boolean =>
@@ -34,7 +34,7 @@ function withCandidate(candidates: Candidates, person: Person, stands: boolean):
   // On paper they could not be told apart.
   if (!known && candidates.some(({ name }) => name === person.name)) return sameName
   // Counted apart: however many are nominated, who wants to stand can.
-  if (candidates.filter((one) => one.stands === stands).length >= mostNames) return tooMany
+  if (candidates.filter((one) => one.stands === stands).length >= maxNames) return tooMany
   const candidate = { user: person.user ?? known?.user ?? null, name: known?.name ?? person.name, stands }
   return known ? candidates.map((one) => (one === known ? candidate : one)) : [...candidates, candidate]
 }

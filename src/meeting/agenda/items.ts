@@ -24,7 +24,7 @@ const maxTexts = 100_000
 /** The same of what chairs and secretaries see. */
 const maxNotes = 200_000
 /** Of what members have proposed and nobody has taken up: the rest is the chair's. */
-const mostProposed = { items: 50, texts: maxTexts / 2 }
+const maxProposed = { items: 50, texts: maxTexts / 2 }
 
 export const noItem = reject('There is no such item')
 const wasVotedOn = reject('This item has been voted on and cannot be changed')
@@ -108,7 +108,7 @@ function labelled(agenda: Agenda, isFixed: boolean): Agenda {
   const last = (parent: number | null): number =>
     agenda
       .filter((item) => item.parent === parent)
-      .reduce((most, { label }) => Math.max(most, Number(label.split('.').at(-1))), 0)
+      .reduce((max, { label }) => Math.max(max, Number(label.split('.').at(-1))), 0)
   return agenda.map((item) => {
     const { id, parent } = item
     const number = (counts.get(parent) ?? (isFixed ? last(parent) : 0)) + 1
@@ -137,7 +137,7 @@ export function proposeItem(
   if (isRejection(after)) return after
   // Those that were declined stay, and have no label either.
   const proposed = after.filter(({ by, label }) => by !== null && label === '')
-  const isTooMuch = proposed.length > mostProposed.items || sumOf(proposed, textOf) > mostProposed.texts
+  const isTooMuch = proposed.length > maxProposed.items || sumOf(proposed, textOf) > maxProposed.texts
   return isTooMuch ? tooManyProposed : after
 }
 
@@ -149,7 +149,7 @@ export function addItem(
   isFixed: boolean,
 ): Agenda | Rejection {
   if (agenda.length >= maxItems) return tooMany
-  const id = agenda.reduce((most, item) => Math.max(most, item.id), 0) + 1
+  const id = agenda.reduce((max, item) => Math.max(max, item.id), 0) + 1
   const item = { ...blank, ...patch, state, id, by, proposed: by !== null }
   return checked(agenda, item, before, isFixed)
 }
@@ -184,8 +184,8 @@ function checked(agenda: Agenda, item: Item, before: number | null, isFixed: boo
   if ((item.kind === 'amendment') !== (motion?.kind === 'motion')) return noMotion
   if (item.kind !== 'motion' && agenda.some(({ parent }) => parent === item.id)) return noMotion
   const all = placed(agenda, item, before)
-  const isTooLong = (lengthOf: (item: Item) => number, most: number): boolean =>
-    sumOf(all, lengthOf) > Math.max(most, sumOf(agenda, lengthOf))
+  const isTooLong = (lengthOf: (item: Item) => number, max: number): boolean =>
+    sumOf(all, lengthOf) > Math.max(max, sumOf(agenda, lengthOf))
   if (isTooLong(textOf, maxTexts)) return tooLong
   return isTooLong(notesOf, maxNotes) ? notesTooLong : labelled(all, isFixed)
 }
@@ -207,7 +207,7 @@ export function goTo(agenda: Agenda, id: number | null, isAsking: boolean): Agen
  * The item of a question that does not say on which it is: the one under way, but for motions and amendments. What is asked beside
  * these, as for a break, is no vote on them.
  */
-export function usualItem(agenda: Agenda): number | null {
+export function defaultItem(agenda: Agenda): number | null {
   const now = itemNow(agenda)
   return !now || now.kind === 'motion' || now.kind === 'amendment' ? null : now.id
 }

@@ -76,10 +76,10 @@ export function outcomeOf(question: Terms, tally: readonly number[], blank = 0):
   const all = tally.reduce((sum, votes) => sum + votes, 0)
   const sum = (role: string): number =>
     tally.reduce((sum, votes, answer) => (roles?.[answer] === role ? sum + votes : sum), 0)
-  const most = Math.max(0, ...tally)
+  const max = Math.max(0, ...tally)
   const counted = roles
     ? { yes: sum('yes'), no: sum('no'), abstain: sum('abstain'), blank }
-    : { yes: most, no: all - most, abstain: 0, blank }
+    : { yes: max, no: all - max, abstain: 0, blank }
   const basis = { electors: electors.size, entitled: census.entitled - barred.length }
   const decided =
     roles && majority

@@ -9,7 +9,7 @@ import type { V1Command } from '../rules/commands.ts'
 import type { PollDraft } from '../rules/poll.ts'
 import type { AssemblyCommand } from './commands.ts'
 import { bytes } from '../ballot/fields.ts'
-import { mostSigned, mostTellers } from '../ballot/sealed.ts'
+import { maxSigned, maxTellers } from '../ballot/sealed.ts'
 import { isPaperKey, isPoint } from '../ballot/sign.ts'
 import { parseForPart } from './parts.ts'
 import type { QuestionDraft } from './question.ts'
@@ -63,7 +63,7 @@ const paperFields = v.pipe(
     for: idField('Invalid or no for'),
     blinded: signable('Invalid paper'),
     countersign: v.optional(
-      v.pipe(v.array(signable('Invalid paper'), 'Invalid paper'), v.maxLength(mostTellers, 'Invalid paper')),
+      v.pipe(v.array(signable('Invalid paper'), 'Invalid paper'), v.maxLength(maxTellers, 'Invalid paper')),
       [],
     ),
   }),
@@ -91,7 +91,7 @@ const countersignFields = v.object({
       ),
       badSignature,
     ),
-    v.maxLength(mostSigned, badSignature),
+    v.maxLength(maxSigned, badSignature),
   ),
 })
 
@@ -190,7 +190,7 @@ const ofQuestions = [
   'seal',
   'signers',
 ]
-const usual = { answers: ['Yes', 'No', 'Abstain'], roles: ['yes', 'no', 'abstain'] }
+const defaults = { answers: ['Yes', 'No', 'Abstain'], roles: ['yes', 'no', 'abstain'] }
 
 /** Reads `newpoll` of a client that may ask for a question by rules; `parsePoll` reads what every poll has. */
 export function parseDraft(
@@ -199,7 +199,7 @@ export function parseDraft(
 ): PollDraft | Rejection {
   // Without any of them it is a poll as everywhere; with one a slip must not make it that.
   if (!ofQuestions.some((field) => field in json)) return parsePoll(json)
-  const asked = json['kind'] === 'motion' && json['answers'] === undefined ? { ...json, ...usual } : json
+  const asked = json['kind'] === 'motion' && json['answers'] === undefined ? { ...json, ...defaults } : json
   const draft = parsePoll(asked, json['kind'] === 'election')
   const assembly = readFields(QuestionFields, asked)
   if (isRejection(draft)) return draft

@@ -1,7 +1,7 @@
 import type { Census, Outcome, QuestionTerms } from './data.ts'
 import type { MemberId } from '../rules/member.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
-import { putRefusal, usualItem } from '../agenda/items.ts'
+import { putRefusal, defaultItem } from '../agenda/items.ts'
 import { putSecretly, signingLines } from '../ballot/put.ts'
 import { uncountedIn } from '../ballot/state.ts'
 import { type LineDraft, systemLine } from '../rules/facts.ts'
@@ -80,7 +80,7 @@ export function putQuestion(
   if (!roll || !isFixed || !census || recorded === null)
     return reject('The roll has not been read yet, please try again', { again: true })
   const { kind, mode, roles, repeats, anyway, election } = draft
-  const { item = usualItem(assembly.parts.agenda) } = draft
+  const { item = defaultItem(assembly.parts.agenda) } = draft
   const notNow = item === null ? null : putRefusal(assembly.parts.agenda, item, election && answers)
   if (notNow) return notNow
   if (mode === 'secret' && !rules.secretVotes) return reject('The rules of this meeting have no secret votes')

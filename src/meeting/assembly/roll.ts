@@ -23,7 +23,7 @@ export function* entitledBy(roll: Roll): Generator<MemberId> {
 }
 
 /** So many are named at once: who looks for somebody else writes more of their name. */
-const mostFound = 100
+const maxFound = 100
 
 /** Without accents and capitals: whoever writes "muller" finds Müller. */
 const plain = (name: string): string => name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase()
@@ -43,5 +43,5 @@ export function findMembers(
     plain: plain(name),
   })).filter((one) => one.plain.includes(wanted))
   found.sort((a, b) => (a.plain < b.plain ? -1 : a.plain > b.plain ? 1 : a.id - b.id))
-  return { count: found.length, people: found.slice(0, mostFound).map(({ id, name }) => ({ id, name })) }
+  return { count: found.length, people: found.slice(0, maxFound).map(({ id, name }) => ({ id, name })) }
 }

@@ -6,7 +6,7 @@ import { type Ballot, ballotText, fromBase64url, paperText, toBase64url } from '
 const suite = RSABSSA.SHA384.PSS.Randomized()
 const prefixLength = 32
 
-const mostTries = 10
+const maxTries = 10
 
 /** What one of those signs who must not see the paper; `inverse` takes the blinding off. */
 type Veiled = Readonly<{ blinded: string; inverse: string }>
@@ -30,7 +30,7 @@ export async function blind({ vote, papers }: Checker, pk: string): Promise<Blin
       return await veil(key, triesLeft - 1)
     }
   }
-  const [own, ...countersign] = await Promise.all(papers.map((key) => veil(key, mostTries)))
+  const [own, ...countersign] = await Promise.all(papers.map((key) => veil(key, maxTries)))
   if (!own) throw new Error('nobody signs the papers of this vote')
   return {
     ...{ pk, prefix: toBase64url(prepared.subarray(0, prefixLength)), ...own },

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import { mostNames } from '../election/marks.ts'
-import { mostTellers } from './sealed.ts'
+import { maxNames } from '../election/marks.ts'
+import { maxTellers } from './sealed.ts'
 import { fromBase64url, toBase64url } from './texts.ts'
 
 /** Bytes have one spelling in base64url, so that nothing can be sent in two forms. */
@@ -22,11 +22,11 @@ export const BallotFields = {
   pk: v.pipe(bytes(65), v.regex(/^B[A-P]/)),
   prefix: bytes(32),
   paper: bytes(256),
-  countersigned: v.exactOptional(v.pipe(v.array(bytes(256)), v.maxLength(mostTellers), v.readonly())),
+  countersigned: v.exactOptional(v.pipe(v.array(bytes(256)), v.maxLength(maxTellers), v.readonly())),
   choice: v.nullable(
     v.union([
       v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
-      v.pipe(v.array(v.picklist([1, 0, -1])), v.minLength(1), v.maxLength(mostNames)),
+      v.pipe(v.array(v.picklist([1, 0, -1])), v.minLength(1), v.maxLength(maxNames)),
       v.pipe(v.string(), v.minLength(1), isCanonical),
     ]),
   ),

@@ -3,7 +3,7 @@ import { listLines } from '../assembly/lines.ts'
 import type { QuestionDraft } from '../assembly/question.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
 import type { Meeting } from '../rules/view.ts'
-import { mostTellers } from './sealed.ts'
+import { maxTellers } from './sealed.ts'
 import { fewestVoters, keyLine, tooFew, tooManyTellers } from './state.ts'
 
 const shortestMinutes = 2
@@ -27,7 +27,7 @@ export function putSecretly(
   if (electors < fewestVoters) return tooFew
   const tellers = tellersIn(meeting)
   if (seal && tellers.length === 0) return reject('A sealed urn needs a teller who is here')
-  if (signers && tellers.length > mostTellers) return tooManyTellers
+  if (signers && tellers.length > maxTellers) return tooManyTellers
   if (minutes < shortestMinutes) return reject(`A secret ballot lasts at least ${shortestMinutes} minutes`)
   return { ...(seal && { seal }), ...(signers && { signers: tellers }) }
 }

@@ -4,7 +4,7 @@ import type { Sql } from 'postgres'
 import { makeBallot } from '../../../test/support/ballots.ts'
 import type { Readers } from '../record/readers.ts'
 import { ballotRoutes } from './routes.ts'
-import { makeSealKey, mostTellers, sealChoice } from './sealed.ts'
+import { makeSealKey, maxTellers, sealChoice } from './sealed.ts'
 import { makeBallotKeys } from './sign.ts'
 
 test('a ballot that all tellers have signed is not too long for the urn', async () => {
@@ -13,7 +13,7 @@ test('a ballot that all tellers have signed is not too long for the urn', async 
     retrier: () => () => Promise.reject(new Error('the database is away')),
   })
   const keys = await makeBallotKeys()
-  const tellers = await Promise.all(Array.from({ length: mostTellers }, makeSealKey))
+  const tellers = await Promise.all(Array.from({ length: maxTellers }, makeSealKey))
   const vote = {
     ...{ meeting: 3, poll: 7, question: 'Go on?', answers: ['Yes', 'No'], keyHash: '' },
     tellers: tellers.map(({ key }) => key),

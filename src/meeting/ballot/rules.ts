@@ -9,7 +9,7 @@ import type { Poll } from '../rules/poll.ts'
 import { hashOf } from '../../edge/secret.ts'
 import type { Attendee, Meeting } from '../rules/view.ts'
 import { type Countersigned, countersign, maySign } from './countersign.ts'
-import { mostTellers, type Read, type SealKey } from './sealed.ts'
+import { maxTellers, type Read, type SealKey } from './sealed.ts'
 import { modulusOf } from './sign.ts'
 import {
   closingOf,
@@ -80,7 +80,7 @@ export function decideBallot(meeting: Meeting, by: Attendee, command: BallotComm
 type PaperAsked = { by: MemberId; paper: AskedPaper | Rejection }
 
 /** So many papers share a commit: to sign one takes a millisecond, on Deno twelve, and what else is said waits for them. */
-const mostPapers = 4
+const maxPapers = 4
 
 /**
  * What a run of those does who ask for papers. It ends early, after so many papers and before one that is asked for a second time.
@@ -95,7 +95,7 @@ export function drawPapers(
   const again: Paper[] = []
   for (const one of asked) {
     const drawn = drawPaper(meeting, one)
-    if (!isRejection(drawn) && (papers.has(drawn.member) || papers.size === mostPapers)) break
+    if (!isRejection(drawn) && (papers.has(drawn.member) || papers.size === maxPapers)) break
     answers.push(isRejection(drawn) ? drawn : null)
     if (isRejection(drawn)) continue
     if ('signed' in drawn) again.push(drawn)
@@ -120,7 +120,7 @@ function sealUrn(
   if (phase !== 'papers') return urnIsOpen
   if (signers && !maySign(signers, tellers, id)) return badKey
   const others = tellers.filter(({ member }) => member !== id)
-  if (others.length >= mostTellers) return tooManyTellers
+  if (others.length >= maxTellers) return tooManyTellers
   const teller = { member: id, name, ...keys }
   const hash = digestText(hashOf(tellerText(keys)))
   return changeOf(

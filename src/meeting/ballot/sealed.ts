@@ -14,10 +14,10 @@ const tagLength = 16
 const partLength = choiceLength + scalarLength + tagLength
 
 /** So many tellers can have a key of one urn: each of them makes all ballots longer. */
-export const mostTellers = 10
+export const maxTellers = 10
 
 /** So many papers can a teller's page sign before it hands them over: to look at each takes a moment of the server's. */
-export const mostSigned = 10
+export const maxSigned = 10
 
 /** A P-256 key of a teller, or of one ballot: the point as in `Ballot.pk`, and the private number, in base64url. */
 export type SealKey = Readonly<{ key: string; opens: string }>

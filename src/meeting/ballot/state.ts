@@ -2,7 +2,7 @@ import type { QuestionTerms } from '../assembly/data.ts'
 import type { MemberId } from '../rules/member.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
 import type { Poll } from '../rules/poll.ts'
-import { mostTellers, type Read } from './sealed.ts'
+import { maxTellers, type Read } from './sealed.ts'
 import { digestText } from './texts.ts'
 
 /** A ballot paper that was given out: `blinded` is what was signed unseen. Both in base64url. */
@@ -114,7 +114,7 @@ export const isFull = ({ phase, urn, papers }: SecretVote): boolean =>
 export const fewestVoters = 5
 export const tooFew = reject(`A secret ballot needs at least ${fewestVoters} voters`)
 
-export const tooManyTellers = reject(`An urn is sealed by at most ${mostTellers} tellers`)
+export const tooManyTellers = reject(`An urn is sealed by at most ${maxTellers} tellers`)
 
 /** Stands in a line for the hash of a key that is known once the vote is stored. */
 const keyPlace = '…'

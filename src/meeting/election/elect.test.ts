@@ -4,7 +4,7 @@ import { Random } from '../../../test/support/random.ts'
 import type { Election, Marks } from '../assembly/data.ts'
 import type { Majority } from '../assembly/rules.ts'
 import { draw, elect } from './elect.ts'
-import { areMarks, choiceText, countMarks, methods, mostMarks } from './marks.ts'
+import { areMarks, choiceText, countMarks, methods, maxMarks } from './marks.ts'
 
 const half: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' }
 const basis = { electors: 20, entitled: 30 }
@@ -87,7 +87,7 @@ test('1,000 elections give seats to those to whom the words of the rule give the
         : null
     const cast = Array.from({ length: random.below(14) }, () => {
       const marks: Marks = Array.from({ length: names }, () => 0)
-      for (let mark = random.below(mostMarks(election, names) + 1); mark > 0; mark--)
+      for (let mark = random.below(maxMarks(election, names) + 1); mark > 0; mark--)
         marks[random.below(names)] = election.method === 'each' && random.chance(0.3) ? -1 : 1
       assert.ok(areMarks(election, names, marks))
       return marks
@@ -186,7 +186,7 @@ test('a paper has a mark for each name, of the kinds that its method has', () =>
     [0.5, 0, 0],
   ])
     assert.ok(!areMarks(limited, 3, marks as Marks), String(marks))
-  assert.deepEqual([mostMarks(limited, 3), mostMarks(limited, 1), mostMarks(each, 3)], [2, 1, 3])
+  assert.deepEqual([maxMarks(limited, 3), maxMarks(limited, 1), maxMarks(each, 3)], [2, 1, 3])
   const names = ['Ada', 'Ben', 'Cy']
   assert.equal(choiceText(names, [1, 0, 1], limited), 'Ada, Cy')
   assert.equal(choiceText(names, [1, -1, 0], each), 'Ada (yes), Ben (no)')

@@ -3,15 +3,15 @@ import type { Choice, Election, Marks } from '../assembly/data.ts'
 export const methods = ['single', 'limited', 'approval', 'each'] as const
 
 /** So many names can stand on a paper. */
-export const mostNames = 30
+export const maxNames = 30
 
 /** How many names may be marked on a paper of so many. */
-export function mostMarks({ method, seats }: Election, names: number): number {
+export function maxMarks({ method, seats }: Election, names: number): number {
   if (method === 'single') return 1
   return method === 'limited' ? Math.min(seats, names) : names
 }
 
-/** Whether there is a mark for each name, and each is one that this method has. How many there may be `mostMarks` says. */
+/** Whether there is a mark for each name, and each is one that this method has. How many there may be `maxMarks` says. */
 export const areMarks = ({ method }: Election, names: number, marks: Marks): boolean =>
   marks.length === names &&
   marks.every((mark) => mark === 0 || mark === 1 || (mark === -1 && method === 'each'))
@@ -28,7 +28,7 @@ export function isChoice(
   if (!election)
     return choice === null || (Number.isInteger(choice) && Number(choice) >= 0 && Number(choice) < names)
   if (choice === null || typeof choice === 'number') return false
-  return areMarks(election, names, choice) && markedIn(choice) <= mostMarks(election, names)
+  return areMarks(election, names, choice) && markedIn(choice) <= maxMarks(election, names)
 }
 
 /** Votes for each name and against it, and how many papers have no mark. */

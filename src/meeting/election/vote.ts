@@ -1,12 +1,12 @@
 import type { Choice, Election } from '../assembly/data.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
-import { areMarks, markedIn, mostMarks } from './marks.ts'
+import { areMarks, markedIn, maxMarks } from './marks.ts'
 
 /** Why this is no vote in an election; null if it is one. The page of the site sends an index: it cannot vote for several. */
 export function marksRefusal(election: Election, names: number, choice: Choice | null): Rejection | null {
   if (typeof choice === 'number')
     return reject('This is an election: open this meeting on the page of Plenum to vote')
   if (choice === null || !areMarks(election, names, choice)) return reject('Invalid vote')
-  const most = mostMarks(election, names)
-  return markedIn(choice) > most ? reject(`Too many names are marked, at most ${most}`) : null
+  const max = maxMarks(election, names)
+  return markedIn(choice) > max ? reject(`Too many names are marked, at most ${max}`) : null
 }

@@ -6,7 +6,7 @@ import type { Attendee, Meeting } from '../rules/view.ts'
 import type { Request, RequestKind } from './data.ts'
 import type { FloorFact, FloorWrite } from './facts.ts'
 import { inOrder } from './order.ts'
-import { type FloorRules, usualFloor } from './rules.ts'
+import { type FloorRules, defaultFloor } from './rules.ts'
 import { type Floor, leftOf } from './state.ts'
 
 export type FloorCommand =
@@ -41,7 +41,7 @@ const noMember = reject('There is no such member')
 const nobodySpeaks = reject('Nobody has the floor')
 
 /** Those who wait and are here, in their order: who has lost the connection keeps their place. */
-export function waitingIn({ attendees, floor, rules = usualFloor, item }: InFloor): Request[] {
+export function waitingIn({ attendees, floor, rules = defaultFloor, item }: InFloor): Request[] {
   const here = Array.from(floor.requests.values()).filter(({ user }) => attendees.has(user))
   return inOrder(here, rules.quietFirst ? floor.turns.get(item) : undefined)
 }
@@ -144,7 +144,7 @@ function lower(
 
 /** Gives somebody the floor, whether they have asked for it or not, in the place of who has it. */
 function call(meeting: InFloor, by: Attendee, user: MemberId | null): Done | Rejection {
-  const { floor, rules = usualFloor, item } = meeting
+  const { floor, rules = defaultFloor, item } = meeting
   const request = user === null ? waitingIn(meeting)[0] : requestToCall(meeting, user)
   if (!request) return user === null ? reject('There is nobody on the list') : noMember
   const limit = rules.seconds[request.kind]

@@ -2,11 +2,11 @@ import type { Millis } from '../../hub/telling.ts'
 import type { MemberId } from '../rules/member.ts'
 import { type InFloor, waitingIn } from './commands.ts'
 import type { FloorData, RequestKind } from './data.ts'
-import { usualFloor } from './rules.ts'
+import { defaultFloor } from './rules.ts'
 import { leftOf } from './state.ts'
 
 /** So many of those who wait are told by name: everybody is told, and in a large meeting everybody may wait. */
-const mostNamed = 20
+const maxNamed = 20
 
 const noOne = { yourPlace: null, yourKinds: [], yourHand: null } satisfies Partial<FloorData>
 
@@ -15,7 +15,7 @@ const noOne = { yourPlace: null, yourKinds: [], yourHand: null } satisfies Parti
  * encoded once.
  */
 export function floorDataIn(meeting: InFloor, now: Millis): (member: MemberId | null) => FloorData {
-  const { floor, rules = usualFloor, state } = meeting
+  const { floor, rules = defaultFloor, state } = meeting
   const isOpen = state === 'open'
   const waiting = isOpen ? waitingIn(meeting) : []
   const speech = isOpen ? floor.speech : null
@@ -28,7 +28,7 @@ export function floorDataIn(meeting: InFloor, now: Millis): (member: MemberId | 
       left: leftOf(speech.time, now),
       paused: speech.time.type === 'paused',
     },
-    queue: waiting.slice(0, mostNamed),
+    queue: waiting.slice(0, maxNamed),
     waiting: waiting.length,
     open: floor.isOpen,
     called: isOpen && rules.mode === 'called',

@@ -7,8 +7,8 @@ import { foldText } from '../rules/poll.ts'
 const maxNote = 200
 const maxQuestion = 500
 
-const shortText = (invalid: string, most: number) =>
-  v.pipe(textField(invalid), v.transform(foldText), atMost(most))
+const shortText = (invalid: string, max: number) =>
+  v.pipe(textField(invalid), v.transform(foldText), atMost(max))
 const user = idField('Invalid or no user')
 const kind = v.picklist(['speak', 'order', 'reply', 'question'], 'Invalid kind')
 const noQuestion = 'Invalid or no question'

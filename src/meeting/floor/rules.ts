@@ -14,4 +14,4 @@ export const FloorRules = v.strictObject({
 export type FloorRules = v.InferOutput<typeof FloorRules>
 
 /** Where the rules say nothing of it. */
-export const usualFloor: FloorRules = { mode: 'free', quietFirst: false, seconds: {} }
+export const defaultFloor: FloorRules = { mode: 'free', quietFirst: false, seconds: {} }

@@ -16,8 +16,8 @@ export type OfficeTypes = {
 
 const noMember = reject('There is no such member')
 /** All of them are told to everybody. */
-const mostOfficers = 50
-const tooMany = reject(`Too many have an office, at most ${mostOfficers}`)
+const maxOfficers = 50
+const tooMany = reject(`Too many have an office, at most ${maxOfficers}`)
 
 /** Gives somebody an office who is here or on the roll, or takes it from them. Several may have the same one. */
 function appoint(
@@ -31,7 +31,7 @@ function appoint(
   const name = known?.name ?? attendees.get(user)?.name ?? assembly.roll?.get(user)?.name
   if (name === undefined) return noMember
   if ((known !== undefined) === appointed) return changeIn('office', [])
-  if (appointed && officers.length >= mostOfficers) return tooMany
+  if (appointed && officers.length >= maxOfficers) return tooMany
   const officer = { user, name, role }
   const line = appointed ? `${name} is ${role}` : `${name} is ${role} no more`
   const others = officers.filter((one) => !isOne(one))

@@ -20,7 +20,7 @@ export type Crowd = {
 
 const systemSender = -1
 /** So many of those who spoke last are in the list that members get. */
-const mostSpeakers = 100
+const maxSpeakers = 100
 /** Members hear of another size when it has changed by this part. */
 const worthTelling = 0.01
 
@@ -50,7 +50,7 @@ export function hearSpeakers({ crowd }: Meeting, lines: readonly MessageData[]):
       continue
     }
     // Whoever came while they were silent for long has not been told of them.
-    if (count - known.count >= mostSpeakers) known.shownAt = id
+    if (count - known.count >= maxSpeakers) known.shownAt = id
     known.count = count
   }
 }
@@ -68,7 +68,7 @@ export function shownIn({ attendees, crowd }: Meeting): Attendee[] {
   const admins = Array.from(attendees.values()).filter(({ admin }) => admin)
   const speakers = Array.from(crowd.speakers)
     .toSorted(([, a], [, b]) => a.count - b.count)
-    .slice(-mostSpeakers)
+    .slice(-maxSpeakers)
     .flatMap(([id]) => attendees.get(id) ?? [])
   return [...new Set([...admins, ...speakers])]
 }

@@ -99,5 +99,5 @@ export function nextDue(meeting: Meeting, postponed: Postponed, closeAfterMs: nu
   if (poll && !postponed.has(endOf(poll))) times.push(closingOf(poll))
   const [first] = absences(meeting, postponed)
   if (first) times.push(first.until)
-  return times.length === 0 ? null : times.reduce((least, time) => Math.min(least, time))
+  return times.length === 0 ? null : times.reduce((min, time) => Math.min(min, time))
 }

@@ -30,7 +30,7 @@ export type LineWrite = Readonly<{
 }>
 
 /** More lines of one meeting are worth a commit of their own: others are not to wait for them. */
-const mostShared = 20
+const maxShared = 20
 
 /** Writes lines with those of other meetings; null where they have to be written alone. */
 export type Together = (write: LineWrite) => Promise<StoredLine[] | null>
@@ -72,7 +72,7 @@ export async function commit(
   }
   if (Object.values(others).every((part) => Array.isArray(part) && part.length === 0)) {
     if (lines.length === 0 && done.length === 0) return { lines: [], poll: null }
-    const isShort = lines.length > 0 && lines.length <= mostShared
+    const isShort = lines.length > 0 && lines.length <= maxShared
     const stored = isShort ? await together(said) : null
     return { lines: stored ?? (await insertLines(sql, said)), poll: null }
   }

@@ -3,7 +3,7 @@ import { withoutDirections } from '../../hub/text.ts'
 import type { Absent, Present } from '../protocol.ts'
 
 /** So many are named at once: nobody reads more, or waits for a list of thousands. */
-const most = 100
+const max = 100
 
 /** Reads who is missing from a meeting. Whoever was removed for good is not. */
 export async function readAbsent(sql: ISql, meeting: number): Promise<Absent> {
@@ -14,7 +14,7 @@ export async function readAbsent(sql: ISql, meeting: number): Promise<Absent> {
       and not exists (select from plenum.attendance a
         where a.meeting_id = k.meeting_id and a.member_id = k.member_id and a.left_at is null)
       and not exists (select from plenum.ban b where b.meeting_id = k.meeting_id and b.member_id = k.member_id)
-    order by p.fullname, k.member_id limit ${most}`
+    order by p.fullname, k.member_id limit ${max}`
   return {
     count: rows[0]?.count ?? 0,
     people: rows.map(({ id, name }) => ({ id, name: withoutDirections(name) })),
@@ -37,7 +37,7 @@ export async function readPresent(
       where a.meeting_id = ${meeting} and a.left_at is null and position(lower(${search}) in lower(p.fullname)) > 0)
     select (select count(*)::int from found) as count,
       (select coalesce(json_agg(page), '[]') from (
-        select * from found order by name, id limit ${most} offset ${skip}) page) people`
+        select * from found order by name, id limit ${max} offset ${skip}) page) people`
   const { count = 0, people = [] } = row ?? {}
   return {
     count,

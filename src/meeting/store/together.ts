@@ -6,10 +6,10 @@ import type { LineWrite, StoredLine, Together } from './commit.ts'
 import { serverStart } from './load.ts'
 
 /** So many meetings have their lines written by one statement, and so many statements are under way. */
-const [mostTogether, statementsAtOnce] = [500, 2]
+const [maxTogether, statementsAtOnce] = [500, 2]
 
 /** How long the lines of many meetings wait for what somebody else has locked of one. */
-const usualLockTimeoutMs = 20
+const defaultLockTimeoutMs = 20
 
 /** SQLSTATE of what was undone because somebody else holds a lock: `lock_timeout`, and a deadlock. */
 const lockedStates = ['55P03', '40P01']
@@ -18,7 +18,7 @@ const lockedStates = ['55P03', '40P01']
 export function writeTogether(sql: Sql): Together {
   const batcher = new Batcher<LineWrite, StoredLine[] | null>(
     (writes) => insertTogether(sql, writes),
-    mostTogether,
+    maxTogether,
     statementsAtOnce,
   )
   return (write) => batcher.ask(write)
@@ -36,7 +36,7 @@ export function writeTogether(sql: Sql): Together {
 export async function insertTogether(
   sql: Sql,
   writes: readonly LineWrite[],
-  lockTimeoutMs = usualLockTimeoutMs,
+  lockTimeoutMs = defaultLockTimeoutMs,
 ): Promise<readonly (StoredLine[] | null)[]> {
   // A room that was closed while it wrote may have a successor by now, and lines are told apart by their meetings.
   const last = new Map(writes.map((write) => [write.fence.meeting, write]))

@@ -4,16 +4,16 @@ import { eventColumns, type PresenceEvent } from './store.ts'
 /** How many events are read at once. */
 export const pageLength = 500
 
-/** What came after the event `after`, in order, `most` of it. */
+/** What came after the event `after`, in order, `max` of it. */
 export async function readEvents(
   sql: ISql,
   domain: string,
   after: number,
-  most = pageLength,
+  max = pageLength,
 ): Promise<PresenceEvent[]> {
   return await sql<PresenceEvent[]>`
     select ${eventColumns(sql)} from plenum.presence_event
-    where domain = ${domain} and seq > ${after}::bigint order by seq limit ${most}`
+    where domain = ${domain} and seq > ${after}::bigint order by seq limit ${max}`
 }
 
 /** The numbers of the first event that is kept and of the last one; 0 where there is none. */

@@ -7,12 +7,12 @@ const turnSeconds = 30
  * Makes a cursor for each domain that has none. Where there is none at all nobody was told before: then it begins with what comes
  * from now on.
  */
-export async function beginReading(sql: ISql, usualDomain: string): Promise<void> {
+export async function beginReading(sql: ISql, defaultDomain: string): Promise<void> {
   await sql`
     insert into plenum.presence_reader (domain, seq)
     select domain, case when exists (select from plenum.presence_reader) then 0 else max(seq) end
     from plenum.presence_event group by domain on conflict do nothing`
-  await sql`insert into plenum.presence_reader (domain, seq) values (${usualDomain}, 0) on conflict do nothing`
+  await sql`insert into plenum.presence_reader (domain, seq) values (${defaultDomain}, 0) on conflict do nothing`
 }
 
 /** The domains of which the application is to be told something, and nobody else is at it. */

@@ -19,14 +19,14 @@ const deaf: SourceHandlers = {
 test('a connection that is of no use any more is closed before there is another, even if that fails', async () => {
   const open = new Set<number>()
   let dialled = 0
-  let most = 0
+  let max = 0
   const source = new KeptSource(
     url,
     { maxBodyBytes: 1, confirmMs: 1 },
     async (_, handlers): Promise<Link> => {
       const own = ++dialled
       open.add(own)
-      most = Math.max(most, open.size)
+      max = Math.max(max, open.size)
       setImmediate(() => handlers.lost('one may not read there'))
       return {
         stream: null,
@@ -42,7 +42,7 @@ test('a connection that is of no use any more is closed before there is another,
   after(() => source.stop())
   source.start(deaf)
   await until('it was tried again', () => dialled >= 3)
-  assert.equal(most, 1)
+  assert.equal(max, 1)
 })
 
 test('what a lost connection still brings is neither told nor taken for read', async () => {

@@ -17,7 +17,7 @@ export type ConnectionHandlers = Readonly<{
 const handshakeMs = 5000
 /** So many ticks of silence are a reason to ping, and to end the connection. */
 const silentTicks = { ping: 10, end: 30 } as const
-const mostUnsentBytes = 1024 * 1024
+const maxUnsentBytes = 1024 * 1024
 
 export type ConnectionOptions = ZmtpOptions & Readonly<{ pingMs: number; subscription: Buffer | null }>
 
@@ -144,7 +144,7 @@ export class ZmqConnection {
     }
     this.#deliver()
     this.#flush()
-    if (this.unsentBytes > mostUnsentBytes)
+    if (this.unsentBytes > maxUnsentBytes)
       failure ??= new ZmtpError('broken', 'the message bus does not read what it is answered')
     if (failure) this.#end(failure)
   }

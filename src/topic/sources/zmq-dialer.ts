@@ -8,9 +8,9 @@ import type { ZmqConnection } from './zmq-connection.ts'
 import { ZmtpError, type ZmtpFault } from './zmtp-error.ts'
 
 /** The first retry and the last ones after a connection has ended. */
-const retryMs = { least: 100, most: 5000 } as const
+const retryMs = { min: 100, max: 5000 } as const
 /** Who refuses us, or speaks something else, is asked less often. */
-const leastRetryMs: Readonly<Record<ZmtpFault, number>> = { left: 0, broken: 0, refused: 5000, old: 60_000 }
+const minRetryMs: Readonly<Record<ZmtpFault, number>> = { left: 0, broken: 0, refused: 5000, old: 60_000 }
 
 /**
  * Names are looked up by threads of which the process has four, for files as well: hundreds of dead names, each of which may
@@ -36,7 +36,7 @@ export class Dialer {
   readonly #handlers: DialerHandlers
   #connection: ZmqConnection | null = null
   #timer: NodeJS.Timeout | null = null
-  #retryMs: number = retryMs.least
+  #retryMs: number = retryMs.min
   #attempts = 0
   #reason: string | null = null
   #isLost = false
@@ -95,7 +95,7 @@ export class Dialer {
     this.#connection?.tick()
     if (!this.#connection?.isReady) return
     // It has stood for a moment: the next loss is a new one.
-    this.#retryMs = retryMs.least
+    this.#retryMs = retryMs.min
     this.#reason = null
   }
 
@@ -113,8 +113,8 @@ export class Dialer {
     if (wasReady) this.#isLost = true
     const isNew = error.message !== this.#reason
     this.#reason = error.message
-    const wait = Math.max(this.#retryMs, leastRetryMs[error.fault])
-    this.#retryMs = Math.min(this.#retryMs * 2, retryMs.most)
+    const wait = Math.max(this.#retryMs, minRetryMs[error.fault])
+    this.#retryMs = Math.min(this.#retryMs * 2, retryMs.max)
     this.#timer = setTimeout(() => void this.dial(), wait * (0.75 + Math.random() / 2))
     this.#handlers.failed({ error, wasReady, isNew })
   }

@@ -3,7 +3,7 @@ import { Seldom } from '../../edge/seldom.ts'
 import type { ZmqConnection } from './zmq-connection.ts'
 import type { ConnectionEvents } from './zmq-dialer.ts'
 
-const mostGuests = 1000
+const maxGuests = 1000
 const retryMs = 5000
 /** Strangers may try as often as they like. */
 const refusalsEveryMs = 60_000
@@ -70,9 +70,9 @@ export class Listener {
   }
 
   #connected(socket: Socket): void {
-    if (this.#guests.size >= mostGuests) {
+    if (this.#guests.size >= maxGuests) {
       socket.destroy()
-      return this.#refused(`${mostGuests} are connected already`)
+      return this.#refused(`${maxGuests} are connected already`)
     }
     let isReady = false
     const guest = this.#handlers.open(socket, {

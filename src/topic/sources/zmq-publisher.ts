@@ -5,7 +5,7 @@ import { Dialer, type DialerHandlers } from './zmq-dialer.ts'
 /** So long a message waits for a connection and for its confirmation. */
 const patienceMs = 5000
 /** Of messages that wait, and of what the relay has not read yet. */
-const mostBytes = 16 * 1024 * 1024
+const maxBytes = 16 * 1024 * 1024
 /** What a message takes beside its parts, or more. */
 const overheadBytes = 500
 
@@ -60,7 +60,7 @@ export class ZmqPublisher {
     return new Promise((resolve, reject) => {
       const parts = [Buffer.from(topic), body]
       const bytes = overheadBytes + body.length
-      if (this.#waitingBytes + bytes > mostBytes)
+      if (this.#waitingBytes + bytes > maxBytes)
         return reject(new NotPublished('too much waits for the message bus', true))
       this.#waitingBytes += bytes
       const waiting: Waiting = {
@@ -98,7 +98,7 @@ export class ZmqPublisher {
   #flush(): void {
     this.#isFlushing = false
     const { connection } = this.#dialer
-    if (!connection?.isReady || connection.unsentBytes > mostBytes) return
+    if (!connection?.isReady || connection.unsentBytes > maxBytes) return
     const ping = ++this.#pings
     const messages = []
     for (const waiting of this.#waiting) {

@@ -12,7 +12,7 @@ export type TakeFrame = (flags: number, body: Buffer, isWhole: boolean) => void
 
 /** Takes the frames of ZMTP 3 out of a stream of bytes, however they are cut into chunks. */
 export class FrameReader {
-  readonly #mostBytes: number
+  readonly #maxBytes: number
   readonly #take: TakeFrame
   /** The beginning of a frame whose length is not known yet. */
   #head: Buffer = Buffer.alloc(0)
@@ -23,11 +23,11 @@ export class FrameReader {
   #lackingBytes = 0
   readonly #body: GrowingBuffer
 
-  /** A body of more than `mostBytes` is not kept in memory. */
-  constructor(mostBytes: number, take: TakeFrame) {
-    this.#mostBytes = Math.max(mostBytes, headBytes)
+  /** A body of more than `maxBytes` is not kept in memory. */
+  constructor(maxBytes: number, take: TakeFrame) {
+    this.#maxBytes = Math.max(maxBytes, headBytes)
     this.#take = take
-    this.#body = new GrowingBuffer(this.#mostBytes)
+    this.#body = new GrowingBuffer(this.#maxBytes)
   }
 
   /**
@@ -47,7 +47,7 @@ export class FrameReader {
       const start = at + ((flags & frameBits.long) === 0 ? 2 : 9)
       if (start > bytes.length) break
       const length = lengthOf(bytes, at, flags)
-      const isWhole = length <= this.#mostBytes
+      const isWhole = length <= this.#maxBytes
       at = start
       if (isWhole && start + length <= bytes.length) {
         at += length

@@ -32,9 +32,9 @@ export type ZmtpOptions = Readonly<{
 
 const greetingBytes = 64
 const signatureBytes = 10
-const mostParts = 10
-const mostCommandBytes = 64 * 1024
-const mostContextBytes = 16
+const maxParts = 10
+const maxCommandBytes = 64 * 1024
+const maxContextBytes = 16
 
 /**
  * One side of a connection by ZMTP 3 (RFC 23, RFC 37), without a socket: `receive` takes the bytes that come, and `takeOut`
@@ -63,8 +63,8 @@ export class ZmtpPeer {
     this.#handlers = handlers
     this.#maxPartBytes = maxPartBytes
     // What CURVE adds to a part has to fit, too.
-    const mostBytes = Math.max(maxPartBytes + (mechanism.name === 'CURVE' ? 33 : 0), mostCommandBytes)
-    this.#frames = new FrameReader(mostBytes, (flags, body, isWhole) => this.#frame(flags, body, isWhole))
+    const maxBytes = Math.max(maxPartBytes + (mechanism.name === 'CURVE' ? 33 : 0), maxCommandBytes)
+    this.#frames = new FrameReader(maxBytes, (flags, body, isWhole) => this.#frame(flags, body, isWhole))
   }
 
   /** Whether the other side answers pings, which came with version 3.1. */
@@ -188,8 +188,8 @@ export class ZmtpPeer {
 
   #part(flags: number, body: Buffer, isWhole: boolean): void {
     const wanted = this.#type === 'SUB' ? 2 : 1
-    if (++this.#partCount > mostParts)
-      throw new ZmtpError('broken', `the message bus sends a message of more than ${mostParts} parts`)
+    if (++this.#partCount > maxParts)
+      throw new ZmtpError('broken', `the message bus sends a message of more than ${maxParts} parts`)
     if (!isWhole || body.length > this.#maxPartBytes) this.#isTooLarge = true
     else if (this.#partCount <= wanted) this.#parts.push(body)
     if ((flags & frameBits.more) !== 0) return
@@ -206,9 +206,9 @@ export class ZmtpPeer {
     checkCommand(body, isWhole)
     const { name, data } = readCommand(body)
     if (name === 'PING') {
-      const context = data.subarray(2, 2 + mostContextBytes)
+      const context = data.subarray(2, 2 + maxContextBytes)
       this.#push(frameBits.command, commandOf('PONG', context))
-    } else if (name === 'PONG') this.#handlers.pong(data.toString('latin1', 0, mostContextBytes))
+    } else if (name === 'PONG') this.#handlers.pong(data.toString('latin1', 0, maxContextBytes))
     // Others are for later versions, and may be ignored.
   }
 }
@@ -216,8 +216,8 @@ export class ZmtpPeer {
 const nothing = Buffer.alloc(0)
 
 function checkCommand(body: Buffer, isWhole: boolean): void {
-  if (!isWhole || body.length > mostCommandBytes)
-    throw new ZmtpError('broken', `the message bus sends a command of more than ${mostCommandBytes} bytes`)
+  if (!isWhole || body.length > maxCommandBytes)
+    throw new ZmtpError('broken', `the message bus sends a command of more than ${maxCommandBytes} bytes`)
 }
 
 /**

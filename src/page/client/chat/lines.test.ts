@@ -12,7 +12,7 @@ const line = (id: number, user = 'Bob', time = '2026-03-14T19:00:00.000Z'): Line
   user,
   message: `line ${id}`,
 })
-const add = (log: Log, lines: Line[], most = 5000): Log => addLines(log, lines, most, dayOf)
+const add = (log: Log, lines: Line[], max = 5000): Log => addLines(log, lines, max, dayOf)
 const ids = ({ chunks }: Log): number[] => chunks.flatMap(({ lines }) => lines.map(({ id }) => id))
 
 test('a line that comes late is put in its place, and each is there once', () => {

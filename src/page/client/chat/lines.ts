@@ -20,13 +20,13 @@ const colorOf = (user: string): string =>
   String(Array.from(user).reduce((sum, character) => sum + (character.codePointAt(0) ?? 0), 0) % 10)
 
 /**
- * Adds lines by their ids, each once, and keeps about the last `most`. One may come after others with higher ids
+ * Adds lines by their ids, each once, and keeps about the last `max`. One may come after others with higher ids
  * (docs/chat.md): it is put in its place.
  */
-export function addLines(log: Log, lines: readonly Line[], most: number, dayOf: DayOf): Log {
+export function addLines(log: Log, lines: readonly Line[], max: number, dayOf: DayOf): Log {
   const sorted = lines.toSorted((a, b) => a.id - b.id)
   const isLate = log.count > 0 && sorted.some(({ id }) => id <= log.last)
-  if (!isLate) return shortenLog(extendLog(log, sorted, read, dayOf), most)
+  if (!isLate) return shortenLog(extendLog(log, sorted, read, dayOf), max)
   const told = new Map<number, ToldLine>()
   for (const { lines } of log.chunks) for (const line of lines) told.set(line.id, line)
   for (const line of sorted) if (!told.has(line.id)) told.set(line.id, read(line))
@@ -34,6 +34,6 @@ export function addLines(log: Log, lines: readonly Line[], most: number, dayOf: 
   const all = Array.from(told.values()).sort((a, b) => a.id - b.id)
   return shortenLog(
     extendLog(emptyLog, all, (line) => line, dayOf),
-    most,
+    max,
   )
 }

@@ -18,7 +18,7 @@ import { textsFor } from './texts.ts'
 const { texts, language, tag } = textsFor(navigator.languages)
 keepFocus()
 const page = document.getElementById('page')
-const longest = 10_000
+const maxLength = 10_000
 
 const words: LogWords = {
   texts,
@@ -123,7 +123,7 @@ function App({ talk, client, vault }: AppProps): JSX.Element {
           <Composer
             texts={texts}
             text={text}
-            limit={longest}
+            limit={maxLength}
             onWrite={write}
             onSay={(message) => {
               client.say(message)

@@ -6,11 +6,11 @@ import { words } from '../meeting/floor/words.ts'
 type SpeakerProps = { floor: Floor; speaker: Exclude<Floor['speaker'], null> }
 
 /** So many of those who wait are named. */
-const mostNext = 3
+const maxNext = 3
 
 /** Who speaks, for how long still, and who comes next. */
 export function SpeakerView({ floor, speaker }: SpeakerProps): JSX.Element {
-  const next = floor.queue.slice(0, mostNext)
+  const next = floor.queue.slice(0, maxNext)
   return (
     <section class="speaker" aria-labelledby="speaker">
       <p class="eyebrow">{words.kinds[speaker.kind]}</p>

@@ -153,7 +153,7 @@ const Asked = ({ question }: { question: string }): JSX.Element => (
 function Outcome({ result }: { result: Result }): JSX.Element {
   const { texts } = useTools()
   const { question, answers, tally, ending, outcome, kind } = result
-  const most = Math.max(...(tally ?? []))
+  const max = Math.max(...(tally ?? []))
   return (
     <section aria-labelledby="question">
       <p class="eyebrow">{texts.result}</p>
@@ -162,7 +162,7 @@ function Outcome({ result }: { result: Result }): JSX.Element {
       {tally && !(outcome && kind !== 'choice') && (
         <ul class="shares">
           {sharesOf(answers, tally).map(({ answer, votes, part }) => (
-            <li key={answer} class={votes > 0 && votes === most ? 'most' : ''}>
+            <li key={answer} class={votes > 0 && votes === max ? 'most' : ''}>
               <span class="answer" dir="auto">
                 {answer}
               </span>{' '}

@@ -10,11 +10,11 @@ type Connection = {
 }
 
 /** After so long without a word from the server it is asked for one; earlier where an answer is awaited. */
-const silenceMs = { usual: 25_000, awaiting: 5000 }
+const silenceMs = { default: 25_000, awaiting: 5000 }
 /** So long may the answer take: in the middle of everything, and where the network may have been away. */
-const answerMs = { usual: 10_000, awake: 5000 }
+const answerMs = { default: 10_000, awake: 5000 }
 /** So long may a connection take to be made, and then from one word to the next until one is in. */
-const joinMs = { usual: 20_000, awake: 10_000 }
+const joinMs = { default: 20_000, awake: 10_000 }
 /** What comes so soon after the page was away may have been on its way, or have waited, since before. */
 const staleMs = 500
 const lookEveryMs = 1000
@@ -77,7 +77,7 @@ export class Heartbeat {
     }
     this.#heardAt = now
     this.#isDoubtful = false
-    this.#awaited = this.#phase === 'joining' ? { since: this.#heardAt, limitMs: joinMs.usual } : null
+    this.#awaited = this.#phase === 'joining' ? { since: this.#heardAt, limitMs: joinMs.default } : null
   }
 
   /** There is no connection any more. */
@@ -99,8 +99,8 @@ export class Heartbeat {
     if (this.#phase === 'off') return
     const now = this.#clock()
     if (this.#awaited === null) {
-      const most = this.#connection.awaits() ? silenceMs.awaiting : silenceMs.usual
-      if (now - this.#heardAt > most) this.#await(answerMs.usual)
+      const max = this.#connection.awaits() ? silenceMs.awaiting : silenceMs.default
+      if (now - this.#heardAt > max) this.#await(answerMs.default)
       return
     }
     if (this.#isDoubtful && now - this.#awaited.since >= staleMs) {

@@ -260,11 +260,11 @@ export function resultSentence({ answers, tally, ending }: Result, texts: Texts)
 function verdictOf({ answers, tally }: Result, texts: Texts): string {
   if (!tally) return texts.endings.aborted
   const all = sumOf(tally)
-  const most = Math.max(...tally)
+  const max = Math.max(...tally)
   if (all === 0) return texts.results(0, [])
-  const leading = answers.filter((_, index) => tally[index] === most)
+  const leading = answers.filter((_, index) => tally[index] === max)
   const [first = ''] = leading
-  return leading.length === 1 ? texts.leads(first, most, all) : texts.leadTogether(leading, most)
+  return leading.length === 1 ? texts.leads(first, max, all) : texts.leadTogether(leading, max)
 }
 
 /** How many of those who were there have voted, where that is known. */

@@ -1,4 +1,4 @@
-import { mostNames } from '../../../meeting/election/marks.ts'
+import { maxNames } from '../../../meeting/election/marks.ts'
 import type { Draft } from './protocol.ts'
 
 /** A poll that the chair has prepared. `held`: it was started once. */
@@ -64,8 +64,8 @@ export function faultOf(
   const { question, answers, minutes } = tidy(draft)
   if (question === '') return { type: 'question' }
   const filled = draft.answers.map(fold)
-  const [fewest, most] = draft.kind === 'election' ? [1, mostNames] : [2, limits.answers]
-  if (answers.length < fewest || answers.length > most)
+  const [min, max] = draft.kind === 'election' ? [1, maxNames] : [2, limits.answers]
+  if (answers.length < min || answers.length > max)
     return { type: 'answers', index: (filled[0] ?? '') === '' ? 0 : 1 }
   const repeated = filled.findIndex((text, index) => text !== '' && filled.indexOf(text) < index)
   if (repeated !== -1) return { type: 'equal', index: repeated }

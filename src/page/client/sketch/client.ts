@@ -81,7 +81,7 @@ export class SketchClient {
   /** What the server said of what is under way: then a no is for what it is, and not for who sent it. */
   #complaint: string | null = null
   /** So many steps are appended at once at most: fewer after a refusal, until the one stands alone that it is for. */
-  #most = Infinity
+  #max = Infinity
   /** The document's length when an append was refused: what makes it so long has to come first. */
   #awaited = 0
   #key = ''
@@ -206,7 +206,7 @@ export class SketchClient {
     this.#complaint = null
     if (!sent) return
     if (result === 'accepted') {
-      this.#most *= 2
+      this.#max *= 2
       this.#take(sent.data)
     } else if (result === 'notPermitted' && complaint !== null) this.#refused(sent.entries)
     else if (result === 'notPermitted') this.#update({ pending: [], closed: 'readOnly' })
@@ -219,7 +219,7 @@ export class SketchClient {
 
   /** For good: one of so many steps, which came first among those that are pending. */
   #refused(entries: number): void {
-    this.#most = Math.max(1, Math.ceil(entries / 2))
+    this.#max = Math.max(1, Math.ceil(entries / 2))
     if (entries > 1) return
     const [, ...pending] = this.sketch.pending
     this.#update({ pending, fault: null, stepRefused: true })
@@ -251,7 +251,7 @@ export class SketchClient {
     let entries = 0
     for (const entry of pending) {
       const line = lineOf(entry)
-      if (entries === this.#most || (text !== '' && text.length + line.length > maxAtOnce)) break
+      if (entries === this.#max || (text !== '' && text.length + line.length > maxAtOnce)) break
       text += line
       entries++
     }

@@ -23,22 +23,22 @@ export function Figures({ report }: { report: StatusReport }) {
       unit="/s"
       note={note}
       series={series(of)}
-      end={(most) => axisEnd(most, 10)}
+      end={(max) => axisEnd(max, 10)}
       show={number}
       every={every}
     />
   )
   const delay = (name: string, p50: SeriesName, p99: SeriesName, note: string) => {
-    const [half, most] = [last(p50), last(p99)]
+    const [half, max] = [last(p50), last(p99)]
     return (
       <Plot
         kind="bars"
         name={name}
-        now={half === null || most === null ? 'none yet' : latency(half, most)}
+        now={half === null || max === null ? 'none yet' : latency(half, max)}
         note={note}
         series={series(p99)}
         within={series(p50)}
-        end={(most) => axisEnd(most, 10)}
+        end={(max) => axisEnd(max, 10)}
         show={(value) => latency(value)}
         every={every}
       />
@@ -47,7 +47,7 @@ export function Figures({ report }: { report: StatusReport }) {
   const level = (
     name: string,
     of: SeriesName,
-    given: { now: string; note: string; end: (most: number) => number; show?: (value: number) => string },
+    given: { now: string; note: string; end: (max: number) => number; show?: (value: number) => string },
   ) => <Plot kind="line" name={name} series={series(of)} show={number} every={every} {...given} />
 
   return (
@@ -87,34 +87,34 @@ export function Figures({ report }: { report: StatusReport }) {
           {level('Members in meetings', 'people', {
             now: number(figures.here + figures.away),
             note: `disconnected, within -grace: ${number(figures.away)}`,
-            end: (most) => axisEnd(most, 10),
+            end: (max) => axisEnd(max, 10),
           })}
           {level('WebSockets', 'connections', {
             now: number(figures.connections),
             note: `other connections: ${number(figures.pending)}`,
-            end: (most) => axisEnd(most, 10),
+            end: (max) => axisEnd(max, 10),
           })}
           {level('Send queue', 'unsentBytes', {
             now: bytes(figures.unsentBytes),
             note: 'not read by clients yet',
-            end: (most) => bytesAxisEnd(most, MiB),
+            end: (max) => bytesAxisEnd(max, MiB),
             show: bytes,
           })}
           {level('Database connections', 'databaseConnections', {
             now: number(figures.databaseConnections),
             note: `pool: at most ${maxDatabaseConnections}`,
-            end: (most) => Math.max(most, maxDatabaseConnections),
+            end: (max) => Math.max(max, maxDatabaseConnections),
           })}
           {level('Memory (RSS)', 'residentBytes', {
             now: bytes(figures.residentBytes),
             note: `heap: ${bytes(figures.heapBytes)}`,
-            end: (most) => bytesAxisEnd(most, 64 * MiB),
+            end: (max) => bytesAxisEnd(max, 64 * MiB),
             show: bytes,
           })}
           {level('CPU', 'cpuPercent', {
             now: percent(last('cpuPercent') ?? 0),
             note: '100 % is one core',
-            end: (most) => axisEnd(most, 100),
+            end: (max) => axisEnd(max, 100),
             show: percent,
           })}
         </div>

@@ -20,7 +20,7 @@ type PlotProps = {
   /** `bars`: each value stands for itself, as what is counted or measured in a while; `line`: a level that goes on. */
   kind: 'bars' | 'line'
   /** The end of the axis, for the largest value. */
-  end: (most: number) => number
+  end: (max: number) => number
   show: (value: number) => string
   /** Seconds from one value to the next. */
   every: number
@@ -29,13 +29,13 @@ type PlotProps = {
 /** A figure with its course over the last ten minutes, from zero up; the newest value is at the right. */
 export function Plot({ name, now, unit, note, series, within, kind, end, show, every }: PlotProps) {
   const known = series.filter((value) => value !== null)
-  const most = Math.max(0, ...known)
-  const top = end(most)
+  const max = Math.max(0, ...known)
+  const top = end(max)
   const minutes = Math.max(1, Math.round((series.length * every) / 60))
   const words =
     known.length === 0
       ? `${name}: nothing measured yet`
-      : `${name}, the last ${minutes === 1 ? 'minute' : `${minutes} minutes`}: from ${show(Math.min(...known))} to ${show(most)}`
+      : `${name}, the last ${minutes === 1 ? 'minute' : `${minutes} minutes`}: from ${show(Math.min(...known))} to ${show(max)}`
   return (
     <div class="plot">
       <h3>{name}</h3>

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { axisEnd, bytesAxisEnd } from './scale.ts'
 
 test('an axis ends at a round number that is not below what is shown', () => {
-  for (const [most, least, end] of [
+  for (const [max, min, end] of [
     [0, 10, 10],
     [10, 10, 10],
     [10.1, 10, 20],
@@ -14,11 +14,11 @@ test('an axis ends at a round number that is not below what is shown', () => {
     [0.0312, 0.01, 0.05],
     [7_000, 10, 10_000],
   ] as const)
-    assert.ok(Math.abs(axisEnd(most, least) - end) < end * 1e-9, `${most}: ${axisEnd(most, least)}`)
-  for (const [most, least, end] of [
+    assert.ok(Math.abs(axisEnd(max, min) - end) < end * 1e-9, `${max}: ${axisEnd(max, min)}`)
+  for (const [max, min, end] of [
     [0, 1024, 1024],
     [2 ** 20, 1024, 2 ** 20],
     [2 ** 20 + 1, 1024, 2 ** 21],
   ] as const)
-    assert.equal(bytesAxisEnd(most, least), end)
+    assert.equal(bytesAxisEnd(max, min), end)
 })

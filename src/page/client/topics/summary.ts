@@ -1,4 +1,4 @@
-const longest = 300
+const maxLength = 300
 
 /** What Fedora's messages have around what they say: `msg` is that, `timestamp` when, in seconds since 1970. */
 type Envelope = { msg: unknown; timestamp?: unknown }
@@ -9,9 +9,9 @@ const isEnvelope = (body: unknown): body is Envelope =>
 /** A message in one line, `name: value` by `name: value`. What is cut away costs nothing. */
 export function summaryOf(body: unknown): string {
   let text = ''
-  const isFull = (): boolean => text.length > longest
+  const isFull = (): boolean => text.length > maxLength
   const write = (value: unknown, isWhole: boolean): void => {
-    if (typeof value === 'string') text += value.slice(0, longest + 1).replaceAll(/\s+/g, ' ')
+    if (typeof value === 'string') text += value.slice(0, maxLength + 1).replaceAll(/\s+/g, ' ')
     else if (typeof value !== 'object' || value === null) text += String(value)
     else {
       const isList = Array.isArray(value)
@@ -21,7 +21,7 @@ export function summaryOf(body: unknown): string {
       for (const name in value) {
         if (isFull()) return
         if (!isFirst) text += ', '
-        if (!isList) text += `${name.slice(0, longest)}: `
+        if (!isList) text += `${name.slice(0, maxLength)}: `
         write((value as Record<string, unknown>)[name], false)
         isFirst = false
       }
@@ -29,7 +29,7 @@ export function summaryOf(body: unknown): string {
     }
   }
   write(isEnvelope(body) ? body.msg : body, true)
-  return isFull() ? `${text.slice(0, longest).trimEnd()} …` : text
+  return isFull() ? `${text.slice(0, maxLength).trimEnd()} …` : text
 }
 
 /** When a message was made, in milliseconds since 1970, as far as it says so. */

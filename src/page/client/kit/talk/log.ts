@@ -88,11 +88,11 @@ function placed(line: ToldLine, before: LogLine | undefined, dayOf: DayOf): LogL
   return { ...line, named: line.kind === 'said' && !goesOn, newDay }
 }
 
-/** Without its oldest chunks, as long as at least `most` lines stay. */
-export function shortenLog(log: Log, most: number): Log {
+/** Without its oldest chunks, as long as at least `max` lines stay. */
+export function shortenLog(log: Log, max: number): Log {
   let [from, count] = [0, log.count]
   for (const { lines } of log.chunks) {
-    if (count - lines.length < most) break
+    if (count - lines.length < max) break
     count -= lines.length
     from++
   }

@@ -5,12 +5,12 @@ type NumberFieldProps = {
   label: string
   more: string
   value: number
-  most: number
+  max: number
   onChange: (value: number) => void
 }
 
 /** A whole number from 0 on. */
-export function NumberField({ id, label, more, value, most, onChange }: NumberFieldProps): JSX.Element {
+export function NumberField({ id, label, more, value, max, onChange }: NumberFieldProps): JSX.Element {
   return (
     <div class="field">
       <label for={id}>
@@ -21,10 +21,10 @@ export function NumberField({ id, label, more, value, most, onChange }: NumberFi
         class="short"
         type="number"
         min={0}
-        max={most}
+        max={max}
         value={value}
         onInput={({ currentTarget }) =>
-          onChange(Math.min(most, Math.max(0, Math.round(currentTarget.valueAsNumber || 0))))
+          onChange(Math.min(max, Math.max(0, Math.round(currentTarget.valueAsNumber || 0))))
         }
       />
     </div>

@@ -23,7 +23,7 @@ const majorities: readonly Pick<Majority, 'base' | 'need' | 'atLeast'>[] = [
 export function OwnRules({ rules, onChange }: OwnProps): JSX.Element {
   const { quorum, mandates, latecomersVote, call } = rules
   const percent = quorum ? (quorum.need[0] * 100) / quorum.need[1] : 0
-  const held = mandates.allowed ? (mandates.perHolder ?? most) : 0
+  const held = mandates.allowed ? (mandates.perHolder ?? max) : 0
   return (
     <>
       <NumberField
@@ -31,7 +31,7 @@ export function OwnRules({ rules, onChange }: OwnProps): JSX.Element {
         label={words.own.quorum}
         more={words.own.quorumMore}
         value={percent}
-        most={100}
+        max={100}
         onChange={(need) =>
           onChange({
             ...rules,
@@ -66,7 +66,7 @@ export function OwnRules({ rules, onChange }: OwnProps): JSX.Element {
         label={words.own.perHolder}
         more={words.own.perHolderMore}
         value={held}
-        most={most}
+        max={max}
         onChange={(perHolder) =>
           onChange({
             ...rules,
@@ -96,7 +96,7 @@ export function OwnRules({ rules, onChange }: OwnProps): JSX.Element {
 }
 
 /** So many proxies may a member hold at most, where there is a limit. */
-const most = 1000
+const max = 1000
 
 function MajorityField({ name, rules, onChange }: OwnProps & { name: 'ordinary' | 'statutes' }): JSX.Element {
   const known = rules.majorities[name]

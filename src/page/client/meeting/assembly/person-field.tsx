@@ -20,7 +20,7 @@ type PersonFieldProps = {
 }
 
 /** Nobody reads a longer list, and drawing it takes a while: one writes a part of the name first. */
-const mostOptions = 100
+const maxOptions = 100
 
 /** Where one of several people is chosen, by name. */
 export function PersonField(props: PersonFieldProps): JSX.Element {
@@ -31,7 +31,7 @@ export function PersonField(props: PersonFieldProps): JSX.Element {
   const [last, keep] = useState<Named | null>(null)
   useSearch(search.trim(), onSearch)
   const wanted = plain(search.trim())
-  const isLong = onSearch !== null || people.size > mostOptions
+  const isLong = onSearch !== null || people.size > maxOptions
   const found = useMemo(() => {
     if (isLong && wanted === '') return []
     const collator = new Intl.Collator(language)
@@ -39,7 +39,7 @@ export function PersonField(props: PersonFieldProps): JSX.Element {
       .filter(({ name }) => !isLong || plain(name).includes(wanted))
       .sort((a, b) => collator.compare(a.name, b.name) || a.id - b.id)
   }, [people, language, isLong, wanted])
-  const options = found.filter((one) => !but.includes(one.id)).slice(0, mostOptions)
+  const options = found.filter((one) => !but.includes(one.id)).slice(0, maxOptions)
   if (last?.id === chosen && !options.some((one) => one.id === chosen)) options.unshift(last)
   return (
     <>

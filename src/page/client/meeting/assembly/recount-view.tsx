@@ -8,7 +8,7 @@ import { words } from './words.ts'
 const { secret } = words
 
 /** Not everybody asks for the list at once. */
-const longestWaitMs = 5000
+const maxWaitMs = 5000
 
 /** What this page has found when it counted a secret vote by itself, and where all ballots are to be had. */
 export function RecountView({ result }: { result: Result }): JSX.Element {
@@ -19,7 +19,7 @@ export function RecountView({ result }: { result: Result }): JSX.Element {
     if (!ballots) return
     const timer = setTimeout(
       () => void ballots.recount(listAddress(id)).then(tell, () => tell('unread')),
-      Math.random() * longestWaitMs,
+      Math.random() * maxWaitMs,
     )
     return () => clearTimeout(timer)
   }, [id])

@@ -25,9 +25,9 @@ export type Kept =
 
 /** Papers are not all asked for at once: this many a second. */
 const papersPerSecond = 50
-const longestDrawMs = 20_000
+const maxDrawMs = 20_000
 /** A ballot comes to the urn at a time that says nothing of who has just chosen. */
-const longestCastMs = 30_000
+const maxCastMs = 30_000
 const hurrySeconds = 60
 const retryMs = 2000
 
@@ -80,7 +80,7 @@ export class OwnBallots implements Ballots {
     // Before it is asked for: the server gives no second one.
     this.#keep(member, { step: 'asked', blinded, key })
     this.#drawing.delete(member)
-    const latest = Math.min(longestDrawMs, (this.#options.vote.electors / papersPerSecond) * 1000)
+    const latest = Math.min(maxDrawMs, (this.#options.vote.electors / papersPerSecond) * 1000)
     setTimeout(() => this.#ask(member), Math.random() * latest)
   }
 
@@ -121,7 +121,7 @@ export class OwnBallots implements Ballots {
         return this.#options.changed()
       }
       this.#keep(member, { step: 'sealed', ballot })
-      const latest = secondsLeft > hurrySeconds ? longestCastMs : 0
+      const latest = secondsLeft > hurrySeconds ? maxCastMs : 0
       this.#later(member, Math.min(Math.random() * latest, (secondsLeft - hurrySeconds) * 1000))
     })
   }

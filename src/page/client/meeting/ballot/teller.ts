@@ -1,6 +1,6 @@
 import { sha256 } from '../../../../meeting/ballot/check.ts'
 import { makeSigningKey, type SigningKey, signUnseen } from '../../../../meeting/ballot/blind.ts'
-import { makeSealKey, mostSigned, type SealKey } from '../../../../meeting/ballot/sealed.ts'
+import { makeSealKey, maxSigned, type SealKey } from '../../../../meeting/ballot/sealed.ts'
 import { toBase64url } from '../../../../meeting/ballot/texts.ts'
 import { type PaperToSign, tellerKeys, type Vault } from './types.ts'
 
@@ -87,7 +87,7 @@ export class Countersigner {
     this.isBusy = true
     while (this.#waiting.length > 0) {
       const signed = []
-      for (const paper of this.#waiting.splice(0, mostSigned)) {
+      for (const paper of this.#waiting.splice(0, maxSigned)) {
         const one = await this.#sign(paper)
         if (one !== null) signed.push({ for: paper.for, signed: one })
       }

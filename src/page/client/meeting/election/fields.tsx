@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { mostNames } from '../../../../meeting/election/marks.ts'
+import { maxNames } from '../../../../meeting/election/marks.ts'
 import { Select } from '../assembly/select.tsx'
 import type { Method, Rules } from '../assembly/protocol.ts'
 import { words as shared } from '../assembly/words.ts'
@@ -32,7 +32,7 @@ export function NamesField({ state, draft, fault, onChange }: NamesProps): JSX.E
         onBlur={() => !hasDrawnOrder && onChange({ ...draft, answers: names.toSorted(byLastName) })}
       />
       <p id="poll-form-names-fault" class="fault" role="status">
-        {fault?.type === 'answers' && words.faults.names(mostNames)}
+        {fault?.type === 'answers' && words.faults.names(maxNames)}
         {fault?.type === 'equal' && words.faults.equal}
         {tooLong !== undefined && words.faults.long(state.limits.answer)}
       </p>
@@ -54,7 +54,7 @@ export function ElectionFields({ id, rules, draft, onChange }: FieldsProps): JSX
   const { election, majority = null, mode } = draft
   if (!election) return null
   const { method, seats } = election
-  const usual = method === 'single' ? words.half : shared.most
+  const defaultLabel = method === 'single' ? words.half : shared.most
   return (
     <>
       <div class="field">
@@ -64,10 +64,10 @@ export function ElectionFields({ id, rules, draft, onChange }: FieldsProps): JSX
           class="short"
           type="number"
           min={1}
-          max={mostNames}
+          max={maxNames}
           value={seats}
           onInput={({ currentTarget }) => {
-            const wanted = Math.min(mostNames, Math.max(1, Math.trunc(currentTarget.valueAsNumber) || 1))
+            const wanted = Math.min(maxNames, Math.max(1, Math.trunc(currentTarget.valueAsNumber) || 1))
             // One name a paper would fill one seat alone.
             const possible = method === 'single' && wanted > 1 ? 'limited' : method
             onChange({ ...draft, election: { method: possible, seats: wanted } })
@@ -88,7 +88,7 @@ export function ElectionFields({ id, rules, draft, onChange }: FieldsProps): JSX
         label={shared.majority}
         chosen={majority ?? (method === 'each' ? 'ordinary' : '')}
         options={[
-          ...(method === 'each' ? [] : [['', usual] as const]),
+          ...(method === 'each' ? [] : [['', defaultLabel] as const]),
           ...Object.entries(rules.majorities).map(
             ([name, one]) =>
               [

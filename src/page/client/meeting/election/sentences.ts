@@ -1,4 +1,4 @@
-import { markedIn, mostMarks } from '../../../../meeting/election/marks.ts'
+import { markedIn, maxMarks } from '../../../../meeting/election/marks.ts'
 import type { Answers, Election, Marks, Outcome, QuestionRules } from '../assembly/protocol.ts'
 import type { AssemblyTexts } from '../assembly/texts/texts.ts'
 import type { ElectionTexts } from './texts/en.ts'
@@ -46,7 +46,7 @@ export function paperText(
 
 /** By how many marks a paper has too many; less than 0 where there may be more. */
 export const excessOf = (election: Election, marks: Marks): number =>
-  markedIn(marks) - mostMarks(election, marks.length)
+  markedIn(marks) - maxMarks(election, marks.length)
 
 /** How many marks there are, or are left. */
 export function marksText(election: Election, marks: Marks | null, texts: ElectionTexts): string {

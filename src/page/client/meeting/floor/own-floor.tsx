@@ -5,9 +5,9 @@ import { words } from './words.ts'
 
 type FloorRules = Exclude<Rules['floor'], undefined>
 
-const usual: FloorRules = { mode: 'free', quietFirst: false, seconds: {} }
+const defaults: FloorRules = { mode: 'free', quietFirst: false, seconds: {} }
 /** So many minutes a speech may last, at most, where there is a limit. */
-const mostMinutes = 60
+const maxMinutes = 60
 
 /** How people get to speak, among the rules that an association has of its own: each kind of speech has the same time. */
 export function OwnFloor({
@@ -17,7 +17,7 @@ export function OwnFloor({
   rules: Rules
   onChange: (rules: Rules) => void
 }): JSX.Element {
-  const floor = rules.floor ?? usual
+  const floor = rules.floor ?? defaults
   const change = (changes: Partial<FloorRules>): void =>
     onChange({ ...rules, floor: { ...floor, ...changes } })
   return (
@@ -27,7 +27,7 @@ export function OwnFloor({
         label={words.own.minutes}
         more={words.own.minutesMore}
         value={(floor.seconds.speak ?? 0) / 60}
-        most={mostMinutes}
+        max={maxMinutes}
         onChange={(minutes) => {
           const seconds = minutes * 60
           change({

@@ -209,7 +209,7 @@ export const de: Texts = {
     question: 'Die Frage fehlt.',
     answers: 'Es braucht mindestens zwei Antworten.',
     equal: 'Die Antworten müssen verschieden sein.',
-    minutes: (most) => `Die Zeit beträgt 1 bis ${number(most)} Minuten.`,
+    minutes: (max) => `Die Zeit beträgt 1 bis ${number(max)} Minuten.`,
     long: 'Die Frage oder eine Antwort ist zu lang.',
   },
   ask: {

@@ -205,7 +205,7 @@ export const en = {
     question: 'The question is missing.',
     answers: 'At least two answers are needed.',
     equal: 'The answers must be different.',
-    minutes: (most: number) => `The time is 1 to ${number(most)} minutes.`,
+    minutes: (max: number) => `The time is 1 to ${number(max)} minutes.`,
     long: 'The question or an answer is too long.',
   },
   ask: {

@@ -205,7 +205,7 @@ export const fr: Texts = {
     question: 'La question manque.',
     answers: 'Il faut au moins deux réponses.',
     equal: 'Les réponses doivent être différentes.',
-    minutes: (most) => `La durée va de 1 à ${number(most)} minutes.`,
+    minutes: (max) => `La durée va de 1 à ${number(max)} minutes.`,
     long: 'La question ou une réponse est trop longue.',
   },
   ask: {

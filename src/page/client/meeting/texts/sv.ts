@@ -195,7 +195,7 @@ export const sv: Texts = {
     question: 'Frågan saknas.',
     answers: 'Det behövs minst två svar.',
     equal: 'Svaren måste vara olika.',
-    minutes: (most) => `Tiden är 1 till ${number(most)} minuter.`,
+    minutes: (max) => `Tiden är 1 till ${number(max)} minuter.`,
     long: 'Frågan eller ett svar är för långt.',
   },
   ask: {

@@ -4,7 +4,7 @@ import { Heartbeat, onOffline, onWake } from '../../kit/heartbeat.ts'
 const lostCode = 4000
 /** At first well within the time after which somebody who is lost is gone. */
 const firstWaitMs = 250
-const longestWaitMs = 15_000
+const maxWaitMs = 15_000
 
 export type LineDeps = {
   url: string
@@ -114,7 +114,7 @@ export class Line {
     this.#socket = null
     this.#isIn = false
     this.#heartbeat.ended()
-    const wait = Math.min(longestWaitMs, firstWaitMs * 2 ** this.#failures++) * (0.5 + Math.random() / 2)
+    const wait = Math.min(maxWaitMs, firstWaitMs * 2 ** this.#failures++) * (0.5 + Math.random() / 2)
     this.#retry = setTimeout(() => this.#connect(), wait)
     this.#deps.changed('waiting')
   }

@@ -64,9 +64,9 @@ export const de: ElectionTexts = {
   sorted: 'Auf dem Stimmzettel stehen sie nach Nachnamen geordnet.',
   drawOrder: 'Reihenfolge der Namen auslosen',
   faults: {
-    names: (most) => `Es müssen 1 bis ${number(most)} Namen sein.`,
+    names: (max) => `Es müssen 1 bis ${number(max)} Namen sein.`,
     equal: 'Ein Name steht zweimal da.',
-    long: (most) => 'Ein Name ist zu lang: höchstens # Zeichen.'.replace('#', number(most)),
+    long: (max) => 'Ein Name ist zu lang: höchstens # Zeichen.'.replace('#', number(max)),
   },
   undecided: 'Plätze sind noch frei',
   typeLot:

@@ -71,9 +71,9 @@ export const en = {
   sorted: 'The paper has them in the order of their last names.',
   drawOrder: 'Draw the order of the names',
   faults: {
-    names: (most: number) => `1 to ${number(most)} names are needed.`,
+    names: (max: number) => `1 to ${number(max)} names are needed.`,
     equal: 'A name is there twice.',
-    long: (most: number) => 'A name is too long: at most # characters.'.replace('#', number(most)),
+    long: (max: number) => 'A name is too long: at most # characters.'.replace('#', number(max)),
   },
   undecided: 'Seats are left',
   typeLot: 'Hold a run-off; or draw lots in sight of all, and say here who was drawn:',

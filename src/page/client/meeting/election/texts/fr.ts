@@ -59,9 +59,9 @@ export const fr: ElectionTexts = {
   sorted: 'Sur le bulletin, ils sont classés par nom de famille.',
   drawOrder: 'Tirer au sort l’ordre des noms',
   faults: {
-    names: (most) => `Il faut de 1 à ${number(most)} noms.`,
+    names: (max) => `Il faut de 1 à ${number(max)} noms.`,
     equal: 'Un nom figure deux fois.',
-    long: (most) => 'Un nom est trop long : # caractères au plus.'.replace('#', number(most)),
+    long: (max) => 'Un nom est trop long : # caractères au plus.'.replace('#', number(max)),
   },
   undecided: 'Des sièges restent à pourvoir',
   typeLot:

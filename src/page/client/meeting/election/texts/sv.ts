@@ -62,9 +62,9 @@ export const sv: ElectionTexts = {
   sorted: 'På valsedeln står de i ordning efter efternamn.',
   drawOrder: 'Lotta namnens ordning',
   faults: {
-    names: (most) => `Det ska vara 1 till ${number(most)} namn.`,
+    names: (max) => `Det ska vara 1 till ${number(max)} namn.`,
     equal: 'Ett namn står två gånger.',
-    long: (most) => 'Ett namn är för långt: högst # tecken.'.replace('#', number(most)),
+    long: (max) => 'Ett namn är för långt: högst # tecken.'.replace('#', number(max)),
   },
   undecided: 'Platser är kvar att tillsätta',
   typeLot: 'Håll en ny omgång; eller dra lott inför alla, och säg här vem som drogs:',

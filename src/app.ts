@@ -47,7 +47,7 @@ type CallerOf = (c: Context) => Caller
 /** What a listener serves, and has its websockets on a server. */
 export type AttachedApp = Readonly<{ app: Hono; attach: ReturnType<typeof createWebSockets>['attach'] }>
 
-/** The same of a listener that one door has for itself. */
+/** The app of a listener that one door has to itself. */
 export type OwnApp = AttachedApp & Readonly<{ listener: OwnListener; address: ListenAddress }>
 
 /** What the listeners serve: `app` with its websockets, `admin` beside it, and what doors serve at listeners of their own. */

@@ -183,7 +183,7 @@ function explainSilence(error: Error & { code?: string }, place: string): string
   return hint ? `${hint} (${place}): ${error.message}` : error.message
 }
 
-/** Who listens on all addresses is asked on this machine's own. */
+/** Maps a wildcard listen address to the loopback address. */
 function reachable(host: string): string {
   if (host === '' || host === '0.0.0.0') return '127.0.0.1'
   return host === '::' ? '::1' : host

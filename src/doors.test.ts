@@ -5,8 +5,8 @@ import { inOrder, ownMigrations } from './db/schema.ts'
 import { doors } from './doors.ts'
 
 /**
- * Of the steps that databases have taken already: a hash of each one's SQL, without regard to spaces. Another text under an
- * old number would be done in new databases only.
+ * Hashes of the SQL of released migrations, ignoring whitespace. A changed text under an old number would run in new
+ * databases only.
  */
 const released = [
   'f579b7f9f6969652',

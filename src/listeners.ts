@@ -109,13 +109,13 @@ export class Listeners {
 
   #limitConnections(server: AnyServer, listener: ListenerName): void {
     const { connectionLimits } = this.#options
-    // Of TLS too this is the TCP connection, before its handshake.
+    // With TLS too this is the TCP connection, before the handshake.
     server.on('connection', (socket) => connectionLimits.connected(socket, listener))
     server.on('request', (request: IncomingMessage, response: ServerResponse) =>
       connectionLimits.requested(request.socket, () => progressOf(request, response)),
     )
     server.on('upgrade', ({ socket }: IncomingMessage) => connectionLimits.requested(socket))
-    // The connection limits cut who does not go on; a long body that comes steadily may take its time.
+    // The connection limits cut stalled clients; a long body that comes steadily may take its time.
     server.requestTimeout = 0
   }
 }

@@ -37,7 +37,7 @@ declare const PLENUM_VERSION: string
 const stdinFd = 0
 const stdoutFd = 1
 const stderrFd = 2
-/** How long the last entries may wait for who reads them. */
+/** How long the last log entries may wait for their reader at exit. */
 const flushMs = 500
 const usageStatus = 2
 
@@ -221,10 +221,10 @@ async function runLocal({ command, input }: LocalInvocation): Promise<void> {
   if (status > 0) process.exitCode = status
 }
 
-/** What it has made is removed before it ends, whoever asks it to end. */
+/** Runs a staged command, which cleans up after itself however it is stopped. */
 async function runStaged(invocation: Extract<Invocation, { command: 'staged' }>): Promise<void> {
   const stopped = new AbortController()
-  // Whoever waits listens to it.
+  // Every pending wait listens to this signal.
   setMaxListeners(0, stopped.signal)
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(name, () => stopped.abort())
   process.on('unhandledRejection', (error) => {
@@ -283,7 +283,7 @@ async function run(prepared: Prepared): Promise<void> {
   }
 }
 
-/** Who runs this. In a container it may be a number without an account: then the settings have to name the role. */
+/** The account that runs this process. In a container there may be none: then the settings must name the role. */
 function account(): { osUser: string; home: string } {
   return { osUser: attempt(() => userInfo().username) ?? '', home: attempt(homedir) ?? '/' }
 }

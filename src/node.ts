@@ -30,9 +30,9 @@ import type { ServedDoor } from './owned-doors.ts'
 import { Serving } from './serving.ts'
 
 export const maxDatabaseConnections = 10
-/** Of these: for the lease, and for whether the database answers. The doors have the others. */
+/** Connections reserved for the lease and the health check. The doors share the rest. */
 const controlConnections = 1
-/** Less than who asks whether we are ready has patience for. */
+/** Shorter than the timeout of a readiness probe. */
 const maxAnswerMs = 2000
 /** With what comes after it, well below the 10 s within which the server ends. */
 const drainMs = 6000
@@ -171,7 +171,7 @@ export class RunningNode {
       .catch((error: unknown) => onFatal(error instanceof Error ? error : new Error(String(error))))
   }
 
-  /** Origins and limits are those of `config` from now on; whoever is in stays. */
+  /** Applies the origins and limits of `config`; existing connections stay. */
   adjust(config: Pick<Config, AdjustableName>): void {
     if (this.#stopping) return
     this.#adjusted = config

@@ -59,7 +59,7 @@ export class Serving {
     return this.#hubs.get(name) ?? null
   }
 
-  /** The same for those who come, to whom it is closed from `stop` on. */
+  /** Like `hub`, for new clients: null from `stop` on. */
   openHub(name: string): DoorHub | null {
     return this.#stopping ? null : this.hub(name)
   }
@@ -165,7 +165,7 @@ export class Serving {
     this.#hubs.set(door.name, hub)
   }
 
-  /** Of several nodes each serves what they share, and one what they do not. */
+  /** With several nodes, all serve the shared doors and one serves the rest. */
   #holdLeases(database: ServedDatabase): OwnedDoors[] {
     const deps = { ...this.#deps, database, hubs: this.#hubs }
     const owned = this.#doors.filter(hasOwners)

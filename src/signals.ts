@@ -1,8 +1,8 @@
 export type SignalHandlers = { reload: () => void; stop: (signal: NodeJS.Signals) => void }
 
 /**
- * What the operator or the supervisor asks this process for by signals, from now on: they end it unheard. Who asks before it can
- * be done has it done as soon as there are handlers; who asks a second time to stop does not want to wait.
+ * Catches the signals that would otherwise kill the process. One that arrives early is handled as soon as there are
+ * handlers. A second stop signal means that the sender does not want to wait.
  */
 export class Signals {
   #handlers: SignalHandlers | null = null

@@ -8,7 +8,7 @@ import { tether } from './edge/tether.ts'
 import type { Stage } from './hub/door.ts'
 import { maxDatabaseConnections } from './node.ts'
 
-/** Who runs this, and how this program is started once more. */
+/** Describes the running program, and how to start another instance. */
 export type Program = Readonly<{
   version: string
   runtime: string
@@ -20,7 +20,7 @@ export type Program = Readonly<{
 
 type Given = { staged: Staged; config: Config; settings: Settings }
 
-/** Of the environment what is for one process, or is said anew. */
+/** Environment variables that apply to one process only, or are set afresh for the child. */
 const notInherited = /^(PLENUM_|PG|LISTEN_|NOTIFY_SOCKET$|WATCHDOG_|JOURNAL_STREAM$)/
 
 /** What a command has that starts servers of its own. Throws `SetupError` where the settings name no database. */
@@ -40,7 +40,7 @@ export function openStage(
       const own = [`-listen=${socket}`, `-adminlisten=${admin}`, '-socketmode=0666', '-logformat=json']
       const child = spawn(file, [...args, 'serve', ...staged.args, ...own], {
         stdio: ['ignore', 'ignore', 'pipe'],
-        // Ctrl-C is for who started it, and who then ends it.
+        // Ctrl-C must reach only the parent, which then stops the child.
         detached: true,
         env: Object.fromEntries([
           ...inherited,

@@ -31,7 +31,7 @@ export type ChatClientRoom = {
   dismissed: (client: ChatClient, code: CloseCode) => void
 }
 
-/** One connection at the chat door. Who it is and where is settled when it joins, and stays. */
+/** One connection at the chat door. Its user and room are fixed when it joins. */
 export class ChatClient implements SocketHandlers, Listening<Audience, CloseCode> {
   readonly socket: Socket
   readonly query: ChatQuery

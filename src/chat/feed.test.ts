@@ -79,9 +79,9 @@ test('it begins at the end of the log, when somebody comes and nobody is there',
     [[8], [], [], [8]],
   )
   open(7)
-  // Who has nothing that was not seen here needs no look.
+  // A client that is not ahead of this process needs no query.
   await feed.prepare(7)
-  // Who has more, or may have what is missing, has got it from another process.
+  // A client that is ahead, or may have a missing line, got it from another process.
   for (const [after, top, gaps] of [
     [8, 10, []],
     [11, 12, []],

@@ -154,7 +154,7 @@ export class Feed {
         const facts: Fact[] = []
         const lines = told.get(id)
         if (lines) facts.push({ type: 'said', lines, seen: news.top })
-        // Who has come in the meantime was not asked for.
+        // Rooms opened in the meantime were not part of the query.
         const isMissed = news.top !== seen && (news.full || !asked.has(id))
         if (isMissed) facts.push({ type: 'missed', after: seen, seen: news.top })
         if (facts.length > 0) room.onFacts(facts)

@@ -21,7 +21,7 @@ import { readSessions, rememberedDays, type Store } from './store.ts'
 
 export type ChatHubDeps = {
   sql: Sql
-  /** Makes another for whoever does one transaction after the other. */
+  /** Creates a separate `Retry` for a caller that runs transactions in sequence. */
   retrier: () => Retry
   schema: string
   bus: Bus

@@ -180,7 +180,7 @@ export class ChatRoom implements ChatClientRoom, FeedRoom {
       committed: (milliseconds, drafts) => metrics.committed(milliseconds, { lines: drafts.length }),
       published: () => undefined,
       databaseFailed: () => metrics.databaseFailed(),
-      // The same is said of each that is refused, with its number.
+      // The `refused` hook already reports this, with the number of jobs.
       notStored: () => undefined,
       invalidated: () => undefined,
       reloaded: () => undefined,
@@ -207,7 +207,7 @@ export class ChatRoom implements ChatClientRoom, FeedRoom {
     for (const { subscriber, id } of jobs) this.#replica.subscribers.get(subscriber)?.reply(refusal, id)
   }
 
-  /** After the lines themselves: whoever waits has their line in the place where it stays. */
+  /** Acknowledges after the lines are sent, so that the sender already has their line in its final place. */
   async #acknowledge(answers: readonly Answer[]): Promise<void> {
     // Where that fails, lines are late; they are stored all the same.
     await this.#deps.feed.look().catch(() => undefined)

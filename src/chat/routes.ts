@@ -40,7 +40,7 @@ export function chatRoutes(deps: ChatRouteDeps): Hono {
   return app
 }
 
-/** Who asks for / without a session key asks for something else than the chat. */
+/** A request for / without a session key is not meant for the chat. */
 const onlyOldClients = (handler: MiddlewareHandler): MiddlewareHandler =>
   async function oldClients(c, next) {
     return await (c.req.query('session_key') === undefined ? next() : handler(c, next))

@@ -1,7 +1,7 @@
 import type { Decision, RoomRules } from '../hub/room-rules.ts'
 import type { HistoryQuery } from './query.ts'
 
-/** Whom a key stands for. */
+/** The user and room that a session key stands for. */
 export type Identity = Readonly<{ key: string; user: string; room: number }>
 
 /** A row of the log; `json` is its frame, the id at its end. */
@@ -71,8 +71,8 @@ export function startOf(
 }
 
 /**
- * Whether somebody's session is gone, or is somebody else's now: of the keys in `asked` the database has those in `found`.
- * Of a key that was not asked for nobody knows.
+ * Whether a session was deleted or now belongs to somebody else. `asked`: the keys looked up; `found`: those that the
+ * database has. Nothing is known about other keys.
  */
 export function isSessionGone(
   { key, user, room }: Identity,

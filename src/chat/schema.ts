@@ -104,9 +104,9 @@ async function isThere(tx: TransactionSql, schema: string): Promise<boolean> {
 }
 
 /**
- * Names and types are those of nodejschat, for the applications that use them. What is new: `new_message` lets one
- * transaction at a time write to a room, so that ids are committed in the order in which they were given, and whoever
- * has read up to one has missed nothing; times are UTC, whatever the session's zone is.
+ * Names and types are those of nodejschat, for the applications that use them. Two things differ: `new_message` lets
+ * one transaction at a time write to a room, so that ids are committed in order and a reader misses none; and times are
+ * UTC, whatever the session's zone is.
  */
 const statements = (schema: string): string => `
   create sequence ${schema}.message_id_sequence as integer;

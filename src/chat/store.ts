@@ -25,10 +25,10 @@ export async function readSessions(
 }
 
 /**
- * Writes lines of one room, in their order and in one commit, and notifies of each. Of those with an id each is written
- * once, however often and to whichever process it comes. Where a trigger leaves out one of them, or its id, nothing is
- * written, and it is a refusal (`leftOutState`). An old `new_message` writes times in the zone of its session, and
- * finds its table by the search path.
+ * Writes lines of one room, in order and in one commit, and notifies of each. A line with an id is written once,
+ * however often and to whichever process it is sent. If a trigger drops a line or its id, nothing is written and the
+ * write counts as refused (`leftOutState`). An old `new_message` writes times in the zone of its session, and finds its
+ * table by the search path.
  */
 export async function appendLines(
   { sql, schema }: Store,
@@ -44,7 +44,7 @@ export async function appendLines(
   })
   const texts = (of: 'user' | 'message' | 'name') => drafts.map((draft) => draft[of]) as string[]
   const log = `${quoteName(schema)}.log`
-  // What is new is settled first: whoever waits there for another process must not hold the room.
+  // Ids are claimed first: this may wait for another process, and must not hold the room's lock meanwhile.
   await sql`
     with fresh as (
       insert into plenum.chat_command (room, id)

@@ -23,7 +23,7 @@ type DoorConfigs = {
   readonly [D in (typeof doors)[number] as D['name']]: ReturnType<D['flags']['toConfig']>
 }
 
-/** What the server is told. Of a door that is not served the config is null. */
+/** The server's configuration. A door that is not served has a null config. */
 export type Config = ServerConfig & Readonly<{ doors: DoorConfigs }>
 
 /** The doors that are to be served, each with its config. */
@@ -131,7 +131,7 @@ function toConfig(command: string, settings: Settings): Config {
   return config
 }
 
-/** Without a database only those doors are served that need none. Who asks for another by its flag is told. */
+/** Without a database only doors that need none are served. A flag that asks for another is a usage error. */
 function checkAlone(config: Config): void {
   if (config.database !== null) return
   if (config.bus !== null) throw new UsageError('-bus needs a database, and -dburl is none')

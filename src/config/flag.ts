@@ -21,7 +21,7 @@ export type Flag<T> = Readonly<{
   default: string | null
   /** One line for the usage text and the manual page. */
   help: string
-  /** The same for docs/flags.md, in Markdown, with what an operator has to know besides. */
+  /** The longer description for docs/flags.md, in Markdown. */
   meaning: string
   /** Ends the sentence 'the flag takes ...'. */
   takes: string
@@ -151,7 +151,7 @@ export const listener = {
   },
 } as const
 
-/** The same for a listener that need not be there. */
+/** Like `listener`, but the flag may be left unset. */
 export const optionalListener = {
   ...listener,
   default: '',

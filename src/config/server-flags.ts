@@ -356,7 +356,7 @@ function parseTimezone(text: string): string | null {
   return Intl.DateTimeFormat('en', { timeZone: text }) && text
 }
 
-/** In words, that whoever reaches a server without a proxy may read who is in its meetings; null where nobody can. */
+/** A warning if anybody who reaches the server directly can read who is in its meetings; otherwise null. */
 export function publicStatus({
   tls,
   adminApart,

@@ -16,7 +16,7 @@ export type Setting = Readonly<{ text: string | null; value: unknown }>
 export type Settings = Readonly<Record<string, Setting>> &
   Readonly<Record<keyof typeof serverFlags | keyof typeof lastFlags, Setting>>
 
-/** Of a value that is shown. */
+/** Maximum length of a value quoted in a message, in characters. */
 const maxShown = 60
 
 const fileVariables = new Set([

@@ -4,7 +4,7 @@ import { SetupError } from './schema.ts'
 
 const isItPostgres = 'is it PostgreSQL that listens there, and what does its log say?'
 
-/** What to do, by the code with which a database lets nobody in (SQLSTATE, or the driver's). */
+/** Advice for each code with which a database refuses connections (SQLSTATE, or the driver's). */
 const advice: Readonly<Record<string, string>> = {
   '28P01': 'give the right password (-dburl, PLENUM_DBURL, or a password file), or set it there (ALTER ROLE)',
   '28000': 'make the role there, or let it in from this machine (pg_hba.conf)',

@@ -6,7 +6,7 @@ const nobody = 0
 /** Which node decides what happens in a room. `term`: how often the room has been taken over. */
 export type Claim = Readonly<{ owner: number; term: number }>
 
-/** What the database says of nodes and of who has which room. */
+/** The database's record of the nodes, and of which node owns which room. */
 export class Claims {
   readonly #sql: Sql
   readonly #node: number

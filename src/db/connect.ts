@@ -90,7 +90,7 @@ async function openSocket(place: DatabaseHost, deadline: Deadline): Promise<Sock
   return socket
 }
 
-/** Of a Unix socket it is said what is missing: the system's words name its path and nothing else. */
+/** For a Unix socket, explains what is missing: the system's error names only the path. */
 function explained(error: unknown, place: DatabaseHost): unknown {
   const path = socketPath(place)
   switch (codeOf(error)) {
@@ -118,7 +118,7 @@ function explained(error: unknown, place: DatabaseHost): unknown {
   }
 }
 
-/** Of host and port: what they are, and what to do. The runtimes name an address only, or nothing. */
+/** Adds host, port and advice to an error: the runtimes name only an address, or nothing. */
 function unreachable(error: unknown, place: DatabaseHost): unknown {
   const code = codeOf(error)
   const where = describePlace(place)

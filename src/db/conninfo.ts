@@ -142,7 +142,7 @@ export function parseDatabaseUrl(text: string, env: Env, host: Host): DatabaseOp
   }
 }
 
-/** The same connection string, URL or keywords, for another database: what comes last counts. */
+/** Points a connection string (URL or keywords) at another database by appending the name: the last value wins. */
 export function toDatabase(text: string, name: string): string {
   if (/^\s*postgres(?:ql)?:\/\//.test(text))
     return `${text.trim()}${text.includes('?') ? '&' : '?'}dbname=${encodeURIComponent(name)}`

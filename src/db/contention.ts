@@ -26,8 +26,8 @@ const pauseMs = { first: 50, max: 500 }
 export type Retry = <T>(transaction: () => Promise<T>) => Promise<T>
 
 /**
- * Keeps locks that others hold from taking up all of a door's connections: who has met one waits without a connection, and
- * of all who try again only one has a connection at a time, the others their turn.
+ * Keeps foreign locks from using up a door's connections: a transaction that hit a lock waits without a connection, and
+ * retries run one at a time.
  */
 export class Contention {
   readonly #retry = pLimit(1)
@@ -48,7 +48,7 @@ export class Contention {
       let isRepeated = false
       for (let pause = pauseMs.first; ; pause = Math.min(pause * 2, pauseMs.max)) {
         try {
-          // Whoever was blocked is likely to be so once more: others are not to wait for that.
+          // A caller that was blocked is likely to block again, and must not hold up the others.
           const result = await (blocked ? this.#retry(transaction) : transaction())
           blocked = false
           return result

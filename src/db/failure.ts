@@ -65,8 +65,8 @@ export const refusalTexts = {
 } as const
 
 /**
- * What they read whose command the database refuses; `other` where it is not for what they wrote. Of its own words there is
- * nothing in it: these can hold names of tables, or what others have written.
+ * The text for a client whose command the database refused; `other` if its content was not the cause. It never quotes
+ * the database's message, which can contain table names or other people's text.
  */
 export function explainRefusal(error: unknown, other: string = refusalTexts.other): string {
   switch (codeOf(error) ?? '') {

@@ -190,7 +190,7 @@ export class Lease {
           on conflict (door) do update set epoch = excluded.epoch`
     }
     if (type === 'node') return epoch
-    // Whoever serves alone ends what one of the nodes has served.
+    // A process that serves alone also fences off the node that served the unshared doors.
     const [unshared] = await tx<{ epoch: string }[]>`
       insert into plenum.lease (door, epoch) values ('unshared', -1)
       on conflict (door) do update set epoch = plenum.lease.epoch - 1 returning epoch::text`

@@ -6,7 +6,7 @@ export type ForeignTables = Readonly<{
   /** Whose they are. */
   of: string
   needs: readonly Readonly<{ object: string; privilege: string; columns?: string }>[]
-  /** Columns of ids, which are numbers for whoever hears of them. */
+  /** Id columns, whose values clients receive as numbers. */
   ids: readonly (readonly [table: string, column: string])[]
   /** Columns that may have their values from a sequence, to which a right is needed as well. */
   serials: readonly (readonly [table: string, column: string])[]

@@ -5,7 +5,7 @@ import type { Permissions } from './draft.ts'
 import { type Fault, fault, faults } from './protocol.ts'
 import { findTokens, findUsers } from './store/access.ts'
 
-/** Whom the id in an init message lets in, and where. */
+/** The access that the id in an init message grants: as which user, to which document. */
 export type Access = Readonly<{
   type: 'access'
   document: string

@@ -1,12 +1,12 @@
-/** Who keeps messages that wait. */
+/** A client that holds queued messages. */
 export type Holder = {
   /** Is to give back what it keeps. */
   shed: () => void
 }
 
 /**
- * How many bytes of clients' messages wait in this process. Where it gets too much the one who keeps the most has to go,
- * and not whoever comes next.
+ * Counts the bytes of client messages queued in this process. Over the limit the largest holder is dropped, not the
+ * next sender.
  */
 export class Budget {
   readonly #limit: number

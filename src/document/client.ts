@@ -86,7 +86,7 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
   #unanswered = { commands: 0, cost: 0 }
   #timer: NodeJS.Timeout | null
   #expiry: NodeJS.Timeout | null = null
-  /** Of the message under way. */
+  /** Timer for the message that is being received. */
   #arriving: NodeJS.Timeout | null = null
   #arrived = 0
   /** Why nothing more is read. */
@@ -272,7 +272,7 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
     this.socket.end(null)
   }
 
-  /** Who comes is asked who they are before more is kept than what came with the beginning of their first message. */
+  /** Authenticates a new client before buffering more than the start of its first message. */
   #lookForInit(): void {
     const head = parseInitHead(this.#reassembler.begun)
     if (head === null) return

@@ -13,7 +13,7 @@ const maxHeldBytes = 512 * 1024 * 1024
 /** A message that is a little too long is answered; one that is much longer ends its connection. */
 const frameSlack = 64 * 1024
 
-/** Of the process, as its memory is: connections outlive a hub whose lease is lost. */
+/** One budget for the whole process: connections outlive a hub whose lease is lost. */
 const heldByClients = new Budget(maxHeldBytes)
 
 type Hub = DoorHub<DocumentStats> & { readonly documents: DocumentHub }

@@ -1,4 +1,4 @@
-/** Offsets from UTC in hours. Of RFC 5322, section 4.3, and what the European zones are called by PHP and Go. */
+/** Offsets from UTC in hours: the zones of RFC 5322, section 4.3, and the European ones as PHP and Go name them. */
 const zones: Readonly<Record<string, number>> = {
   ...{ GMT: 0, UTC: 0, UT: 0, Z: 0 },
   ...{ EST: -5, EDT: -4, CST: -6, CDT: -5, MST: -7, MDT: -6, PST: -8, PDT: -7 },

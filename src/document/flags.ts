@@ -29,7 +29,7 @@ export type DocumentConfig = Readonly<{
 const maxExpirationSeconds = 10 * 366 * 24 * 3600
 const maxMebibytes = 1024
 const maxTotalMebibytes = 1024 * 1024
-/** Of a password that is all there is; more wrong ones than some thousand a day cannot be tried (`AuthThrottle`). */
+/** Minimum length of a password that is the only protection. `AuthThrottle` allows some thousand guesses a day. */
 const minPasswordLength = 12
 
 const flags = {
@@ -138,7 +138,7 @@ export const documentFlags = flagTable(flags, (values): DocumentConfig | null =>
   }
 })
 
-/** In words, that whoever reaches the document door may make documents; null where tokens or JWTs are asked for. */
+/** A warning if anybody who reaches the document door may create documents; null if tokens or JWTs are required. */
 export function anonymousDocuments(config: Pick<DocumentConfig, 'jwtKey'> | null): string | null {
   return config && !config.jwtKey
     ? 'anybody may create documents, and write to those whose ids they know: -document-jwtkey asks for tokens or JWTs'

@@ -19,7 +19,7 @@ export class Reassembler {
   /** The type of the message under way. */
   #kind: number | null = null
   #bytes = 0
-  /** Of the frame under way, as far as they have come: its type and MORE. */
+  /** The header bytes of the current frame received so far: its type and MORE. */
   #head = noBytes
 
   constructor(limit: number) {

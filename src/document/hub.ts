@@ -24,7 +24,7 @@ import { Webhook, type WebhookOptions } from './webhook.ts'
 
 export type DocumentHubDeps = {
   sql: Sql
-  /** Makes another for whoever does one transaction after the other. */
+  /** Creates a separate `Retry` for a caller that runs transactions in sequence. */
   retrier: () => Retry
   clock: () => number
   log: Log
@@ -60,12 +60,12 @@ export class DocumentHub {
   readonly #pages = new PageCache(null)
   /** All whose init message has come, until their connections end. */
   readonly #clients = new Set<DocumentClient>()
-  /** Who comes, and what changes the rights of those who do, in one order. */
+  /** Joins and changes of access rights share one queue, so that they are ordered. */
   readonly #queue: Mailbox<QueuedJob>
   /** What cannot be read of one must not keep out the others. */
   readonly #portion = new Portion()
   readonly #webhook: Webhook | null
-  /** Of what is no document's: tokens, users, and what goes on by itself. */
+  /** Retries work that belongs to no document: tokens, users and background tasks. */
   readonly #retry: Retry
   /** Shared by all who read documents. */
   readonly #retryReading: Retry
@@ -180,7 +180,7 @@ export class DocumentHub {
     await this.#webhook?.flushed()
   }
 
-  /** Ends all connections without a word: their clients come back, to whoever serves the documents then. */
+  /** Ends all connections silently: clients reconnect to the process that serves the documents next. */
   close(): void {
     this.#closed = true
     for (const job of this.#queue.close()) this.#drop(job)

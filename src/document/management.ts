@@ -117,7 +117,7 @@ const methods: Readonly<Record<string, Method>> = {
 }
 
 /**
- * Answers `POST /socket`, by which applications make documents and let people in. Checks go in the reference's order:
+ * Answers `POST /socket`, by which applications create documents and grant access. Checks go in the reference's order:
  * method, credentials, fields.
  */
 export async function manage(c: Context, deps: ManagementDeps): Promise<Response> {
@@ -184,8 +184,8 @@ function authenticate(c: Context, { credentials, authThrottle, callerOf }: Manag
 }
 
 /**
- * Null where it is too long, or in chunks from somebody unknown. Of who is known it may take as long as it comes at 16 KiB
- * in each -requesttimeout; all others have that time for the whole.
+ * Returns null if the body is too long, or is chunked and unauthenticated. An authenticated client must send 16 KiB in
+ * each -requesttimeout; all others have that time for the whole body.
  */
 async function readBody(
   c: Context,

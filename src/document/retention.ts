@@ -94,7 +94,7 @@ export class Retention {
         return await this.#recount()
       } catch (error) {
         onFailed(error)
-        // Who comes hears so when their document is opened; it is counted again with the next purge.
+        // Clients learn of the refusal when they open a document. The next purge counts again.
         if (isRefused(error)) return quota.gone(null)
         await wait(retryMs)
       }
@@ -145,7 +145,7 @@ export class Retention {
   async #purgeDocuments(olderThanMs: number): Promise<number> {
     const { store, quota, used } = this.#deps
     const skipped = this.#skipped()
-    // Who opens one meanwhile has a room, or has used it.
+    // A document that is opened meanwhile has a room, or is marked as used.
     const expiry = () => ({ olderThanMs, used: used().map(({ id }) => id) })
     let documents = 0
     await this.#touch(used().flatMap(({ number }) => number ?? []))

@@ -72,7 +72,7 @@ export class DocumentRoom implements DocumentClientRoom {
   readonly #room: Room<View, Job, Write, null, Fact, Answer>
   readonly #instance = ++lastInstance
   readonly #refusals: Seldom
-  /** What tells who enters of all keys, until one of them changes. */
+  /** The message with all keys for joining clients, cached until a key changes. */
   #keys: Message | null = null
   #readsFail = false
   #closed = false
@@ -131,7 +131,7 @@ export class DocumentRoom implements DocumentClientRoom {
     return await this.#room.alone(() => this.#deps.retry(make))
   }
 
-  /** Deletes the document; who has it open is told and dismissed. */
+  /** Deletes the document; its clients are notified and disconnected. */
   async remove(): Promise<void> {
     await this.#room.alone(async () => {
       await this.#store.delete()
@@ -183,7 +183,7 @@ export class DocumentRoom implements DocumentClientRoom {
     return {
       prepare: (facts) => prepare(facts, this.#replica.subscribers, () => !this.#closed),
       answer: (answers) => this.#answer(answers),
-      // Who had it open when it was deleted may have sent something.
+      // Clients may have sent commands before they learned of the deletion.
       absent: drop,
       refused: (jobs, error) => {
         this.#refused(jobs, error)
@@ -198,7 +198,7 @@ export class DocumentRoom implements DocumentClientRoom {
         if (facts.some(isAboutKeys)) this.#keys = null
       },
       databaseFailed: notStored,
-      // The same is said of each that is refused, with its number.
+      // The `refused` hook already reports this, with the number of jobs.
       notStored: () => undefined,
       invalidated: (error) => (error instanceof Conflict ? this.#invalidateView(error) : this.close()),
       reloaded: () => undefined,
@@ -322,7 +322,7 @@ export class DocumentRoom implements DocumentClientRoom {
     }
   }
 
-  /** Nothing of it was done, and would not be if it were tried again: who sent it is told so. */
+  /** Tells the senders that their jobs were not done, and that a retry would not help. */
   #refused(jobs: readonly Job[], error: unknown): void {
     const { onFailed, log } = this.#deps
     onFailed(error)
@@ -371,7 +371,7 @@ export class DocumentRoom implements DocumentClientRoom {
   }
 }
 
-/** What the log calls a document: who knows its id may be able to open it. */
+/** A document's name in the log. It is a hash, because the id may be enough to open the document. */
 const shortName = (id: string): string => createHash('sha256').update(id).digest('base64url').slice(0, 12)
 
 /** What they read for whom the database does not open or make a document, for good. */

@@ -159,7 +159,7 @@ test('keys: those that are stored are written, all are told; what is refused is 
   )
   assert.deepEqual(
     facts.map((fact) => (fact.type === 'keySet' ? [fact.by, fact.request, fact.stored] : fact.type)),
-    // Who sets a key to the version that it has is not answered, as the reference has it.
+    // Setting a key to its current version gets no answer, as in the reference implementation.
     [[ann, 9, true], [ann, 9, false], 'refused', [bob, null, true]],
   )
   assert.deepEqual(refusals(facts), [[bob, { fault: null, answer: { type: 'setKey', request: 9 } }]])

@@ -29,7 +29,7 @@ export type CommandJob = Readonly<{
   cost: number
 }>
 
-/** Who has gone takes some keys along. */
+/** A subscriber has left: the keys tied to its connection are removed. */
 export type LeaveJob = Readonly<{ type: 'leave'; subscriber: number }>
 
 export type Job = CommandJob | LeaveJob
@@ -123,7 +123,7 @@ function decideCommand(draft: Draft, { subscriber, sender, command }: CommandJob
   }
 }
 
-/** Of commands that the database refuses for good, by this fault, while the document is so long. */
+/** The facts that reject commands which the database refused for good. `length`: the document's size in bytes. */
 export function refusedBy(jobs: readonly Job[], fault: Fault, length: number): Fact[] {
   return jobs.flatMap((job): Fact[] => {
     if (job.type !== 'command') return []

@@ -30,7 +30,7 @@ export type Refusal = Readonly<{
 /** What has become true of a document; all is plain data but bytes, which are buffers. Subscribers go by their ids. */
 export type Fact =
   | Readonly<{ type: 'appended'; by: number; at: number; data: Buffer }>
-  /** `request`: of the answer, null where none is asked for. `stored`: it does not end with who has set it. */
+  /** `request`: the id to answer, null if no answer is wanted. `stored`: the key outlives its setter's connection. */
   | Readonly<{ type: 'keySet'; by: number; request: number | null; key: Key; stored: boolean }>
   /** These are gone; their versions are those that others hear of, with an empty value. */
   | Readonly<{ type: 'keysRemoved'; keys: readonly Pick<Key, 'name' | 'version'>[] }>

@@ -2,7 +2,7 @@ import { clientNetwork } from './remote.ts'
 
 const minuteMs = 60_000
 const perMinute = 10
-/** Of a network from which the right one has come: others there may guess, but whoever knows it is not locked out by them. */
+/** A higher limit for a network that has sent the right secret, so that guessers there cannot lock out its holder. */
 const provenPerMinute = 600
 const inAllPerMinute = 100
 const maxNetworks = 10_000
@@ -25,7 +25,7 @@ type Minute = { count: number; since: number; toldAt: number }
  *
  * What can be guessed is not even looked at past 10 failures a minute of a network, or past the first one while there are
  * more than 100 a minute in all: then it is for good that a right one is refused, too, until the minute is over. What cannot
- * be guessed, a meeting's key of 320 bits or a signed token, always enters; a wrong one is told late, so that somebody who
+ * be guessed, a meeting's key of 320 bits or a signed token, always passes; a wrong one is told late, so that somebody who
  * tries does not keep out the hundreds who share their address.
  *
  * `Secret`: names of what can be guessed, for people choose it, or it is as short. Failures at one do not count at the
@@ -92,7 +92,7 @@ export class AuthThrottle<Secret extends string = string> {
     this.#later(at - now, tell, drop)
   }
 
-  /** The same for who answers by returning: resolves when it may be told; false: too many wait. */
+  /** Promise form of `refuse`, for HTTP handlers: resolves when the answer may be sent; false if too many wait. */
   async refused(address: string): Promise<boolean> {
     return await new Promise((resolve) =>
       this.refuse(

@@ -1,4 +1,4 @@
-/** What a client takes at a time: whoever does not take as much within -requesttimeout has gone away. */
+/** Size of one piece of a response. A client that reads less within -requesttimeout counts as gone. */
 export const pieceBytes = 16 * 1024
 
 const encoder = new TextEncoder()

@@ -112,7 +112,7 @@ function readLogo(path: string, read: (file: string, maxBytes: number) => Uint8A
   }
 }
 
-/** In words, for who checks it: what pages show. */
+/** Describes for the operator what the pages will show. */
 export function describeBrand({ name, logo, accents }: Brand): string {
   const picture = logo
     ? `a logo (${logo.type === 'image/png' ? 'PNG' : 'SVG'}, ${(logo.bytes / 1024).toFixed(1)} KiB)`

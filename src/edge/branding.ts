@@ -4,7 +4,7 @@ import { type Markup, markup } from './markup.ts'
 type Whose = Readonly<{ logo: Markup; name: Markup | null; style: string }>
 
 const nobody: Whose = { logo: markup`<span class="mark"></span>`, name: null, style: '' }
-/** Made once for each brand: a logo is long, and whoever is refused is shown it too. */
+/** Cached for each brand: a logo is large, and refusal pages show it too. */
 const made = new WeakMap<Brand, Whose>()
 
 function whose(brand: Brand | null): Whose {

@@ -15,7 +15,7 @@ export type EventStreamDeps = Readonly<{
   connectionLimits: ConnectionLimits
   /** Its reader does not keep up, and it was cut. */
   onSlow: (stream: EventStream) => void
-  /** Called once, whoever ended it. */
+  /** Called once, whichever side ended the stream. */
   ended: () => void
 }>
 

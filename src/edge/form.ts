@@ -12,7 +12,7 @@ const maxHeadLength = 8 * 1024
 /** A form has so many fields that it is not read. */
 export class TooManyFields extends Error {}
 
-/** Of those of one name the first counts. */
+/** A form's fields. If a name repeats, the first value wins. */
 class Fields {
   readonly all = new Map<string, Buffer>()
   #count = 0
@@ -29,8 +29,9 @@ class Fields {
 }
 
 /**
- * Reads a form as browsers and curl send it, urlencoded or multipart. Of fields of one name the first counts. Null: it is
- * neither, or broken; throws `TooManyFields`. The platform's own readers turn bytes that are no UTF-8 into others.
+ * Reads a form as browsers and curl send it, urlencoded or multipart. If a name repeats, the first value wins. Returns
+ * null for another type or a broken form; throws `TooManyFields`. The platform's readers corrupt bytes that are not
+ * UTF-8.
  */
 export async function readForm(contentType: string | undefined, body: Buffer): Promise<Form | null> {
   const [type = '', ...parameters] = (contentType ?? 'application/x-www-form-urlencoded').split(';')

@@ -38,7 +38,7 @@ export class GrowingBuffer {
       this.view.copy(bytes)
       this.#bytes = bytes
     }
-    // Of a few bytes `set` costs many times as much.
+    // For a few bytes a loop is many times faster than `set`.
     if (part.length <= small)
       for (let at = 0; at < part.length; at++) this.#bytes[this.#length + at] = part[at] as number
     else this.#bytes.set(part, this.#length)
@@ -58,7 +58,7 @@ export class GrowingBuffer {
   }
 }
 
-/** The same bytes, in memory of their own where they are the smaller part of a larger buffer: to be kept for a while. */
+/** Copies bytes that fill less than half of their underlying buffer, so that keeping them does not keep it alive. */
 export function owned(bytes: Buffer): Buffer {
   if (bytes.length * 2 >= bytes.buffer.byteLength) return bytes
   const copy = Buffer.allocUnsafeSlow(bytes.length)

@@ -51,7 +51,7 @@ export type HostOptions = {
   refused: (reason: 'foreign host' | 'foreign page', request: { peer: string; host: string }) => void
 }
 
-/** For what asks for no password: whoever does not mean this server is refused in words. */
+/** Guards routes without a password: a request addressed to another host is refused with an explanation. */
 export function ownHosts({ names, links, refused }: HostOptions): MiddlewareHandler {
   return async function ownHost(c, next) {
     const { headers, socket } = (c.env as HttpBindings).incoming

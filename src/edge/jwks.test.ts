@@ -54,7 +54,7 @@ test('JWTs are verified by the published key that they name, of each kind', asyn
     'for others': await tokenBy('EdDSA', { aud: 'them' }),
     'for nobody': await tokenBy('EdDSA', {}),
     'by another key': await tokenBy('ES256', { aud: 'us' }, 'EdDSA'),
-    // A public key is no secret: whoever has it could sign by it.
+    // A public key is no secret: anybody could sign with it.
     'by the public key as a secret': await sign(
       { exp: inAMinute(), aud: 'us' },
       { kty: 'oct', k: published('RS256').n, alg: 'HS256', kid: 'RS256' } as Parameters<typeof sign>[1],

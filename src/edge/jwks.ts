@@ -5,7 +5,7 @@ import { importJwk, isJwt, type JwtAlgorithm, type JwtKey, type Verified, verify
 
 export type JwksOptions = Readonly<{
   url: string
-  /** Whom JWTs have to be for; null is anybody. */
+  /** The audience that JWTs must name; null accepts any. */
   audience: string | null
   clock: () => number
   /** The keys cannot be had; those that were had before are used. The reason is in words. */
@@ -54,7 +54,7 @@ export class Jwks {
       this.#askedAt = now
       this.#asking = this.#read().finally(() => (this.#asking = null))
     }
-    // Who has a key that is known need not wait for the same keys once more.
+    // A JWT with a known key need not wait for the refresh.
     if (!this.#keys.has(kid)) await this.#asking
     const key = this.#keys.get(kid)
     // What was published before may lack a new one: only an answer of now can say that there is none.

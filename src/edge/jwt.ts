@@ -42,7 +42,7 @@ export function readEd25519(pem: string): webcrypto.JsonWebKey | null {
   }
 }
 
-/** So many seconds the clock of who issues JWTs may be ahead of ours: they come here a moment later. */
+/** How far the issuer's clock may be ahead of ours, in seconds: JWTs arrive right after they are issued. */
 const leeway = 60
 
 /** What a JWT says, and for how many milliseconds more it is good. */

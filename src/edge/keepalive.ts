@@ -61,7 +61,7 @@ export class Keepalive {
     this.#sweptAt = now
     for (const socket of this.#sockets) {
       if (slept) socket.lastSeen += Math.trunc(pause)
-      // Of whom we read nothing nothing can come.
+      // A paused socket is not read, so its silence means nothing.
       if (socket.isPaused) continue
       const pingMs = this.#pingMsOf(socket)
       if (now - socket.lastSeen > pingMs * 2.5) socket.destroy()

@@ -12,7 +12,7 @@ export function preferredLanguage<Language extends string>(
     const [range = '', ...parameters] = item.split(';').map((part) => part.trim().toLowerCase())
     const language = offered.find((one) => one === range.split('-')[0])
     const weight = Number(parameters.find((part) => part.startsWith('q='))?.slice(2) ?? '1')
-    // Of two that are wanted alike the first one counts.
+    // With equal weights the first language wins.
     if (language === undefined || !(weight > bestWeight)) continue
     best = language
     bestWeight = weight

@@ -53,7 +53,7 @@ export async function listen(
       resolve()
     })
   }).catch(async (error: unknown) => {
-    // Of a folder that is not there the runtimes say that it may not be written to.
+    // The runtimes report a missing folder as a permission error.
     const seen = place.type === 'passed' ? null : await obstacle(place)
     throw new ListenError(`${flag}: ${seen ?? explain(error, place)}`, { cause: error })
   })

@@ -19,16 +19,16 @@ type WriteSome = (lines: readonly Uint8Array[]) => number
 const held = new Set<Socket>()
 
 /**
- * Writes the log to a descriptor and never waits for who reads it: a pipe that nobody empties, a disk that is full, a
- * reader that is gone cost entries and nothing else. (Under Deno `process.stderr` stops the whole process until its
- * reader reads, and under both runtimes it ends the process when the reader is gone.)
+ * Writes the log to a descriptor without blocking: a full pipe, a full disk or a closed reader loses entries and
+ * nothing else. (Under Deno `process.stderr` blocks the whole process until its reader reads, and under both runtimes
+ * it ends the process when the reader is gone.)
  */
 export class LogSink {
   readonly #writeSome: WriteSome
   readonly #maxBytes: number
   readonly #onRecovered: (gap: { lost: number; reason: string }) => void
   readonly #queue: Buffer[] = []
-  /** Of `#queue`, and of its first one that has been written. */
+  /** The bytes in `#queue`, and how many of its first entry have been written. */
   #queuedBytes = 0
   #writtenBytes = 0
   #lost = 0

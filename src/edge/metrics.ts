@@ -194,7 +194,7 @@ export class MetricsRegistry {
     this.#loop.disable()
   }
 
-  /** For whoever counts what the doors count. */
+  /** The interface through which doors record their metrics. */
   readonly metrics: Metrics = {
     committed: (milliseconds, stored) => {
       this.#commits.observe(milliseconds / 1000)

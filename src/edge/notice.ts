@@ -158,10 +158,7 @@ export const notices = {
   },
 } as const satisfies Record<number | 'home', InLanguages>
 
-/**
- * Answers a request that is refused: who asks for HTML, as browsers do that follow a link, gets a document in their language,
- * all others `text`.
- */
+/** Answers a refused request: with a page in the client's language if it accepts HTML, otherwise with `text`. */
 export function refuseRequest(
   c: Context,
   status: Exclude<keyof typeof notices, 'home'>,
@@ -171,7 +168,7 @@ export function refuseRequest(
   return answerInWords(c, status, notices[status], text, headers)
 }
 
-/** The same for any answer; `more` stands below the words. */
+/** Like `refuseRequest`, for any status; `more` is shown below the text. */
 export function answerInWords(
   c: Context,
   status: Exclude<keyof typeof notices, 'home'> | 200,

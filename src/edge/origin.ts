@@ -56,7 +56,7 @@ function parseOrigin(text: string): string {
     throw new Error(
       'no page has an origin with such a host: several origins are separated by commas, and * may stand for its first label alone (https://*.example.org)',
     )
-  // One label for a whole top-level domain would let in everybody's pages.
+  // A wildcard for a whole top-level domain would allow everybody's pages.
   if (/^\*\.[^.]+\.?$/.test(hostname))
     throw new Error('behind *. there are at least two labels, as in https://*.example.org')
   return origin

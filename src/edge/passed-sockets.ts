@@ -29,7 +29,7 @@ export function takePassedSockets(
   isSocket: (descriptor: number) => boolean = mayBeSocket,
 ): PassedSockets {
   const sockets: Record<(typeof listeners)[number], number[]> = { listen: [], admin: [], profile: [] }
-  // Read whoever they are for: under Deno a permission that is lacking is to show at the first start.
+  // Both are always read, so that under Deno a missing permission shows at the first start.
   const { LISTEN_PID: whose, LISTEN_FDS: passed } = env
   if (whose !== String(pid)) return sockets
   const count = Number(passed)

@@ -6,7 +6,7 @@ type Listener = (request: IncomingMessage, response: ServerResponse) => void
 /** More than anything asks for at once that does not want to do harm: browsers and proxies wait for each answer. */
 const maxAtOnce = 32
 
-/** Who sends still more is not waited for: what has come already would be read on in this very turn. */
+/** Beyond this many ignored requests the connection is cut at once: the rest would be parsed in this same turn. */
 const maxIgnored = 1000
 
 /**

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net'
 import { type Log, shortHeader } from './log.ts'
 import { transportOf } from './tls.ts'
 
-/** Of a request's line and headers, in bytes, at every listener: cookies of a single sign-on in front may be large. */
+/** Limit of a request's line and headers at every listener, in bytes. Single sign-on cookies may be large. */
 export const maxHeaderBytes = 64 * 1024
 
 /** What becomes of a request before any route has seen it. */
@@ -21,7 +21,7 @@ export const refusalReasons = [
 ] as const
 export type RefusalReason = (typeof refusalReasons)[number]
 
-/** Of a listener that is for one door alone. */
+/** The flag name of a listener that serves one door only. */
 export type OwnListener = `${string}-listen`
 
 /** By the flag that gives its address. */

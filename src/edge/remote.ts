@@ -7,7 +7,7 @@ import {
   isIPv4MappedIPv6,
 } from 'hono/utils/ipaddr'
 
-/** Who has sent a request, and by which id the log knows it. */
+/** A request's client address, and its id in the log. */
 export type Caller = { address: string; request: string }
 
 export type ProxyTrust = Readonly<{
@@ -60,7 +60,7 @@ function unmapped(address: string): string {
   return isIPv4MappedIPv6(bits) ? convertIPv4BinaryToString(convertIPv4MappedIPv6ToIPv4(bits)) : address
 }
 
-/** Of an IPv6 address, without its zone. */
+/** An IPv6 address as a number, without its zone. */
 function bitsOf(address: string): bigint {
   return convertIPv6ToBinary(address.split('%')[0] ?? '')
 }

@@ -33,7 +33,7 @@ export function plainReader(
       socket.unshift(Buffer.concat([Buffer.from(`${lines.join('\r\n')}\r\n\r\n`, 'latin1'), body, head]))
       server.emit(socket instanceof TLSSocket ? 'secureConnection' : 'connection', socket)
     }
-    // Whoever reads anew knows nothing of answers that are under way, and would write into them.
+    // The new parser knows nothing of a response in progress, and would write into it.
     const answer = answers.get(socket)
     if (answer && !answer.closed) answer.once('close', reread)
     else reread()

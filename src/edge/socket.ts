@@ -45,7 +45,7 @@ export interface SocketHandlers {
    * rest. So nothing is kept of a frame but by the door.
    */
   part?(data: Buffer): void
-  /** Called once, whoever ended the connection. */
+  /** Called once, whichever side ended the connection. */
   ended(how: Ending): void
 }
 
@@ -81,8 +81,8 @@ export class Connection extends WebSocket {
   }
 
   /**
-   * `ws` answers the client's close frame by this, and what it finds wrong, without `data` then. Of limits that are
-   * passed the client is not told: after any close frame the stock page never comes back.
+   * `ws` calls this to answer the client's close frame, and without `data` on protocol errors. An exceeded limit gets
+   * no close frame: after one, the stock page never reconnects.
    */
   override close(code?: number, data?: string | Buffer): void {
     const isAnswer = code === undefined || data !== undefined
@@ -180,7 +180,7 @@ export class LiveSocket implements Socket {
 
   write(frames: readonly Buffer[]): void {
     const raw = this.#raw
-    // Of nothing, too, each would count among the writes that one turn may make.
+    // Even an empty write would count against the limit of writes in one turn.
     if (frames.length === 0 || !this.#open || raw.readyState !== raw.OPEN) return
     if (this.#tooSlow) return this.#cutSlow()
     // For what is written here: the client had caught up before it.

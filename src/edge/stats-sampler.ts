@@ -26,7 +26,7 @@ export type History = {
   series: Readonly<Record<string, (number | null)[]>>
 }
 
-/** The figures of the last ten minutes, for whoever looks at the status page. */
+/** The figures of the last ten minutes, for the status page. */
 export class StatsSampler {
   readonly #stats: () => SampledStats
   readonly #samples: Sample[] = []

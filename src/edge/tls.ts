@@ -61,8 +61,8 @@ export function readCertificate(
 }
 
 /**
- * The socket of the TCP connection below one that speaks TLS, or `socket` itself: what the two runtimes have no public
- * name for. The connection is one for whoever counts or cuts it, from before its handshake to its end.
+ * The TCP socket below a TLS socket, or `socket` itself; neither runtime has a public name for it. It identifies a
+ * connection for counting and cutting, from before the handshake to the end.
  */
 export function transportOf(socket: Socket): Socket {
   return (socket as { _parent?: Socket | null })._parent ?? socket

@@ -20,25 +20,25 @@ export type UpgradeDeps = {
 }
 
 export type UpgradeOptions = {
-  /** For our own log. */
+  /** The door's name in the log. */
   name: string
-  /** Why nobody can be let in now, in words; null if one can. */
+  /** Why upgrades are refused now; null while they are accepted. */
   closed: () => string | null
-  /** Called at the request: what it returns takes the connection once that is open. */
+  /** Called with the upgrade request. The function it returns receives the socket once that is open. */
   upgrade: (context: Context) => (socket: Socket) => SocketHandlers
-  /** Time between two pings, where it is not that of all doors. */
+  /** Time between two pings, if it differs from the server's default. */
   pingMs?: number
 }
 
 const originRefused = 'origin not allowed'
 const pageOrigin = 'x-page-origin'
 
-/** A page that gets no websocket asks whether that is for its own origin: its browser does not tell it. */
+/** Whether a page is asking if its origin is allowed: browsers do not reveal why a websocket failed. */
 export const asksForOrigin = (c: Context): boolean => c.req.header(pageOrigin) !== undefined
 
 /**
- * The handlers of a door's websocket route: who asks for no upgrade gets 426, a page of a foreign origin 403, one too many
- * 503, as does everyone while the door is closed.
+ * The handlers of a door's websocket route. They answer 426 to a plain request, 403 to a foreign origin, and 503 over
+ * the connection limit or while the door is closed.
  */
 export function upgradeRoute(
   deps: UpgradeDeps,
@@ -96,7 +96,7 @@ export function upgradeRoute(
   return [check, upgrade]
 }
 
-/** The handler for upgrades alone: others have something else at the same address. */
+/** Runs the handler for upgrades only; other requests go on to the next route at the same address. */
 export const forUpgrades = (handler: MiddlewareHandler): MiddlewareHandler =>
   async function upgrades(c, next) {
     return await (isUpgrade(c) ? handler(c, next) : next())

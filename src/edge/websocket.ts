@@ -11,7 +11,7 @@ import { Connection } from './socket.ts'
 import { turn } from './turns.ts'
 
 const defaultMaxFrame = 64 * 1024
-/** Of a frame that has not come whole: each is an object, whatever it has. TCP's smallest usual segment has 536 bytes. */
+/** Limit of chunks buffered for an incomplete frame: each costs an object. TCP's smallest usual segment has 536 bytes. */
 const maxParts = 256
 const closeTimeoutMs = 5000
 
@@ -28,9 +28,8 @@ export type WebSocketOptions = {
 type Upgrade = (request: IncomingMessage, socket: Duplex, head: Buffer) => Promise<void>
 
 /**
- * Websockets of a Hono app, through @hono/node-ws, with what it does not do itself: each of the checks in `guard` stands
- * for a request that would end the process or leave memory behind. Of the subprotocols that a client offers, the first one
- * of `subprotocols` is spoken.
+ * Adds websockets to a Hono app through @hono/node-ws, with the checks that it lacks: each one in `guard` stops a
+ * request that would end the process or leak memory. The first of `subprotocols` that the client offers is chosen.
  */
 export function createWebSockets(
   app: Hono,
@@ -150,7 +149,7 @@ function guard(request: IncomingMessage, subprotocols: ReadonlySet<string>): 400
   if (method !== 'GET') return 426
   if (headers['sec-websocket-version'] !== '13') return 426
   if (!/^[+/0-9A-Za-z]{22}==$/.test(headers['sec-websocket-key'] ?? '')) return 400
-  // Of a list `ws` would see none.
+  // `ws` does not understand a list in this header.
   headers.upgrade = 'websocket'
   // An unreadable offer would be refused by `ws`, and of a readable one it would take the first.
   const offers = headers['sec-websocket-protocol']?.split(',') ?? []

@@ -1,8 +1,8 @@
 type Closable = { close: () => void }
 
 /**
- * Opens things that belong together. `open` hands each to `keep` as soon as it is there; where `open` rejects in the end,
- * all of these are closed again, the last one first, and the error is passed on.
+ * Opens resources that belong together. `open` passes each to `keep` as soon as it exists. If `open` rejects, they are
+ * closed in reverse order and the error is rethrown.
  */
 export async function allOrNone<T>(
   open: (keep: <One extends Closable>(one: One) => One) => Promise<T>,

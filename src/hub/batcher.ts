@@ -7,8 +7,8 @@ type Asked<Question, Answer> = Readonly<{
 }>
 
 /**
- * Asks the database once for many: what is asked while as many questions are under way as may be goes together. What the database
- * refuses of one concerns no other.
+ * Batches database queries: questions that arrive while the allowed number of queries is running share the next one. If
+ * the database refuses one question, the others are not affected.
  */
 export class Batcher<Question, Answer> {
   readonly #ask: (questions: readonly Question[]) => Promise<readonly Answer[]>
@@ -18,9 +18,8 @@ export class Batcher<Question, Answer> {
   #asking = 0
 
   /**
-   * `ask` gives an answer for each question, in their order; it gets `max` of them together. Where it is called for the next ones
-   * only when it is done, the first one waits for what else is asked in its turn of the event loop; `atOnce`: how often it may be
-   * under way, and with more than one nobody waits.
+   * `ask` gets up to `max` questions and returns their answers in order. `atOnce`: how many calls may run concurrently.
+   * With 1, the first question waits for others from the same turn of the event loop; with more it is sent at once.
    */
   constructor(ask: (questions: readonly Question[]) => Promise<readonly Answer[]>, max = 500, atOnce = 1) {
     this.#ask = ask
@@ -48,7 +47,7 @@ export class Batcher<Question, Answer> {
           ({ failed }, error) => failed(error),
         )
       } catch (error) {
-        // Whoever has an answer keeps it.
+        // Promises that have already resolved ignore this.
         for (const { failed } of batch) failed(error)
       }
     }

@@ -1,10 +1,10 @@
 import type { Socket } from '../edge/socket.ts'
 import type { Format, Subscriber } from './subscriber.ts'
 
-/** The bytes of a message, or how to cut it for subscribers who take no longer pieces; null is nothing. */
+/** A message's bytes, or a function that fragments it for a subscriber's frame limit; null sends nothing. */
 export type Frame = Buffer | ((maxFrameBytes: number) => Buffer) | null
 
-/** What one subscriber gets in place of what all others get; null is nothing. */
+/** A frame that one subscriber gets instead of the common one; null sends nothing. */
 type Exception = Readonly<{ socket: Socket; frame: Buffer | null }>
 
 export type Entry<Audience extends string> = {
@@ -15,9 +15,9 @@ export type Entry<Audience extends string> = {
 }
 
 /**
- * Collects a room's frames in order and hands each socket its share in one write at the end of the event-loop turn.
- * The bytes are the same for all of an audience. Whoever changes who is in the room, or in which audience, calls
- * `flush` first: a frame goes to those who were there when it was sent.
+ * Collects a room's frames in order and hands each socket its share in one write at the end of the event-loop turn. An
+ * audience shares the same bytes. Call `flush` before changing subscribers or their audiences, so that a frame goes to
+ * those who were there when it was sent.
  */
 export class Broadcaster<Audience extends string> {
   readonly #subscribers: ReadonlyMap<unknown, Subscriber<Audience>>
@@ -34,22 +34,22 @@ export class Broadcaster<Audience extends string> {
     this.#flushed = flushed
   }
 
-  /** `v1` is for subscribers of that format, `stock` for the others; null is nothing. */
+  /** `v1` is for subscribers of that format, `stock` for the others; null sends nothing. */
   send(to: Audience | 'everyone', stock: Frame, v1 = stock): void {
     this.#push({ to, stock, v1, except: null })
   }
 
-  /** As `send`, but one subscriber gets something else. Returns what `withdraw` takes. */
+  /** Like `send`, but one subscriber gets another frame. Returns the entry, for `withdraw`. */
   sendExcept(to: Audience | 'everyone', stock: Frame, v1: Frame, except: Exception | null): Entry<Audience> {
     return this.#push({ to, stock, v1, except })
   }
 
-  /** In the same order as all else. */
+  /** Sends to one socket, in order with the broadcasts. */
   sendTo(socket: Socket, frame: Buffer): void {
     this.#push({ to: null, stock: null, v1: null, except: { socket, frame } })
   }
 
-  /** What was sent and not flushed yet goes to nobody but to the one who gets something else. */
+  /** Cancels an entry that has not been flushed. Its exception is still delivered. */
   withdraw(entry: Entry<Audience>): void {
     entry.stock = null
     entry.v1 = null
@@ -64,7 +64,7 @@ export class Broadcaster<Audience extends string> {
     const begun = performance.now()
     const exceptions = exceptionsOf(queue)
     const shares = new Map<readonly Audience[], Map<number, Share>>()
-    // Where nothing is to be cut all of the same format get the same.
+    // Without fragmenting, all subscribers of a format share the same bytes.
     const isCut = queue.some(({ stock, v1 }) => typeof stock === 'function' || typeof v1 === 'function')
     let deliveries = 0
     for (const { socket, audiences, format, maxFrameBytes = 0 } of this.#subscribers.values()) {
@@ -91,10 +91,10 @@ export class Broadcaster<Audience extends string> {
   }
 }
 
-/** What an audience gets in a flush; `ends`: how far each entry's bytes go. */
+/** What an audience gets in a flush; `ends`: the byte offset at which each entry ends. */
 type Share = { bytes: Buffer[]; frames: number; ends: number[] }
 
-/** What a subscriber gets in place of the entries at these places of the queue. */
+/** The frames that a subscriber gets instead of the entries at these queue indexes. */
 type Exceptions = { at: number; frame: Buffer | null }[]
 
 function exceptionsOf(queue: readonly Entry<string>[]): Map<Socket, Exceptions> {
@@ -130,7 +130,7 @@ function join<Audience extends string>(
   return { bytes: frames.length > 1 ? [Buffer.concat(frames)] : frames, frames: frames.length, ends }
 }
 
-/** The share of a subscriber who gets something else in places: parts of the bytes that all others get, and their own. */
+/** The share of a subscriber with exceptions: slices of the common bytes, with its own frames in between. */
 function replace({ bytes, frames, ends }: Share, own: Exceptions): { bytes: Buffer[]; frames: number } {
   const [all = Buffer.alloc(0)] = bytes
   const parts: Buffer[] = []

@@ -1,59 +1,59 @@
 /**
- * What is told on a topic: plain data as JSON, or no more than its number where the number says all. The publisher numbers
- * what it tells on a topic, so that who hears of `seq` knows what came before it and may be lacking.
+ * A message on a topic. `body` is JSON, or empty if the number says enough. The publisher numbers its messages on each
+ * topic, so that subscribers can detect gaps by `seq`.
  */
 export type BusMessage = Readonly<{ seq: number; body: string }>
 
-/** `seq` is null where a program has told it that does not number: then nobody knows what came before. */
+/** `seq` is null if the publisher does not number its messages; gaps cannot be detected then. */
 export type HeardMessage = Readonly<{ seq: number | null; body: string }>
 
-/** Who hears of a topic. Nothing of this throws. */
+/** The callbacks of a topic's subscriber. None of them may throw. */
 export type BusSubscriber = {
   heard: (message: HeardMessage) => void
   /**
-   * From now on nothing is missed; what there was before may have been, and is to be looked up. Called before anything is
-   * heard, and again after each loss.
+   * Delivery is complete from now on; earlier messages may have been missed and must be looked up. Called before the
+   * first message, and again after each loss.
    */
   back: () => void
-  /** What is told from now on is missed until `back`. Called once for each loss, and where there was no beginning. */
+  /** Messages are missed from now until `back`. Called once for each loss, also if the first connection fails. */
   lost: (reason: string) => void
 }
 
 /**
- * Carries what processes tell each other. It is no record: what has to be known for good is in the database, and a
- * message may be lost. But never in silence: subscribers hear of the loss and of its end, a publisher is refused. What one
- * publisher tells on one topic is heard in its order, by all who subscribe there, the publisher's own process among them,
- * and never before `publish` has returned. `test/support/bus-contract.ts` has what each bus has to pass.
+ * Carries messages between processes. It is not durable: lasting state is in the database, and a message may be lost,
+ * but never silently. Subscribers are notified of a loss and of its end, and `publish` rejects. One publisher's
+ * messages on a topic reach all subscribers in order, in its own process too, and never before `publish` has returned.
+ * Every bus must pass `test/support/bus-contract.ts`.
  */
 export type Bus = {
-  /** The longest body, in bytes of UTF-8. What is longer is stored somewhere, and told by its number alone. */
+  /** Limit of a body, in bytes of UTF-8. Longer data is stored elsewhere and announced by its number. */
   readonly maxBodyBytes: number
   /**
-   * Resolves when all who listen at this moment will hear it, or of its loss. Rejects with `BusRefusal` where it cannot be
-   * carried as it is, and with any other error where nobody knows whether it was told.
+   * Resolves once every current subscriber is sure to get the message or a notice of loss. Rejects with `BusRefusal` if
+   * the message is invalid, and with any other error if delivery is unknown.
    */
   publish(topic: string, message: BusMessage): Promise<void>
-  /** Returns what ends it: nothing is heard after that. Throws `BusRefusal` where no topic has such a name. */
+  /** Returns a function that unsubscribes at once. Throws `BusRefusal` for an invalid topic name. */
   subscribe(topic: string, subscriber: BusSubscriber): () => void
 }
 
-/** Cannot be carried: not now, and not later. Nothing was told. */
+/** The bus can never carry this message or topic. Nothing was sent. */
 export class BusRefusal extends Error {}
 
 const topicName = /^[a-z][\w.-]{0,62}$/
 
-/** Throws `BusRefusal` where the topic is no name: a small letter, then at most 62 letters, digits and signs of "_.-". */
+/** Throws `BusRefusal` unless the topic is a lowercase letter followed by at most 62 letters, digits or "_.-". */
 export function checkTopic(topic: string): void {
   if (!topicName.test(topic)) throw new BusRefusal(`no topic of a bus: ${JSON.stringify(topic)}`)
 }
 
-/** Throws `BusRefusal` where a bus that takes bodies of `maxBodyBytes` cannot carry this. */
+/** Throws `BusRefusal` if a bus with a limit of `maxBodyBytes` cannot carry the message. */
 export function checkMessage(topic: string, { seq, body }: BusMessage, maxBodyBytes: number): void {
   checkTopic(topic)
   if (!Number.isSafeInteger(seq) || seq < 0) throw new BusRefusal(`no number of a message: ${seq}`)
   const bytes = Buffer.byteLength(body)
   if (bytes > maxBodyBytes)
     throw new BusRefusal(`a message of ${bytes} bytes is too long for the bus, which takes ${maxBodyBytes}`)
-  // As JSON it would be escaped.
+  // JSON never contains a raw NUL.
   if (body.includes('\0')) throw new BusRefusal('a message with a NUL character')
 }

@@ -18,89 +18,89 @@ import type { MetricTable } from '../edge/metric-table.ts'
 import type { Metrics } from '../edge/metrics.ts'
 import type { Nodes } from './nodes/nodes.ts'
 
-/** The tables of a door. (Methods and not functions: schemas of different doors stand in one list.) */
+/** The tables of a door. (Method syntax lets schemas with different configs share one list.) */
 export type DoorSchema<Config = unknown> = Readonly<{
-  /** Of its tables in schema plenum, which are there whether it is served or not. */
+  /** Migrations of its tables in schema plenum. They run whether the door is served or not. */
   migrations: Migrations
   /** What it needs of another program's tables. */
   foreign?: ForeignTables
-  /** Makes what it needs outside of schema plenum, where that is not there; says in words what was made. */
+  /** Creates what is missing outside schema plenum, and returns a description of what it created. */
   make?(sql: Sql, config: Config): Promise<string | null>
-  /** Throws `SetupError` where something is missing. Returns statements that are not needed but would make it faster. */
+  /** Throws `SetupError` if something is missing. Returns optional statements that would make the door faster. */
   check?(sql: ISql, config: Config): Promise<string[]>
-  /** In words, what the database's settings give away that an operator may not have meant. */
+  /** A warning if the database's settings expose something that the operator may not intend. */
   exposure?(sql: ISql): Promise<string | null>
   /** Tries to write to the tables outside of schema plenum; it is rolled back. */
   trial?(tx: TransactionSql, attempt: Attempt, config: Config): Promise<void>
 }>
 
-/** What a command has to say, and whether it did what it was asked. */
+/** A command's output, and whether it succeeded. */
 export type Outcome = { text: string; ok: boolean }
 
-/** A command of the command line that a door brings. */
+/** A command-line command that a door provides. */
 export type DoorCommand<Input = unknown> = Readonly<{
   name: string
-  /** What stands behind its name, '' for nothing. */
+  /** Its arguments in the usage text; '' if it has none. */
   args: string
   /** For the usage text. */
   help: string
   /** For the manual page. */
   manual: string
-  /** Reads what stands behind the name, where something has to. Throws `UsageError`. */
+  /** Parses the arguments, if the command takes any. Throws `UsageError`. */
   parse?(positional: readonly string[]): Input
   run(sql: Sql, input: Input): Promise<Outcome>
 }>
 
 /** The machine's files. `-` is standard input. */
 export type Files = Readonly<{
-  /** The text of one; null where it cannot be read. */
+  /** Returns a file's text, or null if it cannot be read. */
   read: (path: string) => string | null
-  /** Why not, in words. */
+  /** Explains why a file cannot be read. */
   cannotRead: (path: string) => string
 }>
 
-/** A command that needs neither settings nor a database. It reads what stands behind its name by itself. */
+/** A command that needs neither settings nor a database. It parses its own arguments. */
 export type LocalCommand<Input = unknown> = Readonly<
   Pick<DoorCommand, 'name' | 'args' | 'help' | 'manual'> & {
     /** Throws `UsageError`. */
     parse(args: readonly string[]): Input
-    /** `status` is that of the process. */
+    /** `status` is the exit status of the process. */
     run(input: Input, files: Files): Promise<{ text: string; status: 0 | 1 | 2 }>
   }
 >
 
-/** What a command has that starts servers of its own. */
+/** The environment of a command that starts its own servers. */
 export type Stage = Readonly<{
-  /** The database of the settings, which such a command leaves as it is. */
+  /** The configured database, which such a command does not change. */
   database: DatabaseOptions
   version: string
   runtime: string
-  /** How many connections to the database such a server has at most. */
+  /** Maximum number of database connections of one launched server. */
   connections: number
   /**
-   * This program as a server: its door alone, on another database of the same cluster, all else by the settings. It listens on Unix
-   * sockets, with status and health on one of their own.
+   * Starts this program as a server with only this door, on another database of the same cluster and otherwise as
+   * configured. It listens on Unix sockets, with a separate one for status and health.
    */
   launch(place: { socket: string; admin: string; database: string }): ChildProcess
-  /** Says a line at once. */
+  /** Prints a line at once. */
   say(line: string): void
-  /** Somebody wants it to end: what it has made is to be removed. */
+  /** Aborted when the command must stop and remove what it has created. */
   signal: AbortSignal
 }>
 
-/** A flag that one command has, and no environment. */
+/** A flag of a single command; it has no environment variable. */
 export type OwnFlag<T = unknown> = Pick<Flag<T>, 'value' | 'default' | 'help' | 'takes' | 'parse'>
 
-/** A command that starts servers of its own, by the settings and by flags that no other command has. */
+/** A command that starts its own servers, configured by the settings and by its own flags. */
 export type StagedCommand<Input = unknown> = Readonly<
   Pick<DoorCommand, 'name' | 'args' | 'help' | 'manual'> & {
     flags: Readonly<Record<string, OwnFlag>>
-    /** `input` has the values of its flags by their names. Resolves to whether all was well. */
+    /** `input` has the values of its flags by name. Resolves to whether it succeeded. */
     run(stage: Stage, input: Input): Promise<boolean>
   }
 >
 
-/** What each door has of its node. */
+/** What the node provides to every door. */
 export type PlainNode = Readonly<{
   version: string
   clock: () => number
@@ -108,34 +108,34 @@ export type PlainNode = Readonly<{
   log: Log<LogEntry>
   metrics: Metrics
   authThrottle: AuthThrottle
-  /** Time between two signs of life for a client, in milliseconds. */
+  /** Time between two pings to a client, in milliseconds. */
   pingMs: number
-  /** Commands a second and connection; 0 is without limit. It may change. */
+  /** Commands allowed per second and connection; 0 is unlimited. It may change at run time. */
   ratePerSecond: () => number
 }>
 
-/** What a door has of its node that has a database. */
+/** What the node provides to a door that uses the database. */
 export type Node = PlainNode &
   Bulkhead &
   Readonly<{
     pollMs: number
-    /** For a connection besides those of `sql`, as to listen on. */
+    /** Options for a connection outside the pool of `sql`, for example for LISTEN. */
     database: Readonly<{ options: DatabaseOptions; pool: Omit<PoolOptions, 'max'> }>
   }>
 
-/** What the routes of each door need besides. */
+/** What the node provides to the routes of every door. */
 export type PlainEdge = PlainNode &
   UpgradeDeps &
   Readonly<{
     /** The built page of this name (src/page/client). */
     page: (name: string) => (context: Context) => Response | Promise<Response>
-    /** What the built pages load once they need it, by the name of its file; null where there is none. */
+    /** Serves a lazily loaded part of a page by its file name; null if there is no such part. */
     part: (context: Context, file: string) => Promise<Response> | null
     /** The routes `/client.js` and `/client.d.ts` of the built module of this name. */
     module: (name: string) => Hono
   }>
 
-/** The same of a door that has a database. */
+/** What the node provides to the routes of a door that uses the database. */
 export type Edge = Node &
   PlainEdge &
   Readonly<{
@@ -144,30 +144,30 @@ export type Edge = Node &
     databaseAnswers: () => Promise<boolean>
   }>
 
-/** That this process is the one that serves rooms of one owner: writes name `epoch`, so that they fail once another is. */
+/** This process's right to serve single-owner rooms. Writes carry `epoch`, so they fail after a takeover. */
 export type Ownership = Readonly<{
   epoch: string
-  /** A write was refused because another process is. */
+  /** Called when a write was refused because another process has taken over. */
   onFenced: () => void
-  /** The nodes among which rooms are shared, each with its owner; null where this process owns all of them. */
+  /** The nodes that share the rooms; null if this process owns all of them. */
   nodes: Nodes | null
 }>
 
 /** A door that is served. */
 export type DoorHub<Stats = unknown> = Readonly<{
   stats(): Stats
-  /** In words, what keeps it from serving well; null where nothing does. */
+  /** Describes what keeps the door from serving well; null if it is healthy. */
   trouble(): string | null
-  /** Says in the log that it is served. */
+  /** Logs that the door is being served. */
   announce(): void
   /**
-   * Has load balancers told that this process is about to end: resolves when nobody needs to be let in any more. Without it
-   * that is so at once.
+   * Warns load balancers that this process is about to end, and resolves when it may stop accepting clients. Without
+   * this method it may stop at once.
    */
   forewarn?(): Promise<void>
-  /** Does and sends what is under way, then ends all connections. */
+  /** Finishes and sends pending work, then ends all connections. */
   drain(): Promise<void>
-  /** Ends all connections without a word, and gives back what it has; after `drain` what is left of that. */
+  /** Ends all connections silently and releases the door's resources. Also called after `drain`. */
   close(): void | Promise<void>
 }>
 
@@ -191,7 +191,7 @@ type Serving<Config, Hub> =
       open(node: Node, config: Config): Promise<Hub>
     } & Routes<Edge, Config, Hub>)
   | ({
-      /** The same, whatever becomes of the database: it has no tables, and is served where there is no database too. */
+      /** Served by every node, and without tables: it works while the database is down, or without one. */
       serving: 'without a database'
       open(node: PlainNode, config: Config): Promise<Hub>
       listener?: DoorListener<Config, Hub>
@@ -201,21 +201,21 @@ type Serving<Config, Hub> =
 export type DoorListener<Config = unknown, Hub = unknown, OfEdge = PlainEdge> = Readonly<{
   /** The flag that gives its address. */
   flag: OwnListener
-  /** Null where none is wanted. */
+  /** Returns null if the listener is not configured. */
   address(config: Config): ListenAddress | null
 }> &
   Routes<OfEdge, Config, Hub>
 
 /**
- * One kind of room with all that belongs to it. `src/doors.ts` lists those that there are. (Methods and not functions: a list of
- * doors with different configs is one of `Door`. A door's config comes of its own flags and of nowhere else.)
+ * One kind of room with all that belongs to it. `src/doors.ts` lists the doors. (Method syntax lets doors with
+ * different configs share one `Door[]`. That is safe because a door's config comes only from its own flags.)
  */
 export type Door<Config = unknown, Stats = unknown, Hub extends DoorHub<Stats> = DoorHub<Stats>> = Readonly<
   {
     name: string
-    /** For people, with its article. */
+    /** The name shown to people, with its article. */
     title: string
-    /** Its part of the command line. Where its config is null it is not served. */
+    /** Its command-line flags. The door is not served if they yield a null config. */
     flags: FlagTable<Config | null>
     commands?: readonly DoorCommand[]
     localCommands?: readonly LocalCommand[]
@@ -224,15 +224,15 @@ export type Door<Config = unknown, Stats = unknown, Hub extends DoorHub<Stats> =
     /** What it logs. */
     events: EventTable
     metrics: MetricTable<never, Stats>
-    /** How many connections to the database it has, and how many more it opens to listen on. */
+    /** The size of its database pool, and how many more connections it opens for LISTEN. */
     connections: 'the rest' | Readonly<{ pool: number; listening: number }>
     /** Websocket subprotocols that it speaks. */
     subprotocols?: readonly string[]
-    /** The longest message of a client in bytes, by path, where it is not the usual one. */
+    /** Limits of a client message in bytes, by path, if they differ from the default. */
     maxFrames?(config: Config): Readonly<Record<string, number>>
-    /** What an operator may not have meant, as an entry of the log. */
+    /** A log entry that warns of an exposure which the operator may not intend. */
     exposure?(config: Config): Readonly<{ event: string; reason: string }> | null
-    /** For the operator, where status and health are. */
+    /** Routes for the operator, served next to status and health. */
     operatorRoutes?(about: About, hub: () => Hub | null): Hono
     /** What `/status.json` says of it, beside its figures. */
     report?(hub: Hub | null): Readonly<Record<string, unknown>>

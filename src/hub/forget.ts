@@ -2,7 +2,7 @@ import type { ISql } from 'postgres'
 import type { Retry } from '../db/contention.ts'
 import { doInPortions } from './portion.ts'
 
-/** So many at once: a deletion is not to hold up for long who remembers new ones. */
+/** Rows deleted at a time, so that a deletion does not block the insertion of new keys for long. */
 const maxForgotten = 10_000
 
 export type ForgetOptions = {
@@ -10,16 +10,16 @@ export type ForgetOptions = {
   table: 'plenum.command' | 'plenum.chat_command'
   rememberedMs: number
   retry: Retry
-  /** Asked after each part. */
+  /** Checked after each batch. */
   isClosed: () => boolean
 }
 
-/** How many ids the database refuses to delete, and why the last of them. */
+/** How many keys the database refused to delete, and the last error. */
 export type Unforgotten = { count: number; error: unknown }
 
 /**
- * Deletes the ids of commands that were done too long ago to be asked for, but those that the database refuses to delete: of
- * these it tells, null where there are none. Rejects with what concerns all of them.
+ * Deletes expired idempotency keys. Returns a summary of those that the database refused to delete, or null if there
+ * were none. Rejects on an error that is not specific to a row.
  */
 export async function forgetCommands(sql: ISql, options: ForgetOptions): Promise<Unforgotten | null> {
   const { rememberedMs, retry, isClosed } = options

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { isRejection, reject, type Rejection } from './rejection.ts'
 
-/** A JSON object, or why a text is none. */
+/** Parses a JSON object, or returns a rejection. */
 export function parseObject(text: string): Readonly<Record<string, unknown>> | Rejection {
   let json: unknown
   try {
@@ -14,17 +14,17 @@ export function parseObject(text: string): Readonly<Record<string, unknown>> | R
   return json as Record<string, unknown>
 }
 
-/** What `schema` makes of `input`, or what is wrong first. */
+/** Validates `input` against `schema`; returns the output, or a rejection for the first issue. */
 export function readFields<Schema extends v.GenericSchema>(
   schema: Schema,
   input: unknown,
 ): v.InferOutput<Schema> | Rejection {
-  // The library's own words quote what it was given, which can be anything.
+  // The library's own messages quote the input, which is untrusted.
   const parsed = v.safeParse(schema, input, { abortEarly: true, message: () => wordless })
   return parsed.success ? parsed.output : rejectionOf(parsed.issues[0])
 }
 
-/** A reader of one kind of message: what `make` makes of the fields, or what is wrong with them. */
+/** Creates a parser for one kind of message: it validates the fields and passes them to `make`. */
 export const reading =
   <Schema extends v.GenericSchema, const Made>(
     schema: Schema,
@@ -35,13 +35,13 @@ export const reading =
     return isRejection(fields) ? fields : make(fields)
   }
 
-/** What a schema without a text of ours says. */
+/** The message of an issue for which the schema has no text of ours. */
 const wordless = ''
 
 function rejectionOf(issue: v.BaseIssue<unknown>): Rejection {
   const path = v.getDotPath(issue)
   const field = path ?? 'fields'
-  // A field that is not there is reported by the object, without a text of ours.
+  // A missing field is reported by the enclosing object, without a text of ours.
   if (path !== null && issue.type === 'object') return reject(`Invalid or no ${field}`)
   return issue.message === wordless
     ? reject(`Invalid ${field}`, { reason: 'Invalid fields' })

@@ -1,22 +1,22 @@
 /**
- * A serial queue. Its consumer is handed everything that has piled up and says how many jobs from the front it took,
- * so that one commit can carry many commands (group commit) while a lone one never waits for company. It is handed one
- * portion in a turn of the event loop: what bounds a portion bounds what a turn costs.
+ * A serial queue. Its consumer is handed all queued jobs and returns how many it took from the front, so that one
+ * commit can carry many commands (group commit) while a single one never waits. The consumer is called once in a turn
+ * of the event loop, so limiting a batch limits the cost of a turn.
  */
 export class Mailbox<Job> {
   readonly #jobs: Job[] = []
   readonly #consume: (jobs: readonly Job[]) => Promise<number>
   readonly #onError: (error: unknown) => void
   readonly #limit: number
-  /** Until the turn ends in which a portion was handed over. */
+  /** Pending until the end of the turn in which the consumer was last called. */
   #turn: Promise<void> | null = null
   #running = false
   #closed = false
   #whenIdle: (() => void)[] = []
 
   /**
-   * `consume` gets one job or more and resolves to how many of them are done; what is left it gets again. When it rejects, nothing
-   * more is taken, and `onError` has to close the mailbox and to decide what becomes of its jobs and of the room.
+   * `consume` gets at least one job and resolves to how many are done; it gets the rest again. If it rejects,
+   * consumption stops, and `onError` must close the mailbox and deal with its jobs and the room.
    */
   constructor(deps: {
     consume: (jobs: readonly Job[]) => Promise<number>
@@ -28,7 +28,7 @@ export class Mailbox<Job> {
     this.#limit = deps.limit
   }
 
-  /** Whether callers that can refuse should. What must not be lost (a departure, a timer) is pushed all the same. */
+  /** Whether callers should refuse new jobs. Jobs that must not be lost (a departure, a timer) are pushed anyway. */
   get full(): boolean {
     return this.#jobs.length >= this.#limit
   }
@@ -50,7 +50,7 @@ export class Mailbox<Job> {
     return new Promise((resolve) => this.#whenIdle.push(resolve))
   }
 
-  /** Takes nothing more and gives back what is queued, the jobs under way among them: they end by themselves. */
+  /** Stops accepting jobs and returns the queued ones, including those in progress, which are not interrupted. */
   close(): Job[] {
     this.#closed = true
     return this.#jobs.splice(0)

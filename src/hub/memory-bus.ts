@@ -2,8 +2,8 @@ import { type Bus, type BusMessage, type BusSubscriber, checkMessage } from './b
 import { Subscriptions } from './subscriptions.ts'
 
 /**
- * A bus within this process. Those that are made on one `medium` hear each other, as if each were another process's. It
- * can be lost as one on a network can, so that its users' tests have that too.
+ * An in-process bus. Instances on the same `medium` reach each other as separate processes would. Tests can simulate an
+ * outage with `lose`.
  */
 export class MemoryBus implements Bus {
   readonly maxBodyBytes = 7000
@@ -27,7 +27,7 @@ export class MemoryBus implements Bus {
     return end
   }
 
-  /** From now on nothing comes or goes. */
+  /** Simulates an outage: nothing is sent or received until `restore`. */
   lose(reason: string): void {
     this.#lost = reason
     this.#tellState()

@@ -8,16 +8,16 @@ import { Subscriptions } from './subscriptions.ts'
 export type NatsBusOptions = Omit<NatsOptions, 'host' | 'port'> & {
   /** Tried one after the other. */
   servers: readonly Pick<NatsOptions, 'host' | 'port'>[]
-  /** Begins the subjects of all topics, so that several can share a server. */
+  /** Prefix of all subjects, so that several installations can share a server. */
   prefix: string
 }
 
-/** NATS throws nothing away that it was given, and keeps it here: past that nothing more is taken until it has gone. */
+/** The NATS client buffers without limit. Above this many unsent bytes `publish` rejects. */
 const maxUnsentBytes = 8 * 1024 * 1024
 
-/** A bus by a server of NATS (core, without JetStream), on a connection of its own, which is made again whenever it is lost. */
+/** A bus over core NATS (without JetStream). It has its own connection, and reconnects when that is lost. */
 export class NatsBus implements Bus {
-  /** Half of what a server takes by default. */
+  /** Half of the server's default payload limit. */
   readonly maxBodyBytes = 512 * 1024
   readonly #options: NatsBusOptions
   readonly #subscriptions = new Subscriptions()
@@ -25,7 +25,7 @@ export class NatsBus implements Bus {
   #connection: NatsConnection | null = null
   /** Resolves when the server has all that was published before; shared by all who publish in a turn. */
   #flushing: Promise<void> | null = null
-  /** Of what was published before this turn of the event loop, and in it: a turn is taken whole, or refused. */
+  /** Unconfirmed bytes from earlier turns of the event loop, and from this one: a turn is accepted or refused whole. */
   #unsentBytes = 0
   #turnBytes = 0
   /** Why there is no connection; null before the first attempt has ended. */
@@ -66,7 +66,7 @@ export class NatsBus implements Bus {
     }
   }
 
-  /** Ends the connection; nobody hears of anything any more. */
+  /** Ends the connection and all subscriptions. */
   async close(): Promise<void> {
     this.#closed = true
     this.#reason = 'the bus is closed'
@@ -88,7 +88,7 @@ export class NatsBus implements Bus {
     this.#turnBytes = 0
     this.#unsentBytes += bytes
     await connection.flush()
-    // Nobody knows who of those who listen has heard of what was on its way when the connection ended.
+    // If the connection ended meanwhile, it is unknown which subscribers got the messages.
     if (connection !== this.#connection) throw new Error(this.#reason ?? 'the connection was lost')
     this.#unsentBytes -= bytes
   }
@@ -129,7 +129,7 @@ export class NatsBus implements Bus {
     this.#dialLater(1)
   }
 
-  /** Subscribes to all that is wanted and not heard yet. */
+  /** Subscribes to the wanted topics that have no subscription on this connection yet. */
   #listen(connection: NatsConnection): void {
     const topics = this.#subscriptions.topics.filter((topic) => !this.#heard.has(topic))
     for (const topic of topics) {
@@ -143,7 +143,7 @@ export class NatsBus implements Bus {
         if (connection !== this.#connection) return
         for (const topic of this.#heard.keys()) this.#subscriptions.back(topic)
       },
-      // The end of the connection tells it.
+      // The handler for the closed connection reports the failure.
       () => undefined,
     )
   }

@@ -5,15 +5,15 @@ import { servedMs } from './tail.ts'
 export type Page = {
   frame: Buffer
   last: number
-  /** Lines that come later do not change it. */
+  /** Whether the page is complete, so that later lines do not change it. */
   full: boolean
 }
 
 const maxCachedBytes = 32 * 1024 * 1024
 
 /**
- * Pages of the records of all rooms, shared by those who read them at about the same time, and bounded in bytes. `clock`:
- * milliseconds that never go back; null where what is read never changes.
+ * Caches pages of all rooms' records for concurrent readers, bounded in bytes. `clock`: monotonic milliseconds; null if
+ * pages never change and need not expire.
  */
 export class PageCache {
   readonly #pages: LRUCache<string, Page, () => Promise<Page>>
@@ -21,9 +21,9 @@ export class PageCache {
   constructor(clock: (() => number) | null) {
     this.#pages = new LRUCache({
       maxSize: maxCachedBytes,
-      // A page that can grow is not kept: nothing may be larger than all.
+      // A page that can still grow is reported as oversized, so that it is not cached.
       sizeCalculation: ({ frame, full }) => (full ? frame.length : maxCachedBytes + 1),
-      // Whoever waits for a page that makes room for others gets it none the less.
+      // A caller still gets a page that is evicted while it loads.
       ignoreFetchAbort: true,
       async fetchMethod(_key, _old, { options, context: read }) {
         if (!clock) return await read()
@@ -36,14 +36,14 @@ export class PageCache {
     })
   }
 
-  /** Of the pages that are kept. */
+  /** Total size of the cached pages. */
   get bytes(): number {
     return this.#pages.calculatedSize
   }
 
   /**
-   * The page that begins where `key` says, from memory or by `read`. Of two who ask for the same at the same time, the
-   * second gets what the first one's `read` brings. Rejects as that does; the next one reads again.
+   * Returns the page for `key`, from memory or from `read`. Concurrent callers share one read. If it rejects they all
+   * do, and the next caller reads again.
    */
   get(key: string, read: () => Promise<Page>): Promise<Page> {
     return this.#pages.forceFetch(key, { context: read })

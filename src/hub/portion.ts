@@ -1,8 +1,8 @@
 import { isRefused, isSchemaFault } from '../db/failure.ts'
 
 /**
- * Does `work` with all of `items` in their order, in one go unless the database refuses that; `onRefused` is called for each
- * that it refuses alone. Rejects with any other error, and with what concerns all of them (`isSchemaFault`).
+ * Runs `work` on all `items` in order, in one batch unless the database refuses it. `onRefused` is called for each item
+ * that is refused on its own. Rejects on any other error, including schema faults (`isSchemaFault`).
  */
 export async function doInPortions<Item>(
   items: readonly Item[],
@@ -26,14 +26,14 @@ export async function doInPortions<Item>(
 }
 
 /**
- * How much of what waits is done at once: all of it, until the database refuses that. Then halves are tried until the one
- * that it refuses stands alone, so that the others are done all the same, in their order; and what follows is taken in
- * doubling portions again. One in a thousand costs some fifty tries, and all of them little more than one each.
+ * An adaptive batch size: unlimited until the database refuses a batch. It then halves until the refused item is
+ * isolated, so that the others still succeed in order, and doubles again afterwards. One bad item in a thousand costs
+ * some fifty attempts; if all are bad, little more than one each.
  */
 export class Portion {
   #max = Infinity
 
-  /** The part of `items` that is next, from the front. */
+  /** The next batch, from the front of `items`. */
   of<Item>(items: readonly Item[]): readonly Item[] {
     return items.length <= this.#max ? items : items.slice(0, this.#max)
   }
@@ -43,7 +43,7 @@ export class Portion {
     this.#max *= 2
   }
 
-  /** The last portion, so many items, was refused: returns whether a smaller one is to be tried. */
+  /** Records that a batch of `length` items was refused. Returns whether to try a smaller one. */
   refused(length: number): boolean {
     this.#max = Math.max(1, Math.ceil(length / 2))
     return length > 1

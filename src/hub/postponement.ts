@@ -1,22 +1,22 @@
 import type { Millis } from './telling.ts'
 
-/** What the database refused of what is due, and until when it waits. */
+/** Scheduled tasks that the database refused, by name, each with the time of its next attempt. */
 export type Postponed = ReadonlyMap<string, Millis>
 
-/** What is refused is tried again after so long: twice as long each time. */
+/** Delay before a refused task is retried; it doubles each time. */
 const postponeMs = { first: 1000, max: 60_000 } as const
 
-/** What is due by itself, by names, and is put off because the database has refused it. */
+/** Backoff for scheduled tasks that the database refused, by name. */
 export class Postponement {
   readonly #until = new Map<string, Millis>()
   readonly #delays = new Map<string, number>()
 
-  /** All that has been put off, in time or not. */
+  /** All postponed tasks, including those whose delay has passed. */
   get names(): Postponed {
     return this.#until
   }
 
-  /** What is put off at this time still. */
+  /** The tasks that are still postponed at `now`. */
   at(now: Millis): Postponed {
     for (const [name, until] of this.#until) if (until <= now) this.#until.delete(name)
     return this.#until

@@ -1,7 +1,7 @@
 /** How many frames a client may send at once. */
 export const burst = 20
 
-/** A token bucket: `burst` at once, `perSecond` on, as it says at the time; 0 a second is without limit. */
+/** A token bucket of size `burst`, refilled at the current value of `perSecond`; 0 is unlimited. */
 export class RateLimit {
   readonly #burst: number
   readonly #perSecond: () => number
@@ -27,7 +27,7 @@ export class RateLimit {
   }
 }
 
-/** How fast a client may go on: `burst` at once, then `perSecond`. It is never refused, but has to wait. */
+/** A token bucket that delays a client instead of refusing it: `burst` at once, then `perSecond`. */
 export class Pace {
   readonly #burst: number
   readonly #perSecond: number
@@ -40,7 +40,7 @@ export class Pace {
     this.#left = burst
   }
 
-  /** It has had so much at `now` (milliseconds of a clock that never goes back); returns for how long it has to wait. */
+  /** Spends `cost` at `now` (monotonic milliseconds). Returns how many milliseconds the client must wait. */
   spend(cost: number, now: number): number {
     const refill = this.#at === null ? 0 : ((now - this.#at) / 1000) * this.#perSecond
     this.#at = now

@@ -6,13 +6,13 @@ import type { Recent } from './tail.ts'
 
 const retryMs = 1000
 
-/** A subscriber that may lack a part of the record: all after the position `behind`, or nothing where that is null. */
+/** A subscriber that still needs the record after position `behind`; null if it is up to date. */
 export type Recovering = { readonly socket: Socket; behind: number | null }
 
 /**
- * Tells a recovering subscriber what the record has up to the position `upTo`, page by page and as fast as it reads; then
- * what has been said since, from where on it hears of everything with the others: `behind` is null then. A page that the
- * database fails to give is read again. Rejects with what is no error of the database.
+ * Sends a recovering subscriber the record up to position `upTo`, page by page and as fast as it reads, then the rest
+ * from memory. The subscriber is then live, and `behind` is null. A read that fails in the database is retried; any
+ * other error rejects.
  */
 export async function recover<Item extends { readonly length: number }, Page extends { last: number }>(
   subscriber: Recovering,
@@ -20,12 +20,12 @@ export async function recover<Item extends { readonly length: number }, Page ext
     upTo: number
     tail: Recent<Item>
     isHere: () => boolean
-    /** The page after the position; `last`: how far it goes. */
+    /** Reads the page after a position; its `last` is the position at which it ends. */
     read: (after: number) => Promise<Page>
     sendPage: (page: Page) => void
-    /** Sends the items, from memory; before them what the subscriber must not get twice. */
+    /** Sends the items from memory. It must flush pending broadcasts first, or the subscriber gets them twice. */
     sendTail: (items: Item[]) => void
-    /** It lacks nothing any more, in the same turn. */
+    /** Called in the same turn in which the subscriber has caught up. */
     onLive?: () => void
     onFailedRead: (error: unknown) => void
   },
@@ -45,7 +45,7 @@ export async function recover<Item extends { readonly length: number }, Page ext
       record.sendPage(page)
       subscriber.behind = page.last
     } catch (error) {
-      // What has no code is an error of ours.
+      // An error without a code is a bug, not a database failure.
       if (codeOf(error) === null) throw error
       record.onFailedRead(error)
       await wait(retryMs)

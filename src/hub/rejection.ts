@@ -1,15 +1,15 @@
 /**
- * Answers one command and changes nothing; the connection stays. `text` is what the person reads. `again`: the same
- * command may be sent again, for nothing was wrong with it. `reason`: what it is counted by, without names and numbers of the moment.
+ * The negative answer to one command; nothing changes and the connection stays. `text`: what the person reads. `again`:
+ * the command was valid and may be resent. `reason`: the label for metrics, without variable names or numbers.
  */
 export type Rejection = { type: 'rejection'; text: string; again: boolean; reason: string }
 
-/** A rejection by this text; the others as in `Rejection`. A text that is not always the same needs a `reason`. */
+/** Creates a `Rejection`. A text with variable parts needs a constant `reason`. */
 export function reject(text: string, { again = false, reason = text } = {}): Rejection {
   return { type: 'rejection', text, again, reason }
 }
 
-/** Tells a rejection from what stands in its place where there is none. */
+/** Distinguishes a rejection from a successful result. */
 export function isRejection(value: unknown): value is Rejection {
   return typeof value === 'object' && value !== null && 'type' in value && value.type === 'rejection'
 }

@@ -7,29 +7,29 @@ import { Throttle } from './throttle.ts'
 /** `upTo`: where the record ended before the commit by which they join. */
 type Joining<One> = Greeting & { one: One; upTo: number; arrival: string }
 
-/** What a door says about the listening half of its rooms. */
+/** The rules that a door supplies for the listening half of its rooms. */
 export type ReplicaRules<View, Fact, Audience extends string, Word, One, Item extends Lasting = string> = {
   /** The only way in which a view changes. */
   apply: (view: View, fact: Fact, now: Millis) => void
-  /** In which audiences somebody is; one and the same list for all who are in the same. */
+  /** A subscriber's audiences. Subscribers with equal audiences must get the identical array. */
   audiences: (view: View, one: One) => readonly Audience[]
-  /** Whether somebody is told the record at all; everybody is where a door does not say. Who is not is never behind. */
+  /** Whether a subscriber receives the record; the default is yes. One that does not is never behind. */
   readsRecord?: (one: One) => boolean
   /** Whether the fact changes who is in the room, or in which audience. */
   changesAudience: (fact: Fact) => boolean
-  /** What is told of a fact which the view has already. */
+  /** What to send for a fact that has already been applied to the view. */
   tell: (view: View, fact: Fact, now: Millis) => readonly Telling<Audience, Word, One, Item>[]
-  /** What is told of sums that change often. */
+  /** What to send for totals that change often, such as a poll's tally. */
   sums: (view: View, now: Millis) => readonly Telling<Audience, Word, One, Item>[]
-  /** Where the view says that the record ends. */
+  /** The position at which the record ends, according to the view. */
   newest: (view: View) => number
-  /** After the view was loaded anew: undefined where the subscriber stays, else the word by which it ends, or null for none. */
+  /** After a reload: undefined if the subscriber stays, else its disconnect message, or null to end it silently. */
   dismissal: (view: View, one: One) => Word | null | undefined
-  /** The word for everybody in a room that is no more. */
+  /** The disconnect message for a room that no longer exists. */
   gone: Word
-  /** Whether both look the same to everyone in them, but for their lines. */
+  /** Whether two views look the same to all subscribers, apart from their lines. */
   looksSame: (before: View, view: View) => boolean
-  /** What is told of a view that was loaded anew. */
+  /** What to send after the view was reloaded. */
   reloaded: (before: View, view: View, now: Millis) => readonly Telling<Audience, Word, One, Item>[]
 }
 
@@ -38,33 +38,33 @@ type Page = { frame: Buffer; last: number }
 
 export type ReplicaDeps<One, Item extends Lasting = string> = {
   clock: () => Millis
-  /** For the newest of the record. */
+  /** Keeps the newest part of the record in memory. */
   tail: Recent<Item>
   fannedOut: (milliseconds: number, deliveries: number) => void
-  /** Reads a page of the record for somebody, after a position and up to about another. */
+  /** Reads a page of the record for a subscriber, from `after` to about `upTo`. */
   read: (one: One, after: number, upTo: number) => Promise<Page>
   sendPage: (one: One, page: Page) => void
-  /** Sends what is left, from memory; there may be nothing. */
+  /** Sends the rest from memory; `items` may be empty. */
   sendTail: (one: One, items: readonly Item[]) => void
-  /** A part of the record is told while somebody recovers. */
+  /** Called for each item that is broadcast while the subscriber is still recovering. */
   late?: (one: One, id: number, item: Item) => void
-  /** Somebody has recovered, and hears of everything from here on. */
+  /** Called when a subscriber has recovered and is live. */
   live?: (one: One) => void
   onFailedRead: (one: One, error: unknown) => void
-  /** An error of ours while somebody recovers. */
+  /** Called for an unexpected error during recovery. */
   onError: (error: unknown, one: One) => void
 }
 
-/** Sums are told ten times a second, in a large room so seldom that it takes a thousand frames in one; but each second. */
+/** Interval between totals: 100 ms, longer in a large room to keep to 1000 frames a second, but at most a second. */
 const sumsEveryMs = (subscribers: number): number => Math.min(1000, Math.max(100, subscribers))
-/** A view that is loaded anew and brings nothing new is told at most so often. */
+/** Minimum interval between broadcasts of a reloaded view that has not changed. */
 const tellReloadedEveryMs = 10_000
-/** Those who have not read more than that get what is long beyond it. */
+/** A subscriber with at most this many unsent bytes is allowed extra backlog for a long message. */
 const maxUnread = 1024 * 1024
 
 /**
- * The listening half of a room: its view, and the connections that hear of what becomes of it. The only place that changes
- * the view, and that sends. All of it follows from the facts, which the owner half publishes once they are durable.
+ * The listening half of a room: its view and its subscribers. It is the only place that changes the view and that
+ * sends. Both follow from facts, which the owner half publishes once they are durable.
  */
 export class Replica<
   View,
@@ -78,19 +78,19 @@ export class Replica<
   readonly #deps: ReplicaDeps<One, Item>
   /** By the ids of their sockets. */
   readonly #subscribers = new Map<number, One>()
-  /** Those about whom the owner is yet to decide. */
+  /** Connections whose join the owner has yet to decide. */
   readonly #waiting = new Map<number, One>()
-  /** Those who lack a part of the record. */
+  /** Subscribers that are still catching up on the record. */
   readonly #recovering = new Set<One>()
   readonly #broadcaster: Broadcaster<Audience>
-  /** What tells the newest of something, and has not been flushed. */
+  /** Unflushed entries that a newer one may replace, by `newestOf`. */
   readonly #newest = new Map<string, Entry<Audience>>()
   readonly #tail: Recent<Item>
   readonly #sums: Throttle
   #view: View | null
   #toldReloadedAt = -Infinity
 
-  /** `view`: of a room that need not be loaded. */
+  /** `view`: the initial view, for a room that needs no loading. */
   constructor(
     rules: ReplicaRules<View, Fact, Audience, Word, One, Item>,
     deps: ReplicaDeps<One, Item>,
@@ -114,12 +114,12 @@ export class Replica<
     )
   }
 
-  /** What is known of the room; null before it has been loaded, and where there is none. */
+  /** The room's state; null before it is loaded, or if the room does not exist. */
   get view(): View | null {
     return this.#view
   }
 
-  /** Whether nobody is here, and nobody waits to be. */
+  /** Whether there are no subscribers and no pending joins. */
   get isEmpty(): boolean {
     return this.#subscribers.size === 0 && this.#waiting.size === 0
   }
@@ -128,17 +128,17 @@ export class Replica<
     return this.#subscribers
   }
 
-  /** Somebody wants to join: they are known by the id of their socket when a fact lets them in. */
+  /** Registers a pending join, so that the fact which grants it can refer to the socket's id. */
   expect(one: One): void {
     this.#waiting.set(one.socket.id, one)
   }
 
-  /** Whether the connection is in the room, or waits to be. */
+  /** Whether the connection has joined, or is waiting to. */
   knows(subscriber: number): boolean {
     return this.#subscribers.has(subscriber) || this.#waiting.has(subscriber)
   }
 
-  /** They do not join: gives back who it was, undefined where the owner has decided already. */
+  /** Removes a pending join and returns its connection; undefined if the owner has already decided. */
   forget(subscriber: number): One | undefined {
     const one = this.#waiting.get(subscriber)
     this.#waiting.delete(subscriber)
@@ -146,8 +146,8 @@ export class Replica<
   }
 
   /**
-   * Somebody joins whom no fact has to let in; they lack all after `behind`, or nothing where that is null. `upTo`: how far
-   * the record is to be read for them, before the rest is sent from memory.
+   * Adds a subscriber without waiting for a fact. Unless its `behind` is null it recovers: from the database as far as
+   * `upTo`, then from memory.
    */
   subscribe(one: One, upTo: number): void {
     this.#broadcaster.flush()
@@ -156,7 +156,7 @@ export class Replica<
     if (one.behind !== null) void this.#recover(one, upTo)
   }
 
-  /** Takes facts of one commit, in their order, and tells them. */
+  /** Applies the facts of one commit in order, and announces them. */
   onFacts(facts: readonly Fact[]): void {
     const { apply, tell, changesAudience } = this.#rules
     const joining: Joining<One>[] = []
@@ -165,7 +165,7 @@ export class Replica<
       const view = this.#view
       if (!view) return
       const now = this.#deps.clock()
-      // Frames that are on their way go to those who were here, in the audiences that they were in.
+      // Queued frames go to the subscribers and audiences as they were before this fact.
       if (changesAudience(fact)) this.#broadcaster.flush()
       apply(view, fact, now)
       for (const telling of tell(view, fact, now)) {
@@ -184,8 +184,8 @@ export class Replica<
   }
 
   /**
-   * Takes a view that was loaded, null where there is no such room any more, and tells what may have been missed. `tellsSame`: also,
-   * now and then, where it looks the same.
+   * Replaces the view (null if the room no longer exists) and sends what may have been missed. With `tellsSame` it
+   * occasionally sends an unchanged view too.
    */
   reload(view: View | null, tellsSame = true): void {
     const { newest, dismissal, looksSame, reloaded, gone } = this.#rules
@@ -207,7 +207,7 @@ export class Replica<
       if (before && newest(before) !== newest(view)) this.#miss(view, one, newest(before))
     }
     if (!before) return
-    // Where reading works and writing does not, each command that fails has the view loaded anew.
+    // Throttled: while reads work and writes fail, every command causes a reload.
     const now = this.#deps.clock()
     const isNews = tellsSame && now - this.#toldReloadedAt >= tellReloadedEveryMs
     if (!isNews && looksSame(before, view)) return
@@ -215,7 +215,7 @@ export class Replica<
     this.#send(reloaded(before, view, now))
   }
 
-  /** Takes a subscriber out of the room, and ends it by a word or without one. */
+  /** Removes a subscriber and ends its connection, with the disconnect message `word` or silently. */
   end(subscriber: number, word: Word | null): void {
     const one = this.#subscribers.get(subscriber)
     if (!one) return
@@ -224,18 +224,18 @@ export class Replica<
     one.end(word)
   }
 
-  /** Hands all that is to be told to the sockets now. */
+  /** Writes all queued frames to the sockets now. */
   flush(): void {
     this.#broadcaster.flush()
   }
 
-  /** Tells and flushes what waits for its time. */
+  /** Sends throttled totals at once, and flushes. */
   finish(): void {
     this.#sums.finish()
     this.#broadcaster.flush()
   }
 
-  /** Tells nothing more. Gives back who was here, and who waited. */
+  /** Stops sending. Returns the subscribers and the pending joins. */
   close(): { subscribers: One[]; waiting: One[] } {
     this.#sums.stop()
     const subscribers = Array.from(this.#subscribers.values())
@@ -282,7 +282,7 @@ export class Replica<
 
   #tellAll(told: ToAll<Audience>): void {
     const { to, stock, v1, except, newestOf, lastOf, long } = told
-    // By far the most.
+    // The common case.
     if (!except && newestOf === undefined && !lastOf && long === undefined)
       return this.#broadcaster.send(to, stock, v1)
     if (long !== undefined) this.#makeRoom(to, long)
@@ -297,7 +297,7 @@ export class Replica<
     if (long !== undefined) this.#broadcaster.flush()
   }
 
-  /** Lets so many bytes go by themselves, to those too who read no faster than others. */
+  /** Flushes before a long message, and allows extra backlog for it so that ordinary readers are not cut off. */
   #makeRoom(to: Audience | 'everyone', bytes: number): void {
     this.#broadcaster.flush()
     for (const { socket, audiences } of this.#subscribers.values())
@@ -311,7 +311,7 @@ export class Replica<
     if (late) for (const one of this.#recovering) late(one, id, item)
     this.#tellAll(line)
     if (id > this.#tail.newest) this.#tail.append(id, item)
-    // It has appeared late, among others: memory would tell it in the wrong place.
+    // The line arrived out of order: the tail would replay it in the wrong place.
     else if (this.#view) this.#tail.restart(this.#rules.newest(this.#view))
   }
 
@@ -321,7 +321,7 @@ export class Replica<
     for (const one of this.#subscribers.values()) this.#miss(view, one, after)
   }
 
-  /** Somebody reads what came after the position `after`, unless they read what is older already. */
+  /** Starts a subscriber's recovery from position `after`, unless it is already recovering. */
   #miss(view: View, one: One, after: number): void {
     if (one.behind !== null || this.#rules.readsRecord?.(one) === false) return
     one.behind = after
@@ -333,7 +333,7 @@ export class Replica<
     if (this.#view) one.audiences = this.#rules.audiences(this.#view, one)
   }
 
-  /** Those who were here get what is new in one write; those who join get the lines after all else. */
+  /** Flushes to existing subscribers, then sends each newcomer its greeting, followed by this commit's lines. */
   #join(
     joining: readonly Joining<One>[],
     lines: readonly (Telling<Audience, Word, One, Item> & { type: 'line' })[],
@@ -372,7 +372,7 @@ export class Replica<
         },
         onLive: () => {
           this.#place(one)
-          // What comes in the same turn it gets with the others.
+          // Removed right away: items later in this turn reach it by broadcast.
           this.#recovering.delete(one)
           live?.(one)
         },

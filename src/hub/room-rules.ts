@@ -3,95 +3,95 @@ import type { Portion } from './portion.ts'
 import type { Postponed } from './postponement.ts'
 import type { Millis } from './telling.ts'
 
-/** What is decided about jobs at the front: plain data. */
+/** The decision on jobs at the front of the queue, as plain data. */
 export type Decision<Write, Fact, Answer> = {
-  /** How many jobs it is about. */
+  /** How many jobs it covers. */
   taken: number
-  /** What has to be durable before anything is told; null where nothing has. */
+  /** What must be durable before anything is sent; null if there is nothing to write. */
   write: Write | null
-  /** What is true once that is durable, but for what only the commit knows. */
+  /** The facts that hold once the write is durable, except those that depend on the commit's result. */
   facts: readonly Fact[]
-  /** What those are told who have asked, after the facts. */
+  /** Answers to the jobs' senders, sent after the facts. */
   answers: readonly Answer[]
   /**
-   * What is true even if the database refuses to store it: a connection has ended, the site has changed. Null where
-   * nothing is: then the jobs are rejected.
+   * Facts that hold even if the database refuses the write: a connection has ended, the site has changed. If this is
+   * null, a refused write rejects the jobs.
    */
   regardless: readonly Fact[] | null
 }
 
-/** What is due by itself, and by which names it is put off where the database refuses it. */
+/** Scheduled work that is due, and the names under which it is postponed if the database refuses it. */
 export type Due<Write, Fact, Answer> = { names: readonly string[]; decision: Decision<Write, Fact, Answer> }
 
-/** What a door says about the owner half of its rooms; all of it is pure. */
+/** The rules that a door supplies for the owner half of its rooms. All are pure functions. */
 export type RoomRules<View, Job, Write, Committed, Fact, Answer> = {
   /** How many jobs at the front can share a commit: one at least. */
   batch: (jobs: readonly Job[]) => number
   decide: (view: View, run: readonly Job[], now: Millis) => Decision<Write, Fact, Answer>
-  /** The facts of a decision once it is durable, with what only the commit knows. */
+  /** All facts of a durable decision, including those that depend on the commit's result. */
   facts: (view: View, decision: Decision<Write, Fact, Answer>, committed: Committed | null) => readonly Fact[]
-  /** What is due by itself and not postponed, no more than `portion` gives at once; null where nothing is. */
+  /** Scheduled work that is due and not postponed, limited by `portion`; null if there is none. */
   due: (
     view: View,
     now: Millis,
     postponed: Postponed,
     portion: Pick<Portion, 'of'>,
   ) => Due<Write, Fact, Answer> | null
-  /** When `due` is next to be asked, or null. */
+  /** When to call `due` next; null if nothing is scheduled. */
   nextDue: (view: View, postponed: Postponed) => Millis | null
 }
 
-/** The database no longer is as the view says: the commit was undone, and the view must be loaded anew. */
+/** The database no longer matches the view: the commit was rolled back, and the view must be reloaded. */
 export class Conflict extends Error {}
 
-/** A job was given up, or work that was to go alone: the room has been closed. */
+/** A job or exclusive work was abandoned because the room was closed. */
 export class RoomClosed extends Error {}
 
 export type RoomStore<View, Write, Committed> = {
-  /** Makes all writes fail that were decided on what was loaded before, and loads the room; null where there is none. */
+  /** Fences off writes decided on earlier views, and loads the room; null if it does not exist. */
   load: (before: View | null) => Promise<View | null>
-  /** Writes all or nothing by `retry`. Throws `Conflict`, or what the database says. */
+  /** Writes atomically, using `retry`. Throws `Conflict` or the database's error. */
   commit: (write: Write, view: View, retry: Retry) => Promise<Committed>
 }
 
 /**
- * What follows where it is not known what became of a commit, or where the database no longer is as the view says.
- * `reload`: before the next decision the view is loaded anew; who has asked may ask again. `close`: the room is closed, and
- * its clients come back. `reject`: the view is none of the database's, and the room goes on; who has asked may ask again.
+ * What happens when a commit's outcome is unknown, or the database no longer matches the view. `reload`: the view is
+ * reloaded before the next decision, and senders may retry. `close`: the room is closed, and its clients reconnect.
+ * `reject`: the room goes on, as its view does not mirror the database, and senders may retry.
  */
 export type FailurePolicy = 'reload' | 'close' | 'reject'
 
-/** What a door does and logs of what happens in its rooms. */
+/** Callbacks with which a door reacts to and logs what happens in its rooms. */
 export type RoomHooks<View, Job, Write, Committed, Fact, Answer> = {
-  /** Makes ready, while others have their turn, what is long to tell of these facts; null where nothing is. */
+  /** Prepares long messages for these facts without blocking the event loop; null if there are none. */
   prepare?: (facts: readonly Fact[]) => Promise<void> | null
   answer: (answers: readonly Answer[]) => void
   /** There is no such room. */
   absent: (jobs: readonly Job[]) => void
-  /** The database refused these for good; each hears so. */
+  /** The database refused these jobs for good; their senders must be told. */
   refused: (jobs: readonly Job[], error: unknown) => void
-  /** Nothing of these was done as far as we know; they may be sent again. */
+  /** These jobs were not done, as far as we know; they may be sent again. */
   unavailable: (jobs: readonly Job[], error: unknown) => void
   /** A job is given up without an answer: the room has been closed, or another process owns it. */
   dropped: (jobs: readonly Job[]) => void
   committed: (milliseconds: number, write: Write, committed: Committed) => void
-  /** These are true from now on, and have been told. */
+  /** These facts have been applied and announced. */
   published: (facts: readonly Fact[]) => void
-  /** The database failed; not for a refusal. */
+  /** The database failed. Not called when it merely refuses a write. */
   databaseFailed: (error: unknown) => void
   /** The database refused a write. */
   notStored: (error: unknown) => void
-  /** The view does not hold any more; by the policy `close` the room is to be closed. */
+  /** The view is no longer valid. Under the policy `close` this hook must close the room. */
   invalidated: (error: unknown) => void
   reloaded: (view: View) => void
   /** Another process owns the rooms. */
   fenced: (error: unknown) => void
-  /** Another node owns this room: it is to be closed. */
+  /** Another node owns this room: the hook must close it. */
   moved?: () => void
-  /** These are done, or those who asked have been told why not. */
+  /** These jobs are done, or their senders have been told why not. */
   finished?: (jobs: readonly Job[]) => void
   /** Nothing is under way: the room may be forgotten if nobody is in it. */
   idle: () => void
-  /** An error of ours: the room cannot go on. */
+  /** An unexpected error: the room cannot go on. */
   failed: (error: unknown) => void
 }

@@ -32,19 +32,19 @@ export type RoomDeps<View, Job, Write, Committed, Fact, Answer> = {
   hooks: RoomHooks<View, Job, Write, Committed, Fact, Answer>
   retry: Retry
   clock: () => Millis
-  /** From so many waiting jobs on those are to be refused who can be. */
+  /** Number of queued jobs at which the room is `full`. */
   maxQueued: number
   onUnknown: FailurePolicy
-  /** Whether the replica has a view that is not the database's yet: it is loaded anew before the first decision. */
+  /** Whether the replica's view may be out of date; it is then reloaded before the first decision. */
   isStale?: boolean
 }
 
 const retryMs = 1000
-/** A commit that lasts for more ticks is no delay any more: new commands are refused until it ends. */
+/** After this many ticks a commit counts as stalled: new commands are refused until it ends. */
 const patienceTicks = 5
 const tickMs = 1000
 
-/** Work that is done in order with all jobs, and by itself. It never rejects. */
+/** Exclusive work: it is queued in order with the jobs, but never batched. It never rejects. */
 class Alone {
   readonly work: () => Promise<void>
   readonly dropped: () => void
@@ -56,23 +56,23 @@ class Alone {
 }
 
 /**
- * The owner half of a room: its mailbox, its batches and its timers. The only place that commits. What is decided on the
- * view becomes durable first, then facts for the listening half, then answers. What follows where it is not known what
- * became of a commit is the door's choice (`FailurePolicy`).
+ * The owner half of a room: its mailbox, batches and timers. It is the only place that commits. A decision is first
+ * made durable, then published as facts to the listening half, then answered. The door's `FailurePolicy` says what
+ * happens when a commit's outcome is unknown.
  */
 export class Room<View, Job, Write, Committed, Fact, Answer> {
   readonly #deps: RoomDeps<View, Job, Write, Committed, Fact, Answer>
   readonly #mailbox: Mailbox<Job | Alone>
-  /** A look at what is due, which is taken after all that is done. */
+  /** A queue entry that wakes the room: due work is checked after every entry. */
   readonly #look = new Alone(
     () => this.#loadAhead(),
     () => undefined,
   )
-  /** How much of what is queued goes alone. */
+  /** Number of `Alone` entries in the queue. */
   #alone = 0
   readonly #retry: Retry
   #isInvalidated = false
-  /** How many jobs share a commit, and how much of what is due. */
+  /** The batch sizes for jobs and for due work. */
   readonly #portion = new Portion()
   readonly #duePortion = new Portion()
   readonly #postponement = new Postponement()
@@ -101,12 +101,12 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     return this.#mailbox.size
   }
 
-  /** Whether those should be refused who can be. */
+  /** Whether callers should refuse new jobs. */
   get full(): boolean {
     return this.#mailbox.full
   }
 
-  /** Whether a commit lasts so long that the database cannot be said to be available. */
+  /** Whether a commit is taking so long that the database counts as unavailable. */
   get stalled(): boolean {
     return this.#busyTicks >= patienceTicks
   }
@@ -120,14 +120,14 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     this.#mailbox.push(...jobs)
   }
 
-  /** Looks at what is due. */
+  /** Queues a check for due work. */
   wake(): void {
     this.#pushAlone(this.#look)
   }
 
   /**
-   * Does `work` after all that is queued and before all that comes, and says what it says. Rejects as it does, or with
-   * `RoomClosed` where the room takes no more, or is closed before the work is done.
+   * Runs `work` exclusively, in queue order, and returns its result. Rejects with its error, or with `RoomClosed` if
+   * the room is draining or closes before the work is done.
    */
   alone<Result>(work: () => Promise<Result>): Promise<Result> {
     return new Promise((resolve, reject) => {
@@ -138,7 +138,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     })
   }
 
-  /** For work that goes alone: the view, loaded if it is not there or does not hold; null where there is no such room. */
+  /** Returns the view, loading it if it is missing or invalid; null if there is no such room. Call it within `alone`. */
   async load(): Promise<View | null> {
     const { store, replica, hooks } = this.#deps
     const before = replica.view
@@ -152,7 +152,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     return view
   }
 
-  /** Has facts told that are true already. */
+  /** Publishes facts that are already durable, or need no commit. */
   publish(facts: readonly Fact[]): void {
     const { replica, hooks } = this.#deps
     replica.onFacts(facts)
@@ -166,7 +166,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     this.#deps.replica.finish()
   }
 
-  /** Does nothing more; gives up what is queued or under way. */
+  /** Stops the room, and abandons queued and running jobs. */
   close(): void {
     this.#closed = true
     if (this.#timer) clearTimeout(this.#timer)
@@ -182,15 +182,12 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     this.#mailbox.push(alone)
   }
 
-  /** Whether there is a view, and it can be decided on. */
+  /** Whether there is a valid view to decide on. */
   get #holds(): boolean {
     return !this.#isInvalidated && this.#deps.replica.view !== null
   }
 
-  /**
-   * Does one run, or gives up all that is queued. Whatever becomes of it, it is done: who sent it has been told if it
-   * failed.
-   */
+  /** Processes one batch, or fails all queued jobs. Either way they are consumed: senders are told of a failure. */
   async #consume(jobs: readonly (Job | Alone)[]): Promise<number> {
     // Counted, not measured: while this process is halted (SIGSTOP, a suspended machine) the database waits for us.
     const ticking = setInterval(() => this.#busyTicks++, tickMs)
@@ -206,7 +203,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     return done
   }
 
-  /** `queued` grows while it is being done: what is looked at before and after is taken from it each time. */
+  /** `queued` is the live queue and grows across awaits, so it is read again after a failure. */
   async #doRun(queued: readonly (Job | Alone)[]): Promise<number> {
     const [first] = queued
     if (first instanceof Alone) {
@@ -224,9 +221,9 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
         this.#deps.hooks.finished?.(part.slice(0, done))
         return done
       } catch (error) {
-        // What the database refuses of one must not take the others along.
+        // Split the batch: one refused job must not fail the others.
         if (isRefused(error) && this.#canDecide && this.#portion.refused(part.length)) continue
-        // Where the view cannot be loaded, what is queued would wait for the same, one after the other.
+        // If the view cannot be loaded, fail all queued jobs: each would wait for the same error in turn.
         const given = this.#canDecide ? part : frontOf(queued)
         this.#handleFailure(error, given)
         if (!this.#closed) this.#deps.hooks.finished?.(given)
@@ -240,7 +237,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
       return await this.#perform(run)
     } catch (error) {
       if (!isConflict(error) || this.#deps.onUnknown !== 'reload') throw error
-      // Decided on a view that no longer held: once more, on one that is loaded anew.
+      // The decision was made on a stale view: retry once on a reloaded one.
       this.#invalidate(error)
       return await this.#perform(run)
     }
@@ -287,7 +284,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     return committed
   }
 
-  /** Loads the view, if it does not hold, before somebody waits for it. */
+  /** Reloads an invalid view before a job has to wait for it. */
   async #loadAhead(): Promise<void> {
     try {
       await this.load()
@@ -296,7 +293,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     }
   }
 
-  /** Does what is due by itself. */
+  /** Runs scheduled work that is due. */
   async #doDue(): Promise<void> {
     const { rules, replica, clock, hooks } = this.#deps
     try {
@@ -322,7 +319,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     }
   }
 
-  /** Whether the next decision needs nothing to be loaded before. */
+  /** Whether the next decision can be made without loading the view. */
   get #canDecide(): boolean {
     return this.#deps.onUnknown !== 'reload' || this.#holds
   }
@@ -332,10 +329,10 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     this.#isInvalidated = true
   }
 
-  /** Nothing of `run` was done, as far as we know. */
+  /** Handles an error after which no job of `run` was done, as far as we know. */
   #handleFailure(error: unknown, run: readonly Job[]): void {
     const { hooks, onUnknown } = this.#deps
-    // All that a closed room had has been given up by `close`.
+    // `close` has already dropped the jobs of a closed room.
     const jobs = this.#closed ? [] : run
     if (isRefused(error)) {
       hooks.notStored(error)
@@ -347,14 +344,14 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
       hooks.fenced(error)
       return this.#closed ? undefined : hooks.dropped(jobs)
     }
-    // What has a code comes from the database or from the way to it; all else is an error of ours.
+    // An error with a code comes from the database or the network; any other is a bug.
     if (!isConflict(error) && codeOf(error) === null) throw error
     if (!isConflict(error)) hooks.databaseFailed(error)
     if (onUnknown !== 'reject') this.#invalidate(error)
     if (onUnknown !== 'close') hooks.unavailable(jobs, error)
   }
 
-  /** Another process may have taken over, and this room been closed, while something was on its way. */
+  /** Called after awaits: another process may have taken over, and this room been closed, meanwhile. */
   #checkOpen(): void {
     if (this.#closed) throw new RoomClosed()
   }
@@ -371,7 +368,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
   }
 }
 
-/** The jobs before the next work that goes alone. */
+/** The jobs before the next `Alone` entry. */
 function frontOf<Job>(queued: readonly (Job | Alone)[]): readonly Job[] {
   const end = queued.findIndex((entry) => entry instanceof Alone)
   return queued.slice(0, end === -1 ? queued.length : end) as Job[]

@@ -2,16 +2,16 @@ import { type BusSubscriber, checkTopic, type HeardMessage } from './bus.ts'
 
 type Subscription = { readonly subscriber: BusSubscriber; state: 'new' | 'back' | 'lost' }
 
-/** Who subscribes to which topic of a bus, and what each of them knows of its state. */
+/** The subscribers of each topic of a bus, and the connection state last reported to each. */
 export class Subscriptions {
   readonly #topics = new Map<string, Set<Subscription>>()
 
-  /** Those with a subscriber. */
+  /** The topics that have a subscriber. */
   get topics(): string[] {
     return Array.from(this.#topics.keys())
   }
 
-  /** Returns what ends it. Throws `BusRefusal` as `checkTopic` does. */
+  /** Returns a function that unsubscribes. Throws `BusRefusal` as `checkTopic` does. */
   add(topic: string, subscriber: BusSubscriber): () => void {
     checkTopic(topic)
     const subscription: Subscription = { subscriber, state: 'new' }
@@ -23,13 +23,13 @@ export class Subscriptions {
     }
   }
 
-  /** A message has come: those hear it who have been told that they are not missing any. */
+  /** Delivers a message to the subscribers that have been told `back`. */
   heard(topic: string, message: HeardMessage): void {
     for (const { subscriber, state } of this.#topics.get(topic) ?? [])
       if (state === 'back') subscriber.heard(message)
   }
 
-  /** From now on nothing of the topic is missed. */
+  /** Tells the topic's subscribers that delivery is complete from now on. */
   back(topic: string): void {
     for (const subscription of this.#topics.get(topic) ?? []) {
       if (subscription.state === 'back') continue
@@ -38,7 +38,7 @@ export class Subscriptions {
     }
   }
 
-  /** Everything is missed until `back`. */
+  /** Tells all subscribers that messages are missed until `back`. */
   lost(reason: string): void {
     for (const subscription of Array.from(this.#topics.values()).flatMap((some) => Array.from(some))) {
       if (subscription.state === 'lost') continue
@@ -47,7 +47,7 @@ export class Subscriptions {
     }
   }
 
-  /** Nobody hears of anything any more. */
+  /** Removes all subscriptions. */
   clear(): void {
     for (const some of this.#topics.values()) some.clear()
     this.#topics.clear()

@@ -1,11 +1,11 @@
 import type { Lasting } from './telling.ts'
 
 const maxLength = 512 * 1024
-/** Small ones cost more than their length. */
+/** The count is limited too: small items cost more memory than their length. */
 const maxItems = 10_000
 /**
- * For so long what was said is told from memory: what is deleted or corrected in the database is gone from what others
- * are told soon after.
+ * How long lines are served from memory. It is short, so that deletions and corrections in the database soon take
+ * effect.
  */
 export const servedMs = 5000
 
@@ -20,7 +20,7 @@ export class Tail<Item extends Lasting> {
   #items: { upTo: number; item: Item; at: number }[] = []
   readonly #clock: () => number
   #length = 0
-  /** All that is above it is here. */
+  /** The tail holds every item after this position. */
   #from: number
 
   /** `clock`: milliseconds that never go back. `newest`: where the record ends. */
@@ -29,23 +29,23 @@ export class Tail<Item extends Lasting> {
     this.#from = newest
   }
 
-  /** Where the record ended when it was last told of. */
+  /** The last known end position of the record. */
   get newest(): number {
     return this.#items.at(-1)?.upTo ?? this.#from
   }
 
-  /** Begins anew after the record's newest position. */
+  /** Empties the tail, which continues after position `newest`. */
   restart(newest: number): void {
     this.#items = []
     this.#length = 0
     this.#from = newest
   }
 
-  /** Takes up what comes after all else and ends at the position `upTo`. */
+  /** Appends the newest item, which ends at position `upTo`. */
   append(upTo: number, item: Item): void {
     this.#items.push({ upTo, item, at: this.#clock() })
     this.#length += item.length
-    // Half of it goes, so that this is done rarely.
+    // Drop half at a time, so that this happens rarely.
     if (this.#length > maxLength) this.#drop(() => this.#length > maxLength / 2)
     if (this.#items.length > maxItems) {
       let excess = maxItems / 2
@@ -53,7 +53,7 @@ export class Tail<Item extends Lasting> {
     }
   }
 
-  /** Whether `since(after)` has all of it, in this turn of the event loop. */
+  /** Whether `since(after)` is complete. The answer holds for this turn of the event loop. */
   covers(after: number): boolean {
     const oldest = this.#clock() - servedMs
     this.#drop(({ at }) => at <= oldest)

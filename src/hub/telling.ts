@@ -8,57 +8,54 @@ export type Lasting = { readonly length: number }
 /** Milliseconds of the process's monotonic clock. */
 export type Millis = number
 
-/** A connection in a room. `behind`: the position after which it lacks a part of the record; null if it has all. */
+/** A connection in a room. `behind`: the position after which it still needs the record; null if it is live. */
 export interface Listening<Audience extends string, Word> extends Subscriber<Audience> {
   behind: number | null
-  /** Kept, and not asked for at each frame of each connection: the replica says when they are others. */
+  /** Cached rather than computed for each frame; the replica updates it. */
   audiences: readonly Audience[]
-  /** It is in the room from now on, and in which way: what it has sent so far is looked at. */
+  /** Called when it has joined; `arrival` says how. Frames that it sent earlier are processed now. */
   joined(arrival: string): void
-  /** It is in the room no more. With a word the connection ends for good, else its client comes back. */
+  /** Called when it is removed. With a disconnect message (`word`) that is final; otherwise the client reconnects. */
   end(word: Word | null): void
 }
 
-/** What an audience is told at once. */
+/** A broadcast to an audience. */
 export type ToAll<Audience extends string> = {
   to: Audience | 'everyone'
   stock: Frame
   v1: Frame
-  /** One of them gets something else in its place, or nothing. */
+  /** One subscriber gets another frame instead, or none. */
   except?: { subscriber: number; frame: Buffer | null }
-  /** What it tells the newest of: an older telling of the same in the same turn goes to nobody but its exception. */
+  /** Coalescing key: an earlier broadcast with this key in the same turn is dropped, apart from its exception. */
   newestOf?: string
-  /** What is told as it was, whatever comes later in the same turn. */
+  /** Coalescing keys whose queued broadcasts must be delivered, whatever follows in the same turn. */
   lastOf?: readonly string[]
-  /** So many bytes, which go by themselves: joined with others they would be copied once more. */
+  /** Size in bytes of a long message, which is flushed separately to avoid another copy. */
   long?: number | undefined
 }
 
-/** What a fact has a room's listeners told. A subscriber goes by the id of its socket. */
+/** An instruction to the replica, derived from a fact. A subscriber is identified by its socket's id. */
 export type Telling<Audience extends string, Word, One, Item extends Lasting = string> =
   | ({ type: 'all' } & ToAll<Audience>)
-  /** Null is nothing. */
+  /** A frame for one subscriber; null sends nothing. */
   | { type: 'one'; subscriber: number; stock: Buffer | null; v1: Buffer }
-  /**
-   * A part of the record, which ends at the position `id`, for those who have all that is older; whoever recovers gets it
-   * in its turn.
-   */
+  /** A part of the record that ends at position `id`. Live subscribers get it now, recovering ones when they reach it. */
   | ({ type: 'line'; id: number; item: Item } & ToAll<Audience>)
-  /** It is greeted, and hears of everything from here on, the lines of the same commit first. */
+  /** The subscriber is greeted and receives everything from now on, starting with the lines of this commit. */
   | {
       type: 'join'
       subscriber: number
       arrival: string
       greet: (one: One, tail: Recent<Item>) => Greeting
     }
-  /** Its audiences are others from now on. */
+  /** The subscriber's audiences have changed. */
   | { type: 'audience'; subscriber: number }
   | { type: 'end'; subscriber: number; word: Word | null }
-  /** The sums have changed: they are told now, or `soon` together with what changes within 100 ms, in a large room a second. */
+  /** Totals have changed. They are sent now, or with `soon` throttled to every 100 ms (a second in a large room). */
   | { type: 'sums'; soon: boolean }
-  /** What came after the position `after` is not told: those who have all up to there read it. */
+  /** The record after position `after` was not broadcast: live subscribers must recover it. */
   | { type: 'missed'; after: number }
-  /** The room is no more. */
+  /** The room no longer exists. */
   | { type: 'gone' }
 
 /** What a newcomer is sent first, and from which position on it still has to read. */

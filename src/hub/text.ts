@@ -1,4 +1,4 @@
-/** Whether `text` has at most so many characters, of which some are two units of a string. */
+/** Whether `text` has at most `limit` code points; a surrogate pair counts as one. */
 export const isAtMost = (text: string, limit: number): boolean =>
   text.length <= limit || Array.from(text).length <= limit
 
@@ -20,7 +20,7 @@ export const directionMarks = '[\\u061c\\u200e\\u200f\\u202a-\\u202e\\u2066-\\u2
 const everyDirectionMark = new RegExp(directionMarks, 'g')
 
 /**
- * Without them: so does the system say names, questions and answers. One that has such a mark must not turn around what
- * stands beside it. Letters know their direction by themselves.
+ * Removes direction marks from names, questions and answers in system lines, where they could reverse the neighbouring
+ * text. Letters keep their inherent direction.
  */
 export const withoutDirections = (text: string): string => text.replace(everyDirectionMark, '')

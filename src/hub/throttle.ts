@@ -1,4 +1,4 @@
-/** Calls at most once in a while what tells of something that changes often; the last change is always told. */
+/** Limits how often a frequent change is announced. The last change is always announced. */
 export class Throttle {
   readonly #everyMs: () => number
   readonly #clock: () => number
@@ -6,14 +6,14 @@ export class Throttle {
   #timer: NodeJS.Timeout | null = null
   #toldAt = -Infinity
 
-  /** `everyMs`: so long after a call of `tell` the next one waits. `clock` gives milliseconds. */
+  /** `everyMs`: the minimum interval between calls of `tell`. `clock` gives milliseconds. */
   constructor(everyMs: () => number, clock: () => number, tell: () => void) {
     this.#everyMs = everyMs
     this.#clock = clock
     this.#tell = tell
   }
 
-  /** It has changed. */
+  /** Calls `tell` as soon as the interval allows. */
   soon(): void {
     if (this.#timer) return
     const wait = this.#toldAt + this.#everyMs() - this.#clock()
@@ -21,19 +21,19 @@ export class Throttle {
     else this.#timer = setTimeout(() => this.now(), wait)
   }
 
-  /** Tells it now. */
+  /** Calls `tell` at once. */
   now(): void {
     this.stop()
     this.#toldAt = this.#clock()
     this.#tell()
   }
 
-  /** Tells now what waits, if anything does. */
+  /** Makes the pending call at once, if there is one. */
   finish(): void {
     if (this.#timer) this.now()
   }
 
-  /** What waits is told no more. */
+  /** Cancels the pending call. */
   stop(): void {
     if (this.#timer) clearTimeout(this.#timer)
     this.#timer = null

@@ -28,7 +28,7 @@ async function run(sql: Sql, { meeting, file }: Asked): Promise<Outcome> {
   if (found.state !== 'pending')
     return failed(`meeting ${meeting} has been opened: its agenda is changed on its page`)
   return await sql.begin(async (tx): Promise<Outcome> => {
-    // Whoever serves the meeting writes behind this, and finds the items.
+    // The lock makes the meeting's server write after this transaction, and so find the items.
     await tx`select from plenum.assembly where meeting_id = ${meeting} for update`
     const assembly = await readAssembly(tx, meeting)
     if (!assembly) return failed(`meeting ${meeting} has no rules: "plenum rules" sets them`)

@@ -24,11 +24,11 @@ export type ClientDeps = { ratePerSecond: () => number; clock: () => number; met
 
 /** What a client needs of the room that it is in, or about to join. */
 export type ClientRoom = {
-  /** `id`: under which the client wants an answer. */
+  /** `id`: the command's id, if the client wants an answer. */
   command: (client: Client, command: Command | V1Command | Question, id: string | null) => void
   ended: (client: Client, how: Ending) => void
   joined: (client: Client, arrival: string) => void
-  /** The room has let go of it: by a word, or without one. */
+  /** The room has removed the client, with a disconnect message or silently. */
   dismissed: (client: Client, word: DisconnectWord | null) => void
 }
 
@@ -38,25 +38,25 @@ const tooFast = reject('You are sending too fast', { again: true })
 const notText = reject('Only text frames of UTF-8 are understood')
 
 /**
- * One connection at the meeting door, from the upgrade to its end. What it sends before it has joined waits, and is not
- * looked at if it never does.
+ * One connection at the meeting door, from the upgrade to its end. Frames sent before it has joined are queued, and
+ * never parsed if it does not join.
  */
 export class Client implements SocketHandlers, Listening<Audience, DisconnectWord> {
   readonly socket: Socket
-  /** Whether it only shows the meeting, and nobody attends by it. */
+  /** Whether it is a display that shows the meeting without attending. */
   readonly isScreen: boolean
-  /** Whose key it shows the meeting by, where it does. Never to be shown or logged. */
+  /** The member key that a screen uses; '' for other clients. Never show or log it. */
   readonly screenKey: string
   behind: number | null = null
   audiences: readonly Audience[] = []
   /** How the connection ended; null while it has not. */
   ending: Ending | null = null
   readonly #deps: ClientDeps
-  /** The address of the member's own page, key and all; null where it is not known, or that is the page already. Never to be logged. */
+  /** The address of the member's own page, with the key; null if unknown or not needed. Never log it. */
   readonly #page: string | null
-  /** From the first command on: most people listen. */
+  /** Created with the first command: most people only listen. */
   #rate: RateLimit | null = null
-  /** What came before it has joined, unread; null from then on. */
+  /** Unparsed frames received before joining; null afterwards. */
   #early: (string | null)[] | null = []
   #earlyLength = 0
   #earlyDropped = false
@@ -82,12 +82,12 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     return this.socket.protocol === subprotocol ? 'v1' : 'stock'
   }
 
-  /** Whom it stands for, once the room knows. */
+  /** The client's member id, once a room is assigned. */
   get member(): MemberId {
     return this.#who.member
   }
 
-  /** The highest id of a line that it has. */
+  /** The highest line id that the client had when it connected. */
   get first(): number {
     return this.#who.first
   }
@@ -114,7 +114,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     if (idOfClient(id) !== null) this.socket.write([ackFrame(id, Date.now())])
   }
 
-  /** The room that decides whether it joins, for whom; it hears of the connection's end. */
+  /** Sets the member, and the room that decides on the join and is notified when the connection ends. */
   assign(room: ClientRoom, who: { member: MemberId; first: number }): void {
     this.#room = room
     this.#who = who
@@ -134,20 +134,20 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     if (this.#earlyDropped) this.reply(tooFast, null)
   }
 
-  /** Ends the connection for good, with a word. `utcOffset` (seconds) is that of the record's times. */
+  /** Ends the connection for good, with a disconnect message. `utcOffset` (seconds) is that of the record's times. */
   disconnect(word: DisconnectWord, utcOffset: number): void {
     const [date = '', time = ''] = new Date(Date.now() + utcOffset * 1000).toISOString().split(/[T.]/)
     this.socket.write([disconnectFrame(toldText(word), { date, time })])
     this.close(closeCodeOf(word))
   }
 
-  /** The room lets go of it. */
+  /** Called when the room removes the client. */
   end(word: DisconnectWord | null): void {
     if (this.#room) this.#room.dismissed(this, word)
     else this.close()
   }
 
-  /** Ends the connection without a word: the stock page comes back. Clients of `plenum.v1` get a close frame with `code`. */
+  /** Ends the connection silently, so the stock page reconnects. Clients of `plenum.v1` get a close frame with `code`. */
   close(code: number = closeCodes.forNow): void {
     this.#open = false
     this.#decided()

@@ -16,7 +16,7 @@ import {
   type MemberName,
 } from './operate.ts'
 
-/** Of members that a name may mean. */
+/** Maximum number of members listed for an ambiguous name. */
 const maxCandidates = 20
 const maxId = Number.MAX_SAFE_INTEGER
 

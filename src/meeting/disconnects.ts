@@ -12,7 +12,7 @@ export const disconnects = {
 
 export type DisconnectText = (typeof disconnects)[keyof typeof disconnects]
 
-/** Who is kicked without return is told the same text as others who are kicked, but by a close code of their own. */
+/** A permanent kick has the same text as any other, but its own close code. */
 export const kickedForGood = 'kicked without return' as const
 
 /** Why a connection ends for good. */

@@ -4,13 +4,13 @@ import { readSigner, type Signer } from './minutes/sign.ts'
 export type MeetingConfig = Readonly<{
   graceMs: number
   closeAfterMs: number
-  /** How long before a meeting's time its members may enter; null is at any time. */
+  /** How long before a meeting's time its members may join; null is at any time. */
   joinWindowMs: number | null
   /** Where members reach the pages, without a slash at its end; null where that is not known. */
   publicUrl: string | null
   /** With more people than that a meeting is a crowd. */
   crowd: number
-  /** Who signs minutes; null where nobody does. */
+  /** The key that signs minutes; null if they are not signed. */
   signer: Signer | null
 }>
 

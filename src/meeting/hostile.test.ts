@@ -46,7 +46,7 @@ function carryOut(meeting: Meeting, decision: Pick<MeetingDecision, 'write' | 'f
   for (const fact of factsOf(meeting, decision, committed)) apply(meeting, fact, now)
 }
 
-/** Of those who may do it, as somebody else is refused before anything is looked at. */
+/** Picks an authorized sender: anybody else is refused before the command is examined. */
 function whoMay(command: Command | V1Command, random: Random): number {
   if (command.type !== 'ballot') return random.pick(users)
   const asked = command.command

@@ -18,7 +18,7 @@ import { writeTogether } from './store/together.ts'
 
 export type HubDeps = {
   sql: Sql
-  /** Makes another for whoever does one transaction after the other. */
+  /** Creates a separate `Retry` for a caller that runs transactions in sequence. */
   retrier: () => Retry
   clock: () => number
   log: Log
@@ -171,7 +171,7 @@ export class MeetingHub {
     let queuedCommands = 0
     for (const { view, queued, isOwner } of this.#rooms.values()) {
       queuedCommands += queued
-      // Of several nodes one counts them.
+      // With several nodes only the owner counts a meeting.
       if (!view || !isOwner) continue
       meetings[view.state]++
       for (const { presence } of view.attendees.values()) people[presence.type]++
@@ -186,7 +186,7 @@ export class MeetingHub {
     this.close(closeCodes.stopping)
   }
 
-  /** Ends all connections without a word: the stock page comes back, to whoever serves the meetings then. */
+  /** Ends all connections silently: the stock page reconnects to the process that serves the meetings next. */
   close(code: number = closeCodes.forNow): void {
     this.#closed = true
     this.#joins.close()

@@ -109,8 +109,8 @@ export class JoinQueue {
   }
 
   /**
-   * Has them join. Who asks for the same meeting meanwhile, and for as long again, comes next, all together: a thousand
-   * who come at once are a few runs, for each of which everybody is told who has come.
+   * Joins a batch. Requests for the same meeting that arrive meanwhile, and for as long again, form the next batch: a
+   * thousand simultaneous joins then need only a few announcements.
    */
   #join(meeting: number, joining: readonly Joining[]): void {
     const begun = this.#deps.clock()

@@ -24,7 +24,7 @@ export type ListedMeeting = {
   id: number
   name: string
   state: MeetingState
-  /** Of the database session's time zone, as YYYY-MM-DD HH:MM. */
+  /** The meeting's time as YYYY-MM-DD HH:MM, in the database session's time zone. */
   at: string
   people: { id: MemberId; name: string; admin: boolean }[]
 }
@@ -32,7 +32,7 @@ export type ListedMeeting = {
 /** How many meetings that are over are listed. */
 const closedListed = 10
 
-/** The meetings on the web that are not over, and the newest of those that are, each with who is in it. */
+/** Lists unfinished web meetings and the most recent finished ones, each with its attendees. */
 export async function listMeetings(sql: Sql): Promise<ListedMeeting[]> {
   const rows = await sql<
     { id: number; name: string; state: number; at: string; people: ListedMeeting['people'] | null }[]
@@ -67,8 +67,8 @@ export async function findMeeting(
 }
 
 /**
- * Those who may be meant by `member` among the members who have a key of the meeting, or are banned from it: who has that
- * id, else whose whole name it is (whatever its capitals), else in whose name all of its words are.
+ * Finds `member` among those who have a key to the meeting or are banned from it: by id, else by full name (ignoring
+ * case), else by names that contain all of its words.
  */
 export async function findMembers(sql: Sql, meeting: number, member: MemberName): Promise<Candidate[]> {
   const rows = await sql<Candidate[]>`
@@ -100,7 +100,7 @@ function wordsOf(name: string): string[] {
     .filter((word) => word !== '')
 }
 
-/** Lets a member who was kicked without return enter again. False where there was no such ban. */
+/** Lifts the ban of a member who was kicked without return. False if there was no such ban. */
 export async function deleteBan(sql: Sql, meeting: number, member: MemberId): Promise<boolean> {
   return await sql.begin(async (tx) => {
     const { count } = await tx`
@@ -128,7 +128,7 @@ export async function insertOperatorsBan(sql: Sql, meeting: number, member: Memb
   })
 }
 
-/** Lets a member enter a meeting that has begun without them: their entry is decided by this, each time anew. */
+/** Allows a member to join a meeting that began without them. The permission is checked at each join. */
 export async function allowEntry(sql: Sql, meeting: number, member: MemberId): Promise<void> {
   await setAllowRejoin(sql, meeting, [member], true)
 }

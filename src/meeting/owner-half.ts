@@ -102,8 +102,8 @@ function lost(view: Meeting, node: number, isGone: (subscriber: number) => boole
 }
 
 /**
- * Has those join again who are here, and are away for the owner, and has it know of those who are gone; who is connected elsewhere
- * by now is ended here.
+ * Reconciles this node's clients with the owner's view: rejoins those that it takes for away, reports those that are
+ * gone, and ends those that have since connected elsewhere.
  */
 export function missing(
   view: Meeting,
@@ -121,7 +121,7 @@ export function missing(
   return [...here, ...lost(view, node, (subscriber) => !replica.knows(subscriber))]
 }
 
-/** Who is in the meeting, and by which connection: those of this node, and those of others. */
+/** The connection of each connected attendee, on this node or another. */
 export function connected(
   { subscribers }: Pick<MeetingReplica, 'subscribers'>,
   view: Meeting | null,

@@ -73,7 +73,7 @@ export class Poller {
     this.#timer = setTimeout(() => void this.#look().then(() => this.#goOn()), wait)
   }
 
-  /** Does what nobody waits for who comes in. */
+  /** Does the background work that joining clients need not wait for. */
   async #goOn(): Promise<void> {
     try {
       if (!this.#closed && !this.failing) {
@@ -98,7 +98,7 @@ export class Poller {
       onZone(zone)
       for (const report of reports) {
         const about = asked.get(report.id)
-        // Another room has taken its place meanwhile, which counts its revisions anew: of who is in there it says nothing.
+        // A room that was replaced meanwhile counts revisions afresh, so the report does not apply to it.
         if (!about || rooms().get(report.id) !== about.room) continue
         if (report.site !== undefined) about.room.followSite(report, about.revision)
       }
@@ -118,7 +118,7 @@ export class Poller {
     }
     // What cannot be read of one meeting must not keep the others from being followed.
     await doInPortions(watched, look, ({ id }, error) => this.#notFollowed(id, error))
-    // Of none of them: which others go on is asked for all the same.
+    // Even without a result for any room, ask which other meetings are in progress.
     if (looks.length === 0) await look([])
     return { ...(looks.at(-1) as SiteLook), reports: looks.flatMap(({ reports }) => reports) }
   }

@@ -346,7 +346,7 @@ test('vote: what cannot be an answer is passed on as none, for that is said only
   for (const question of [undefined, null, 7, ['Q'], {}])
     assert.deepEqual(asked({ type: 'vote', question, vote: 0 }), 'Invalid or no question')
   assert.deepEqual(vote(0, ''), { ...voting(0), question: '' })
-  // Only newer clients say for which poll it is.
+  // Only v1 clients say for which poll it is.
   assert.deepEqual(asked({ type: 'vote', question: 'Q', vote: 0, poll: 'x' }), voting(0))
 })
 

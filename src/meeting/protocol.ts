@@ -24,7 +24,7 @@ import { isReserved } from './rules/marks.ts'
 import { choicesIn, foldText, type Poll, type PollDraft, type PollResult, tally } from './rules/poll.ts'
 import { type Meeting, type Person, rememberedMs } from './rules/view.ts'
 
-/** The subprotocol for newer clients (docs/protocol.md, plenum.v1). */
+/** The subprotocol of the v1 format (docs/protocol.md, plenum.v1). */
 export const subprotocol = 'plenum.v1'
 
 const maxMessage = 10_000
@@ -47,11 +47,11 @@ const Message = v.object({
 
 const Vote = v.object({
   question: v.string('Invalid or no question'),
-  // What is no number at all is an invalid vote too, but only once there is a poll and the question is the right one.
+  // A non-number becomes null: it is reported as an invalid vote only after poll and question are checked.
   vote: v.fallback(v.nullable(v.pipe(v.number(), v.safeInteger())), null),
 })
 
-/** Of newer clients, which can mark several names in an election. */
+/** A vote in the v1 format, which can mark several names in an election. */
 const V1Vote = v.object({
   ...Vote.entries,
   vote: v.fallback(
@@ -73,12 +73,12 @@ const CommandId = v.object({
   id: v.optional(v.nullable(v.pipe(v.string('Invalid id'), v.regex(/^[\w-]{1,64}$/, 'Invalid id'))), null),
 })
 
-/** Begins ids that nodes give to commands whose clients have given none: in those of clients it cannot be. */
+/** Prefix of the ids that nodes give to commands without one. Clients' ids cannot contain it. */
 const nodesMark = '~'
 
 export const idOfNode = (name: string): string => `${nodesMark}${name}`
 
-/** The id under which a client wants to hear of its command; null where it has given none. */
+/** The id that the client gave its command; null if it gave none. */
 export const idOfClient = (id: string | null): string | null => (id?.startsWith(nodesMark) ? null : id)
 
 const pollFields = (minAnswers: number, maxAnswers: number) =>
@@ -89,7 +89,7 @@ const pollFields = (minAnswers: number, maxAnswers: number) =>
       atMost(maxQuestion, `Question too long, at most ${maxQuestion} characters`),
     ),
     answers: v.pipe(
-      // First: thousands of them would each be looked at.
+      // Check the length first, to avoid validating thousands of answers.
       v.array(v.unknown(), 'Invalid or no answers'),
       v.maxLength(maxAnswers, `Too many answers, at most ${maxAnswers}`),
       v.array(
@@ -130,8 +130,8 @@ const PresentFields = v.object({
 })
 
 /**
- * What changes nothing, and is answered to the one who asks: who has a key and is not here; who is here and has `search` in their name,
- * but for the first `skip` of them; whom of an assembly a chair can name.
+ * A read-only query, answered to its sender only: for absent key holders; for attendees with `search` in their name,
+ * skipping the first `skip`; or for the members whom an assembly's chair can name.
  */
 export type Question =
   | { type: 'askAbsent' }
@@ -141,12 +141,12 @@ export type Question =
 export const isQuestion = (command: { type: string }): command is Question =>
   command.type === 'askAbsent' || command.type === 'askPresent' || command.type === 'askMembers'
 
-/** What one frame asks for: a command, or why it is none; null: to be ignored. `id` is the client's, to be answered. */
+/** A parsed frame: a command, a rejection, or null to ignore it. `id` is the client's id for the answer. */
 export type Request = { id: string | null; command: Command | V1Command | Question | Rejection | null }
 
 /**
- * Parses one text frame of a member (meeting door spec, What the client may say). What is wrong in an admin's command
- * stands inside it, so that others are told first that they may not. `isV1`: whether the client speaks `plenum.v1`.
+ * Parses one text frame of a member (meeting door spec, What the client may say). An invalid admin command carries its
+ * rejection inside, so that permission is checked first. `isV1`: whether the client speaks `plenum.v1`.
  */
 export function parseRequest(text: string, isV1: boolean): Request {
   const json = parseObject(text)
@@ -208,18 +208,18 @@ function parseCommand(
 const parsePoll = (json: object, isElection = false): PollDraft | Rejection =>
   readFields(isElection ? ElectionFields : PollFields, json)
 
-/** What clients are told of one thing. */
+/** Encodes one event for clients. */
 export const eventFrame = (type: string, data: unknown): Buffer => textFrame(JSON.stringify({ type, data }))
 const person = ({ id, name, color }: Person): Person => ({ name, color, id })
 
-/** Somebody who is here, with whom they speak for. */
+/** An attendee, with the name of their proxy if they have one. */
 type Represented = Person & { proxyName: string | null }
 
-/** For `plenum.v1`: `proxy` is by whom a member is represented, and is left out where they are here by themselves. */
+/** For `plenum.v1`: `proxy` names the member's representative, and is left out if they attend in person. */
 const represented = (one: Represented): Person & { proxy?: string } =>
   one.proxyName === null ? person(one) : { ...person(one), proxy: one.proxyName }
 
-/** A frame in both formats, which is one and the same where nobody is represented. */
+/** A frame in both formats; they share one buffer if nobody is represented. */
 export type BothFormats = Readonly<{ stock: Buffer; v1: Buffer }>
 
 export function addUserFrame(one: Represented): BothFormats {
@@ -250,13 +250,13 @@ export function usersFrame(people: readonly Represented[]): BothFormats {
   return { stock, v1: isAlone ? stock : eventFrame('users', { users: people.map(represented) }) }
 }
 
-/** For those who see how many are in, and not all of them by name: screens, and members of a crowd. */
+/** The number of attendees, for clients without the full list: screens, and members of a crowd. */
 export const hereFrame = ({ attendees }: Meeting): Buffer => eventFrame('here', { count: attendees.size })
 
 /** Those who have a key for a meeting and are not in it. `people`: the first of them by name. */
 export type Absent = { count: number; people: { id: number; name: string }[] }
 
-/** Those who are in, and were asked for. `count`: how many there are; `people`: some of them by name. */
+/** The attendees that match a search. `count`: how many match; `people`: some of them by name. */
 export type Present = { count: number; people: (Person & { proxy?: string })[] }
 
 export const presentFrame = (present: Present): Buffer => eventFrame('present', present)
@@ -268,7 +268,7 @@ export function statusFrame(meeting: Meeting): Buffer {
   return eventFrame('status', { isopen: meeting.state === 'open', isfinished: meeting.state === 'finished' })
 }
 
-/** What of a meeting clients of `plenum.v1` are told, at entry and when it changes. */
+/** The meeting's data for clients of `plenum.v1`, sent on joining and when it changes. */
 function meetingData({ id, name, state, attendees }: Meeting): object {
   const admins = Array.from(attendees.values()).flatMap(({ admin, id }) => (admin ? [id] : []))
   return { id, name, state, admins }
@@ -276,11 +276,11 @@ function meetingData({ id, name, state, attendees }: Meeting): object {
 
 export const meetingFrame = (meeting: Meeting): Buffer => eventFrame('meeting', meetingData(meeting))
 
-/** How somebody has voted; not how somebody else has voted for them, who may do so in a hidden vote. */
+/** The vote that a member cast in person. One cast for them is withheld, because the vote may be hidden. */
 const ownVote = (poll: Poll | null, member: MemberId): Choice | undefined =>
   poll?.assembly?.casters.has(member) ? undefined : poll?.votes.get(member)
 
-/** The first frame of a client of `plenum.v1`, null for a screen; `now` is the wall clock's, in milliseconds. */
+/** The first frame for a client of `plenum.v1`. `member` is null for a screen; `now` is wall-clock milliseconds. */
 export function welcomeFrame(
   meeting: Meeting,
   member: MemberId | null,
@@ -327,7 +327,7 @@ export function pollFrame(
   if (!poll) return noPollFrame
   const { id, question, answers, assembly } = poll
   const voted = audience === 'admins' ? [...poll.votes.keys()] : null
-  // The stock page cannot vote secretly, nor for several: it has one answer, which is refused with the way to the other page.
+  // The stock page cannot vote secretly or in elections: it gets one answer, whose rejection points to our page.
   if (!times && (assembly?.secret || assembly?.election))
     return eventFrame('poll', {
       question,
@@ -347,7 +347,7 @@ export const pollEndFrame = (result: PollResult): Buffer => eventFrame('pollend'
 
 export const noPollFrame = eventFrame('poll', null)
 
-/** What clients of `plenum.v1` are told of an assembly besides. */
+/** The additional frames of an assembly, for clients of `plenum.v1`. */
 export const assemblyFrame = (data: AssemblyData): Buffer => eventFrame('assembly', data)
 export const mandatesFrame = (data: MandatesData): Buffer => eventFrame('mandates', data)
 export const paperFrame = (data: PaperData): Buffer => eventFrame('paper', data)

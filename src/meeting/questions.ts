@@ -15,7 +15,7 @@ import {
 import { busy, notPermitted, unavailable } from './rejections.ts'
 import type { Meeting } from './rules/view.ts'
 
-/** What the database says of who is in a meeting, and who is not. */
+/** Database queries for a meeting's present and absent members. */
 type People = {
   absent: () => Promise<Absent>
   present: (search: string, skip: number) => Promise<Present>

@@ -355,7 +355,7 @@ export class MeetingRoom implements ClientRoom {
   async #readPage(after: number, upTo: number, isWhole: boolean): Promise<Page> {
     const { sql, pages, retryReading } = this.#deps
     const end = after < upTo ? upTo : (this.view?.lastLine.id ?? upTo)
-    // Whoever loads the meeting anew may find another record, after a failover for example.
+    // The key includes the generation: a reload may find a different record, for example after a failover.
     const page = await pages.get(`${this.id} ${this.#store.generation} ${after} ${isWhole}`, async () => {
       const { json, last, full } = await retryReading(() =>
         readPage(sql, this.id, after, end, isWhole ? null : aboutOne),

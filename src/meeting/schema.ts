@@ -54,9 +54,9 @@ const migrations: Migrations = {
     cast_at timestamptz not null default now(),
     primary key (poll_id, member_id)
   )`,
-  // A write whose connection is lost may still wait in the database, or not even have been read there. Whoever reads the
-  // meeting anew waits for the former here, and the latter names a reading that is not the last one any more. That is
-  // kept among the leases, so that a role which does not own the schema needs no right that it did not need before.
+  // A write whose connection is lost may still be waiting in the database, or not have been read yet. A reload of the
+  // meeting waits here for the former; the latter fails because its generation (`reading`) is outdated. Generations are
+  // kept in the lease table, so that a role which does not own the schema needs no new right.
   2: `
   create function plenum.fence(expected bigint, meeting integer, reading bigint) returns boolean
   language plpgsql volatile as $$

@@ -4,7 +4,7 @@ import { type DisconnectWord, disconnects, kickedForGood } from './disconnects.t
 import { type Credential, screenRefusal } from './rules/attendance.ts'
 import type { Meeting } from './rules/view.ts'
 
-/** Of each member: one for the hall, and some for other rooms. */
+/** Maximum number of screens per member: one for the hall, and some for other rooms. */
 const maxScreens = 4
 
 /** The screens that show a meeting by the key of somebody, who need not be in it. */

@@ -54,7 +54,7 @@ test('an old meeting is read without a look at the lines of those that came afte
   await sql`analyze membership_meetingmessagelog`
   const { rows, lastId } = await sql.begin(async (tx) => {
     const stored = await readMeeting(tx, old)
-    // Of this transaction, what was taken from the table and from its indexes.
+    // The rows that this transaction has read from the table and its indexes.
     const [read] = await tx<{ rows: number }[]>`
       select sum(pg_stat_get_xact_tuples_returned(c.oid))::int as rows from pg_class c
       where c.oid = 'membership_meetingmessagelog'::regclass
@@ -97,7 +97,7 @@ test('the ids of commands are forgotten at the beginning and every hour, of meet
       assert.ok(performance.now() < end, 'not within 20 s')
   }
   await poller.ready
-  // Who comes in does not wait for it; the next look does.
+  // A join does not wait for it; the next poll does.
   await until(() => looks > 1)
   assert.deepEqual(await ids(), ['young'])
   await add('61 minutes', 'old')
@@ -276,7 +276,7 @@ suite('what a trigger of the site leaves out without an error', () => {
     ] satisfies Partial<Write>[])
       await assert.rejects(write({ lines, ...what }), Conflict, JSON.stringify(what))
     assert.deepEqual(await picture(), before)
-    // Who was banned, or has gone, is so.
+    // Banning or departing a second time is no error.
     await insertOperatorsBan(sql, meeting, 1)
     await write({ lines, ban: { member: 1, by: 2 }, depart: [3] })
     assert.ok(opened)

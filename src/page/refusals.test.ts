@@ -35,7 +35,7 @@ function argumentsOf(source: string, callee: string): { texts: string[]; others:
   return { texts, others }
 }
 
-/** Of the literals of a source those that are sentences. */
+/** The string literals of a source file that are sentences. */
 const sentencesOf = (source: string): string[] =>
   Array.from(source.matchAll(new RegExp(literal, 'g')), ([, plain, template]) => plain ?? template ?? '')
     .filter((text) => /^[A-Z][a-z]+ [^<>]+$/.test(text))

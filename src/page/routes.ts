@@ -16,7 +16,7 @@ declare const PLENUM_PAGES: Readonly<Record<string, BuiltPage>>
 /** By the folders of `client/` that have a module for applications. */
 declare const PLENUM_MODULES: Readonly<Record<string, { script: string; types: string }>>
 
-/** The same Brotli of what pages load once they need it, by the names of the files, which have the hash of what is in them. */
+/** The lazily loaded parts of pages, in Brotli like the pages, by file name. Each name contains a content hash. */
 declare const PLENUM_PARTS: Readonly<Record<string, string>>
 
 /**
@@ -140,7 +140,7 @@ function openText(brotli: string): Text {
 const gzipped = (plain: () => Promise<Bytes>): (() => Promise<Bytes>) =>
   keep(async () => Uint8Array.from(await compress.gzip(await plain(), { level: 9 })))
 
-/** Has it made once, beside the event loop; where that fails, whoever asks next tries again. */
+/** Memoizes an asynchronous result; after a failure the next call tries again. */
 function keep<T>(make: () => Promise<T>): () => Promise<T> {
   let kept: Promise<T> | null = null
   return function ask() {

@@ -10,16 +10,16 @@ import { isName, nameLimits } from './protocol.ts'
 import { type Cutoff, findCutoffs, findSessions, type Session } from './store/sessions.ts'
 import type { Key } from './store/store.ts'
 
-/** Who somebody is by their credential, and what it allows them. */
+/** The identity and the rights that a credential gives. */
 export type Identity = Key &
   Readonly<{
     /** Whether the page has proved to be of the application's own origin. */
     domestic: boolean
-    /** Whom they may watch, and have links with: names, of which * at the end is any. */
+    /** The names that they may watch, and link with; a trailing * is a wildcard. */
     watch: readonly string[]
     links: readonly string[]
     leftMs: number
-    /** Of which session; null where it is a JWT. */
+    /** The session's id; null for a JWT. */
     session: number | null
     /** When the JWT was issued, in seconds since 1970; 0 where it does not say. */
     issuedAt: number
@@ -57,7 +57,7 @@ export class Access {
     return new Access(sql, options, await verifierOf(options.tokenKey, options.audience, clock, log))
   }
 
-  /** Null for whom no credential lets in. Rejects as the database does, and with `KeyUnknown`. */
+  /** Returns null without a valid credential. Rejects with the database's error, or with `KeyUnknown`. */
   async identify(
     { client, domestic, ...hello }: Hello,
     { session, ...visit }: Visit,

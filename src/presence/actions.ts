@@ -62,7 +62,7 @@ export function addressBelow(
   // Some servers take what is encoded for a slash, and others leave out what comes behind a semicolon.
   if (!path.startsWith('/') || /[\\?#]|%2f|%5c|%00|(?:\.|%2e){2};/i.test(path)) return null
   const root = new URL(base)
-  // Of two with the same name some servers take the last.
+  // If a parameter repeats, some servers take the last value.
   if (Object.keys(query).some((name) => root.searchParams.has(name))) return null
   const folder = root.pathname.replace(/\/*$/, '/')
   const target = new URL(root.origin)

@@ -7,8 +7,8 @@ import type { Key } from './store/store.ts'
 /** Connections of one person at this process: one page in a loop must not take all that there are. */
 const maxOfUser = 50
 /**
- * Who comes and goes is written each time, and told to the application. Somebody may open all their tabs at once, and again; then so
- * often a second, if there is a limit (`-rate`).
+ * Rate limit of one person's arrivals, if `-rate` is set: each is written and reported to the application. The burst
+ * lets them open all their tabs twice.
  */
 const rate = { burst: 100, perSecond: 1 }
 const maxRemembered = 10_000

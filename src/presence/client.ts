@@ -13,7 +13,7 @@ export type ClientCommand = Exclude<Command, Hello | { type: 'leave' } | { type:
 
 /** What a connection needs of the hub. */
 export type ClientHub = Readonly<{
-  /** Lets it in by `welcome`, or ends it. None of these throws. */
+  /** Joins the client with a `welcome`, or ends it. None of these throws. */
   join: (client: Client, hello: Hello) => void
   command: (client: Client, endpoint: Endpoint, id: string | null, command: ClientCommand) => void
   left: (client: Client, endpoint: Endpoint | null, why: Why) => void
@@ -40,19 +40,19 @@ export class Client implements PresenceClient, Watcher {
   readonly socket: Socket
   readonly wire: Wire
   readonly visit: Visit
-  /** Whom it watches. */
+  /** The users that this client watches. */
   readonly watched = new Set<string>()
   readonly #deps: ClientDeps
   readonly #rate: RateLimit
   #signalRate: RateLimit | null = null
   #endpoint: Endpoint | null = null
-  /** What came before it was let in; null from then on. */
+  /** Requests received before joining; null afterwards. */
   #early: Request[] | null = []
   #earlyLength = 0
   #greeted = false
   #timer: NodeJS.Timeout | null
   #open = true
-  /** Who has come and gone since that was last told. */
+  /** Changes of online state that have not been sent yet, by user. */
   readonly #changes = new Map<string, boolean>()
   #changedAt = 0
 
@@ -62,7 +62,7 @@ export class Client implements PresenceClient, Watcher {
     this.visit = visit
     this.#deps = deps
     this.#rate = new RateLimit(burst, deps.ratePerSecond)
-    // Whoever has said it and waits for a slow database is to come again.
+    // A client that has said hello is only waiting for a slow database, and should reconnect.
     this.#timer = setTimeout(() => (this.#greeted ? this.cut() : this.end('unreadable')), helloWithinMs)
   }
 

@@ -9,7 +9,7 @@ import { presenceSchema } from './schema.ts'
 import { PresenceService } from './service.ts'
 import { socketIoPath } from './socketio/routes.ts'
 
-/** Who is there, events to them, and links between their browsers. */
+/** The presence door: online state, events to users, and links between their browsers. */
 export const presenceDoor = {
   name: 'presence',
   title: 'presence',

@@ -12,10 +12,10 @@ const maxKept = 256
 const maxKeptBytes = 256 * 1024
 const maxMissed = 256
 
-/** Who reads slowly is not to lose their connection by what others say, of which each piece may be long. */
+/** Limit of unread signals, so that others cannot get a slow reader cut off by sending long ones. */
 const maxUnreadSignals = 256 * 1024
 
-/** Ids of connections name their node, so that whoever knows one can reach it. */
+/** A connection's id contains its node's number, so that the id is enough to route to it. */
 const nodeBytes = 4
 const sidBytes = 21
 
@@ -71,7 +71,7 @@ export class Endpoint {
   /** Its place among all connections, from the oldest on; null until that is known. */
   number: number | null = null
   readonly links = new Map<string, Link>()
-  /** Of links whose other side has too many connections: the number of the oldest one to which it is introduced. */
+  /** For each link whose other side has too many connections: the number of the oldest one that it is introduced to. */
   readonly crowds = new Map<string, number>()
   /** What it was called at a node that is no more. */
   former: string | null = null
@@ -112,7 +112,7 @@ export class Endpoint {
     else if (this.#missed.length < maxMissed) this.#missed.push(telling)
   }
 
-  /** The same for a signal, which is `length` long. Returns whether it can take that now. */
+  /** Like `say`, for a signal of size `length`. Returns whether there was room for it. */
   hear(telling: Telling, length: number): boolean {
     const waiting = this.client ? this.client.socket.unsentBytes : this.#missedLength
     if (waiting + length > maxUnreadSignals) return false
@@ -188,7 +188,7 @@ export class Endpoint {
   }
 }
 
-/** Whom something is for: all connections of a person, of one of their devices, or one. */
+/** A recipient: all connections of a person, those of one device, or a single one. */
 export type Target = Readonly<{ user: string; client?: string | undefined; sid?: string | undefined }>
 
 /** The endpoints of a process. */

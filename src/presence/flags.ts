@@ -26,13 +26,13 @@ export type TokenKey =
   | Readonly<{ type: 'published'; url: string }>
 
 export type PresenceConfig = Readonly<{
-  /** Of whose credential names none. */
+  /** The domain for credentials that name none. */
   domain: string
   graceMs: number
   pingMs: number
   /** The name of the session's cookie. */
   cookie: string
-  /** Whether pages are let in that do not prove to be of the session's own origin. */
+  /** Whether to accept pages that do not prove to be of the session's own origin. */
   foreign: boolean
   /** Null where no JWTs are taken. */
   tokenKey: TokenKey | null
@@ -248,7 +248,7 @@ function readHooks(values: Values<typeof flags>): Pick<PresenceConfig, 'hooks' |
     actions: values['presence-actions'],
   }
   const hookSecret = values['presence-webhook-secret']
-  // Else whoever reaches the application could speak for anybody.
+  // Without a secret, anybody who reaches the application could forge these calls.
   if (hookSecret === '' && Object.values(hooks).some((url) => url !== null))
     throw new UsageError(
       `-presence-webhook-secret takes ${flags['presence-webhook-secret'].takes}: calls to the application are signed by it`,

@@ -38,7 +38,7 @@ export class Hooks {
     return text
   }
 
-  /** The same for who is asked something. Gives the answer, parsed, and null for an empty one. */
+  /** Like `tell`, but returns the parsed answer, or null for an empty one. */
   async ask(hook: string, url: string, value: object, withinMs: number): Promise<unknown> {
     const text = await this.tell(hook, url, value, withinMs)
     if (text === '') return null
@@ -50,8 +50,8 @@ export class Hooks {
   }
 
   /**
-   * Calls with a signature of `signed`, whatever the answer is. Who has to wait for others waits `withinMs` in all. Throws `CallFailed`,
-   * after a line in the log.
+   * Makes a call with a signature of `signed`, and accepts any status. `withinMs` includes time spent queued. Logs a
+   * failure and throws `CallFailed`.
    */
   async call(
     hook: string,

@@ -33,9 +33,9 @@ import type { Key, Why } from './store/store.ts'
 import { Upkeep } from './upkeep.ts'
 import type { Watchers } from './watchers.ts'
 
-/** Of who was put out while their connection was lost: so long, and so many, are told when they come back. */
+/** How long (ms) and how many clients kicked while disconnected are remembered, to be told when they return. */
 const expelled = { ttl: 600_000, max: 10_000 }
-/** Who comes waits so long at most for what the application has to say to them. */
+/** How long a joining client waits for the application's greeting. */
 const greetWithinMs = 2000
 
 export type PresenceHubDeps = Readonly<{
@@ -119,7 +119,7 @@ export class PresenceHub {
     return found.size
   }
 
-  /** Ends all connections; who was here has some time to come back, here or elsewhere. */
+  /** Ends all connections. Clients have a grace time to reconnect, here or elsewhere. */
   close(): void {
     if (this.#closed) return
     this.#closed = true
@@ -139,7 +139,7 @@ export class PresenceHub {
     try {
       identity = await this.#deps.access.identify(hello, client.visit)
     } catch (error) {
-      // Whoever is refused stays away for good.
+      // Do not refuse on a temporary failure: a refused client never retries.
       if (!(error instanceof KeyUnknown)) return this.#unavailable(client, error)
       this.#deps.node.metrics.counted('presence_refused', { reason: 'keys' })
       return client.cut()
@@ -357,7 +357,7 @@ export class PresenceHub {
     if (!endpoint.isIn) endpoint.expelled = reason
     else if (endpoint.client) endpoint.client.end(reason)
     else {
-      // Who was logged out may have logged in anew.
+      // Only kicks are remembered: a user who was logged out may have logged in again.
       if (reason === 'kicked') this.#expelled.set(endpoint.resumeKey, reason)
       this.#remove(endpoint, 'kick')
     }

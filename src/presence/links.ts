@@ -111,7 +111,7 @@ export class Links {
     this.#hearAgain(endpoint)
   }
 
-  /** The same for one that another node has handed over, by the name `former`: whom it has found there it has found. */
+  /** Like `begin`, for an endpoint handed over by another node, where it was `former`. It is not introduced again. */
   goOn(endpoint: Endpoint, former: string): void {
     for (const link of endpoint.links.values()) this.#rename(endpoint, link, former, false)
     this.#hearAgain(endpoint)
@@ -250,7 +250,7 @@ export class Links {
 
   #hearLinked({ link, again }: Extract<LinkMessage, { type: 'linked' }>): void {
     const both = [...this.#of(link, 'a'), ...this.#of(link, 'b')]
-    // All nodes hear of each: whoever has the link already has been introduced.
+    // Every node hears of every link: an endpoint that already has it has been introduced.
     const coming = both.filter(({ sid, links }) => sid === again || !links.has(link.token))
     for (const endpoint of both) this.#join(endpoint, link)
     for (const endpoint of coming) this.#introduce(endpoint, link, endpoint.sid === again)

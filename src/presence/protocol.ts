@@ -15,11 +15,11 @@ import {
 /** The subprotocol that this door speaks (docs/presence.md). */
 export const subprotocol = 'plenum.v1'
 
-/** Of a frame, in bytes: a session description may be long. */
+/** Limit of a frame, in bytes: a session description may be long. */
 export const maxFrame = 256 * 1024
 export const maxWatched = 500
 export const maxQueryBytes = 8192
-/** Of a session description and of a candidate, in characters. */
+/** Limit of a session description or a candidate, in characters. */
 export const maxSignal = 204_800
 const maxNesting = 64
 const maxValues = 10_000

@@ -21,7 +21,7 @@ export type Sending = Readonly<{
   except: string | null
   /** Tells this event from all others. */
   id: string
-  /** How long to wait for who says that they have got it; null: nobody is asked. */
+  /** How long to wait for recipients to confirm; null asks for no confirmation. */
   confirmMs: number | null
 }>
 

@@ -120,7 +120,7 @@ export class Registrar {
     if (held.count === 0) this.#change(held)
   }
 
-  /** Takes note of all that has changed, then of the end of this process: who is here has some time to come back elsewhere. */
+  /** Writes pending changes, then this node's end. Its clients have a grace time to reconnect elsewhere. */
   async close(): Promise<void> {
     for (const timer of this.#timers) clearInterval(timer)
     if (this.#timer) clearTimeout(this.#timer)
@@ -169,7 +169,7 @@ export class Registrar {
     const arrived = batch.filter(({ count, isStored, isOwed }) => (count > 0 || isOwed) && !isStored)
     const gone = batch.filter(({ count, isStored, isOwed }) => count === 0 && !isOwed && isStored !== false)
     const before = batch.map(({ isStored, writtenBy }) => ({ isStored, writtenBy }))
-    // Whoever comes now has to wait for the row that may just be deleted.
+    // A client that arrives now must wait, because its row may be about to be deleted.
     for (const held of [...arrived, ...gone]) held.isStored = null
     // Those who are written under another number have a row of the former one.
     const moved = arrived.filter(({ writtenBy }) => writtenBy !== null && writtenBy !== me)
@@ -213,7 +213,10 @@ export class Registrar {
     if (held.count === 0) this.#held.delete(nameOf(held.key))
   }
 
-  /** The database refuses this one. Who has come is not here then; that others have gone, or are still here, is owed to all. */
+  /**
+   * Handles a change that the database refused. An arrival fails; a departure or a continued stay must still be
+   * written.
+   */
   #refused(held: Held, error: unknown): void {
     this.#tellFailed(error)
     this.#dismiss(held, error)
@@ -295,7 +298,7 @@ export class Registrar {
             domain,
             expired.filter((departure) => departure.domain === domain),
           )
-        // Of a node with thousands all are due at the same moment.
+        // Repeat, because all of a large node's thousands of rows expire at the same moment.
       } while (expired.length > 0 && !this.#closed)
     } catch (error) {
       if (codeOf(error) !== fencedState) this.#tellFailed(error)

@@ -28,7 +28,7 @@ export type RequestsDeps = Readonly<{
   onFailed: (error: unknown) => void
 }>
 
-/** Whom somebody is to be linked with, and by what that one knows them. */
+/** The other party of a requested link, and what that party is told about the requester. */
 type LinkTarget = Readonly<{ other: Party; info: unknown }>
 
 /** Links that one person may ask for at once, and a minute. */
@@ -46,7 +46,7 @@ const otherUser = reject('This token is of somebody else, or not good')
 const notYours = reject('This link is not yours')
 const tooFast = reject('You are sending too fast', { again: true })
 
-/** Does what people ask for who are in. Each command is answered. */
+/** Handles the commands of clients that have joined. Each command is answered. */
 export class Requests {
   readonly #deps: RequestsDeps
   readonly #linkRates = new LRUCache<string, RateLimit>({ max: maxRemembered })
@@ -83,7 +83,7 @@ export class Requests {
     }
   }
 
-  /** From now on the client hears of these people, if it may, beginning with who is online. */
+  /** Subscribes the client to these users, if permitted, and first sends which of them are online. */
   watch(client: Client, identity: Identity, id: string | null, users: readonly string[]): void {
     const refuse = (rejection: Rejection): void => client.refuse(id, rejection)
     if (users.some((user) => !allows(identity.watch, user))) return refuse(notAllowed)
@@ -150,7 +150,7 @@ export class Requests {
     links.linked(link, isNew ? null : endpoint.sid)
   }
 
-  /** With whom this is to be a link: the application says it, or the rights of who asks. */
+  /** Finds the other party of a link: the application decides, or else the requester's rights do. */
   async #decide({ identity, sid }: Endpoint, query: unknown): Promise<LinkTarget | LinkError> {
     const { hooks, config } = this.#deps
     const { domain, user, client, domestic, links: allowed } = identity

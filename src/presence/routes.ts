@@ -54,8 +54,8 @@ function openClient(socket: Socket, visit: Visit, service: PresenceService | nul
 }
 
 /**
- * What the request shows of who asks. Browsers send cookies along from any page: so that only those count that come from a page of an origin
- * which -origin allows by name.
+ * The credentials in a request. Browsers send cookies from any page, so cookies count only from an origin that -origin
+ * allows by name.
  */
 export function visitOf(c: Context, { origins, config }: Pick<ApiDeps, 'origins' | 'config'>): Visit {
   const origin = c.req.header('origin')

@@ -14,8 +14,8 @@ const takeoverSeconds = 60
 const lostNumbers = 1_000_000_000
 
 const migrations: Migrations = {
-  // Who can be reached: a row for each device of a person on each node that has connections of it. Whoever writes the first row
-  // of somebody, or deletes the last, writes the event in the same transaction. Names are compared by their bytes.
+  // Reachability: a row for each device of a person on each node where it is connected. The transaction that writes a
+  // person's first row, or deletes their last, also writes the event. Names are compared bytewise.
   12: `
   -- Which of its histories the database is in. A standby that takes over begins another one, and so does a backup that is restored:
   -- either may lack what was committed last. Amazon Aurora has no such function; its copies share what they store.

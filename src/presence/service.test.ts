@@ -253,7 +253,7 @@ test('a page that has to begin anew keeps its channels, if the others remember t
     Page.enter(service, userOf(page), { resume: { key: page.frames[0]?.['resume'], n: 1 } })
   const heard = (page: Page, word: string): unknown[] =>
     page.frames.filter((frame) => word in frame).map((frame) => [frame.from, frame[word]])
-  // Whoever has made the offer, and whoever has got it.
+  // Both sides reconnect: the one that made the offer, and the one that got it.
   const again = await comeBack(one)
   await until('the other hears it', () => heard(other, 'renamed').length === 1)
   assert.deepEqual(heard(other, 'renamed'), [[one.sid, again.sid]])

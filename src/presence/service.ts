@@ -46,7 +46,7 @@ export class PresenceService implements DoorHub<PresenceStats> {
   readonly reach: Reach
   readonly links: Links
   readonly feed = new Feed()
-  /** Of the clients of Socket.IO. */
+  /** State for Socket.IO clients. */
   readonly tickets: Tickets
   readonly polls: Polls
   readonly #network: Network<Message>
@@ -133,7 +133,7 @@ export class PresenceService implements DoorHub<PresenceStats> {
     this.#log({ level: 'info', event: 'presenceServing' })
   }
 
-  /** Ends all connections; who was here has some time to come back, here or elsewhere. */
+  /** Ends all connections. Clients have a grace time to reconnect, here or elsewhere. */
   async drain(): Promise<void> {
     await this.close()
   }

@@ -1,7 +1,7 @@
 import type { Feed } from './feed.ts'
 import type { PresenceEvent } from './store/store.ts'
 
-/** Who hears of others. */
+/** Receives changes of other users' online state. */
 export type Watcher = { changed: (seq: number, user: string, online: boolean) => void }
 
 /** `since`: after which event the watcher is to hear of somebody; null while that is being found out. */
@@ -29,7 +29,10 @@ export class Watchers {
     this.#deps = deps
   }
 
-  /** Who of `users` is online, after which event; of what follows that event the watcher hears, once. Rejects as the database does. */
+  /**
+   * Returns which of `users` are online, and as of which event. The watcher gets each later event once. Rejects with
+   * the database's error.
+   */
   async watch(
     watcher: Watcher,
     domain: string,

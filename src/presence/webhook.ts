@@ -42,7 +42,7 @@ export class Webhook {
   readonly #me = randomUUID()
   /** Domains that are being told of. */
   readonly #busy = new Set<string>()
-  /** Of those that could not be told: how often in a row, and when that is tried again. */
+  /** The domains whose delivery failed: how often in a row, and when to retry. */
   readonly #failing = new Map<string, { failures: number; at: number }>()
   /** Domains whose turn this process had last. */
   readonly #turns = new Set<string>()

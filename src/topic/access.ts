@@ -20,12 +20,12 @@ export type AccessOptions = Readonly<{
   publishable: readonly Pattern[]
 }>
 
-/** Of a JWT: its bearer asks for more by `token` than can be looked at in a moment. */
+/** Limit of patterns in a JWT, so that checking a `token` command stays fast. */
 const maxGrants = 1000
 
 /**
- * Who may read and publish what. Without a key everybody reads everything, and publishes what -topic-publish allows; with it,
- * that is in JWTs: the claims `topics` and `publish` are lists of patterns.
+ * Access control for topics. Without a key everybody reads everything, and publishes what -topic-publish allows. With a
+ * key, the JWT claims `topics` and `publish` list the allowed patterns.
  */
 export class Access {
   readonly #options: AccessOptions
@@ -46,8 +46,8 @@ export class Access {
   }
 
   /**
-   * The rights of who has this JWT, or none. Null where it is not good, or no longer: its bearer is not taken for somebody without
-   * one, so that nobody reads less than they believe without a word.
+   * The rights for this JWT, or for a client without one. Returns null for an invalid or expired JWT: treating its
+   * bearer as anonymous would silently give them less than they expect.
    */
   async rightsOf(token: string | null): Promise<Rights | null> {
     const { open, publishable } = this.#options

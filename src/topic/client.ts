@@ -36,7 +36,7 @@ export type TopicClientDeps = {
 
 /** A page asks for all that it wants at once. */
 const burst = 200
-/** To look through what there is takes time: who comes back asks for all at once. */
+/** Rate limit of replays, which are costly. The burst is for a reconnecting client, which asks for all at once. */
 const resuming = { burst: 20, perSecond: 1 }
 /** What the bus has not confirmed yet. */
 const maxPublishing = 20

@@ -4,7 +4,7 @@ import type { Reader, Wire } from './reader.ts'
 import { Slices } from './slices.ts'
 
 export type DeliveryDeps = {
-  /** Of who has read up to this message. */
+  /** The cursor of a reader that has read up to this message. */
   cursorAt: (message: Message) => string
   /** Writes so many messages to a reader, in one go. */
   write: (reader: Reader, frames: Buffer, count: number) => void

@@ -83,7 +83,7 @@ function begin(
   // What a browser sends that comes back by itself is newer than what its page once gave.
   const after = c.req.header('last-event-id') || c.req.query('after') || null
   topics.subscribe(reader, patterns, after, ({ patterns, replay }) => {
-    // Who begins now has a place to go on from before anything has come.
+    // A new reader gets a cursor to resume from, even before the first message.
     const id = replay === 'live' ? `id: ${topics.cursor}\n` : ''
     stream.write([
       Buffer.from(

@@ -43,7 +43,7 @@ export type TopicConfig = Readonly<{
   strip: readonly string[]
   /** `text`: bodies need not be JSON, and are told as strings. */
   body: 'json' | 'text'
-  /** Says whether a message is signed by who may; null where all are believed. */
+  /** Checks that a message has an authorized signature; null if all messages are trusted. */
   verify: Verifier | null
   /** How many messages are kept of a topic, and how many bytes in all. */
   keep: number

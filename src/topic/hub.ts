@@ -35,7 +35,7 @@ const sweepMs = 1000
 const drainEveryMs = 20
 /** What is written and unread in all. */
 const maxUnsent = 256 * 1024 * 1024
-/** Of one reader, and of what it is given at once: above 1 MiB its connection would be cut. */
+/** Limit of one reader's unsent bytes, and of one write to it: above 1 MiB its connection would be cut. */
 const maxUnsentOfOne = 512 * 1024
 const minUnsentOfOne = 32 * 1024
 /** Past so much that waits to be handed over the bus is not read. */
@@ -321,7 +321,7 @@ export class TopicHub implements Topics {
     reader.writtenAt = this.#deps.clock()
     this.#deliveries[wire] += count
     if (wire === 'old' || sourceChange === change) return outlet.write(frames)
-    // Before anything that came after it: who gets that and nothing more has to know.
+    // The source's state goes before later messages: a reader that gets only those must know of it.
     reader.sourceChange = change
     outlet.write([sourceFrame(wire, this.#intake.stateSince(sourceChange)), ...frames])
   }
@@ -359,6 +359,6 @@ export class TopicHub implements Topics {
   }
 }
 
-/** Of which patterns a reader that has had `old` lacks something that came after a position. */
+/** The patterns for which a reader with the grants `old` lacks messages after a position. */
 const lackingOf = (patterns: readonly Pattern[], old: readonly Grant[], after: number): Pattern[] =>
   patterns.filter((wanted) => !old.some(({ pattern, since }) => since <= after && contains(pattern, wanted)))

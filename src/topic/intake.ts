@@ -47,7 +47,7 @@ export class Intake implements SourceHandlers {
     return this.#change
   }
 
-  /** What is to be told to who heard last of that change. */
+  /** The source state to send to a reader that last saw change number `change`. */
   stateSince(change: number): SourceState {
     const state = this.#downSince === null ? 'up' : 'down'
     return change < this.#lastGap ? { state, gap: true } : { state }

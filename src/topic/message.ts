@@ -9,7 +9,7 @@ export type Chunk = { readonly bytes: number; kept: number }
 
 /** A message of the bus. Its body is looked at when somebody wants it first. */
 export type Message = {
-  /** Messages have ascending positions, not all of them consecutive. Of a stream that the broker keeps it is the place in that. */
+  /** Positions ascend, possibly with gaps. For a stream that the broker keeps, this is the position in that stream. */
   readonly position: number
   readonly topic: string
   /** As it came, then as it is told: JSON. */
@@ -87,7 +87,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-/** Of a message whose body has been read. */
+/** The hash that identifies a message. Its body must have been read. */
 export function keyOf(message: Message): string {
   message.key ??= createHash('sha256')
     .update(message.topic)

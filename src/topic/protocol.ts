@@ -7,7 +7,7 @@ import { readTopic } from './message.ts'
 import { parseOldPattern, parsePattern, parsePrefix, type Pattern, patternText } from './pattern.ts'
 import type { SourceState, Subscribed, Wire } from './reader.ts'
 
-/** The subprotocol for newer clients (docs/topic.md). */
+/** The subprotocol of the v1 format (docs/topic.md). */
 export const subprotocol = 'plenum.v1'
 
 /** How their connections end: after 4520 they need another token, after the others they come back. */

@@ -11,7 +11,7 @@ import { NotPublished } from './source.ts'
 const path = '/topics/publish'
 const maxBytes = 64 * 1024
 
-/** What is known of who publishes. */
+/** The context of an authorized publish request. */
 type Known = { Variables: { serving: TopicService; rights: Rights } }
 
 /** `POST /topics/publish`, by which applications tell something on the bus: `{"topic", "body"}`. It always takes a token. */
@@ -19,7 +19,7 @@ export function publishRoutes({ service }: TopicRouteDeps): Hono<Known> {
   const app = new Hono<Known>()
   app.post(
     path,
-    // Whoever may not publish has nothing read of what they send.
+    // Authorize first, so that the body of a refused request is never read.
     async function known(c, next) {
       const serving = service()
       if (!serving) return answer(c, 503, 'the topics are not served here now')

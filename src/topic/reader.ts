@@ -44,7 +44,10 @@ export type Recovery = {
   readonly waiting: (() => void)[]
 }
 
-/** One connection that reads topics. Whoever accepts it makes it, and gives it to the hub, whose are all fields but the first three. */
+/**
+ * One connection that reads topics. The route creates it and hands it to the hub, which owns all fields but the first
+ * three.
+ */
 export class Reader {
   readonly wire: Wire
   readonly outlet: Outlet
@@ -70,7 +73,7 @@ export class Reader {
   }
 }
 
-/** What the hub does for whoever accepts connections. */
+/** The hub's interface for the code that accepts connections. */
 export interface Topics {
   /** It hears of the source from now on, and gets ticks, but no messages yet. */
   join(reader: Reader): void

@@ -12,7 +12,7 @@ export type TopicRouteDeps = PlainEdge &
     service: () => TopicService | null
   }>
 
-/** Why somebody is not let in, for the metrics. */
+/** Why a client is refused, for the metrics. */
 export type RefusalReason = 'origin' | 'token' | 'full' | 'closed'
 
 /** The token that a request has: in `Authorization`, or in the query, where browsers can put it. */
@@ -24,7 +24,7 @@ export function tokenOf(c: Context): string | null {
 export const answer = (c: Context, status: 200 | 400 | 401 | 403 | 413 | 503, words: string): Response =>
   c.text(`${words}\n`, status)
 
-/** Counts one who is not let in. */
+/** Counts a refused client. */
 export function countRefusal({ metrics }: TopicRouteDeps, reason: RefusalReason): void {
   metrics.counted('topic_refused', { reason })
 }

@@ -90,7 +90,7 @@ test('a topic with few messages keeps them, however many others have, which have
 
 test('what is missing is looked for in steps, and found though it is lost between two of them', () => {
   const ring = new Ring(1, 10_000)
-  // Of 2000 topics each has lost its first message.
+  // Each of 2000 topics has lost its first message.
   for (let position = 1; position <= 10_000; position++)
     ring.append(messageOf(position, `topic ${position % 2000}`))
   const isFirst = (topic: string): boolean => topic === 'topic 1'

@@ -49,7 +49,7 @@ export class Ring {
   #recent = 0
   #dropped = 0
   #droppedBytes = 0
-  /** Of all of them, the dropped ones too. */
+  /** Total size of the messages, including dropped ones. */
   #bytes = 0
   /** The highest position of what was let go of topics of which nothing is left. */
   #forgotten = 0
@@ -161,7 +161,7 @@ export class Ring {
     return this.#index((message) => message.position > position)
   }
 
-  /** Of the first message of which `isThere` is true, as it is of all after it. */
+  /** The index of the first message that satisfies `isThere`, which must hold for all later ones too. */
   #index(isThere: (message: Message) => boolean): number {
     let low = this.#oldest
     let high = this.#messages.length

@@ -38,11 +38,11 @@ export function topicRoutes(deps: TopicRouteDeps, { alone }: { alone: boolean })
 
 type Handlers = [MiddlewareHandler, MiddlewareHandler, MiddlewareHandler]
 
-/** Known clients come back at once, for ever: who is refused waits for the answer. */
+/** Refusals are delayed, because known clients reconnect at once and for ever. */
 function websocketRoute(deps: TopicRouteDeps): Handlers {
   const { service, connectionLimits } = deps
   const patience = new Patience(() => connectionLimits.maxPending / 2)
-  /** Of those whose upgrade is under way; null of who has a bad token. */
+  /** The rights of requests that are being upgraded; null for a bad token. */
   const rights = new WeakMap<Request, Rights | null>()
   const clientDeps = sharedDeps(deps)
 
@@ -70,7 +70,7 @@ function websocketRoute(deps: TopicRouteDeps): Handlers {
     async function authorize(c, next) {
       const found = (await service()?.access.rightsOf(tokenOf(c))) ?? null
       const isV1 = c.req.header('sec-websocket-protocol') === subprotocol
-      // Newer clients are told by a close code, and may still show a token.
+      // Clients of the v1 format are told by a close code, and may still show a token.
       if (!isV1 && (found === null || found.read?.length === 0)) {
         countRefusal(deps, 'token')
         await waits(c, deps, patience)

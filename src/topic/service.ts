@@ -14,11 +14,11 @@ const forewarnMs = 2000
 const spreadMs = 3500
 /** So long the bus may be away before others are the better ones to ask. */
 const maxDownMs = 30_000
-/** So long nobody is let in at the start who may lack what the bus is still to bring. */
+/** How long after the start clients are held off if they may need messages that the bus has yet to deliver. */
 const startMs = 5000
 /** At most so long nothing is heard of server-sent events; -ping may ask for less, where a proxy is less patient. */
 const maxEventTickMs = 20_000
-/** Of a stream, which is read at the start: a message takes so many bytes, about. */
+/** Estimated size of a message, used to decide how much of a stream to read at the start. */
 const defaultBytes = 4096
 
 /** The topics of one bus, and who may read and publish them: what the door has while it is served. */

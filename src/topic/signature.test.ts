@@ -25,7 +25,7 @@ test('Python itself writes the same', { skip: python ? false : 'no Python here' 
   const texts = fc
     .sample(fc.jsonValue({ stringUnit: 'binary' }), 500)
     .map((value) => JSON.stringify(value, null, 1))
-    // Of these Python has another opinion: it writes 1e+21 for 1e21, and 1e-05 for 0.00001.
+    // Python formats these numbers differently: 1e+21 for 1e21, and 1e-05 for 0.00001.
     .filter((text) => !/\de|0\.0000/.test(text))
   const script = `import json, sys
 for text in json.load(sys.stdin): print(json.dumps(json.loads(text), sort_keys=True, separators=(",", ":")))`

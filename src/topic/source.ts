@@ -1,8 +1,8 @@
 /** A message as the bus brought it. Nothing of it is checked yet but its size. */
 export type SourceMessage = Readonly<{
-  /** Of ZeroMQ its bytes, which need not be UTF-8. */
+  /** ZeroMQ gives the topic as bytes, which need not be UTF-8. */
   topic: string | Buffer
-  /** At most `maxBodyBytes` long. It may be a part of much that was read at once: who keeps it for long keeps a copy. */
+  /** At most `maxBodyBytes` long. It may be a slice of a large buffer: copy it to keep it for long. */
   body: Buffer
   /** What its publisher or the broker names it by (AMQP message id, `Nats-Msg-Id`); null where nothing does. */
   id: string | null

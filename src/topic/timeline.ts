@@ -47,7 +47,7 @@ export class Timeline {
     this.ring = new Ring(options.keep, options.maxBytes)
   }
 
-  /** Of the newest message, or of a gap after it. */
+  /** The position of the newest message, or of a gap after it. */
   get position(): number {
     return this.#position
   }
@@ -107,10 +107,10 @@ export class Timeline {
     return message
   }
 
-  /** Of who has read up to a message whose body has been read. */
+  /** The cursor after a message, whose body must have been read. */
   readonly cursorAt = (message: Message): string => cursorText(this.#cursorOf(message))
 
-  /** Of who has read everything up to now. */
+  /** The cursor of a reader that is up to date. */
   get cursor(): string {
     if (this.#cursor?.position === this.#position) return this.#cursor.text
     const { newest } = this.ring

@@ -26,7 +26,7 @@ type Deps = {
 /** The document that was opened is not there any more. */
 export class DocumentGone extends Conflict {}
 
-/** The database has fewer bytes of a document than it says: whoever came back would find no more. */
+/** The database holds fewer bytes of a document than its recorded length; reconnecting would not help. */
 export class BytesMissing extends Error {}
 
 /** The tables of one document, as its room uses them. What it writes it takes from the quota, where the document counts. */

@@ -23,7 +23,7 @@ export async function createDocument(
   return await sql.begin((tx) => createWithin(tx, epoch, id, data, quotaBytes))
 }
 
-/** The same as a part of a transaction, where the data is long. */
+/** Like `createDocument`, but the caller provides the transaction that long data needs. */
 export async function createWithin(
   sql: ISql,
   epoch: string,

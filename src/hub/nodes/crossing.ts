@@ -8,14 +8,14 @@ export type Crossing<View, Job, Fact, Answer> = {
   isForOwner: (job: Job) => boolean
   job: (job: Job) => unknown
   jobFrom: (packed: unknown) => Job
-  /** The same job under a name by which it is done once, however often it is asked for. */
+  /** Gives the job an idempotency key, so that it is done once however often it is sent. */
   named: (job: Job, name: string) => Job
   /** Whether nodes that listen need it, and not the owner alone. */
   isForAll: (fact: Fact) => boolean
   jobOf: (answer: Answer) => Job
   /** What the node has to know whose client has asked, which knows the job; null where nobody waits for it. */
   answer: (answer: Answer) => unknown
-  /** The same answer to the same job, as the node knows it whose client has asked. */
+  /** Unpacks an answer and ties it to the original job, on the node whose client asked. */
   answerTo: (packed: unknown, job: Job) => Answer
   view: (view: View, now: Millis) => unknown
   viewFrom: (packed: unknown, now: Millis) => View
@@ -51,7 +51,7 @@ export type OwnerHalf<Job> = {
   close: () => void
 }
 
-/** The same where it is. */
+/** The owner half as seen on the node that runs it. */
 export type OwnedRoom<View, Job> = OwnerHalf<Job> & {
   load: () => Promise<View | null>
   alone: <Result>(work: () => Promise<Result>) => Promise<Result>
@@ -63,13 +63,13 @@ export type SharedRoomDeps<View, Job, Fact, Answer> = {
   nodes: Nodes
   clock: () => Millis
   crossing: Crossing<View, Job, Fact, Answer>
-  /** The listening half, which stays the same whoever owns the room. */
+  /** The listening half, which stays the same when the room changes owner. */
   replica: {
     readonly view: View | null
     onFacts: (facts: readonly Fact[]) => void
     reload: (view: View | null, tellsSame?: boolean) => void
   }
-  /** What the door does for the clients of this node, whoever owns the room. */
+  /** What the door does for this node's clients, whichever node owns the room. */
   hooks: SharedHooks<View, Job, Fact, Answer>
   /** Makes the owner half; `isStale`: there is a view already, which is to be loaded anew. */
   open: (hooks: SharedHooks<View, Job, Fact, Answer>, isStale: boolean) => OwnedRoom<View, Job>
@@ -81,6 +81,6 @@ export type SharedRoomDeps<View, Job, Fact, Answer> = {
   isEmpty: () => boolean
   /** Nobody needs the room here any more. */
   forget: () => void
-  /** For too long nothing was heard of who has the room: its clients are to come back, here or elsewhere. */
+  /** The room's owner has been silent too long: its clients should reconnect, here or elsewhere. */
   unreachable: () => void
 }

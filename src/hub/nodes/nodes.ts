@@ -62,19 +62,19 @@ export type NodesDeps = {
 export type NodeReport = Beat & { isHeard: boolean }
 
 const tickMs = 500
-/** Whoever is silent for so long is taken for lost. Less than the stock page waits before it connects again. */
+/** A node that is silent this long counts as lost. Shorter than the stock page's reconnect delay. */
 const silentMs = 1900
 const lookEveryTicks = 4
 /** A database that is away must not keep this process from ending. */
 const maxReleaseMs = 1000
 const beats = 'nodes'
-/** Of this process, also where it loses the lease and has it again. */
+/** Job counter of the whole process; it keeps counting when the lease is lost and regained. */
 let lastJob = 0
 const inboxOf = (node: number): string => `node.${node}`
 
 /**
- * The nodes that serve rooms together, as this one knows them: who lives, and what they tell each other. The bus may lose
- * what it carries; who owns a room is said by the database alone.
+ * This node's view of the cluster: which nodes are alive, and the messages between them. The bus may lose messages;
+ * only the database decides which node owns a room.
  */
 export class Nodes {
   readonly number: number
@@ -193,7 +193,7 @@ export class Nodes {
     return this.#deps.clock() - Math.max(this.#busSince, this.#heard.get(node)?.at ?? 0)
   }
 
-  /** Whether what is sent to that node has been lost is found out by who waits for what follows of it. */
+  /** Sends without confirmation. The caller detects a loss when the expected response does not come. */
   send(to: number, room: string, letter: Letter): void {
     this.#post(to, room, letter).catch(() => undefined)
   }
@@ -277,7 +277,7 @@ export class Nodes {
 
   #tick(): void {
     const now = this.#deps.clock()
-    // Whoever was halted could hear nobody, and must not take others for silent.
+    // If this process was suspended it received nothing, and must not take the others for silent.
     if (this.#busSince !== null && now - this.#tickedAt > silentMs) this.#busSince = now
     this.#tickedAt = now
     const body = JSON.stringify(this.#ownBeat())

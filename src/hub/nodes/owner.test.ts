@@ -107,7 +107,7 @@ test('nothing is told where nobody listens; how far it is is said once more', ()
   publish('heard')
   owner.flush()
   assert.deepEqual(told, [{ type: 'facts', facts: ['heard'] }])
-  // Whoever has missed it finds out by that.
+  // The repeated number shows a node that it has missed a message.
   for (let n = 0; n < 3; n++) owner.tick()
   assert.deepEqual(numbers, [1, 1])
 })

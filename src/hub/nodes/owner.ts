@@ -96,7 +96,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
     if (this.#silent.delete(node)) nodes.send(node, name, { type: 'attachAgain' })
   }
 
-  /** Whoever listens may have missed something. */
+  /** Asks all listening nodes to attach again, because they may have missed something. */
   missed(): void {
     const { nodes, name } = this.#deps
     for (const node of this.#listeners.keys()) nodes.send(node, name, { type: 'attachAgain' })

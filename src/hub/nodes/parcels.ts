@@ -50,7 +50,7 @@ export class Parcels {
         if (version !== String(wire)) return dropped('version')
         const parts = n === '1' ? [] : (begun.get(sender) ?? [])
         begun.delete(sender)
-        // Of a text whose beginning came before we listened there is nothing to be made.
+        // A text that began before we subscribed cannot be reassembled.
         if (Number(n) !== parts.length + 1) return
         parts.push(body.slice(header.length))
         if (n !== count) return void begun.set(sender, parts)

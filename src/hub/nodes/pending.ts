@@ -6,10 +6,10 @@ const againMs = 4000
 /** Jobs that the owner of a room is asked for, by their numbers, until it is known that they are finished. */
 export class Pending<Job> {
   readonly #jobs = new Map<number, Job>()
-  /** Those of them that have not been sent to who owns the room now. */
+  /** The jobs not yet sent to the room's current owner. */
   #unsent: (readonly [n: number, job: Job])[] = []
   readonly #nextNumber: () => number
-  /** Up to which number they have been sent to who owns the room now. */
+  /** The highest job number sent to the room's current owner. */
   #sent = 0
   /** When those that wait are sent again, and how long after the last time. */
   #again: { at: Millis; delay: Millis }
@@ -34,7 +34,7 @@ export class Pending<Job> {
     for (const job of jobs) this.#add(this.#nextNumber(), job)
   }
 
-  /** Nothing has been sent to who owns the room now, who is to do `first` before all that waits. */
+  /** Starts over for a new owner: all jobs count as unsent, and `first` goes before them. */
   restart(first: readonly Job[]): void {
     const waiting = Array.from(this.#jobs)
     this.#jobs.clear()

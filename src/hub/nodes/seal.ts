@@ -5,9 +5,8 @@ const nonceBytes = 12
 const tagBytes = 16
 
 /**
- * Makes what nobody can read, change or make who has not the key: whoever reaches a bus may listen there and publish. `about`: what
- * it belongs to, which is not in it and has to be the same when it is opened. Returns Base64.
- *
+ * Encrypts and authenticates a text, because anybody who reaches a bus may listen and publish there. `about` is
+ * associated data: it is not included, and must match on opening. Returns Base64.
  * @param key 32 bytes
  */
 export function seal(key: Buffer, about: string, text: string): string {

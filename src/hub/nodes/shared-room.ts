@@ -22,7 +22,7 @@ type Role<View, Job extends object, Fact, Answer> =
 
 const maxPending = 20_000
 const patienceMs = 2000
-/** Of an owner that has not said for so long that it lives the database is asked, where somebody waits for it. */
+/** After this long without the owner's heartbeat the database is consulted, if somebody is waiting. */
 const worriedMs = 700
 const stalledMs = 5000
 const forceAfterMs = 10_000
@@ -49,8 +49,8 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
   /** When the owner was heard last. */
   #reachedAt: Millis
   /**
-   * How many ticks the owner has not been heard, but for those when the database did not answer: then nobody is better off elsewhere.
-   * Counted, not measured: who was halted could hear nobody.
+   * Ticks since the owner was last heard, except while the database was down, when no other node would do better.
+   * Counted rather than measured: a suspended process hears nothing.
    */
   #lonelyTicks = 0
   /** How many ticks this node has owned the room for others alone. */
@@ -132,7 +132,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
         return
       case 'following':
       case 'finding':
-        // Whoever asks this node takes it for the owner, and may be right: the answer to its claim may have been lost.
+        // The sender takes this node for the owner, and may be right: the answer to our claim may have been lost.
         if (letter.type === 'attach') this.#asking.add(from)
         if (letter.type === 'attachAgain' && role.type === 'following') role.seq = null
         if (letter.type === 'attach' || letter.type === 'attachAgain') void this.#find(false)
@@ -217,7 +217,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     void this.#find(false)
   }
 
-  /** Whoever owns the room is asked for these, but for what only an owner has to know. */
+  /** Queues jobs for the room's owner, except those that the next owner finds out by itself. */
   #keep(jobs: readonly Job[]): void {
     this.#pending.push(jobs.filter((job) => !this.#deps.crossing.isForOwner(job)))
   }
@@ -244,7 +244,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
       else this.#follow(owner, term)
     } catch {
       this.#lonelyTicks = 0
-      // It is asked for again, and whoever polls the database says that it does not answer.
+      // The lookup is retried, and the database poller reports the outage.
     } finally {
       this.#isFinding = false
     }
@@ -270,7 +270,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     this.#asking.clear()
   }
 
-  /** Whoever has the room now is asked for them; other nodes do that for their own. */
+  /** Passes this node's dropped jobs to the new owner; other nodes resend their own. */
   #dropped(owner: Owner<View, Job, Fact, Answer>, jobs: readonly Job[]): void {
     const own = jobs.filter((job) => !owner.isForeign(job))
     if (this.#closed) return this.#deps.hooks.dropped(own)
@@ -362,7 +362,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     replica.reload(view, wasReloaded)
     if (wasReloaded) return this.push(...(view ? missing(view) : []))
     this.#reachedAt = clock()
-    // Who is here comes before what they ask for: the owner does nothing for those whom it takes for lost.
+    // Joins go before commands: the owner ignores clients that it takes for lost.
     this.#pending.restart(view ? missing(view) : [])
     this.#send()
   }

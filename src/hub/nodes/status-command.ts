@@ -1,7 +1,7 @@
 import type { Sql } from 'postgres'
 import type { DoorCommand } from '../door.ts'
 
-/** Of rooms that are named for a node. */
+/** Maximum number of rooms listed for a node. */
 const maxNamed = 10
 
 type NodeRow = { number: number; name: string; since: string; rooms: string[]; count: number }

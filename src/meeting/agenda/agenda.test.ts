@@ -232,7 +232,7 @@ test('whoever is nominated stands once they accept, and only who stands is on th
   assert.deepEqual(ask({ ...stand, accept: false }), ['Bob does not stand for election on item 1'])
   assert.deepEqual(ask({ ...stand, accept: false }), [])
   assert.equal(refusal('Bob', 'Ada'), 'Bob does not stand for election')
-  // Who nominates themselves has accepted.
+  // Nominating oneself counts as accepting.
   assert.deepEqual(ask({ ...nominate, user: eve.id }, eve), ['Eve stands for election on item 1'])
   assert.equal(ask({ ...stand, item: 2 }), 'There is no election to come on this item')
   assert.equal(ask({ ...stand, item: 9 }), 'There is no such item')

@@ -77,7 +77,7 @@ function patchItem(
   return become(before, after, lines)
 }
 
-/** Who stands for election so far: before the opening no line has said it. */
+/** The line that lists the candidates so far: none was recorded before the opening. */
 function standingLine({ label, candidates }: Item): string[] {
   const names = candidates.flatMap(({ name, stands }) => (stands ? [name] : []))
   return names.length > 0 ? [`Candidates on item ${label}: ${names.join(', ')}`] : []
@@ -118,7 +118,7 @@ function propose(
 const isAtDesk = ({ assembly }: InAssembly, { id, admin }: Attendee): boolean =>
   admin || hasOffice(assembly.parts.office, id, 'secretary')
 
-/** Who sees notes and prepared questions. */
+/** The attendees who see notes and prepared questions. */
 const atDesk = (meeting: InAssembly): MemberId[] =>
   Array.from(meeting.attendees.values()).flatMap((one) => (isAtDesk(meeting, one) ? [one.id] : []))
 

@@ -8,7 +8,7 @@ import type { Attendee } from '../rules/view.ts'
 import type { Candidate } from './data.ts'
 import { type Agenda, isOn, type Item, itemOf, noItem, underVote } from './items.ts'
 
-/** `user` or `name`: who is meant; neither: who gives the command. */
+/** `user` or `name` identifies the candidate; without either it is the sender. */
 export type CandidateCommand = { item: number; user: MemberId | null; name: string | null } & (
   | { type: 'nominate' }
   /** Accepts, or declines and withdraws. */
@@ -23,7 +23,7 @@ const noMember = reject('There is no such member')
 const sameName = reject('Another candidate has this name')
 const tooMany = reject(`Too many candidates, at most ${maxNames}`)
 
-/** By their ids where both have one: whoever was typed as a name may enter later. */
+/** Compares ids if both have one, else names: a person who was typed in by name may join later. */
 const isSame = (one: Person, other: Person): boolean =>
   one.user === null || other.user === null ? one.name === other.name : one.user === other.user
 
@@ -86,7 +86,7 @@ export function changeCandidates(
   const isOwn = person.user === by.id
   if (command.type === 'stand' && !isOwn && !atDesk) return notPermitted
   const leaves = command.type === 'stand' && !command.accept
-  // Who nominates themselves has accepted.
+  // Nominating oneself counts as accepting.
   const stands = command.type === 'stand' || isOwn
   const after = leaves ? without(candidates, person) : withCandidate(candidates, person, stands)
   if (isRejection(after)) return after

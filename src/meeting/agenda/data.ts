@@ -17,7 +17,7 @@ export type Candidate = {
 
 /** What everybody sees of an item. */
 export type ItemData = {
-  /** Of the meeting: by it all else refers to the item. */
+  /** Unique within the meeting; everything else refers to the item by it. */
   id: number
   /** What members call it, as 3 or 3.1; empty as long as it is only proposed. */
   label: string
@@ -26,7 +26,7 @@ export type ItemData = {
   parent: number | null
   title: string
   text: string
-  /** Who moves it: a name, or several. */
+  /** The name of the mover, or several names. */
   mover: string
   /** By a member; no chair has taken it up yet. */
   proposed: boolean
@@ -35,7 +35,7 @@ export type ItemData = {
   voted: boolean
   /** Whether an amendment was carried, and the text as amended is still to be confirmed. */
   amended: boolean
-  /** Of an election, in the order in which they were named. */
+  /** An election's candidates, in order of nomination. */
   candidates: readonly Candidate[]
 }
 

@@ -19,11 +19,11 @@ export type Patch = Partial<
 >
 
 const maxItems = 200
-/** Of all items together: whoever enters is sent them, and who has more than a megabyte unread is cut off. */
+/** Limit of all items' texts, in characters: they are sent on joining, and a megabyte unread cuts a client off. */
 const maxTexts = 100_000
-/** The same of what chairs and secretaries see. */
+/** Limit of what only chairs and secretaries see, in characters. */
 const maxNotes = 200_000
-/** Of what members have proposed and nobody has taken up: the rest is the chair's. */
+/** Limits of members' proposals that nobody has taken up; the rest is reserved for the chair. */
 const maxProposed = { items: 50, texts: maxTexts / 2 }
 
 export const noItem = reject('There is no such item')
@@ -68,7 +68,7 @@ export function itemData(item: Item): ItemData {
 }
 export const deskData = ({ id, notes, draft }: Item): DeskData => ({ id, notes, draft })
 
-/** Of each item the fields that are others now; an item of which none is does not count. */
+/** The changed fields of each item; unchanged items are left out. */
 function newsOf(before: Agenda, items: readonly Item[], dataOf: (item: Item) => ItemNews): ItemNews[] {
   return items.flatMap((item) => {
     const known = itemOf(before, item.id)
@@ -170,7 +170,7 @@ export function changeItem(
   const item = {
     ...known,
     ...patch,
-    // Who says what becomes of it takes it up.
+    // Setting a proposal's state takes it up.
     proposed: known.proposed && state === undefined,
     amended: known.amended && text === undefined,
   }

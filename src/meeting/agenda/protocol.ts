@@ -20,7 +20,7 @@ const line = (name: string) =>
 const id = (name: string) => idField(`Invalid ${name}`)
 const title = v.pipe(line('title'), v.nonEmpty('An item needs a title'))
 
-/** So deep goes a question with a majority of its own. Whoever writes far deeper JSON runs out of stack. */
+/** The nesting depth of a question with its own majority. Serializing far deeper JSON overflows the stack. */
 const deepest = 4
 const isDeeper = (value: unknown, than: number): boolean =>
   typeof value === 'object' &&
@@ -60,7 +60,7 @@ export const ProposalFields = v.object({ title, text: v.optional(text('text', ma
 
 const noOne = 'Invalid or no user'
 
-/** Whom a command about candidates means; neither of both is who gives it. */
+/** The person that a candidate command is about; without either field it is the sender. */
 const person = {
   item: id('item'),
   user: v.optional(v.nullable(idField(noOne)), null),

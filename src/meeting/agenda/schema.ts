@@ -31,5 +31,5 @@ export const itemTables = `
   -- The item on which a question was put.
   alter table plenum.poll add column item_id integer`
 
-/** Who can be elected on an item, as the agenda tells it. */
+/** Adds an item's candidates, in the form in which the agenda sends them. */
 export const itemCandidates = "alter table plenum.item add column candidates jsonb not null default '[]'"

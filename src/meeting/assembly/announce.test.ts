@@ -113,7 +113,7 @@ test('everybody knows their mandates, also that there are none (any more)', () =
   ]
   assert.deepEqual(toldAlone(rules.reloaded(meeting, meeting, now), 'mandates'), all)
   assert.equal(rules.looksSame(meeting, assemblyOf(4, [ada, bob, eve], [])), false)
-  // Who becomes a chair sees those of others.
+  // A member who becomes a chair sees the mandates of others.
   const people = [{ member: 2, name: 'Bob', admin: true, proxyName: null, isRenamed: false }]
   const fact: Fact = { type: 'attendeesChanged', people }
   apply(meeting, fact, now)

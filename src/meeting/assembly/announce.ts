@@ -56,7 +56,7 @@ function tellRules(meeting: Meeting, fact: Fact | null): Telling[] {
   if (!assembly) return []
   if (!fact)
     return [...tellMandates(meeting, attendees.keys()), ...tellVotes(meeting), ...tellSigners(meeting)]
-  /** Who holds the votes of these: by who is here it is others that they may cast. */
+  /** The holders of these members' votes: which votes they may cast depends on who is present. */
   const holdersOf = (members: readonly MemberId[]): MemberId[] =>
     members.flatMap((member) => assembly.mandates.get(member)?.holder ?? [])
   if (fact.type === 'assembly') return tellFact(meeting, assembly, fact.fact)
@@ -71,7 +71,7 @@ function tellRules(meeting: Meeting, fact: Fact | null): Telling[] {
   return [...tellMandates(meeting, members), ...tellVotes(meeting, [...members, ...holdersOf(members)])]
 }
 
-/** Gives a paper to who has drawn it, once all have signed it who have to. */
+/** Sends a paper to the member who drew it, once it has all required signatures. */
 function tellPaper(meeting: Meeting, paper: Paper): Telling[] {
   const { member, by, signed, countersigned } = paper
   if (!isWhole(paper)) return []
@@ -158,7 +158,7 @@ function tellFact(meeting: Meeting, assembly: Assembly, fact: AssemblyFact): Tel
       return [{ type: 'sums', soon: false }]
     case 'tieBroken':
       return result ? [{ type: 'all', to: 'everyone', stock: null, v1: pollEndFrame(result) }] : []
-    // Who was here before that has not heard of any.
+    // Attendees who joined before the roll was read have not been sent their mandates.
     case 'rollRead': {
       const given = Array.from(assembly?.mandates.values() ?? [])
       return given.length === 0

@@ -3,7 +3,7 @@ import type { MemberId } from '../rules/member.ts'
 import type { Attendee, Meeting } from '../rules/view.ts'
 import { neededOf, type Rules } from './rules.ts'
 
-/** `mandates`: those that are valid. `barred`: who may not vote on the question that this is about. */
+/** `mandates`: the valid ones. `barred`: the members who may not vote on this question. */
 export type People = Readonly<{
   attendees: ReadonlyMap<MemberId, Pick<Attendee, 'proxyName'>>
   mandates: ReadonlyMap<MemberId, Pick<Mandate, 'holder'>>

@@ -11,7 +11,7 @@ import type { Fraction, Majority, Rules } from './rules.ts'
 
 export type { Fraction, Majority, Rules, SealData }
 
-/** Who could vote at a moment: of the persons on the roll, each once. */
+/** Counts of the people who could vote at one moment; each person on the roll counts once. */
 export type Census = {
   entitled: number
   /** In the meeting, by themselves. */
@@ -32,27 +32,27 @@ export type Mandate = {
   principalName: string
   holder: MemberId
   holderName: string
-  /** Who has said so: the principal, a chair for a letter, or the operator. */
+  /** Where the mandate came from: the principal, a chair acting on a letter, or the operator. */
   source: 'self' | 'chair' | 'operator'
 }
 
-/** Who has decided a tie, and for which answer (its index). */
+/** How a tie was broken, by whom, and for which answer (its index). */
 export type Tiebreak = { answer: number; by: 'chair' | 'lot'; name: string }
 
 /** What came of a question that is decided by rules: numbers alone, of which each page makes its sentences. */
 export type Outcome = {
-  /** Null as long as a tie is to be decided. Of a choice: whether an answer has won. */
+  /** Null while a tie awaits a decision. For a choice: whether an answer has won. */
   carried: boolean | null
   tied: boolean
   /** Votes for each answer. */
   tally: number[]
-  /** Of a motion by its roles; of a choice `yes` is for the leading answer, and `no` for all others. */
+  /** A motion counts by its answers' roles. In a choice `yes` is the leading answer, and `no` all others. */
   yes: number
   no: number
   abstain: number
-  /** Of a secret ballot: papers without an answer. */
+  /** Number of papers without an answer, in a secret vote. */
   blank: number
-  /** Of a sealed one: papers that could not be read, and count for nothing; not there without any. */
+  /** Number of unreadable papers in a sealed vote, which do not count; absent if there are none. */
   unread?: number
   notVoted: number
   electors: number
@@ -65,10 +65,10 @@ export type Outcome = {
   needed: number
   /** How many had to be for it besides, of all entitled members; null where the rules ask for none. */
   minimum: { needed: number; met: boolean } | null
-  /** Of a choice: the answer that has won (its index). */
+  /** The index of the winning answer of a choice. */
   winner: number | null
   tiebreak: Tiebreak | null
-  /** Of an election, of which `carried` says whether each seat has somebody, and `tied` that equal votes were across the last one. */
+  /** An election's result. `carried` then means that all seats are filled, and `tied` a tie for the last seat. */
   election?: Elected
 }
 
@@ -86,7 +86,7 @@ export type Marks = (1 | 0 | -1)[]
 /** What somebody has voted: an answer (its index), or in an election marks. */
 export type Choice = number | Marks
 
-/** Who has been elected; names are told by their indexes. */
+/** The result of an election; candidates are given by their indexes. */
 export type Elected = {
   /** Those with the most votes first. */
   elected: number[]
@@ -100,7 +100,7 @@ export type Elected = {
 
 export type Role = 'yes' | 'no' | 'abstain'
 
-/** Who learns who voted what: everybody at once, everybody at the end, nobody ever. */
+/** When individual votes become public: at once, at the end, or never. */
 export type Mode = 'named' | 'hidden' | 'secret'
 
 /** `motion`: its answers have roles; `choice`: one of several wins; `election`: its answers are persons. */
@@ -119,11 +119,11 @@ export type QuestionTerms = {
   census: Census
   /** The item of the agenda on which it is. */
   item?: number
-  /** Of an election. */
+  /** Set only for an election. */
   election?: Election
-  /** Of a secret vote whose ballots tellers have to open. */
+  /** Set for a secret vote whose ballots the tellers must open. */
   seal?: 'tellers'
-  /** Of a sealed one whose papers are countersigned: the tellers who have to do so. */
+  /** The tellers who must countersign the papers of a sealed vote, if any. */
   signers?: readonly Signer[]
 }
 

@@ -9,7 +9,7 @@ import { endInvalid } from './mandate.ts'
 import { dueInParts } from './parts.ts'
 import type { Assembly } from './state.ts'
 
-/** Whoever crosses the line of the quorum only for a moment leaves no trace in the record. */
+/** How long a change of quorum must last to be recorded. */
 const steadyMs = 30_000
 /** Clients are told at most so often how many are here, but at once whether there is a quorum. */
 const tellEveryMs = 1000

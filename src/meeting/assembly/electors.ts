@@ -5,7 +5,7 @@ import type { Elector } from './facts.ts'
 import { entitledBy, isEntitled, type Roll } from './roll.ts'
 import type { Assembly } from './state.ts'
 
-/** Who could vote now and is none of these, with the holder of their vote where they are not here. */
+/** The current electors apart from the given ones, each with the holder of their vote if they are absent. */
 export function electorsBut(
   roll: Roll,
   people: People,
@@ -21,8 +21,8 @@ export function electorsBut(
 }
 
 /**
- * Who of the roll is here, and whom a question still waits for. It follows from the attendees, and is kept beside them: whoever counted
- * all at each entry would take longer the longer the roll is.
+ * Which members of the roll are present, and whose votes a question still awaits. It is derived from the attendees and
+ * kept up to date, because recounting at each join would cost time in proportion to the roll.
  */
 export type Standings = {
   entitled: number

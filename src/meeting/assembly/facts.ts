@@ -15,7 +15,7 @@ export type AssemblyFact =
   | { type: 'mandated'; given: Mandate[]; ended: Mandate[] }
   /** What the record says of the quorum from now on. */
   | { type: 'quorumRecorded'; quorate: boolean }
-  /** What everybody is told of who is here. */
+  /** The attendance counts that everybody is sent. */
   | { type: 'counted'; census: Census }
   /** These, who hold votes, and all chairs are told of the mandates. */
   | { type: 'mandatesTold'; holders: MemberId[] }
@@ -38,7 +38,7 @@ export type BallotFact = Extract<
   { type: 'paperDrawn' | 'papersSigned' | 'tellerJoined' | 'urnOpened' | 'urnClosed' | 'ballotsCast' }
 >
 
-/** Somebody who may vote on a question; `holder`: who held their vote then, where they were not here. */
+/** Somebody who may vote on a question; `holder`: the member who held their vote then, if they were absent. */
 export type Elector = { member: MemberId; holder: MemberId | null; barred: boolean }
 
 /** A mandate that is given, in the place of an older one, or taken back; `by` is 0 for the operator. */
@@ -52,11 +52,11 @@ export type MandateWrite = {
 
 /** What of an assembly is to become durable. */
 export type AssemblyWrite = {
-  /** Who may vote is read with them. */
+  /** New rules; the roll is read along with them. */
   rules?: { rules: Rules; by: MemberId }
   readRoll?: 'forecast' | 'fixed'
   quorate?: boolean
-  /** Who was here when the meeting was opened. */
+  /** The attendance when the meeting was opened. */
   opening?: Census
   roll?: { member: MemberId; name: string; entitled: boolean; reason: string; by: MemberId }
   mandates?: MandateWrite[]

@@ -6,7 +6,7 @@ import { countedIn } from './census.ts'
 import type { Question } from './question.ts'
 import type { Majority, Threshold } from './rules.ts'
 
-/** Of what a part is needed, in a rule; the pages of other languages know these words by themselves. */
+/** The wording of each base of a majority. Pages in other languages recognize these exact words. */
 export const bases: Readonly<Record<Majority['base'], string>> = {
   decided: 'the yes and no votes',
   cast: 'all votes with abstentions',
@@ -101,11 +101,11 @@ export function listLines(begin: string, items: readonly string[]): string[] {
   return line === '' ? lines : [...lines, begin + line]
 }
 
-/** Who holds whose vote, for `listLines`. */
+/** Lists each mandate's holder and principal, for `listLines`. */
 export const heldVotes = (mandates: Iterable<Pick<Mandate, 'holderName' | 'principalName'>>): string[] =>
   Array.from(mandates, ({ holderName, principalName }) => `${holderName} (for ${principalName})`)
 
-/** Who has voted what, an answer or marks; `by`: who has cast it for them. */
+/** The lines that list each voter's answer or marks; `by`: the holder who cast the vote for them. */
 export function votersLines(
   answers: readonly string[],
   votes: readonly { name: string; answer: Choice; by: string | null }[],

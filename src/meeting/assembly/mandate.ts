@@ -10,8 +10,8 @@ import { isEntitled, type Roll } from './roll.ts'
 import type { Assembly } from './state.ts'
 
 /**
- * Why somebody may not hold the vote of somebody else; null if they may. Whoever has given their own vote away holds none, and who
- * holds one gives none away: there are no chains.
+ * Why somebody may not hold another member's vote; null if they may. There are no chains: a principal cannot be a
+ * holder, nor a holder a principal.
  */
 export function mandateRefusal(
   { allowed, perHolder }: Rules['mandates'],
@@ -120,8 +120,8 @@ export function changeMandate(
 }
 
 /**
- * What it does besides that these enter: by some rules a mandate ends when its principal is there. Who only comes back, or by another
- * connection, has not been away.
+ * Revokes the mandates of joining members, if the rules end a mandate when its principal arrives. A reconnection or a
+ * second connection is not an arrival.
  */
 export function revokeByEntry(
   { assembly, attendees }: Meeting,

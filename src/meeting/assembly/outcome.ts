@@ -50,7 +50,7 @@ export function decideMotion(majority: Majority, counted: Counted, basis: Basis)
   return { carried: tied ? null : isCarried, tied, of, needed, minimum }
 }
 
-/** Decides between several answers: by the most votes, or by more than that. Of equals none has won. */
+/** Decides between several answers, by plurality or by a required majority. In a tie no answer wins. */
 function decideChoice(
   majority: Majority | null,
   tally: readonly number[],
@@ -98,7 +98,7 @@ export function outcomeOf(question: Terms, tally: readonly number[], blank = 0):
   }
 }
 
-/** The outcome with so many papers that could not be read: who has put one in has voted, and it counts for nothing. */
+/** Adds unreadable papers to an outcome: their voters have voted, but the papers do not count. */
 export const withUnread = (outcome: Outcome, unread: number): Outcome =>
   unread === 0 ? outcome : { ...outcome, notVoted: outcome.notVoted - unread, unread }
 

@@ -13,7 +13,7 @@ export type InAssembly = Meeting & { assembly: Assembly }
 
 export const isInAssembly = (meeting: Meeting): meeting is InAssembly => meeting.assembly !== undefined
 
-/** Who may give a command: chairs may give all, `secretary` means them and who has that office. */
+/** The role that a command requires. Chairs may give every command, including those of an office. */
 export type Right = 'everybody' | 'chair' | Role
 
 /** What clients of `plenum.v1` are told; `everyone` is members, chairs and screens. The same event is encoded once for all who get it. */
@@ -58,7 +58,7 @@ export type PartFact = {
 }[PartName]
 
 function factOf<Name extends PartName>(part: Name, fact: PartTypes[Name]['fact']): PartFact {
-  // Of the right part, which the compiler does not follow.
+  // The fact belongs to this part, but the compiler cannot see that.
   const whole: unknown = { type: 'part', part, fact }
   return whole as PartFact
 }

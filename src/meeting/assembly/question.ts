@@ -10,7 +10,7 @@ export type QuestionDraft = {
   mode: Mode
   /** One for each answer of a motion. */
   roles: Role[] | null
-  /** Of an election. */
+  /** Set only for an election. */
   election?: Election
   /** Null: the ordinary one for a motion, the most votes for a choice; for elections see `majorityFor`. */
   majority: MajorityChoice | null
@@ -21,24 +21,24 @@ export type QuestionDraft = {
   anyway: boolean
   /** The item of the agenda on which it is. */
   item?: number | null
-  /** Of a secret vote whose ballots tellers have to open. */
+  /** Set for a secret vote whose ballots the tellers must open. */
   seal?: 'tellers'
-  /** Of a sealed one: the tellers countersign its papers. */
+  /** Whether the tellers countersign the papers of a sealed vote. */
   signers?: boolean
 }
 
 /** A poll that is decided by rules. */
 export type Question = QuestionTerms & {
-  /** Who may vote on it: who comes late may join them. */
+  /** The members who may vote on it; latecomers may be added. */
   electors: Set<MemberId>
-  /** Who has cast the vote of somebody else. */
+  /** For each vote cast by proxy, the member who cast it. */
   casters: Map<MemberId, MemberId>
   secret?: SecretVote
   /** Since when all who may vote secretly have a paper. */
   completeAt?: Millis
 }
 
-/** The same as plain data. */
+/** A `Question` as plain data. */
 export type PackedQuestion = QuestionTerms & {
   electors: MemberId[]
   casters: [MemberId, MemberId][]

@@ -22,7 +22,7 @@ import { isEntitled } from './roll.ts'
 import type { Assembly } from './state.ts'
 
 const noQuorum = { reason: 'There is no quorum' }
-/** Of the papers with a name. */
+/** More than half of the papers that name somebody. */
 const moreThanHalf: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' }
 
 function quorumRefusal(census: Census, needed: number): Rejection {
@@ -137,7 +137,7 @@ export function voteRefusal(meeting: Meeting, by: MemberId, member: MemberId): R
   const { electors, casters } = question
   const isOwn = by === member
   const caster = casters.get(member)
-  // Who has cast a vote keeps it, whoever comes or goes.
+  // Only the member who cast a vote may change it, even if attendance changes.
   if (poll.votes.has(member) && (caster ?? member) !== by) {
     const name = assembly.roll?.get(member)?.name
     const who = caster === undefined ? name : (attendees.get(caster)?.name ?? departed.get(caster)?.name)

@@ -24,14 +24,14 @@ const deeds = fc.oneof(
   fc.record({ do: fc.constant('strike' as const), who: person, entitled: fc.boolean() }),
 )
 
-/** Who is here, who holds whose vote and who may vote, by the words of the rules alone. */
+/** A literal model of the rules: attendance, mandates and the right to vote. */
 class Model {
   /** Whether somebody else speaks for them. */
   readonly here = new Map<number, boolean>([[0, false]])
   readonly held = new Map<number, number>()
   readonly roll = new Set(enrolled)
 
-  /** Who may not vote has no vote to give, and holds none. */
+  /** A member who may not vote can neither give a mandate nor hold one. */
   strike(who: number): void {
     this.roll.delete(who)
     for (const [principal, holder] of this.held)

@@ -1,12 +1,12 @@
 import type { MemberId } from '../rules/member.ts'
 
-/** Somebody on the roll; who is struck off it may not vote any more. */
+/** Somebody on the roll; once struck off they may no longer vote. */
 export type Enrolled = { name: string; struck: boolean }
 
-/** Who may vote in a meeting, by member. */
+/** The voting roll of a meeting, by member. */
 export type Roll = Map<MemberId, Enrolled>
 
-/** The same as plain data: member, name, and whether they are struck off. */
+/** A `Roll` as plain data: member, name, and whether they are struck off. */
 export type PackedRoll = [member: MemberId, name: string, struck: boolean][]
 
 export const rollOf = (people: PackedRoll): Roll =>
@@ -22,15 +22,15 @@ export function* entitledBy(roll: Roll): Generator<MemberId> {
   for (const [member, { struck }] of roll) if (!struck) yield member
 }
 
-/** So many are named at once: who looks for somebody else writes more of their name. */
+/** Maximum number of search results; a longer search text finds the others. */
 const maxFound = 100
 
-/** Without accents and capitals: whoever writes "muller" finds Müller. */
+/** Strips accents and capitals, so that "muller" finds Müller. */
 const plain = (name: string): string => name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase()
 
 /**
- * Those of whom a chair can say something, here or not: who has been put on the roll, or is or was in the meeting. `count`: how many have
- * `search` in their name; `people`: the first of them by name.
+ * Searches the members whom a chair can name: those on the roll, and present or former attendees. `count`: how many
+ * have `search` in their name; `people`: the first of them by name.
  */
 export function findMembers(
   roll: Roll | null,

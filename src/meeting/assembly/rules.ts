@@ -48,14 +48,14 @@ const RulesFields = v.strictObject({
   preset: v.optional(v.nullable(name), null),
   /** Where these rules are from. */
   source: v.optional(shortText, ''),
-  /** Null where a meeting decides whoever comes. */
+  /** Null if the meeting needs no quorum. */
   quorum: v.nullable(
     v.pipe(
       v.strictObject({ at: v.picklist(['opening', 'vote']), ...Threshold, represented: v.boolean() }),
       v.check((one) => isPossible(one)),
     ),
   ),
-  /** Of a second call no quorum is needed; `firstCall` is the meeting that lacked one. */
+  /** A second call needs no quorum; `firstCall` is the meeting that lacked one. */
   call: v.optional(v.picklist([1, 2]), 1),
   firstCall: v.optional(v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(1))), null),
   /** So many days after the first call the second one may be. */
@@ -65,11 +65,11 @@ const RulesFields = v.strictObject({
     /** Null: as many as are given. */
     perHolder: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1000))),
     until: v.picklist(['opening', 'end']),
-    /** What becomes of a mandate when its principal enters. */
+    /** What becomes of a mandate when its principal joins. */
     presence: v.picklist(['suspends', 'revokes']),
   }),
   latecomersVote: v.boolean(),
-  /** Who signs the minutes by hand, in this order. */
+  /** The roles that sign the minutes by hand, in this order. */
   signatures: v.optional(
     v.pipe(v.array(v.picklist(['chair', 'secretary', 'checker', 'teller'])), v.maxLength(10)),
   ),

@@ -135,7 +135,7 @@ function applyToBallot(poll: Poll | null, fact: BallotFact, now: Millis): void {
   const { secret, electors } = question
   switch (fact.type) {
     case 'paperDrawn': {
-      // Who asks for the same again and again does not keep the urn closed.
+      // Repeated requests for the same paper must not delay the opening of the urn.
       const isNew = !secret.papers.has(fact.paper.member)
       secret.papers.set(fact.paper.member, fact.paper)
       if (isNew && secret.papers.size === electors.size) question.completeAt = now
@@ -165,7 +165,7 @@ function applyToBallot(poll: Poll | null, fact: BallotFact, now: Millis): void {
   }
 }
 
-/** Of thousands on the roll only those are looked at whom it concerns. */
+/** Updates only the members concerned: a roll may have thousands. */
 function changeRoll(
   meeting: Meeting,
   assembly: Assembly,

@@ -132,7 +132,7 @@ test('mandates that the rules or the roll do not allow neither count nor vote, a
   const said = settle(meeting, 0)
   assert.equal(said[0], 'Proxies that ended, as the rules or the roll do not allow them: Bob (for Dan)')
   assert.equal(meeting.assembly?.mandates.size, 0)
-  // Of too many the newest, and who is held by a guest.
+  // The newest mandates over the limit, and those held by a guest.
   const one = { ...houseRules.mandates, perHolder: 1 }
   const many = assemblyOf([ada, bob], [[4, 2], [3, 2]], { rules: { mandates: one }, recorded: null }) // prettier-ignore
   assert.match(settle(many, 0)[0] ?? '', /: Bob \(for Eve\)$/)
@@ -155,7 +155,7 @@ test('who may not vote on a question does not do so for others either', () => {
   assert.ok(said.includes('Not cast on question 1 by a proxy who may not vote on it: Bob (for Dan)'))
   assert.deepEqual(meeting.poll?.assembly?.electors, new Set([1, 3]))
   assert.equal(cast(meeting, 2, 0, 4), 'You may not vote on this question')
-  // Who comes then votes for themselves.
+  // A principal who joins then votes for themselves.
   const { presence: _, revision: __, ...person } = dan
   const joined = { ...person, subscriber: 104, previous: null, arrival: 'joined' as const }
   apply(meeting, { type: 'joined', people: [joined] }, 0)

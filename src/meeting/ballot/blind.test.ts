@@ -104,7 +104,7 @@ test('a teller cannot make a key by which others get no paper', async () => {
   const modulus = numberOf(publicKey.toString('hex', 33, 289))
   assert.deepEqual([modulus, modulus - 1n].map(keyOf).map(isPaperKey), [true, false])
 
-  // Of the smallest factors that are not looked for: one number in nine has one of them.
+  // One number in nine has one of the smallest factors that are not checked for.
   const small = Array.from({ length: 500 }, (_, n) => BigInt(n + 2))
   const hasSmallFactor = (one: bigint): boolean => small.some((factor) => one % factor === 0n)
   let smooth = 1n

@@ -17,7 +17,7 @@ export type Blinded = Veiled & Readonly<{ pk: string; prefix: string; countersig
 /** A paper, on which a choice can be made. */
 export type SignedPaper = Omit<Ballot, 'choice' | 'signature'>
 
-/** Has the key `pk` made ready to be signed by who must not see it. */
+/** Blinds the key `pk`, so that it can be signed without the signer seeing it. */
 export async function blind({ vote, papers }: Checker, pk: string): Promise<Blinded> {
   const prepared = suite.prepare(new TextEncoder().encode(paperText(vote, pk)))
   const veil = async (key: Checker['papers'][number], triesLeft: number): Promise<Veiled> => {

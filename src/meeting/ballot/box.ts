@@ -19,9 +19,9 @@ type Deps = {
 
 /** Ballots come to the urn together: nobody can tell which of them came first. */
 const gatherMs = 2000
-/** Who gets no answer within that sends the same again. */
+/** A client that gets no answer within this time sends its request again. */
 const patienceMs = 8000
-/** Of votes whose keys are known here. */
+/** Maximum number of votes whose keys are cached. */
 const maxKnown = 100
 
 /** What a ballot is answered: its stamp, or why it is not in the urn. */
@@ -33,7 +33,7 @@ type One = { ballot: Ballot; checked: Checked }
 type Gathered = { ballots: One[]; receipts: Promise<readonly Receipt[]> }
 type Known = Promise<Checker | null>
 
-/** Takes ballots from whoever sends them, checks them, and gives them to the room in which they are cast. */
+/** Accepts ballots from any sender, checks them, and passes them to their meeting's room. */
 export class BallotBox {
   readonly #deps: () => Deps
   readonly #known = new Map<number, Known>()

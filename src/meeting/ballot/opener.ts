@@ -13,7 +13,7 @@ type Deps = {
   cast: ((meeting: number, job: OpenJob) => void) | null
 }
 
-/** Who gets no answer within that sends the same again. */
+/** A client that gets no answer within this time sends its request again. */
 const patienceMs = 8000
 
 /** `early`: the vote is still under way; `closed`: it is over; `foreign`: this is no key of the urn. */
@@ -43,7 +43,7 @@ export async function openUrn({ sql, retry, cast }: Deps, poll: number, pair: Se
   if (!urn.tellers.includes(pair.key) || !(await isPair(pair))) return 'foreign'
   const { meeting, answers, election, tellers } = urn
   const vote = { meeting, poll, answers, tellers, ...(election && { election }) }
-  // Not before: who has no key is to cost little.
+  // Ballots are read only now, so that a request without a valid key stays cheap.
   const stored = await retry(
     () => sql<{ hash: string; body: string }[]>`
       select encode(hash, 'hex') hash, convert_from(body, 'UTF8') body from plenum.urn where poll_id = ${poll}`,

@@ -129,7 +129,7 @@ test('where tellers countersign papers, both verifiers want the signature of eac
     (await verify(JSON.stringify(list))).text,
     /Each paper is signed by key \S{39} and by each teller/,
   )
-  // Who has the server's key can make all but what the tellers sign.
+  // The server's key can forge everything except what the tellers sign.
   const forged = await publishSealed(keys, [0, 0, 1], undefined, [ann, eve])
   const { tellers = [], ballots } = list
   const wrong: object[] = [

@@ -28,7 +28,7 @@ const PublishedFields = v.object({
   /** Votes for each answer, and those for none. */
   tally: v.array(count),
   blank: count,
-  /** Of an election, with votes against each name. */
+  /** Set for an election, with the votes against each name. */
   election: v.exactOptional(
     v.strictObject({
       method: v.picklist(methods),
@@ -37,8 +37,8 @@ const PublishedFields = v.object({
   ),
   against: v.exactOptional(v.array(count)),
   /**
-   * Of a sealed urn: whose keys could open it, and the private half of the one that has; how many ballots cannot be read; and by which keys
-   * the tellers have countersigned papers, where they had to.
+   * Set for a sealed urn: the keys that could open it, and the private half of the one that did; the number of
+   * unreadable ballots; and the tellers' countersigning keys, if any.
    */
   tellers: v.exactOptional(
     v.array(

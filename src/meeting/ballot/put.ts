@@ -32,7 +32,7 @@ export function putSecretly(
   return { ...(seal && { seal }), ...(signers && { signers: tellers }) }
 }
 
-/** Who signs the papers of a question, for all to compare it with what they are told. */
+/** The lines that announce the signers of a question's papers, so that voters can check the keys they get. */
 export const signingLines = ({ number, signers = [] }: SecretTerms & { number: number }): string[] => [
   keyLine(number, null),
   ...listLines(

@@ -36,11 +36,11 @@ const refusals = {
   noKey: [403, 'This key does not open the urn'],
 } as const satisfies Record<Extract<Receipt, string>, readonly [number, string]> & Record<string, unknown>
 
-/** Where ballots are cast, by whoever has a paper and without a name, and where they are published (docs/secret.md). */
+/** The routes at which ballots are cast anonymously, and at which they are published (docs/secret.md). */
 export function ballotRoutes(deps: Deps): Hono {
   const { sql, retrier, readers, cast } = deps
   const lookUp = retrier()
-  // Nobody knows who asks: all of them together have one connection of those that are there for who meets.
+  // These requests are anonymous, so together they get only one of the door's database connections.
   const inTurn = pLimit(1)
   const retry: Retry = (work) => inTurn(() => lookUp(work))
   const box = new BallotBox(() => ({ sql, retry, cast: cast() }))

@@ -168,7 +168,7 @@ test('a sealed urn opens to ballots once a teller has a key, and is counted once
   }
   assert.equal(urnDueAt(poll().assembly), null)
   const command = { type: 'ballot', command: { type: 'sealUrn', seal: { poll: 5, key: 'B' } } } as const
-  // Who chairs is no teller by that.
+  // Being a chair does not make one a teller.
   assert.notEqual(authorise(ada, command, meeting), null)
   assert.equal(authorise(bob, command, meeting), null)
   make(outcomeOf(decide(meeting, bob, command, 5000)), 5000)

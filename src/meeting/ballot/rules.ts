@@ -132,7 +132,7 @@ function sealUrn(
   )
 }
 
-/** One paper a vote. Who asks with the same once more gets the same: the answer may have been lost. */
+/** Issues one paper for each vote. A repeated request gets the same paper: the answer may have been lost. */
 function drawPaper(meeting: Meeting, { by, paper }: PaperAsked): BlindedPaper | Paper | Rejection {
   const { poll } = meeting
   const secret = poll?.assembly?.secret
@@ -196,8 +196,8 @@ export function urnDueAt(
 const lastCallMs = 15_000
 
 /**
- * Ends a secret vote soon: who has chosen may have a ballot that is still on its way, as it goes there at a moment of its own. Null
- * where it can end at once.
+ * Ends a secret vote after a short wait, because pages send ballots after a random delay. Returns null if it can end at
+ * once.
  */
 export function lastCall({ id, assembly, endsAt }: Poll, now: Millis): Change | null {
   const secret = assembly?.secret

@@ -71,7 +71,7 @@ test('what is damaged, copied to another paper, or no answer counts for nothing'
   const bytes = fromBase64url(choice)
   for (let at = 0; at < bytes.length; at += 13) {
     const other = bytes.with(at, (bytes[at] ?? 0) ^ 1)
-    // Whoever opens it: also where what the other teller would find is damaged.
+    // Unreadable for every teller, even if only the other teller's part is damaged.
     assert.deepEqual(await openAll(motion, ann, [{ pk, choice: toBase64url(other) }]), ['unread'])
   }
 })

@@ -106,7 +106,7 @@ export async function sealChoice(vote: SealedVote, pk: string, choice: Choice | 
   return await sealContent(vote, pk, once, Uint8Array.from([...text, ...fromBase64url(once.opens)]))
 }
 
-/** Whether somebody can have put this into the urn. Of a sealed choice no more can be seen than its length. */
+/** Whether a choice is well-formed for this vote. For a sealed choice only the length can be checked. */
 export function mayBeChoice(
   vote: Omit<SealedVote, 'tellers'> & Pick<Vote, 'tellers'>,
   choice: Ballot['choice'],
@@ -118,8 +118,8 @@ export function mayBeChoice(
 }
 
 /**
- * Opens a choice by the key of one teller. It is sealed together with the key that has sealed it, so that it can be sealed once more: where
- * another teller would find something else in it, it counts for nothing, whoever opens the urn.
+ * Opens a choice with one teller's key. It contains the key that sealed it, so the sealing can be repeated as a check:
+ * if another teller would find something else in it, it is void, whichever teller opens the urn.
  */
 export async function openChoice(
   vote: SealedVote,

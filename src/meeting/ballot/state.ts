@@ -18,7 +18,7 @@ export type Paper = {
 /** A ballot in the urn: the hash of its key, and of the whole, in hex. As long as it is sealed its choice is `unread`. */
 export type InUrn = { hash: string; digest: string; choice: Read }
 
-/** Who can open a sealed urn, and the public half of their key (`Ballot.pk`). */
+/** A member who can open a sealed urn, and their public key (encoded as `Ballot.pk`). */
 export type Teller = {
   member: MemberId
   name: string
@@ -46,7 +46,7 @@ export type SecretVote = PublishedKeys & {
   tellers?: readonly Teller[]
 }
 
-/** The same as plain data. */
+/** A `SecretVote` as plain data. */
 export type PackedSecret = Omit<SecretVote, 'papers' | 'urn'> & { papers: Paper[]; urn: InUrn[] }
 
 export const packSecret = ({ papers, urn, ...rest }: SecretVote): PackedSecret => ({
@@ -70,7 +70,7 @@ export const voteElsewhere = reject(
   'This is a secret ballot: open this meeting on the page of Plenum to vote',
 )
 
-/** The same with the address of the member's own page, where that is known; also of an election (`marksRefusal`). */
+/** Adds the address of the member's own page, if known, to a rejection that points there (see also `marksRefusal`). */
 export const withPage = (rejection: Rejection, page: string | null): Rejection => {
   const [what, isElsewhere] = rejection.text.split(': open this meeting on the page of Plenum to vote')
   return page !== null && isElsewhere === '' ? { ...rejection, text: `${what}. Vote at ${page}` } : rejection
@@ -132,7 +132,7 @@ export function uncountedIn(secret: SecretVote | undefined): { blank: number; un
   }
 }
 
-/** The same lines, with the key of the vote that they open. */
+/** Inserts the key's hash into the lines that open a secret vote. */
 export const withKey = <Line extends { text: string }>(lines: readonly Line[], keyHash: string): Line[] =>
   lines.map((line) => {
     const [, number] = /^Question (\d+) is a secret ballot; /.exec(line.text) ?? []

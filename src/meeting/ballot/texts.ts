@@ -8,9 +8,9 @@ export type Vote = Readonly<{
   poll: number
   question: string
   answers: readonly string[]
-  /** Of persons, who are its answers. */
+  /** Set for an election, whose answers are persons. */
   election?: Election
-  /** Of a sealed urn: the public keys of those who can open it, as `Ballot.pk`, in the order of their ids. */
+  /** The public keys that can open a sealed urn, encoded as `Ballot.pk`, in order of the tellers' ids. */
   tellers?: readonly string[]
   /** Where its papers are countersigned: the public keys by which the same tellers do so, SPKI in base64url. */
   signers?: readonly string[]
@@ -57,7 +57,7 @@ export function ballotText(
   return [...paper, question, ...answers].join('\n')
 }
 
-/** Of this the server's stamp says that it is in the urn. */
+/** The text that the server signs to confirm that a ballot is in the urn. */
 export const stampText = ({ meeting, poll }: Pick<Vote, 'meeting' | 'poll'>, ballot: Ballot): string => {
   const { pk, prefix, paper, choice, signature, countersigned = [] } = ballot
   return [
@@ -80,8 +80,8 @@ export const shortHash = (hash: string, letters = 16): string =>
   (hash.slice(0, letters).match(/.{4}/g) ?? []).join('-')
 
 /**
- * How many letters people get of a record's digest, and of the keys of a vote: 128 bits. Of 64 who makes such keys finds two that begin alike
- * within hours, gives a voter the other one, and knows their ballot by it.
+ * Hex digits shown of a record's digest and of a vote's keys: 128 bits. With 64, the maker of the keys could find a
+ * collision within hours, give one voter the other key, and recognize their ballot by it.
  */
 export const digestLetters = 32
 

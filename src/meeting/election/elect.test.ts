@@ -34,8 +34,8 @@ const subsets = (names: number): number[][] =>
   )
 
 /**
- * Who is elected, by the words of the rule: the largest group that has seats, in which everybody has enough votes, and more than anybody
- * with enough votes who is not in it.
+ * A literal model of the rule: the elected are the largest group that fits the seats, in which everybody has enough
+ * votes, and more than anybody with enough votes outside it.
  */
 function modelOf(
   { method, seats }: Election,

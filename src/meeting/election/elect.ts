@@ -8,9 +8,9 @@ type Standing = { name: number; yes: number }
 const byVotes = (one: Standing, other: Standing): number => other.yes - one.yes || one.name - other.name
 
 /**
- * Elects persons: of those who have enough votes, each by themselves, as many as there are seats, the most votes first. Of those with
- * equal votes across the last seat nobody is elected: a new vote decides, or a lot that people draw. `majority`: the least share,
- * of the papers with a mark, or in the method `each` of the votes on that name; null where the most votes decide.
+ * Fills the seats with candidates who have enough votes, the most votes first. In a tie for the last seat none of the
+ * tied is elected: a new vote or a lot decides. `majority`: the minimum share of the marked papers, or in the method
+ * `each` of the votes on that name; null if a plurality is enough.
  */
 export function elect(
   { method, seats }: Election,
@@ -50,7 +50,7 @@ function bestTwo(standings: readonly Standing[]): Standing[] {
   return second ? sorted.filter(({ yes }) => yes >= second.yes) : []
 }
 
-/** The same once a lot has been drawn for one of those with equal votes. */
+/** The result after a lot has picked one of the tied candidates. */
 export function draw(
   { seats }: Pick<Election, 'seats'>,
   result: Elected,

@@ -10,7 +10,7 @@ const papers: Readonly<Record<Election['method'], string>> = {
   each: 'yes or no for each name',
 }
 
-/** Of what a part is needed: where names are not voted on each by itself it is of papers. */
+/** The wording of a majority's base, which is papers unless each name is voted on separately. */
 const baseText = ({ method }: Election, base: Majority['base']): string =>
   method !== 'each' && base === 'decided'
     ? 'the papers with a name'

@@ -40,7 +40,7 @@ const notOpen = reject('Meeting is not open')
 const noMember = reject('There is no such member')
 const nobodySpeaks = reject('Nobody has the floor')
 
-/** Those who wait and are here, in their order: who has lost the connection keeps their place. */
+/** The requests of waiting attendees, in speaking order. Losing the connection does not lose the place. */
 export function waitingIn({ attendees, floor, rules = defaultFloor, item }: InFloor): Request[] {
   const here = Array.from(floor.requests.values()).filter(({ user }) => attendees.has(user))
   return inOrder(here, rules.quietFirst ? floor.turns.get(item) : undefined)
@@ -142,7 +142,7 @@ function lower(
   return done({ ended: { requests, by: by.id } }, [{ type: 'withdrawn', requests }])
 }
 
-/** Gives somebody the floor, whether they have asked for it or not, in the place of who has it. */
+/** Gives somebody the floor, whether they asked for it or not, replacing the current speaker. */
 function call(meeting: InFloor, by: Attendee, user: MemberId | null): Done | Rejection {
   const { floor, rules = defaultFloor, item } = meeting
   const request = user === null ? waitingIn(meeting)[0] : requestToCall(meeting, user)

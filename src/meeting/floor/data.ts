@@ -2,12 +2,12 @@
 
 import type { MemberId } from '../rules/member.ts'
 
-/** What somebody wants to say: a speech, a point of order, a reply to who speaks, or a question. */
+/** What somebody wants to say: a speech, a point of order, a reply to the speaker, or a question. */
 export type RequestKind = 'speak' | 'order' | 'reply' | 'question'
 
 /** Somebody who wants to speak, or does so. */
 export type Request = {
-  /** Counted over the meeting: who has asked before has a lower one. */
+  /** Sequence number within the meeting; earlier requests have lower ones. */
   number: number
   user: MemberId
   name: string
@@ -17,7 +17,7 @@ export type Request = {
 
 /** `floor`: at entry, and whenever it has changed. */
 export type FloorData = {
-  /** Who has the floor. `left`: milliseconds that they still have, below 0 once their time is up, null where there is no limit. */
+  /** The current speaker. `left`: their remaining milliseconds, negative in overtime, null without a limit. */
   speaker: (Request & { left: number | null; paused: boolean }) | null
   /** The first of those who wait, in their order; `waiting`: how many there are. */
   queue: Request[]
@@ -28,7 +28,7 @@ export type FloorData = {
   called: boolean
   /** A show of hands, which decides nothing. */
   hands: { question: string; yes: number; no: number } | null
-  /** Of the one who is told, 1 being the next; null where they do not wait. */
+  /** The recipient's place in the queue, 1 being next; null if they are not waiting. */
   yourPlace: number | null
   yourKinds: RequestKind[]
   /** What they have said in the show of hands. */

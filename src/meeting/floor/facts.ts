@@ -40,7 +40,7 @@ export type StoredFloor = {
   /** The highest number that there was. */
   last: number
   speech: { request: Request; leftMs: number | null; isPaused: boolean } | null
-  /** Who has spoken, on which item, and how often. */
+  /** How often each member has spoken on each item. */
   turns: [user: MemberId, item: number | null, count: number][]
   isOpen: boolean
   hands: { question: string; shown: [user: MemberId, isYes: boolean][] } | null

@@ -51,7 +51,7 @@ function tellFloor(meeting: InAssembly, wallAt: WallAt): PartTelling[] {
   ]
 }
 
-/** Who speaks, who wants to, and for how long: a part of an assembly. */
+/** The part of an assembly that manages the speaker, the queue and speaking times. */
 export const floor: Part<'floor'> = {
   commands: floorCommands,
   decide(meeting, by, command, now) {
@@ -66,7 +66,7 @@ export const floor: Part<'floor'> = {
     const { floor } = assembly.parts
     if (fact.type === 'part' && fact.part === 'floor') return applyToFloor(floor, fact.fact, now)
     if (fact.type === 'stateChanged') floor.news = 'urgent'
-    // Who waits is shown as long as they are here, and their order may go by who has spoken on the item.
+    // The queue shows only attendees, and its order may depend on who has spoken on the item.
     const isSeen = fact.type === 'joined' || fact.type === 'departed' || fact.type === 'part'
     if (isSeen && floor.requests.size > 0 && floor.news === 'none') floor.news = 'some'
   },

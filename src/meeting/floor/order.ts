@@ -4,8 +4,8 @@ import type { Request, RequestKind } from './data.ts'
 const ranks = { order: 0, reply: 1, speak: 2, question: 2 } as const satisfies Record<RequestKind, number>
 
 /**
- * In which order people speak: points of order, then replies to who speaks, then all others as they have asked. With `turns`, which says
- * how often each has spoken, those others come first who have spoken least.
+ * The speaking order: points of order, then replies, then the rest in order of request. With `turns` (how often each
+ * has spoken), the rest are ordered by fewest turns first.
  */
 export function inOrder(requests: Iterable<Request>, turns?: ReadonlyMap<MemberId, number>): Request[] {
   const turnsOf = ({ user, kind }: Request): number => (ranks[kind] === 2 ? (turns?.get(user) ?? 0) : 0)

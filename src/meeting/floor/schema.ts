@@ -1,4 +1,4 @@
-/** Who wants to speak, and who speaks; the site's tables are not referenced (see `src/meeting/schema.ts`). */
+/** Tables for requests to speak and speakers; the site's tables are not referenced (see `src/meeting/schema.ts`). */
 export const floorTables = `
   create table plenum.request (
     meeting_id bigint not null,

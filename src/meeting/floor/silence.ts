@@ -6,8 +6,8 @@ import { handInWords } from './data.ts'
 const silent = reject('Raise your hand: only who has the floor may write now')
 
 /**
- * Why somebody may not write this line; null if they may. By some rules only who has the floor may, while the meeting is open, besides
- * chairs and secretaries, and whoever asks for it.
+ * Why somebody may not write this line; null if they may. Some rules limit an open meeting to lines of the speaker,
+ * chairs and secretaries, and to requests for the floor.
  */
 export function silenceOf(
   { assembly, state }: Pick<Meeting, 'assembly' | 'state'>,

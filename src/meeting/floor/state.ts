@@ -7,7 +7,7 @@ import type { FloorFact, StoredFloor } from './facts.ts'
 export type SpeakingTime =
   { type: 'unlimited' } | { type: 'running'; until: Millis } | { type: 'paused'; leftMs: number }
 
-/** Who speaks, who wants to, and what is asked by a show of hands. */
+/** The speaker, the requests to speak, and the current show of hands. */
 export type Floor = {
   /** Those who wait, by number. */
   requests: Map<number, Request>

@@ -57,7 +57,7 @@ export function minutesDocument(minutes: Minutes, language: Language): Block[] {
   ]
 }
 
-/** Who is to sign, in which role, with their names as far as these are known. */
+/** The roles that must sign, each with a name if it is known. */
 function signers({ rules, chairs, officers }: MinutesFacts): (readonly [Signatory, string])[] {
   const names = new Map<Signatory, string[]>([['chair', chairs.length === 1 ? [...chairs] : []]])
   for (const { role, name } of officers) names.set(role, [...(names.get(role) ?? []), name])
@@ -170,7 +170,7 @@ function termsOf({ decision, answers }: MinutesPoll): string[] {
   ]
 }
 
-/** What came of it, with who has voted what where that is known. */
+/** A poll's result, with the individual votes if they are known. */
 function resultOf({ decision, answers, votes }: MinutesPoll, language: Language): Block[] {
   const { outcome } = decision ?? {}
   const named = votersLines(answers, votes ?? [])

@@ -10,7 +10,7 @@ export type Attendee = {
   id: number
   name: string
   isEntitled: boolean
-  /** Each coming and going; `went` is null for who was there at the end, `via` the name of a proxy of the site. */
+  /** Each arrival and departure. `went` is null if they stayed to the end; `via` names a proxy from the site. */
   stays: { came: Moment; went: Moment | null; via: string | null }[]
 }
 
@@ -28,12 +28,15 @@ export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'te
   notes: string
 }
 
-/** `item`: that on which it was put. `votes`: who has voted what, an answer's index, or marks in an election; null where that is nobody's to know, or not yet. `by`: who has cast it for them. */
+/**
+ * `item`: the poll's agenda item. `votes`: each voter's answer index, or marks in an election; null while these are
+ * secret or hidden. `by`: the holder who cast the vote for them.
+ */
 export type MinutesPoll = Omit<RecordPoll, 'decision'> & {
   decision?: Omit<QuestionResult, 'barred'> & { barred: string[] }
   item: number | null
   votes: { name: string; answer: Choice; by: string | null }[] | null
-  /** Of a secret vote, as they are published. */
+  /** The published ballots of a secret vote. */
   ballots: Published | null
 }
 
@@ -49,12 +52,12 @@ export type MinutesFacts = {
   opened: Moment
   finished: Moment | null
   chairs: string[]
-  /** Who had an office at the end. */
+  /** The officers at the end of the meeting. */
   officers: Pick<Officer, 'name' | 'role'>[]
   rules: Rules
   /** How many are on the roll. */
   entitled: number
-  /** Who was here when the meeting was opened. */
+  /** The attendance when the meeting was opened. */
   opening: Census | null
   rollChanges: { name: string; isEntitled: boolean; reason: string }[]
   attendance: Attendee[]

@@ -15,7 +15,7 @@ export const noteText = (
   return canonical({ format: 'plenum-note-1', minutes, previous, kind, name, text, added })
 }
 
-/** The same of each of the notes. */
+/** The `noteText` of each note, chained to the one before it. */
 export function noteTexts(minutes: string, notes: readonly Note[]): string[] {
   const texts: string[] = []
   for (const note of notes) texts.push(noteText(minutes, texts.at(-1) ?? null, note))

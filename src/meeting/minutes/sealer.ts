@@ -82,7 +82,7 @@ export class Sealer {
   async #work(): Promise<void> {
     this.#isBusy = true
     if (this.#timer) clearTimeout(this.#timer)
-    // Who finishes a meeting may be the last one who leaves: the end is sealed all the same.
+    // The final seal is made even after the room closes: the chair may finish the meeting and leave at once.
     while (this.#request && (!this.#isClosed || this.#request.isFinal)) {
       const request = this.#request
       this.#request = null

@@ -10,7 +10,7 @@ import {
 
 const kind = 'ed25519'
 
-/** Who signs minutes. `key`: the public half, as SPKI in base64url. */
+/** Signs minutes. `key`: the public half, as SPKI in base64url. */
 export type Signer = Readonly<{ key: string; pem: string; sign: (text: string) => Signature }>
 
 /** By which key, and what it made of the text; both in base64url. */

@@ -2,7 +2,7 @@
 
 import type { MemberId } from '../rules/member.ts'
 
-/** Who helps the chair: a secretary has agenda and notes, tellers confirm what was counted, checkers sign the minutes. */
+/** The offices: a secretary keeps agenda and notes, tellers confirm the count, checkers sign the minutes. */
 export type Role = 'secretary' | 'teller' | 'checker'
 
 export type Officer = { user: MemberId; name: string; role: Role }

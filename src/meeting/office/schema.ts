@@ -1,4 +1,4 @@
-/** Who had which office in a meeting, and when. The name is that of the day, as on the roll. */
+/** The history of a meeting's offices. Names are stored as they were on the day, as on the roll. */
 export const officeTables = `
   create table plenum.office (
     meeting_id bigint not null,

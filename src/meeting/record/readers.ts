@@ -22,10 +22,10 @@ export type ReadersDeps = {
   prepared: () => boolean
 }
 
-/** Where all that is about a meeting is, for who has this key. */
+/** The path below which a key holder finds a meeting's documents. */
 export const address = '/meeting/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]{54}}'
 
-/** Of the door's connections, which are there for those who meet: so many look up keys, and so many read. */
+/** How many of the door's database connections readers may use: to look up keys, and to read. */
 const lookUps = 1
 const readings = 1
 
@@ -53,7 +53,7 @@ export class Readers {
   /** One reading or writing after the other. Not one within another: that would wait for itself. */
   readonly read: Retry = (page) => this.#pages(() => this.#retry(page))
 
-  /** What `open` finds for who holds the key in the address of a request, or why there is nothing for them. */
+  /** Calls `open` for the holder of the key in the request's path; returns its result, or why there is none. */
   async open<Found extends object>(
     c: Context,
     open: (reader: Credential) => Promise<Found | null>,

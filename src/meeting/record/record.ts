@@ -39,7 +39,7 @@ export type RecordAttendee = {
   id: number
   /** Null where there is no such member any more. */
   name: string | null
-  /** The name of who was there for them, by the site's table. */
+  /** The name of their proxy, from the site's table. */
   proxy: string | null
 }
 
@@ -86,11 +86,10 @@ export type MeetingRecord = {
 const page = { lines: 500, bytes: 64 * 1024, polls: 50, attendees: 500 }
 
 /**
- * Finds the permanent record of a meeting on the web; null where there is no such meeting. It is what the site takes for
- * it: the lines from the first `This meeting is now open` to the last `This meeting is now finished`, in order of time,
- * whoever said them. While the meeting is open (again) it goes up to now.
- *
- * All reading goes through `read`, one page at a time: who reads on slowly holds nothing.
+ * Opens the permanent record of a web meeting; null if there is no such meeting. As on the site, it runs from the first
+ * `This meeting is now open` to the last `This meeting is now finished`, in order of time and regardless of sender, or
+ * up to now while the meeting is open. It is read through `read` a page at a time, so a slow reader holds no
+ * connection.
  */
 export async function openRecord(sql: Sql, read: Retry, meeting: number): Promise<MeetingRecord | null> {
   const found = await read(() => readHead(sql, meeting))
@@ -196,8 +195,8 @@ async function readHead(
 }
 
 /**
- * Whether a row `a` of plenum.attendance is of somebody who was there between the two times, of which the second may be
- * null. It has the time of the last stay alone: who came back after the end is known by `attended_at`.
+ * Whether row `a` of plenum.attendance was present between two times; `to` may be null. The row has only the last stay,
+ * so `attended_at` identifies members who came back after the end.
  */
 const attended = (sql: ISql, from: PendingQuery<Row[]>, to: PendingQuery<Row[]>): PendingQuery<Row[]> => sql`(
   a.attended_at is not null

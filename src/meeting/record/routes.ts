@@ -29,7 +29,7 @@ export type DocumentForm = Readonly<{
   type: string
   /** The Content-Security-Policy of a page. */
   policy?: (brand: Brand | null) => string
-  /** Null where the meeting has no such document. `reader`: who asks, and may read all that there is. */
+  /** Returns null if the meeting has no such document. `reader`: the requester, who may read all of it. */
   open: (sql: Sql, read: Retry, reader: Credential) => Promise<Opened | null>
 }>
 
@@ -57,8 +57,8 @@ export const recordForms: readonly DocumentForm[] = [
 ]
 
 /**
- * Documents about a meeting, for whoever has a key to it. They are read from the database alone, so that a process which does not
- * serve the meetings gives them out as well.
+ * Serves a meeting's documents to its key holders. They come from the database alone, so a process that does not serve
+ * the meetings serves them too.
  */
 export function recordRoutes(deps: RecordRouteDeps, forms: readonly DocumentForm[]): Hono {
   const { sql, connectionLimits, readers } = deps
@@ -103,7 +103,7 @@ function give(c: Context, { head, write }: Opened, giving: Giving): Response {
   const { words, brand, policy, file, type, fail, connectionLimits } = giving
   const { socket, httpVersion } = (c.env as HttpBindings).incoming
   const body = streamOf(write(words, brand), {
-    // Who goes on reading is not taken for one who has nothing more to ask for.
+    // A client that is still reading does not count as idle.
     onRead: () => connectionLimits.requested(socket),
     // Cut off, so that nobody takes a part for the whole.
     onError(error) {

@@ -1,6 +1,6 @@
 import { commonStyle } from '../../edge/document.ts'
 
-/** Of the record's page, on screen and on paper. */
+/** The style of the record's page, for screen and print. */
 export const style = `${commonStyle}
 :root { --track: #e6e3d9; --bar: color-mix(in srgb, var(--accent) 38%, var(--track)); }
 @media (prefers-color-scheme: dark) {

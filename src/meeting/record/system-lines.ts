@@ -1,4 +1,4 @@
-// Of the record's page and of the meeting page: it imports nothing of the server.
+// Shared by the record's page and the meeting page, so it imports nothing of the server.
 
 type Translated = Readonly<{ de: string; fr: string; sv: string }>
 

@@ -33,7 +33,7 @@ export type Words = {
   tied: string
   /** `present`: how many could have voted; null where that is not known. */
   voters: (count: string, one: boolean, present: string | null) => string
-  /** What stands before and after the name of who put a poll. */
+  /** The words before and after the name of a poll's starter. */
   startedBy: readonly [string, string]
   someone: string
   from: (opened: string) => string

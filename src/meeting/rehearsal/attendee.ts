@@ -75,7 +75,7 @@ export class Attendee {
     return this.#gone
   }
 
-  /** Enters for the first time. Rejects with `Refused` where the way is closed, with `Fault` where the server lets them not in. */
+  /** Joins for the first time. Rejects with `Refused` if the upgrade fails, with `Fault` if the join is refused. */
   async join(): Promise<void> {
     const begun = performance.now()
     await this.#connect().catch((error: unknown) => {

@@ -6,7 +6,7 @@ export class Figures {
   readonly entry = new Histogram()
   /** From sending a line until it is on a screen, for each screen. */
   readonly line = new Histogram()
-  /** The same as `entry` of those whose server was killed, from that moment on. */
+  /** Like `entry`, but for reconnecting, measured from the moment the server was killed. */
   readonly back = new Histogram()
   /** How often the web server has refused somebody while the server was there, by its status. */
   readonly refused = new Map<number, number>()

@@ -37,7 +37,7 @@ test('whatever the web server answers, it is said what to do', () => {
   assert.match(told(429), /limit_req/)
   assert.match(told(503), /limit_req/)
   assert.match(told(503, 'No rehearsal is under way here.\n'), /does not reach \/run\/r.sock/)
-  // Of the meetings' own server, which is down; or of a location without that page.
+  // A 502 comes from the meetings' own server being down, or from a location without that page.
   assert.match(told(502), /\(502\): take over "location/)
   assert.match(told(null, 'UNABLE_TO_VERIFY_LEAF_SIGNATURE'), /chain complete .*NODE_EXTRA_CA_CERTS/)
   assert.match(told(null, 'ECONNRESET'), /ended the connection \(ECONNRESET\)/)

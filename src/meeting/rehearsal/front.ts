@@ -61,10 +61,10 @@ function placeOf({ hostname, port }: URL): { host: string; port: number; servern
 export type Shown = Readonly<{ days: number; fault: string | null; isUsable: boolean }>
 
 const dayMs = 86_400_000
-/** Who renews in time does it before; certificates for a few days have a fifth of their time. */
+/** Days before expiry by which a certificate should be renewed; short-lived ones get a fifth of their lifetime. */
 const nearDays = 14
 
-/** How long a certificate is good, and what is wrong with it for who asks for `host`. */
+/** How long a certificate remains valid, and any problem that it has for `host`. */
 export function judgeCertificate(
   certificate: Pick<X509Certificate, 'validFrom' | 'validTo' | 'checkHost' | 'checkIP' | 'subjectAltName'>,
   host: string,
@@ -155,7 +155,7 @@ export function openSocket(
 /** Words of the page that nginx.conf has for `/rehearsal/` while nobody listens there. */
 const emptyPage = 'No rehearsal is under way'
 
-/** What leads to a rehearsal in any site of nginx. That of nginx.conf has a page besides for who comes when there is none. */
+/** An nginx location that leads to a rehearsal. The one in nginx.conf also has a page for when none is running. */
 const locationFor = (socket: string): string => `
   location ${location}/ {
       proxy_pass http://unix:${socket}:/;

@@ -51,7 +51,7 @@ export async function rehearse(stage: Stage, asked: Asked): Promise<boolean> {
   try {
     setPriority(lowPriority)
   } catch {
-    // Who may not is not gentler than others.
+    // Without permission to lower the priority, run at the normal one.
   }
   try {
     await withSite(stage.database, (site) => lookAround(site, stage, asked, report))

@@ -81,7 +81,7 @@ export async function openScratch(options: DatabaseOptions, given: string | null
     if (given === null) await withSite(options, (site) => dropDatabase(site, name))
   }
   try {
-    // Who may make a database may not be let into it (pg_hba.conf).
+    // A role that may create a database may still be unable to connect to it (pg_hba.conf).
     await (given === null ? sql`select 1` : takeGiven(sql, given))
   } catch (error) {
     await drop()

@@ -301,7 +301,7 @@ test('a newcomer is greeted by the list, the status, the poll as they may see it
     /^\{"type":"welcome","data":\{"version":"0\.1\.0","now":1773514931123,"timezone":"Europe\/Paris","utcOffset":3600,"you":\{"name":"Ada",/,
   )
   assert.deepEqual([rest, behind], [[...begin, pollText('[3]').v1], 59])
-  // Who names a line that there is not yet lacks none of those that are to come.
+  // A client that names a future line id misses none of the lines to come.
   tail.restart(100)
   assert.equal(greeting({ member: 3, isScreen: false, format: 'stock', first: 90, behind: null }).behind, 71)
 })
@@ -336,7 +336,7 @@ test('after the meeting was loaded anew: who stays, and what is told', () => {
     ),
     noPoll,
   ])
-  // Of a poll that has ended it is told once.
+  // The end of a poll is announced once.
   const polling = { ...after, poll: teaPoll() }
   assert.deepEqual(rules.reloaded(after, polling, now).map(readable), [
     ...begin,

@@ -32,16 +32,16 @@ import type { Poll } from './poll.ts'
 import { apply, type Meeting, type Person, subscriberOf } from './view.ts'
 
 /**
- * `attendees`: all but the screens, of whom `others` are no admins; `readers`: those attendees who lack no older lines, of whom
- * `readingAdmins` are admins; `members`: whoever sees sums as members do.
+ * `attendees`: everybody but screens; `others`: attendees who are not admins; `readers`: attendees who have all older
+ * lines; `readingAdmins`: the admins among those; `members`: all who get the members' form of a tally.
  */
 export type Audience = 'attendees' | 'others' | 'readers' | 'readingAdmins' | 'admins' | 'members' | 'screens'
 
 export type Telling = HubTelling<Audience, DisconnectWord, Member>
 
 /**
- * Somebody in the meeting, as far as it matters for what they are told. `first`: the highest id that they have. A screen
- * shows a meeting by the key of that member, who need not be in it.
+ * The properties of a client that decide what it is sent. `first`: the highest line id that it has. A screen uses the
+ * key of `member`, who need not be attending.
  */
 export type Member = {
   member: MemberId
@@ -55,12 +55,12 @@ const audiences = {
   admin: { reads: ['attendees', 'admins', 'readers', 'readingAdmins'], lags: ['attendees', 'admins'] },
   member: { reads: ['attendees', 'others', 'members', 'readers'], lags: ['attendees', 'others', 'members'] },
 } as const satisfies Record<string, Record<string, readonly Audience[]>>
-/** Sums as members see them; no lines, and nobody's name. */
+/** Screens get tallies as members do, but no lines and no names. */
 const screenAudiences = ['members', 'screens'] as const satisfies readonly Audience[]
 
 /**
- * From this many people who come or go at once, if they are a tenth of all, one `users` frame tells it. In a large
- * meeting the list is so long that fewer are told one by one.
+ * If this many people, and a tenth of all, come or go at once, one `users` frame announces it. Fewer are announced one
+ * by one, because the list of a large meeting is long.
  */
 const manyPeople = 3
 
@@ -80,13 +80,13 @@ const telling =
 /** Everybody who is in the meeting, in the order in which they came. */
 const allUsers = ({ attendees }: Meeting): BothFormats => usersFrame(Array.from(attendees.values()))
 
-/** Tells who is here: all of them, or in a crowd those whom everybody sees. */
+/** Sends the attendee list. In a crowd, non-admins get only the people shown to everybody. */
 const tellUsers = (meeting: Meeting): ToAll[] =>
   meeting.crowd.isOne
     ? [telling('admins')(allUsers(meeting)), telling('others')(usersFrame(shownIn(meeting)))]
     : [telling('attendees')(allUsers(meeting))]
 
-/** Tells how many are here those who do not see all of them. */
+/** Sends the number of attendees to clients without the full list. */
 function tellHowMany(meeting: Meeting): Telling[] {
   const { crowd, attendees } = meeting
   const told = { type: 'all', stock: null, v1: hereFrame(meeting), newestOf: 'here' } as const
@@ -98,8 +98,8 @@ function tellHowMany(meeting: Meeting): Telling[] {
 }
 
 /**
- * Tells who came or went, by `frameOf` for each; by all `users` where these would be many for the size of the meeting. In a
- * crowd all but the admins hear of those alone whom they see.
+ * Announces arrivals or departures: one `frameOf` each, or the whole `users` list if they are many for the meeting's
+ * size. In a crowd, non-admins are told only about the people shown to them.
  */
 function tellPresence<One extends Person & { admin: boolean }>(
   meeting: Meeting,
@@ -156,7 +156,7 @@ export function announcer(server: Server): ReplicaRules<Meeting, Fact, Audience,
   }
 }
 
-/** What a fact has the listeners told; `meeting` has it already. */
+/** What to send for a fact that has already been applied to `meeting`. */
 function tell(server: Server, meeting: Meeting, fact: Fact, now: Millis): Telling[] {
   switch (fact.type) {
     case 'joined':
@@ -167,7 +167,7 @@ function tell(server: Server, meeting: Meeting, fact: Fact, now: Millis): Tellin
       const gone = fact.people.flatMap(({ member }) => meeting.departed.get(member) ?? [])
       return [
         ...ends(fact.people),
-        // Who departs takes their role along.
+        // A departing admin changes the list of admins.
         ...(gone.some(({ admin }) => admin) ? [tellMeeting(meeting)] : []),
         ...tellPresence(meeting, gone, removeUserFrame),
       ]
@@ -209,7 +209,7 @@ function tellLine(meeting: Meeting, data: MessageData): Telling[] {
   const speaker =
     crowd.isOne && crowd.speakers.get(data.from)?.shownAt === data.id ? attendees.get(data.from) : undefined
   return [
-    // Everybody sees them from here on; some may have seen them before.
+    // The speaker is now shown to everybody. Remove first: some clients may already list them.
     ...(speaker && !speaker.admin
       ? [removeUserFrame(speaker), addUserFrame(speaker)].map(telling('others'))
       : []),
@@ -229,7 +229,7 @@ type PeopleOf<Type extends Fact['type']> = Extract<Fact, { type: Type; people: u
 const tellMeeting = (meeting: Meeting): Telling => all(null, meetingFrame(meeting))
 
 function tellJoined(server: Server, meeting: Meeting, people: PeopleOf<'joined'>, now: Millis): Telling[] {
-  // The longest frame of all: those who are here may need it too.
+  // The longest frame of all, so it is built once for newcomers and existing attendees.
   let list: BothFormats | undefined
   const users = (): BothFormats => (list ??= allUsers(meeting))
   const greet = greeter(server, meeting, usersFor(meeting, users), now)
@@ -241,7 +241,7 @@ function tellJoined(server: Server, meeting: Meeting, people: PeopleOf<'joined'>
       previous === null ? [] : [{ type: 'end', subscriber: previous, word: disconnects.takenOver }],
     ),
     ...tellPresence(meeting, appeared, addUserFrame, users),
-    // They see some of those whom they have seen so far.
+    // The meeting has become a crowd: non-admins get the shortened list.
     ...(isNewCrowd ? [telling('others')(usersFrame(shownIn(meeting)))] : []),
     ...(people.some(({ admin }) => admin) ? [tellMeeting(meeting)] : []),
     ...people.map(({ subscriber, arrival }): Telling => ({ type: 'join', subscriber, arrival, greet })),
@@ -266,9 +266,9 @@ function tellChanged(
     ]
   })
   const isRenamed = people.some((one) => one.isRenamed)
-  // By whom somebody is represented is told in the newer format alone.
+  // Only the v1 format names proxies.
   const isAnotherProxy = people.some(({ proxyName }) => proxyName !== null)
-  // In a crowd it depends on the role whom one sees, and who is seen.
+  // In a crowd, roles decide both who sees the full list and who is shown.
   const { isOne } = meeting.crowd
   const users = isRenamed || isAnotherProxy || isOne ? tellUsers(meeting) : []
   return [
@@ -293,7 +293,7 @@ function framesOf(server: Server, poll: Poll, audience: 'admins' | 'members', no
   return { stock: pollFrame(poll, audience), v1: pollFrame(poll, audience, times) }
 }
 
-/** The list that somebody gets who joins: in a crowd those whom everybody sees, and themselves. */
+/** The attendee list for a newcomer. In a crowd a non-admin gets the people shown to everybody, and themselves. */
 function usersFor(
   meeting: Meeting,
   all: () => BothFormats,
@@ -308,7 +308,7 @@ function usersFor(
   }
 }
 
-/** Greets those who join by one fact; those of the same kind get the same bytes. */
+/** Builds the greetings for one fact's newcomers; those of the same kind share the bytes. */
 function greeter(
   server: Server,
   meeting: Meeting,
@@ -367,7 +367,7 @@ export function greetScreen(
     statusFrame(meeting),
     noPollFrame,
     ...(poll ? [framesOf(server, poll, 'members', now)[format]] : []),
-    // Ends an entry.
+    // This frame marks the end of the greeting.
     messagesFrame(''),
   ]
 }
@@ -379,7 +379,7 @@ const ends = (people: readonly { subscriber: number | null; told: DisconnectWord
     subscriber === null ? [] : [{ type: 'end', subscriber, word: told }],
   )
 
-/** What is shown of a meeting apart from its lines, and to whom. */
+/** A snapshot of what clients see of a meeting apart from its lines, for comparing views. */
 function pictureOf(meeting: Meeting): Buffer {
   const admins = Array.from(meeting.attendees.values(), ({ admin }) => Number(admin))
   return Buffer.concat([

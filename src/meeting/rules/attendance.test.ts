@@ -38,7 +38,7 @@ const fresh: Coming = { subscriber: 42, first: 0 }
 const refusal = (credential: Credential | null, meeting: Meeting | null, joinWindowMs: number | null) =>
   refusalBy(credential, meeting, joinWindowMs, fresh)
 
-/** Says for each state of the meeting why this one may not enter; null where they may. */
+/** Says for each state of the meeting why this one may not join; null where they may. */
 const inEachState = (
   credential: Credential,
   meeting: Meeting | null = null,
@@ -66,7 +66,7 @@ test('who may enter, by what the database knows of them: pending, open, finished
   ]
   for (const [why, credential, expected] of cases) {
     assert.deepEqual(inEachState(credential), expected, why)
-    // The same where the meeting is open in this process already, and they are not in it.
+    // The result is the same if this process has the meeting loaded and they are not in it.
     assert.deepEqual(inEachState(credential, meetingOf()), expected, why)
   }
 })

@@ -23,8 +23,8 @@ export type Credential = Person & {
 export type Coming = Readonly<{ subscriber: number; first: number }>
 
 /**
- * Whether an attendee only comes back: who was away, and whose page goes on at another node. That page has lost the connection
- * that it had, though nobody may know it yet: a node that was killed says nothing.
+ * Whether an attendee is only reconnecting: they were away, or their page continues at another node. That page has lost
+ * its old connection, though nobody may know yet: a killed node sends no notice.
  */
 function isBack(attendee: Attendee, { subscriber, first }: Coming): boolean {
   const known = subscriberOf(attendee)
@@ -45,7 +45,7 @@ export function refusal(
   if (states.includes('closed')) return disconnects.finished
   if (credential.admin) return null
   if (states.includes('open') && !credential.allowRejoin) return disconnects.inProgress
-  // Who is away for less than the grace time has not left. Without a view nobody knows more than what is stored.
+  // A member away for less than the grace time has not left. Without a view only the stored state is known.
   const attendee = meeting?.attendees.get(credential.id)
   const mayReturn = meeting ? attendee !== undefined && isBack(attendee, coming) : credential.attends
   if (states.includes('finished') && !mayReturn) return disconnects.finished

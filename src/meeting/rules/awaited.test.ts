@@ -33,7 +33,7 @@ test('a look at what is due touches those who are due and the next one, of howev
   })
   let looks = 0
   const { attendees } = meeting
-  // Whoever looks at all of them takes this way, or the next one.
+  // A scan of all attendees goes through this method or the next.
   attendees.get = (id) => {
     looks++
     return Map.prototype.get.call(attendees, id) as ReturnType<typeof attendees.get>

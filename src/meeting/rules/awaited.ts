@@ -4,8 +4,8 @@ import type { Poll } from './poll.ts'
 import type { Meeting } from './view.ts'
 
 /**
- * Whom a meeting waits for. It follows from the attendees and the poll, and is kept beside them: whoever looked at all of these
- * after each commit would take longer the more there are, whatever has changed.
+ * The members that a meeting is waiting for. It is derived from the attendees and the poll and kept up to date, because
+ * a scan after each commit would cost time in proportion to the attendees.
  */
 export type Awaited = {
   /** Attendees who are away, in the order in which their time is up. */

@@ -22,7 +22,7 @@ import { type SealJob, tellSeal } from '../minutes/minutes.ts'
 import { followSite, type SiteState } from './site.ts'
 import { type Attendee, attendeeBy, isDone, type Meeting } from './view.ts'
 
-/** A member's command; `subscriber`: the connection by which it came, `id`: under which its client wants an answer. */
+/** A member's command. `subscriber`: the connection that sent it; `id`: set if the client wants an answer. */
 export type CommandJob = {
   type: 'command'
   subscriber: number
@@ -31,7 +31,7 @@ export type CommandJob = {
   id: string | null
 }
 
-/** Somebody who may join, or whose screen may show the meeting, as far as the database knows. */
+/** A request to join, or to show the meeting on a screen, with the credential found in the database. */
 type EntryJob<Type> = Coming & {
   type: Type
   credential: Credential
@@ -42,7 +42,7 @@ type EntryJob<Type> = Coming & {
 export type JoinJob = EntryJob<'join'>
 export type ScreenJob = EntryJob<'screen'>
 
-/** Ballots that came without a name; `settled` hears what has become of each. */
+/** Anonymous ballots; `settled` is called with the result of each. */
 export type CastJob = {
   type: 'cast'
   poll: number
@@ -50,7 +50,7 @@ export type CastJob = {
   settled?: (results: readonly CastResult[]) => void
 }
 
-/** A teller's key has opened an urn; `settled` hears `closed` where that was not waited for. */
+/** A teller's key has opened an urn; `settled` gets `closed` if the meeting was not waiting for that. */
 export type OpenJob = {
   type: 'openUrn'
   poll: number
@@ -67,10 +67,10 @@ export type Job =
   | CastJob
   | OpenJob
   | SealJob
-  /** What the site's tables said after the view was at `revision`; undefined where nothing had changed. */
+  /** The site's tables, read after the view was at `revision`; `site` is undefined if nothing had changed. */
   | { type: 'site'; site: SiteState | undefined; fingerprint: string; revision: number }
 
-/** What somebody is told who has asked. */
+/** The answer to a job's sender. */
 export type Answer =
   | { type: 'done'; job: CommandJob; id: string }
   | { type: 'cast'; job: CastJob | OpenJob; results: readonly CastResult[] }
@@ -78,7 +78,7 @@ export type Answer =
   | { type: 'refused'; job: JoinJob | ScreenJob; text: DisconnectWord }
   /** The screen is shown the meeting from now on. */
   | { type: 'shown'; job: ScreenJob }
-  /** Who is gone has asked for nothing any more. */
+  /** The connection has ended, so its request is void. */
   | { type: 'dropped'; job: JoinJob | ScreenJob }
 
 export type MeetingDecision = Decision<Write, Fact, Answer>
@@ -87,8 +87,8 @@ export type MeetingDecision = Decision<Write, Fact, Answer>
 export type Timing = { graceMs: number; closeAfterMs: number; joinWindowMs: number | null }
 
 /**
- * How many jobs at the front can share a commit: lines, votes, ballot papers, joins of different members, ends. What is sent twice
- * under the same id is not in one.
+ * How many jobs at the front can share a commit: lines, votes, ballot papers, joins of different members, or ended
+ * connections. A command repeated under the same id starts a new batch.
  */
 export function batch(jobs: readonly Job[]): number {
   const kind = (job: Job): string => {
@@ -115,7 +115,7 @@ export function batch(jobs: readonly Job[]): number {
   return end === -1 ? jobs.length : end
 }
 
-/** Decides about a run of jobs that share a commit, or about as many of its first ones as can. */
+/** Decides on a batch of jobs, or on as many from its front as can share a commit. */
 export function decideRun(
   meeting: Meeting,
   run: readonly Job[],
@@ -142,7 +142,7 @@ export function decideRun(
       const { site, fingerprint, revision } = first
       if (site === undefined) return nothing(1)
       const { write, facts } = followSite(meeting, site, revision) ?? change({ lines: [] })
-      // Else more has changed since than this says.
+      // The view has changed since the site was read, so the fingerprint is out of date.
       if (revision !== meeting.revision) return anyway({ write, facts }, 1)
       return anyway({ write, facts: [...facts, { type: 'followed', fingerprint }] }, 1)
     }
@@ -167,7 +167,7 @@ const isEmpty = ({ lines, done = [], ...others }: Write): boolean =>
   done.length === 0 &&
   Object.values(others).every((part) => Array.isArray(part) && part.length === 0)
 
-/** The decision by which a change is made. */
+/** Wraps a change as a decision. */
 export function decisionOf(
   { write, facts }: Change,
   taken = 0,
@@ -178,7 +178,7 @@ export function decisionOf(
 
 const nothing = (taken: number): MeetingDecision => decisionOf(change({ lines: [] }), taken)
 
-/** Of what has happened already. */
+/** A decision on something that has already happened: its facts hold even if the write is refused. */
 const anyway = (made: Change, taken: number): MeetingDecision => ({
   ...decisionOf(made, taken),
   regardless: regardless(made.facts),
@@ -202,7 +202,7 @@ function decideJoins(
       answers.push({ type: 'dropped', job })
       continue
     }
-    // Who is in by this very connection has been let in before.
+    // A member who has already joined on this connection is not checked again.
     const isIn = attendeeBy(meeting, job.credential.id, job.subscriber) !== undefined
     const text = isIn ? null : refusal(job.credential, meeting, joinWindowMs, job)
     if (text) answers.push({ type: 'refused', job, text })
@@ -219,7 +219,7 @@ function decideJoins(
 
 type Seated = { job: CommandJob; attendee: Attendee }
 
-/** Commands of those who have been removed are dropped. */
+/** Decides on commands, dropping those whose sender has been removed. */
 function decideCommands(meeting: Meeting, run: readonly CommandJob[], now: Millis): MeetingDecision {
   const seated = run.flatMap((job): Seated[] => {
     const attendee = attendeeBy(meeting, job.member, job.subscriber)
@@ -245,7 +245,7 @@ function decideCommands(meeting: Meeting, run: readonly CommandJob[], now: Milli
   return decisionOf(made, next ? run.indexOf(next) : run.length, answers)
 }
 
-/** What the first of `asked` does, and those after it that can share its commit: an outcome for each of these. */
+/** Decides on the first of `asked` and on those that can share its commit; returns an outcome for each. */
 function carryOut(
   meeting: Meeting,
   asked: readonly Seated[],
@@ -261,7 +261,7 @@ function carryOut(
         ? [{ by: attendee.id, paper: command.command.paper }]
         : [],
     )
-    // Who asks again for a paper has not got it: the word that it is done would not help them.
+    // Not remembered as done: a client that asks again needs the paper, not just an acknowledgement.
     const { answers, made } = drawPapers(meeting, papers)
     return { outcomes: answers, made }
   }
@@ -304,7 +304,7 @@ function carryOut(
   }
 }
 
-/** Those that are to be remembered. */
+/** The idempotency keys of the commands that have an id. */
 function named(commands: readonly Seated[]): IdempotencyKey[] {
   return commands.flatMap(({ attendee, job: { id } }) => (id === null ? [] : [{ member: attendee.id, id }]))
 }

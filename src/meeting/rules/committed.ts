@@ -6,21 +6,21 @@ import type { Meeting } from './view.ts'
 
 type StoredLine = Pick<MessageData, 'id' | 'time' | 'date' | 'message'>
 
-/** What only the commit knows; `t`: the time of a line as the database writes it. */
+/** The result of a commit; `t`: the time of a line in the database's text form. */
 type Committed = {
   lines: readonly (StoredLine & { t: string })[]
   poll: { id: number; endsInMs: number } | null
-  /** Who may vote, where that was to be read. */
+  /** The voting roll, if the write asked for it. */
   roll?: PackedRoll
-  /** Those of a secret vote that it opens. */
+  /** The keys of the secret vote that the commit opened. */
   keys?: PublishedKeys
   /** The signatures of papers, in their order. */
   signed?: readonly string[]
 }
 
 /**
- * What is true once a decision is durable: of a poll that it opens first, of its lines last. `committed` is null where
- * nothing had to be written. Throws where the commit has not given what it must.
+ * The facts of a durable decision: an opened poll first, the lines last. `committed` is null if nothing had to be
+ * written. Throws if the commit's result is incomplete.
  */
 export function factsOf(
   meeting: Meeting,

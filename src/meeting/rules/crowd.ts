@@ -10,7 +10,7 @@ export type Crowd = {
   /** With more people than that a meeting is a crowd, until the last of them has gone. */
   readonly limit: number
   isOne: boolean
-  /** Who has spoken. `count`: `said` at their last line; `shownAt`: the id of the line with which all were told that they are here. */
+  /** The speakers. `count`: `said` at their last line; `shownAt`: the id of the line with which they were shown to all. */
   speakers: Map<MemberId, { count: number; shownAt: number }>
   /** How many lines members have said. */
   said: number
@@ -49,7 +49,7 @@ export function hearSpeakers({ crowd }: Meeting, lines: readonly MessageData[]):
       crowd.speakers.set(from, { count, shownAt: id })
       continue
     }
-    // Whoever came while they were silent for long has not been told of them.
+    // Members who joined during this speaker's long silence have not been told of them.
     if (count - known.count >= maxSpeakers) known.shownAt = id
     known.count = count
   }
@@ -63,7 +63,7 @@ export const hearsOfEach = (meeting: Meeting | null, member: MemberId): boolean 
 export const isShown = ({ crowd }: Meeting, { id, admin }: { id: MemberId; admin: boolean }): boolean =>
   admin || crowd.speakers.has(id)
 
-/** Whom everybody in a crowd sees: admins, and who spoke lately. */
+/** The attendees shown to everybody in a crowd: admins and recent speakers. */
 export function shownIn({ attendees, crowd }: Meeting): Attendee[] {
   const admins = Array.from(attendees.values()).filter(({ admin }) => admin)
   const speakers = Array.from(crowd.speakers)

@@ -64,7 +64,7 @@ export function due(
   }
 }
 
-/** Who is away and not postponed, in the order in which their time is up. */
+/** The attendees who are away and not postponed, in the order in which their grace time ends. */
 function* absences(
   { attendees, awaited }: Meeting,
   postponed: Postponed,

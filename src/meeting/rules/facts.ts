@@ -60,7 +60,7 @@ type OpenedPoll = {
   assembly?: PackedQuestion
 }
 
-/** `by`: who has cast it, where that is not the member. */
+/** `by`: the holder who cast the vote, if the member did not. */
 export type CastVote = { member: MemberId; answer: Choice; by?: MemberId }
 
 /**

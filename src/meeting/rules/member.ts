@@ -1,2 +1,2 @@
-/** Of the association: the id of their account on its site. */
+/** The id of a member's account on the association's site. */
 export type MemberId = number

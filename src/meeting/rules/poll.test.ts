@@ -165,7 +165,7 @@ test('a run of votes ends before a second vote of one member, and behind the las
     take(meeting, votes(...cast)).answers.length
   const polling = (...before: [number, number][]) => meetingOf({ attendees: people, poll: teaPoll(before) })
   assert.equal(taken(polling(), [1, 0], [2, 0], [1, 1], [3, 0]), 2)
-  // Who says the same again has not voted twice.
+  // Repeating the same vote does not count twice.
   assert.equal(taken(polling([1, 0]), [1, 0], [1, 0], [2, 0]), 3)
   assert.equal(taken(polling(), [1, 7], [1, 0], [1, 1]), 2)
   assert.equal(taken(polling([3, 0], [4, 0]), [1, 0], [2, 0], [3, 1]), 2)

@@ -40,8 +40,8 @@ export type PollResult = {
 } & Partial<QuestionResult>
 
 /**
- * A vote as it was sent; `answer` is null where the frame held none that could be one, `poll` where it did not say for
- * which poll it is. `for`: whose vote it is, where it is not that of who has sent it.
+ * A vote as it was sent. `answer` is null if the frame had no valid one, `poll` if it named none. `for`: the principal,
+ * if the sender votes for somebody else.
  */
 export type Vote = {
   by: MemberId
@@ -128,7 +128,7 @@ export function resultOf(poll: Poll, ending: PollEnding, outcome?: Outcome): Pol
 export function endingLines(poll: Poll, ending: PollEnding): string[] {
   if (ending === 'aborted') return ['The current poll has been aborted']
   const counts = tally(poll)
-  // Of a secret vote it is known whose papers are in, and not who has none.
+  // In a secret vote all issued papers may be in while some attendees never drew one.
   const isByAll = ending === 'voted' && !poll.assembly?.secret
   return [
     isByAll ? 'All attendees have voted, poll has completed.' : 'Poll has completed',

@@ -47,7 +47,7 @@ class Tables {
     ]),
   )
   readonly present = new Set<number>()
-  /** By poll: who voted what, and how often it ended. */
+  /** For each poll: its votes, and how often it ended. */
   readonly polls: { votes: Map<number, number>; endings: number }[] = []
   lines = 0
 

@@ -244,7 +244,7 @@ test('what has changed here since the site was asked is left as it is', () => {
   for (const site of [withBob(null), withBob({ key: 'old' }), withBob({ name: 'Robert' })])
     assert.equal(follow(entered, site, at), null)
   assert.deepEqual(outcomeOf(follow(entered, withBob(null), 11)), bobExpelled())
-  // Who came later has got in past a ban that the site no longer knew of, or will be looked at next time.
+  // A member who joined later was no longer banned on the site, or is checked next time.
   assert.equal(follow(entered, siteOf({ banned: new Set([2]) }), at), null)
   assert.equal(outcomeOf(follow(entered, siteOf({ banned: new Set([2]) }), 11)).facts.length, 2)
 })

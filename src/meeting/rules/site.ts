@@ -18,7 +18,7 @@ export type SiteState = {
   assembly?: SiteAssembly
 } | null
 
-/** Who kicks from the command line, as the record calls them. */
+/** The record's name for a person who kicks from the command line. */
 const operator = 'the operator'
 
 /**
@@ -51,7 +51,7 @@ function followMeeting(meeting: Meeting, site: NonNullable<SiteState>, asOf: num
   if (meeting.banRevision > asOf) return facts
   const unbanned = Array.from(meeting.banned).filter((member) => !site.banned.has(member))
   const banned = Array.from(site.banned).filter((member) => {
-    // Who has joined since then may be banned no more: the next look says so.
+    // A member who joined since then may have been unbanned: the next poll of the site decides.
     const isNewer = (meeting.attendees.get(member)?.revision ?? 0) > asOf
     return !meeting.banned.has(member) && !isNewer
   })
@@ -75,7 +75,7 @@ function followAttendees(
     const admin = site.admins.has(id)
     const keyLost = !row || (attendee.key !== null && attendee.key !== row.key)
     const rejoinLost = row && !row.allowRejoin && !admin && site.state === 'open'
-    // Who is kicked by a command of the meeting is gone with it: this ban comes from the command line.
+    // A kick within the meeting removes the member at once, so this ban comes from the command line.
     if (site.banned.has(id)) kicked.push(attendee)
     else if (keyLost || rejoinLost) expelled.push(attendee)
     else if (attendee.admin !== admin || attendee.proxyName !== row.proxyName || attendee.name !== row.name) {

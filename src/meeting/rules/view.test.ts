@@ -194,7 +194,7 @@ test('pollOpened, voted', () => {
       ]),
     },
   )
-  // Of a poll that has ended meanwhile.
+  // A vote for a poll that has ended meanwhile.
   assert.deepEqual(changes(meeting, { type: 'voted', votes: [{ member: 2, answer: 1 }] }), {})
 })
 

@@ -28,22 +28,22 @@ export type Presence = { type: 'here'; subscriber: number } | { type: 'away'; un
 export type Attendee = Person & {
   admin: boolean
   proxyName: string | null
-  /** A hash of the key by which they came in; null after a restart, until they are back. */
+  /** A hash of the key with which they joined; null after a restart, until they are back. */
   key: string | null
   remote: string
   presence: Presence
-  /** The meeting's revision since which they are in it. */
+  /** The meeting's revision at which they joined. */
   revision: number
 }
 
-/** One meeting's picture in this process. It changes by `apply` and by nothing else. */
+/** This process's view of one meeting. Only `apply` changes it. */
 export type Meeting = {
   readonly id: number
   name: string
   state: MeetingState
   /** By member, in the order in which they came. */
   attendees: Map<MemberId, Attendee>
-  /** Who attended and is gone. `lostAt`: when they were given up who had not left by themselves. */
+  /** Former attendees. `lostAt`: when they were given up as lost; null if they left deliberately. */
   departed: Map<MemberId, Person & { admin: boolean; remote: string; lostAt: Millis | null }>
   banned: Set<MemberId>
   crowd: Crowd
@@ -53,25 +53,25 @@ export type Meeting = {
   endedPolls: Map<string, Millis>
   /** How the last poll ended. */
   result: PollResult | null
-  /** When commands with an id were done (see `doneKey`), in that order: those of the last `rememberedMs`. */
+  /** When each command with an id was done, by `doneKey`, oldest first; kept for `rememberedMs`. */
   done: Map<string, Millis>
   /** The newest line of the record: its id (0 for none) and its time as the database writes it (null for none). */
   lastLine: { id: number; time: string | null }
-  /** Grows with each change of what the site could change too. */
+  /** Incremented by each change to something that the site can change too. */
   revision: number
   /** The revisions of the newest change of the state, and of the bans. */
   stateRevision: number
   banRevision: number
-  /** The fingerprint of what was last followed of the site, and the revision then. */
+  /** The fingerprint of the site state that was last applied, and the revision at that time. */
   followed: { fingerprint: string; revision: number }
-  /** Where it decides by rules. */
+  /** Set if the meeting decides by rules. */
   assembly?: Assembly
 }
 
-/** For how long the ids of commands are known. */
+/** How long idempotency keys are kept. */
 export const rememberedMs = 3_600_000
 
-/** By what a view knows a command. */
+/** A command's key in `Meeting.done`. */
 export const doneKey = ({ member, id }: IdempotencyKey): string => `${member} ${id}`
 
 /** Whether a command has been done before (docs/protocol.md, Acknowledged commands). */
@@ -89,11 +89,11 @@ export function attendeeBy(meeting: Meeting, member: MemberId, subscriber: numbe
   return attendee && subscriberOf(attendee) === subscriber ? attendee : undefined
 }
 
-/** The fingerprint of what was last followed of the site; '' when more has changed since than that says. */
+/** The fingerprint of the site state that was last applied; '' if the view has changed since. */
 export const siteFingerprint = ({ followed, revision }: Meeting): string =>
   followed.revision === revision ? followed.fingerprint : ''
 
-/** What a view of one meeting is made of. Times are milliseconds from now, for they are measured by another clock. */
+/** The stored data from which a view is built. Times are milliseconds from now, as the database has its own clock. */
 export type StoredMeeting = {
   name: string
   state: MeetingState
@@ -107,7 +107,7 @@ export type StoredMeeting = {
     votes: [MemberId, Choice][]
     assembly?: PackedQuestion
   } | null
-  /** Those that ended within the last `sameQuestionMs`. */
+  /** The polls that ended within the last `sameQuestionMs`. */
   endedPolls: { question: string; endedAgoMs: number }[]
   /** The last one that ended, however long ago, aborted or not. */
   lastPoll:
@@ -125,7 +125,7 @@ export type StoredMeeting = {
   assembly?: StoredAssembly
 }
 
-/** A poll under way as it is stored. */
+/** Builds a running poll from its stored form. */
 const buildPoll = (
   { endsInMs, votes, assembly, ...poll }: Exclude<StoredMeeting['poll'], null>,
   now: Millis,
@@ -137,8 +137,8 @@ const buildPoll = (
 })
 
 /**
- * The view of what is stored. Who is present there but has no connection here (`here` has the others, with theirs) is away,
- * and has the grace time to come back: so it is after a restart, for everyone.
+ * Builds a view from stored data. An attendee without a connection in `here` is away, and has the grace time to come
+ * back. After a restart that applies to everyone.
  */
 export function buildView(
   id: number,
@@ -147,7 +147,7 @@ export function buildView(
   here: ReadonlyMap<MemberId, number>,
   { now, graceMs, crowd }: { now: Millis; graceMs: number; crowd: number },
 ): Meeting {
-  // Above all that was asked of the site before.
+  // Higher than the revision of any earlier query of the site.
   const revision = (before?.revision ?? 0) + 1
   const { poll, lastPoll } = stored
   const view: Omit<Meeting, 'awaited'> = {
@@ -183,7 +183,7 @@ export function buildView(
       proxyName,
       key: known?.key ?? null,
       remote,
-      // Counted from here: as long as the database was away nobody could come back.
+      // The grace time starts now: nobody could reconnect while the database was down.
       presence:
         subscriber === undefined ? { type: 'away', until: now + graceMs } : { type: 'here', subscriber },
       revision,
@@ -265,7 +265,7 @@ function applyFact(meeting: Meeting, fact: Fact, now: Millis): void {
       return hearSpeakers(meeting, fact.lines)
     case 'assembly':
       return applyToAssembly(meeting, fact.fact, now)
-    // The parts have it from `apply`, as any fact.
+    // `apply` passes this fact to the parts, like any other.
     case 'part':
   }
 }

@@ -85,7 +85,7 @@ export async function storeRules(tx: ISql, meeting: number, rules: unknown, by: 
     on conflict (meeting_id) do update set rules = excluded.rules, changed_by = excluded.changed_by, changed_at = now()
     where known.roll_fixed_at is null`
   if (count === 0) return false
-  // Who came before there were rules is there from now on.
+  // Attendees who joined before there were rules get a stay that starts now.
   await tx`
     insert into plenum.stay (meeting_id, member_id, via)
     select a.meeting_id, a.member_id, nullif(k.proxyname, '') from plenum.attendance a
@@ -96,8 +96,8 @@ export async function storeRules(tx: ISql, meeting: number, rules: unknown, by: 
 }
 
 /**
- * Gives a mandate in the place of an older one, or takes it back. `isSaid`: the record says so in the same commit; else whoever loads the
- * meeting does.
+ * Gives a mandate, replacing an older one, or revokes it. `isSaid`: the same commit records it in a line; otherwise the
+ * process that loads the meeting does.
  */
 export async function storeMandate(
   tx: ISql,
@@ -105,7 +105,7 @@ export async function storeMandate(
   { principal, holder, source, note, by }: MandateWrite,
   isSaid = true,
 ): Promise<void> {
-  // Of one that was given and taken back before anybody said so there is nothing to say.
+  // A mandate that is revoked before it was announced needs no line.
   await tx`
     update plenum.mandate set ended_by = coalesce(ended_by, ${by}), ended_at = coalesce(ended_at, now()),
       unsaid = ${!isSaid} and not unsaid
@@ -187,7 +187,7 @@ async function takeRoll(tx: ISql, meeting: number, isFixed: boolean): Promise<Pa
   return rows.map(({ member, name }) => [member, withoutDirections(name), false])
 }
 
-/** Who comes and goes, in an assembly: in the same commit as plenum.attendance. */
+/** Writes an assembly's arrivals and departures, in the same commit as plenum.attendance. */
 export async function writeStays(
   tx: ISql,
   meeting: number,
@@ -245,7 +245,7 @@ export const storedTerms = (sql: ISql): PendingQuery<Row[]> => sql`
     'repeats', o.repeats, 'census', o.census, 'outcome', o.outcome, 'item', o.item_id, 'election', o.election, 'seal', o.seal, 'signers', o.signers,
     'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
 
-/** The same of the one under way: who may vote, and who has done so for others. */
+/** SQL for the running question: its terms, its electors, and who has voted for others. */
 export const storedQuestion = (sql: ISql): PendingQuery<Row[]> => sql`
   case when o.number is not null then json_build_object('terms', ${storedTerms(sql)},
     'electors', coalesce((select json_agg(e.member_id order by e.member_id)

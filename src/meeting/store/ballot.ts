@@ -124,8 +124,9 @@ export async function insertPapers(
 }
 
 /**
- * Ends a secret vote. Its ballots go to another table, at once and in the order of their hashes: PostgreSQL keeps in which order and
- * by which transaction rows came, and the urn's are deleted. Private keys too. Of an aborted vote nothing is left.
+ * Ends a secret vote. Its ballots move to another table, all at once and in hash order, because PostgreSQL reveals in
+ * which order and transaction rows were written. The urn's rows and the private keys are deleted. An aborted vote
+ * leaves nothing.
  */
 export async function closeUrn(
   tx: TransactionSql,

@@ -13,15 +13,12 @@ import { writeParts } from './parts.ts'
 import { codeOf } from './states.ts'
 
 /**
- * What has become of the lines of a commit in the database: `t` as it writes it, `time` and `date` as members read them.
- * A trigger of the site may have given them another `message`.
+ * A line as the database stored it: `t` in its text form, `time` and `date` as members read them. A trigger of the site
+ * may have changed `message`.
  */
 export type StoredLine = { id: number; t: string; time: string; date: string; message: string }
 
-/**
- * What most commits are: lines, and the commands by which they were said. `lastTime`: that of the line before, as the database
- * writes it.
- */
+/** The most common write: lines and their idempotency keys. `lastTime`: the previous line's time, as database text. */
 export type LineWrite = Readonly<{
   fence: Fence
   lines: readonly LineDraft[]
@@ -29,16 +26,16 @@ export type LineWrite = Readonly<{
   lastTime: string | null
 }>
 
-/** More lines of one meeting are worth a commit of their own: others are not to wait for them. */
+/** Limit of one meeting's lines in a shared commit; more get their own, so that other meetings do not wait. */
 const maxShared = 20
 
 /** Writes lines with those of other meetings; null where they have to be written alone. */
 export type Together = (write: LineWrite) => Promise<StoredLine[] | null>
 
 /**
- * Writes all of `write`, or nothing. The commit fails when another process has taken over (`fencedState`), or when the
- * meeting has been read anew since (`outdatedState`). Throws `Conflict` when the meeting or its poll has changed in the
- * meantime. A poll that it opens ends at `endsAt` of `clock`.
+ * Writes all of `write`, or nothing. It fails if another process has taken over (`fencedState`) or the meeting has been
+ * reloaded since (`outdatedState`). Throws `Conflict` if the meeting or its poll has changed meanwhile. The `endsAt` of
+ * an opened poll is a time of `clock`.
  */
 export async function commit(
   sql: Sql,
@@ -96,8 +93,8 @@ export async function commit(
 }
 
 /**
- * As `Promise.all`, but rejects only when nothing is under way any more: a transaction that has ended must not be asked for
- * what one of its statements has still to look at.
+ * Like `Promise.all`, but rejects only once all have settled: no follow-up query may run on a transaction that has
+ * ended.
  */
 async function allSettled<Parts extends readonly unknown[] | []>(
   parts: Parts,
@@ -110,23 +107,20 @@ async function allSettled<Parts extends readonly unknown[] | []>(
   }
 }
 
-/** What a statement begins with that writes by itself: it fails where it must not write, and `held` is true. */
+/** The CTE that starts a stand-alone write: it raises an error if the fence is lost; otherwise `held` is true. */
 const fenced = (sql: ISql, { epoch, meeting, generation, server }: Fence): PendingQuery<Row[]> => sql`
   fence as materialized (
     select plenum.fence(${epoch}::bigint, ${meeting}::bigint,
       case when ${serverStart(sql)} = ${server} then ${generation}::bigint end) held)`
 
-/**
- * Passes the fence, whatever there is to write. `t` grows with the id by at least a microsecond: the site orders the
- * record by `t`.
- */
+/** Checks the fence even without lines. `t` grows with the id by at least a microsecond: the site sorts by `t`. */
 async function insertLines(
   sql: ISql,
   { fence: named, lines, done, lastTime }: LineWrite,
 ): Promise<StoredLine[]> {
   const { meeting } = named
   const fence = fenced(sql, named)
-  // An id whose hour is over may still be there, or be used again.
+  // An expired id may still be in the table, and may be used again.
   const remembered = sql`
     insert into plenum.command (meeting_id, member_id, id)
     select ${meeting}::bigint, command.member, command.id
@@ -159,9 +153,9 @@ async function insertLines(
 }
 
 /**
- * Each of the following writes asks, where it has stored less than it was to, for the row that it was decided on. Where that
- * is still as it was, the database has left something out, which is a refusal (`plenum.require_rows`); else it was changed
- * elsewhere, which is a `Conflict`: then the view that is read anew is another one, and so is what is decided on it.
+ * If one of the following writes stores fewer rows than expected, it checks the row that the decision relied on. If
+ * that is unchanged, the database dropped the write, which is a refusal (`plenum.require_rows`). Otherwise it is a
+ * `Conflict`, and the decision is made again on a reloaded view.
  */
 async function updateState(
   tx: TransactionSql,
@@ -230,7 +224,7 @@ export async function storeBan(tx: ISql, meeting: number, member: MemberId, by: 
   return false
 }
 
-/** Says of members who have a key of the meeting whether they may come back. */
+/** Sets whether these key holders may rejoin the meeting. */
 export async function setAllowRejoin(
   tx: ISql,
   meeting: number,
@@ -246,7 +240,7 @@ export async function setAllowRejoin(
       where meeting_id = ${meeting} and member_id = any(${members}::bigint[]) and allowrejoin is distinct from ${allowed}
       returning id)
     select (select n from others) > (select count(*) from stored) as some`
-  // The site may have done the same in this moment.
+  // If rows were skipped, check again below: the site may have made the same change concurrently.
   if (!left?.some) return
   await tx`
     select plenum.require_rows('membership_membermeetingkey', 0, count(*)) from membership_membermeetingkey
@@ -267,7 +261,7 @@ async function insertPoll(
     on conflict (meeting_id) where ended_at is null do nothing
     returning id, extract(epoch from clock_timestamp() - now())::float8 * 1000 as "ageMs"`
   if (row) {
-    // As the database has it, or the moment later that the answer took; never before.
+    // The database's deadline, later by at most the response time, and never earlier.
     const endsAt = clock() - row.ageMs + poll.minutes * 60_000
     if (poll.assembly) await writeQuestion(tx, row.id, poll.assembly)
     if (keys) await insertBallotKeys(tx, row.id, keys)

@@ -8,7 +8,7 @@ import { stateOf } from './states.ts'
 const colorOf = (keyId: number): string => String(keyId % 10)
 
 /**
- * Finds what the database knows of those who want to enter, all of them in one query. The answer has one entry for
+ * Finds what the database knows of those who want to join, all of them in one query. The answer has one entry for
  * each request, in their order; null for an unknown key, an unknown meeting and a meeting that is not on the web.
  */
 export async function findCredentials(

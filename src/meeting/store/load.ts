@@ -142,7 +142,7 @@ const lastPollFrom = ({
 }: Exclude<MeetingRow['last_poll'], null>): StoredMeeting['lastPoll'] => ({
   ...folded(poll),
   ...(terms && termsFrom(terms)),
-  // Of a secret vote it is known by its ballots alone.
+  // A secret vote has no vote rows: its tally comes from the ballots.
   tally: terms?.outcome?.tally ?? poll.tally,
 })
 

@@ -51,7 +51,7 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
   /** What signs the papers of the vote under way, once somebody has asked for one. */
   #signer: { poll: number; signer: PaperSigner } | null = null
 
-  /** `here`: who is connected at the time, and by which subscriber. */
+  /** `here` returns the currently connected members, each with their subscriber id. */
   constructor(deps: StoreDeps, here: () => ReadonlyMap<MemberId, number>) {
     this.#deps = deps
     this.#here = here

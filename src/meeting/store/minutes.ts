@@ -27,10 +27,10 @@ const nameOf = (sql: ISql, member: PendingQuery<Row[]>): PendingQuery<Row[]> => 
   coalesce((select r.name from plenum.roll r where r.meeting_id = y.meeting_id and r.member_id = ${member}),
     (select p.fullname from membership_member p where p.user_id = ${member}), '')`
 
-/** The same without the marks by which a name could turn around what stands beside it. */
+/** A copy without direction marks, with which a name could reverse the neighbouring text. */
 const bare = <T>(value: T): T => JSON.parse(withoutDirections(JSON.stringify(value))) as T
 
-/** Who was there, by which rules, and whose votes were held. Null where the meeting has no rules. */
+/** Reads the attendance, the rules and the mandates. Returns null if the meeting has no rules. */
 async function readPeople(
   sql: Sql,
   meeting: number,
@@ -80,7 +80,7 @@ type VotesRow = {
   item: number | null
 }
 
-/** Who has voted what, where that may be known: never of a secret vote, and of a hidden one after its end. */
+/** Reads individual votes: never for a secret vote, and for a hidden one only after its end. */
 const readVotes = (sql: Sql, meeting: number): PendingQuery<VotesRow[]> => sql<VotesRow[]>`
   select o.id poll, o.repeats, o.item_id item,
     case when o.ended_at is not null and o.ending <> 'aborted' and o.mode <> 'secret' then coalesce((
@@ -141,8 +141,8 @@ const readNewest = (sql: ISql, meeting: number): PendingQuery<Stored[]> => sql<S
   where meeting_id = ${meeting} order by version desc limit 1`
 
 /**
- * Writes the minutes of a meeting that is finished and sealed, and signs them. It does so once for each time that it was finished: who
- * opens it again gets a new version, which names the one before it.
+ * Writes and signs the minutes of a finished and sealed meeting, once for each time that it was finished. Reopening
+ * leads to a new version, which refers to the previous one.
  */
 export async function writeMinutes(
   sql: Sql,
@@ -219,7 +219,7 @@ type Added = Readonly<{
   by: Pick<Credential, 'id' | 'name'>
 }>
 
-/** Each new one is signed with all before it, and all are read by who opens the minutes. */
+/** Notes are limited because each signature covers all earlier ones, and opening the minutes reads them all. */
 export const maxNotes = 500
 
 /** Adds a note to the newest minutes of a meeting, signed with those before it. False where there are none yet, or too many notes. */
@@ -250,7 +250,7 @@ export const addNote = (
     }),
   )
 
-/** Whether somebody may add to the minutes: who chairs, and the secretary. */
+/** Whether somebody may add to the minutes: chairs and the secretary may. */
 export async function mayAddNotes(
   sql: Sql,
   read: Retry,

@@ -5,7 +5,7 @@ import type { Absent, Present } from '../protocol.ts'
 /** So many are named at once: nobody reads more, or waits for a list of thousands. */
 const max = 100
 
-/** Reads who is missing from a meeting. Whoever was removed for good is not. */
+/** Reads a meeting's absent members, except banned ones. */
 export async function readAbsent(sql: ISql, meeting: number): Promise<Absent> {
   const rows = await sql<{ count: number; id: number; name: string }[]>`
     select count(*) over ()::int as count, k.member_id id, p.fullname as name

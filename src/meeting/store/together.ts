@@ -5,16 +5,16 @@ import { Batcher } from '../../hub/batcher.ts'
 import type { LineWrite, StoredLine, Together } from './commit.ts'
 import { serverStart } from './load.ts'
 
-/** So many meetings have their lines written by one statement, and so many statements are under way. */
+/** Limits of the meetings in one statement, and of concurrent statements. */
 const [maxTogether, statementsAtOnce] = [500, 2]
 
-/** How long the lines of many meetings wait for what somebody else has locked of one. */
+/** How long a shared statement waits for a foreign lock on one of its meetings. */
 const defaultLockTimeoutMs = 20
 
-/** SQLSTATE of what was undone because somebody else holds a lock: `lock_timeout`, and a deadlock. */
+/** The SQLSTATEs of a rollback caused by a foreign lock: `lock_timeout`, and a deadlock. */
 const lockedStates = ['55P03', '40P01']
 
-/** For all meetings of a process: the lines of one go at once, and what comes meanwhile goes together. */
+/** Creates the writer for all meetings of a process: a write starts at once, and those that queue up are batched. */
 export function writeTogether(sql: Sql): Together {
   const batcher = new Batcher<LineWrite, StoredLine[] | null>(
     (writes) => insertTogether(sql, writes),
@@ -25,20 +25,20 @@ export function writeTogether(sql: Sql): Together {
 }
 
 /**
- * Writes the lines of several meetings in one statement: the stored ones of each, or null where they are to be written alone. That
- * is so of a meeting that has been read anew since, which is not written, and of all of them where something is locked, or where the
- * table refuses what may be for one meeting only. Each of them hears then what it would have heard without the others. Rejects
- * with what concerns all: another process has taken over, the outcome is not known; and with a refusal, which is for one of them.
+ * Writes the lines of several meetings in one statement. Returns each meeting's stored lines, or null if they must be
+ * written separately: for a meeting that has been reloaded since, and for all after a lock or a schema fault, which may
+ * concern only one. Each then gets the result that it would have had alone. Rejects if another process has taken over,
+ * if the outcome is unknown, or if the database refuses one of the writes.
  *
- * A meeting's fence is here the row that has its generation. Whoever reads the meeting anew changes this row: they wait for this
- * statement, or it finds the row changed, also while it waits for them.
+ * A meeting's fence here is the row with its generation, which a reload updates. Either the reload waits for this
+ * statement, or this statement sees the changed row, even after waiting for it.
  */
 export async function insertTogether(
   sql: Sql,
   writes: readonly LineWrite[],
   lockTimeoutMs = defaultLockTimeoutMs,
 ): Promise<readonly (StoredLine[] | null)[]> {
-  // A room that was closed while it wrote may have a successor by now, and lines are told apart by their meetings.
+  // One write per meeting, as results are matched by meeting: a room closed while writing may have a successor.
   const last = new Map(writes.map((write) => [write.fence.meeting, write]))
   try {
     const rows = await insertAll(sql, [...last.values()], lockTimeoutMs)
@@ -61,8 +61,8 @@ export async function insertTogether(
 type MeetingLine = StoredLine & { meeting: number }
 
 /**
- * Writes the lines of those whose fences hold: one of each meeting at most. The fence stands there twice, as each part that is put
- * into a statement costs postgres.js another query object.
+ * Writes the lines of the writes whose fences hold; there is at most one write per meeting. The fence is spelled out
+ * twice, because each embedded fragment costs postgres.js another query object.
  */
 async function insertAll(
   sql: Sql,

@@ -13,7 +13,7 @@ const retryMs = 2000
 const eventText = (event: PresenceEvent): string =>
   `event: ${event.kind}\nid: ${event.seq}\ndata: ${JSON.stringify(toldEvent(event))}\n\n`
 
-/** `GET /presence/events`: who comes and goes, as server-sent events, from any place of the log on. */
+/** `GET /presence/events`: arrivals and departures as server-sent events, from any position in the log. */
 export function eventRoutes(deps: ApiDeps): Hono<ApiEnv> {
   const { sql, metrics } = deps
   const app = new Hono<ApiEnv>()
@@ -33,7 +33,7 @@ export function eventRoutes(deps: ApiDeps): Hono<ApiEnv> {
     if (!stream) throw new Refusal(400, 'One request at a time')
     const write = (text: string): void => stream.write([Buffer.from(text)])
     write(`retry: ${retryMs}\n\n`)
-    // Of a number that is not there yet somebody has another log in mind.
+    // A position beyond the end must come from another log.
     const isGap = after + 1 < first || after > last
     if (isGap) write(`event: gap\ndata: ${JSON.stringify({ domain, first })}\n\n`)
     const ticking = setInterval(() => write('event: tick\ndata: {}\n\n'), tickMs)

@@ -15,7 +15,7 @@ const Active = v.object({
   ),
 })
 
-/** Who is there. */
+/** Routes that report who is online. */
 export function peopleRoutes({ sql }: ApiDeps): Hono<ApiEnv> {
   const app = new Hono<ApiEnv>()
   app.get('/active', async function active(c) {

@@ -13,7 +13,7 @@ import type { PresenceService } from '../service.ts'
 
 export type ApiDeps = Edge & Readonly<{ config: PresenceConfig; service: () => PresenceService | null }>
 
-/** What is known of a request that is let in. `domainOf`: the domain that it is about. */
+/** The context of an authenticated request. `domainOf`: the domain that it is about. */
 export type ApiEnv = {
   Variables: { service: PresenceService; domainOf: (given: string | undefined) => string }
 }
@@ -57,7 +57,7 @@ export function answerError(c: Context, error: Error, deps: ApiDeps): Response {
   return refuse(c, new Refusal(503, 'The database does not answer'))
 }
 
-/** Lets in who has a key of -presence-keys. */
+/** Requires a key from -presence-keys. */
 export function authenticate(deps: ApiDeps): MiddlewareHandler<ApiEnv> {
   const { config, service, authThrottle, callerOf } = deps
   const log: Log = deps.log

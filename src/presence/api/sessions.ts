@@ -70,7 +70,7 @@ export function sessionRoutes({ sql, config }: ApiDeps): Hono<ApiEnv> {
   app.post('/logout', async function logout(c) {
     const { domain: given, user, client } = await bodyOf(c, Logout)
     const domain = c.var.domainOf(given)
-    // First: whoever is put out must not come back.
+    // Log out first, so that the kicked clients cannot reconnect.
     await logOut(sql, { domain, user, client: client ?? null })
     return c.json(await c.var.service.reach.kick(domain, [{ user, client }], 'logout'))
   })

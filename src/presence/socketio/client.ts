@@ -12,7 +12,7 @@ import { socketIoWire } from './wire.ts'
 /** What the request for a websocket has said. */
 export type UpgradeRequest = Readonly<{
   revision: Revision
-  /** Of a client that polled before; null of one that begins with the websocket. */
+  /** The ticket of a client that polled first; null if it starts with the websocket. */
   ticket: string | null
   visit: Visit
   /** `_domestic` of the address. */
@@ -31,7 +31,7 @@ export class SocketIoClient implements SocketHandlers {
   readonly #request: UpgradeRequest
   readonly #deps: SocketIoDeps
   readonly #client: PresenceClient
-  /** It comes from its polling first, then says who it is where its protocol has that, and is let in. */
+  /** The client first leaves polling, then identifies itself if its protocol has that step, then joins. */
   #phase: 'polling' | 'connecting' | 'in'
   #heartbeat: NodeJS.Timeout | null = null
 

@@ -18,7 +18,7 @@ export function readPacket(text: string): Packet | null {
 
 export const packetText = ({ type, data }: Packet): string => `${packetTypes.indexOf(type)}${data}`
 
-/** Who begins the heartbeat is the client in revision 3, and the server in revision 4. Both times in milliseconds. */
+/** The client starts the heartbeat in revision 3, the server in revision 4. Both times are in milliseconds. */
 export const heartbeat = { pingInterval: 20_000, pingTimeout: 20_000 } as const
 
 /** The first packet of a session. `upgrades`: where it can go on, which is nowhere for a websocket. */

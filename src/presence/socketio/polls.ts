@@ -4,14 +4,14 @@ import { ticketSeconds } from './ticket.ts'
 
 /** How long a client waits to hear that there is nothing. */
 const holdMs = 250
-/** With one ticket: who has no websocket by then gets none. */
+/** Limit of polls per ticket: a client without a websocket by then will not get one. */
 const maxPolls = 40
 const ttl = ticketSeconds * 1000
 /** With one ticket: clients say who they are, for each namespace that they want. */
 const maxMessages = 20
 /** What a message takes besides its text. */
 const overhead = 200
-/** Of all clients of a node: anybody can post, and each time all nodes are told. */
+/** Rate limit for all clients of a node together: anybody can post, and each post reaches all nodes. */
 const posts = { burst: 1000, perSecond: 500 }
 
 type Poll = { count: number; isProbed: boolean; answer: () => void }

@@ -31,7 +31,7 @@ const refusals = {
 
 export type SocketIoRouteDeps = UpgradeDeps &
   Readonly<{
-    /** Why nobody can be let in now, in words; null if one can. */
+    /** Why upgrades are refused now; null while they are accepted. */
     closed: () => string | null
     service: () => PresenceService | null
     visitOf: (c: Context) => Visit

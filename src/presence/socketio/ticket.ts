@@ -10,8 +10,8 @@ const length = Math.ceil(((timeBytes + randomPart + signatureBytes) * 4) / 3)
 export const ticketSeconds = 30
 
 /**
- * The session ids of clients that still poll. Whoever has the key can check one: so each request of a client may come to another
- * node, and none remembers whom it has answered. A ticket gives no rights.
+ * The session ids of clients that still poll. Any node with the key can verify one, so requests may go to different
+ * nodes and none keeps state. A ticket gives no rights.
  */
 export class Tickets {
   readonly #key: Buffer

@@ -62,7 +62,7 @@ function textsOf(telling: Telling, revision: Revision): string[] {
           ]
     case 'error':
       return telling.id === null ? [] : [refusedAction(telling.id, telling.rejection)]
-    // Of an error without a query the client of submergence makes a new peer, which it then offers a connection.
+    // The submergence client takes an error without a query for a new peer, and offers it a connection.
     case 'peerError':
     case 'presence':
     case 'linked':
@@ -77,7 +77,7 @@ function refusedAction(id: string, { text, again }: { text: string; again: boole
   return event('reply', { _id: Number(id), status: again ? '429' : '400', content: { error: text } })
 }
 
-/** Who has gone they learn from WebRTC; any other word of that connection would make them connect to it. */
+/** These clients learn of departures from WebRTC; any message about a departed peer would make them connect to it. */
 function peerTexts(news: PeerNews): string[] {
   const { token, query } = news
   if ('init' in news) return [event('peer', { token, query, from: news.from, init: true })]

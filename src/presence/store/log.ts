@@ -24,7 +24,7 @@ export async function readBounds(sql: ISql, domain: string): Promise<{ first: nu
   return bounds ?? { first: 0, last: 0 }
 }
 
-/** Who of these people is online, and after which event that is so. */
+/** Reads which of these people are online, and as of which event. */
 export async function readOnline(
   sql: ISql,
   domain: string,

@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
 
-/** Who of these people is online. */
+/** Finds which of these people are online. */
 export async function findOnline(sql: ISql, domain: string, users: readonly string[]): Promise<string[]> {
   const rows = await sql<{ user: string }[]>`
     select distinct user_id "user" from plenum.presence

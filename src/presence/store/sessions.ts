@@ -6,12 +6,12 @@ import type { Key } from './store.ts'
 /** What a browser is given: `token` for a cookie that no page reads, `domestic` for one that pages of its origin read. */
 export type SessionSecrets = Readonly<{ token: string; domestic: string }>
 
-/** `active`: it lets in. `idle`: it is known, and lets in no more. */
+/** An `active` session authenticates its user; an `idle` one is still known, but no longer does. */
 export type Session = Key &
   Readonly<{
     id: number
     state: 'active' | 'idle'
-    /** Of the proof that belongs to this token. */
+    /** The hash of the `domestic` secret that belongs to this token. */
     domesticHash: string
     remember: boolean
     /** Until it ends whatever is done. */

@@ -39,8 +39,8 @@ export async function register(sql: Sql, member: number | null): Promise<number>
 }
 
 /**
- * Takes note, in one transaction, of who has come to the node `me` and of who has gone; returns what that changes in the whole
- * cluster. All are of one domain, and each device is named once. Rejects with `fencedState` where the node was taken for dead.
+ * Records arrivals at and departures from node `me` in one transaction, and returns the cluster-wide changes. All
+ * belong to one domain, and each device appears once. Rejects with `fencedState` if the node was taken for dead.
  */
 export async function applyChanges(
   sql: ISql,

@@ -27,7 +27,7 @@ export class StreamReader {
     handlers: LinkHandlers,
     take: Take,
   ): Promise<Reading> {
-    // Who came too late leaves the place to who came after it.
+    // An abandoned attempt must not overwrite the state of its successor.
     handlers.over.throwIfAborted()
     const stream = identify(connection, this.#virtualHost, this.#name, this.#renewals)
     if (stream.tag !== this.#stream?.tag) this.#last = null
@@ -98,8 +98,8 @@ function offsetOf({ properties }: { properties: { headers?: Record<string, unkno
 }
 
 /**
- * RabbitMQ does not say when a stream was made. Who makes one anew had better give it another name: nodes that were not there then take
- * it for the old one.
+ * RabbitMQ does not say when a stream was created. A recreated stream should get a new name, or nodes that were absent
+ * at the time take it for the old one.
  */
 function identify(
   { connection }: ChannelModel,

@@ -7,7 +7,7 @@ import { openBrokerSocket } from './broker-socket.ts'
 import { readSourceUrl } from '../../edge/bus-url.ts'
 import { plainOptions as options } from '../../../test/support/source-contract.ts'
 
-/** Says something to whoever connects; returns where. */
+/** Starts a server that sends `text` to each client; returns its address. */
 async function speaker(text: string): Promise<{ host: string; port: number }> {
   const server = createServer((socket) => socket.on('error', () => undefined).write(text)).listen(
     0,

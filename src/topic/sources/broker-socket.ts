@@ -13,8 +13,7 @@ export type SocketHandlers = Readonly<{
 }>
 
 /**
- * Connects to a broker whose protocol is spoken here. Who says nothing for three times `pingMs` is gone.
- *
+ * Connects to a broker whose protocol is implemented here. It counts as gone after three times `pingMs` of silence.
  * @throws Error of the socket, as Node words it
  */
 export async function openBrokerSocket(

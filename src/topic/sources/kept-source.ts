@@ -48,7 +48,7 @@ export type Dial = (endpoint: Endpoint, handlers: LinkHandlers) => Promise<Link>
 const dialMs = 10_000
 const maxUnconfirmed = 1000
 const closeMs = 1000
-/** Who is let in and put out again at once is no better off than who is not let in. */
+/** A connection that is dropped sooner than this counts as a failed attempt. */
 const provenMs = 5000
 
 /** A source of one connection, which is made again for ever, to one endpoint after the other. Each bus has its `Dial`. */

@@ -30,7 +30,7 @@ class MqttConnection {
   readonly #handlers: LinkHandlers
   readonly #reader: PacketReader
   readonly #filter: string
-  /** Who waits for an answer, by its kind and the number of the question. */
+  /** Requests that await an answer, by packet type and id. */
   readonly #waiting = new Map<string, { resolve: (packet: Packet) => void; reject: (error: Error) => void }>()
   #write: (data: Buffer) => void = () => undefined
   #destroy: () => void = () => undefined
@@ -104,7 +104,7 @@ class MqttConnection {
   async #publish(topic: string, body: Buffer): Promise<void> {
     // The broker would end the connection.
     if (topic === '' || /[+#\0]/.test(topic)) throw new NotPublished('MQTT has no such topics', false)
-    // By some of these brokers are managed. Who subscribes to everything does not get them.
+    // Some $ topics control the broker, and a wildcard subscription does not receive them.
     if (topic.startsWith('$')) throw new NotPublished('the message bus has such topics for itself', false)
     const id = this.#nextId()
     const answer = this.#answer(kind.publishAck, id)

@@ -52,7 +52,7 @@ export class StreamReader {
     const tag = createHash('sha256').update(`${this.#name}\n${info.created}`).digest('hex').slice(0, 12)
     const isSame = tag === this.#stream?.tag
     const continues = isSame && !(await this.#isLacking(manager, info))
-    // Who came too late leaves the place to who came after it.
+    // An abandoned attempt must not overwrite the state of its successor.
     handlers.over.throwIfAborted()
     if (!isSame) this.#last = Math.max(0, info.state.last_seq - this.#retained)
     this.#stream = { tag }

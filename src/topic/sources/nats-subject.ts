@@ -25,7 +25,7 @@ export async function readSubject(
     connection.subscribe(subject, {
       callback(error, message) {
         if (error) handlers.lost(describeError(error))
-        // Else whoever reads all would read our own errands, and those of others.
+        // Otherwise a wildcard subscriber would read our own control messages, and those of other clients.
         else if (!isOwn(message.subject)) handlers.message(toMessage(message, null))
       },
     })

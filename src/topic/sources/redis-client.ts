@@ -42,7 +42,7 @@ export class RedisClient {
         for (const { reject } of client.#questions.splice(0)) reject(new Error(reason))
         handlers.ended(reason)
       },
-      // Who owes an answer is asked already.
+      // No ping is needed while an answer is outstanding.
       ping: () => void (client.#questions.length > 0 || client.ask('PING').catch(() => undefined)),
     })
     client.#write = (data) => void (socket.writable && socket.write(data))

@@ -36,11 +36,11 @@ export class StreamReader {
   async read(client: RedisClient, handlers: LinkHandlers): Promise<Omit<Link, 'publish' | 'close'>> {
     const continues = this.#last !== null && (await this.#isThere(client, this.#last))
     const last = this.#last ?? (await this.#findBeginning(client))
-    // Who came too late leaves the place to who came after it.
+    // An abandoned attempt must not overwrite the state of its successor.
     handlers.over.throwIfAborted()
     this.#last = last
     this.#isPaused = false
-    // Who has paused on a connection that is lost finds that out.
+    // Wake a read loop that paused on the lost connection, so that it notices the loss.
     this.#resume()
     this.#keepReading(client, handlers).catch((error: Error) => {
       handlers.lost(error.message)

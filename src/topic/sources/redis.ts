@@ -19,7 +19,7 @@ export function openRedis(url: SourceUrl, options: SourceOptions): Source {
       },
       ended: handlers.lost,
     })
-    // Who reads cannot ask for anything else meanwhile.
+    // Publishing needs its own connection: one that is reading accepts no other commands.
     let publishing: Promise<RedisClient> | null = null
     const forget = (): void => void (publishing = null)
     const publish: Link['publish'] = async (topic, body) => {

@@ -29,7 +29,7 @@ export function accessOf({ user, password, parameters }: SourceUrl, options: Sou
   if (credentials === null) {
     if (parameters.has('bind'))
       throw new Error('who is connected to needs a ZeroMQ certificate with a secret key')
-    // Who lets everybody in does not look at it.
+    // A throwaway key will do: a server that accepts all clients does not check it.
     return { type: 'keys', own: nacl.box.keyPair(), other }
   }
   const { publicKey, secretKey } = parseZmqCertificate(credentials)

@@ -13,7 +13,7 @@ export type ConnectionHandlers = Readonly<{
   ended(error: ZmtpError): void
 }>
 
-/** Who says nothing for so long in the handshake will not. */
+/** How long a peer may be silent during the handshake. */
 const handshakeMs = 5000
 /** So many ticks of silence are a reason to ping, and to end the connection. */
 const silentTicks = { ping: 10, end: 30 } as const
@@ -101,7 +101,7 @@ export class ZmqConnection {
   }
 
   tick(): void {
-    // Of whom nothing is read nothing can come.
+    // A paused socket is not read, so its silence means nothing.
     if (this.#isPaused || this.#phase === 'ended') return
     this.#quietTicks++
     if (this.#phase === 'opening') {
@@ -171,7 +171,7 @@ export class ZmqConnection {
   #end(error: ZmtpError): void {
     if (this.#phase === 'ended') return
     this.#phase = 'ended'
-    // Whom we refuse hears of it first; who is silent may never take what waits for them.
+    // A refused peer gets the reason first; a silent one might never read what is pending.
     if (error.fault === 'refused') this.#socket.destroySoon()
     else this.#socket.destroy()
     this.#handlers.ended(error)

@@ -9,7 +9,7 @@ import { ZmtpError, type ZmtpFault } from './zmtp-error.ts'
 
 /** The first retry and the last ones after a connection has ended. */
 const retryMs = { min: 100, max: 5000 } as const
-/** Who refuses us, or speaks something else, is asked less often. */
+/** A peer that refuses us, or speaks another protocol, is retried less often. */
 const minRetryMs: Readonly<Record<ZmtpFault, number>> = { left: 0, broken: 0, refused: 5000, old: 60_000 }
 
 /**
@@ -77,7 +77,7 @@ export class Dialer {
     // Hundreds at once would hold up others.
     await turn()
     if (this.#isClosed) return
-    // Of several addresses one may be dead: each is tried in turn.
+    // Addresses are tried in turn, because one may be dead.
     const { address } = addresses[this.#attempts % addresses.length] ?? { address: host }
     let isReady = false
     this.#connection = this.#handlers.open(connect({ host: address, port }), {

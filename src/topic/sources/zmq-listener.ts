@@ -14,7 +14,7 @@ export type ListenerHandlers = Readonly<{
   listening(): void
   /** `isAgain`: one was lost before, which may have been the same. */
   ready(isAgain: boolean): void
-  /** One was lost. Who ends the connection in good order has said all, and is not missed. */
+  /** Called when a peer is lost. One that closes cleanly has sent everything, and does not count. */
   lost(): void
   /** Nobody can connect, or these could not. It goes on. */
   failed(reason: string): void

@@ -4,7 +4,7 @@ import { Dialer, type DialerHandlers } from './zmq-dialer.ts'
 
 /** So long a message waits for a connection and for its confirmation. */
 const patienceMs = 5000
-/** Of messages that wait, and of what the relay has not read yet. */
+/** Limit of queued messages, and of data that the relay has not read yet, in bytes. */
 const maxBytes = 16 * 1024 * 1024
 /** What a message takes beside its parts, or more. */
 const overheadBytes = 500

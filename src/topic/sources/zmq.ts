@@ -104,7 +104,7 @@ class ZmqSource implements Source {
       failed: ({ error, wasReady, isNew }) => {
         // Where this was the last one the hub knows that something is missed, until there is one again.
         if (wasReady && this.connections().up > 0) this.#handlers?.gap()
-        // Of a single one `down` says it.
+        // With a single peer, `down` reports it.
         if (isNew && this.connections().wanted > 1) this.#handlers?.trouble(dialer.place, error.message)
         this.#lookWhetherDown(error.message)
       },

@@ -4,7 +4,7 @@ import { refusedKey, ZmtpError } from './zmtp-error.ts'
 import { commandOf, frameBits } from './zmtp-frames.ts'
 import { type Box, type Mechanism, type Step, unexpected } from './zmtp-security.ts'
 
-/** Our own long-term keys, and the public one of whom we speak with. Of X25519, 32 bytes each. */
+/** Our long-term key pair, and the peer's public key: X25519, 32 bytes each. */
 export type CurveKeys = Readonly<{
   own: Readonly<{ publicKey: Uint8Array; secretKey: Uint8Array }>
   other: Uint8Array
@@ -12,17 +12,17 @@ export type CurveKeys = Readonly<{
 
 const keyBytes = 32
 const cookieBytes = 96
-/** Of what stands behind the names of these commands. */
+/** The sizes of these commands' bodies, after their names. */
 const helloBytes = 194
 const welcomeBytes = 160
 /** In what a client says of itself: its key, and the proof that it has the secret one. */
 const vouchEnd = 128
 const wholeNonceBytes = 24
-/** Of a message: its name, a nonce, and what proves who has made it. */
+/** The size of a message's header: its name, a nonce and the authentication tag. */
 const messageHeadBytes = 32
 const payloadBits = { more: 1, command: 2 } as const
 
-/** CurveZMQ (RFC 26) of the side that is let in. */
+/** The client side of CurveZMQ (RFC 26). */
 export function curveClient(metadata: Buffer, { own, other }: CurveKeys): Mechanism {
   const short = nacl.box.keyPair()
   const nonces = new Nonces()
@@ -58,7 +58,7 @@ export function curveClient(metadata: Buffer, { own, other }: CurveKeys): Mechan
   }
 }
 
-/** The same of the side that lets in who has the right key. */
+/** The server side of CurveZMQ, which accepts only the client with the right key. */
 export function curveServer(metadata: Buffer, { own, other }: CurveKeys): Mechanism {
   // It is to tell a server that forgets what it was asked; this one remembers.
   const cookie = randomBytes(cookieBytes)
@@ -188,7 +188,7 @@ class Nonces {
 const flagsOf = (bits = 0): number =>
   (bits & payloadBits.more ? frameBits.more : 0) | (bits & payloadBits.command ? frameBits.command : 0)
 
-/** Of a shorter one nothing can be opened, and the library would throw. */
+/** Builds a full-length nonce: the library would throw on a shorter one. */
 function whole(prefix: string, nonce: Uint8Array): Buffer {
   const bytes = Buffer.alloc(wholeNonceBytes)
   bytes.write(prefix, 'latin1')

@@ -15,6 +15,6 @@ export class ZmtpError extends Error {
   }
 }
 
-/** Why one who has to say who they are is not let in. */
+/** The reasons for a failed authentication. */
 export const refusedPassword = 'the message bus refuses the user or the password'
 export const refusedKey = 'the message bus refuses our key, or has another one itself than we were told'

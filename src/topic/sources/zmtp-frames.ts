@@ -16,7 +16,7 @@ export class FrameReader {
   readonly #take: TakeFrame
   /** The beginning of a frame whose length is not known yet. */
   #head: Buffer = Buffer.alloc(0)
-  /** Of the frame whose body is coming: */
+  /** State of the frame whose body is being received. */
   #flags = 0
   #isWhole = true
   #keptBytes = 0
@@ -31,9 +31,8 @@ export class FrameReader {
   }
 
   /**
-   * Bodies are parts of `chunk` where they can be: who keeps them for long copies them.
-   *
-   * @throws ZmtpError where this is no frame
+   * Bodies are slices of `chunk` where possible: copy them to keep them for long.
+   * @throws ZmtpError if this is not a frame
    */
   read(chunk: Buffer): void {
     const bytes = this.#head.length > 0 ? Buffer.concat([this.#head, chunk]) : chunk

@@ -152,7 +152,7 @@ test('CURVE: a wrong key is refused by either side', () => {
   for (const { publisher, subscriber } of [
     curvePair(undefined, { other: stranger.publicKey }),
     curvePair(undefined, { own: stranger }),
-    // They know whom the publisher lets in, and have not the secret.
+    // They know the public key that the publisher accepts, but not its secret key.
     (() => {
       const known = nacl.box.keyPair()
       return curvePair(known, { own: { publicKey: known.publicKey, secretKey: stranger.secretKey } })

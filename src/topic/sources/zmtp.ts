@@ -16,7 +16,7 @@ const partners: Readonly<Record<SocketType, readonly string[]>> = {
 export type ZmtpHandlers = Readonly<{
   /** The handshake is done. */
   ready(): void
-  /** Parts are parts of what was received: who keeps them for long copies them. */
+  /** The parts are slices of the receive buffer: copy them to keep them for long. */
   message(parts: readonly Buffer[]): void
   dropped(fault: SourceFault): void
   /** The other side has read all that was sent before this ping. */
@@ -50,7 +50,7 @@ export class ZmtpPeer {
   #greeting = Buffer.alloc(0)
   #minorVersion = 0
   #box: Box | null = null
-  /** Of the message that is coming: */
+  /** State of the message that is being received. */
   #parts: Buffer[] = []
   #partCount = 0
   #isTooLarge = false

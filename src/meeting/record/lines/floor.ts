@@ -1,6 +1,6 @@
 import type { Translations } from '../system-lines.ts'
 
-/** What the system says of who speaks. */
+/** System lines about the floor. */
 export const floorLines: Translations = {
   '{} has the floor': {
     de: '{} hat das Wort',

@@ -15,7 +15,7 @@ const read = ({ id, time, user, message }: Line): ToldLine => ({
   kind: 'said',
 })
 
-/** The same for a name each time, and on each page. */
+/** A name's color, which is the same every time and on every page. */
 const colorOf = (user: string): string =>
   String(Array.from(user).reduce((sum, character) => sum + (character.codePointAt(0) ?? 0), 0) % 10)
 

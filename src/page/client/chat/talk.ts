@@ -34,7 +34,7 @@ export type Talk = Reading & {
 }
 
 type Frame = Partial<Omit<Line, 'id'>> & {
-  /** Of a line it is a number, of a refusal what the page has called its message. */
+  /** A line's number or, in a refusal, the id that the page gave its message. */
   id?: number | string
   authenticated?: boolean
   /** What time it is, by the server's clock. */

@@ -8,7 +8,7 @@ type SpeakerProps = { floor: Floor; speaker: Exclude<Floor['speaker'], null> }
 /** So many of those who wait are named. */
 const maxNext = 3
 
-/** Who speaks, for how long still, and who comes next. */
+/** Shows the speaker, their remaining time, and the next speakers. */
 export function SpeakerView({ floor, speaker }: SpeakerProps): JSX.Element {
   const next = floor.queue.slice(0, maxNext)
   return (
@@ -33,7 +33,7 @@ export function SpeakerView({ floor, speaker }: SpeakerProps): JSX.Element {
   )
 }
 
-/** The same in a line, while something else is shown. */
+/** The one-line form of `SpeakerView`, used while something else is shown. */
 export const SpeakerFigure = ({ floor, speaker }: SpeakerProps): JSX.Element => (
   <p class="figure speaks">
     <span>

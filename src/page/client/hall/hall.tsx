@@ -15,7 +15,7 @@ import { candidatesTitle, Decided, numbered, QuorumFigure, Rule, spokenResult } 
 import { HandsView, SpeakerFigure, SpeakerView } from './floor.tsx'
 import type { HallTexts } from './texts.ts'
 
-/** A meeting for all who are in a hall: who speaks, what is asked, the time, how many have voted, and the result. No voter's name. */
+/** The display for a hall: the speaker, the question, the time, the turnout and the result. It names no voter. */
 export function Hall({ words }: { words: HallTexts }): JSX.Element {
   const { texts, client } = useTools()
   const [state, set] = useState(client.state)

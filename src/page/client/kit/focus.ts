@@ -1,7 +1,7 @@
 /**
- * What goes takes the focus along: browsers give it to nothing then, and whoever has no mouse begins at the top again. Here it
- * goes to what is around the place where it was: what can have the focus itself, or the next heading. A part of a page that knows
- * a better place says so before (`useFocusAfter` of the meeting).
+ * When a focused element is removed, browsers drop the focus and keyboard users start at the top again. This moves it
+ * to a focusable ancestor or the next heading. A component that knows a better target moves it first (`useFocusAfter`
+ * of the meeting).
  */
 export function keepFocus(): void {
   let around: Element[] = []

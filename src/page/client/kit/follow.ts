@@ -18,9 +18,9 @@ export type Following = {
 }
 
 /**
- * Keeps whoever is at the end of a log there, whatever makes the log longer or its box smaller; nobody else is moved, but by
- * what they say. `said`: how often the reader has said something on this page. `looked` is called when it may have changed
- * whether the end is seen.
+ * Keeps a reader at the end of a log when the log grows or its box shrinks. A reader who has scrolled up is moved only
+ * by their own line. `said`: how many lines they have sent on this page. `looked` is called when the visibility of the
+ * end may have changed.
  */
 export function useFollowing(said: number, looked: () => void = () => undefined): Following {
   const box = useRef<HTMLDivElement>(null)

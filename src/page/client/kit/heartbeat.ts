@@ -89,7 +89,7 @@ export class Heartbeat {
   check(): void {
     if (this.#phase === 'off') return
     const limitMs = this.#phase === 'joining' ? joinMs.awake : answerMs.awake
-    // Of several reasons to ask the first one counts.
+    // Further checks do not restart the deadline of the first.
     if (this.#awaited?.limitMs === limitMs) return
     this.#await(limitMs)
   }

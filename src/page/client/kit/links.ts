@@ -1,7 +1,7 @@
 /** A piece of a text: with an `href` if it is an address. */
 export type Piece = { text: string; href?: string }
 
-// What ends an address in all scripts that do without spaces between words is left to who writes it.
+// In scripts without spaces between words, the writer has to mark the end of an address.
 const address = /\bhttps?:\/\/[^\s<>"“”„«»`]+/giu
 const closers: Record<string, string> = { ')': '(', ']': '[', '}': '{' }
 

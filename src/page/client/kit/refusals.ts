@@ -61,7 +61,7 @@ const misunderstood = [
   'Invalid or no message',
 ] as const
 
-/** Of what the server does not understand: then the page is older or newer than it is. */
+/** Shown when the server does not understand a command: the page is then older or newer than the server. */
 const reload: Record<Language, string> = {
   en: 'The server does not understand this page. Please load the page anew; if that does not help, tell the organisers.',
   de: 'Der Server versteht diese Seite nicht. Bitte laden Sie die Seite neu; hilft das nicht, sagen Sie es den Veranstaltern.',
@@ -89,7 +89,7 @@ export function refusalsIn(
   return (said) => known(said) ?? unknown[language](said)
 }
 
-/** The same for `texts` alone; null for what is not among them. A # may stand for a name as well. */
+/** Translates only the refusals in `texts`, and gives null for others. A # may also stand for a name. */
 export function knownRefusals(
   language: Language,
   texts: RefusalTexts,
@@ -135,7 +135,7 @@ const originRefused: Record<Language, (origin: string, flag: string) => string> 
     `Den här servern tar inte emot anslutningar från sidor på ${origin}. Säg till arrangörerna: den som driver servern måste ange adressen i ${flag}.`,
 }
 
-/** What people read on a page of an origin that the server does not let in. `flag`: where its operator names those that it does. */
+/** The text for a page whose origin the server refuses. `flag`: the flag that lists the allowed origins. */
 export const originRefusedIn =
   (language: Language, flag = '-origin') =>
   (origin: string): string =>

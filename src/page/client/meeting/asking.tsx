@@ -125,7 +125,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
 /** Not for each of a hundred who come in at once. */
 const askAgainMs = 500
 
-/** Who is here, and who could be. */
+/** Shows the present and the absent members. */
 function WhoIsHere({ state: { people, absent, phase } }: { state: State }): JSX.Element {
   const { texts, client } = useTools()
   const isConnected = phase.type === 'in'

@@ -15,8 +15,8 @@ import type { Refusal, State } from './state.ts'
 const lookEveryMs = 1000
 
 /**
- * The page's side of a meeting: one websocket at a time, what is known by it, and what waits to be said. Whoever shows
- * it is told once for each frame of the screen, however much came.
+ * The page's side of a meeting: one websocket at a time, the state, and the command queue. Views are notified once per
+ * animation frame, however many messages arrive.
  */
 export class MeetingClient {
   state: State
@@ -38,7 +38,7 @@ export class MeetingClient {
   readonly #probes = new Set<string>()
   /** Whether the steady clock may have stood still since the server's was last heard. */
   #mayHaveSlept = false
-  /** Of which state the queue and the refusals are in the vault. */
+  /** The state whose queue and refusals were last saved to the vault. */
   #kept: State
   /** So many commands may go out at once (the server's limit), and since when that is known. */
   #tokens = { left: 1, at: 0 }
@@ -160,7 +160,7 @@ export class MeetingClient {
     this.#probes.clear()
     this.#heartbeat.began()
     socket.addEventListener('message', ({ data }) => {
-      // Who has left hears nothing more, not even the rest of an entry.
+      // After leaving, ignore all frames, even the rest of a greeting.
       if (socket === this.#socket && this.state.phase.type !== 'left') this.#heard(String(data))
     })
     socket.addEventListener('close', ({ code }) => {

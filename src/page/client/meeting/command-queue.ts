@@ -8,7 +8,7 @@ export type CommandQueue = commandQueue.CommandQueue<Command>
 /** For how long a chair's command that was lost on its way is worth to be done without being asked for again. */
 const deskMs = 60_000
 
-/** Puts a command in line. Of votes for the same member that have not gone out the last one counts. */
+/** Queues a command. A vote replaces unsent votes for the same member. */
 export function enqueue(queue: CommandQueue, id: string, command: Command, now: Moment): CommandQueue {
   const others =
     command.type === 'vote'

@@ -20,7 +20,7 @@ export type Ask =
   | { type: 'leave' }
   | { type: 'kick'; user: number; name: string }
   | { type: 'remove'; question: string; onYes: () => void }
-  /** In words of whoever asks. */
+  /** A confirmation whose texts the caller supplies. */
   | { type: 'act'; title: string; more: string; yes: string; isHarmless?: boolean; onYes: () => void }
 
 type DeskProps = {
@@ -154,7 +154,7 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
   const { texts, client } = useTools()
   const [polls, keepPolls] = useKept<PreparedPolls>('prepared', [])
   const [edited, setEdited] = useState<Prepared | null>(null)
-  /** Another poll has another form: whoever opens it, or is done with it, is at its beginning. */
+  /** Each poll has its own form: opening or finishing one moves the focus to the first field. */
   const edit = (poll: Prepared | null): void => {
     setEdited(poll)
     requestAnimationFrame(() => document.getElementById('poll-form-question')?.focus())

@@ -37,9 +37,8 @@ export function useSearch(name: string, ask: ((name: string) => void) | null): v
 }
 
 /**
- * When a part of the page goes in which the focus is, that goes to what `next` finds: browsers would give it to nothing, and
- * whoever has no mouse would begin at the top again. `next` is asked when the part is gone, but what it needs of the part is
- * to be taken by `before`.
+ * When a part that has the focus is removed, moves the focus to what `next` finds; otherwise keyboard users would start
+ * at the top again. `next` runs after the removal, so `before` must collect what it needs from the part.
  */
 export function useFocusAfter<Known = null>(
   part: RefObject<HTMLElement | null>,

@@ -33,7 +33,7 @@ function kindOf(from: number, message: string): LineKind {
     /^(A new poll has been posted for |All attendees have voted|Poll has completed|The current poll has)/.test(
       message,
     ) ||
-    // Of an assembly: the page says it by itself.
+    // An assembly's lines, whose content the page presents itself.
     /^(Question \d|Carried: |Not carried: |Tied: |Chosen: |No answer has the |(Not e|E)lected|Equal votes |Seats that |Votes (for|against) |Present or represented: \d)/.test(
       message,
     )
@@ -55,12 +55,12 @@ export const talliesOf = (lines: readonly LogLine[]): { answer: string; votes: n
     return { answer, votes: Number(votes) }
   })
 
-/** Who has voted in these lines, by name. */
+/** The names of the voters in these lines. */
 export const votersOf = (lines: readonly LogLine[]): string[] => [
   ...new Set(lines.map(({ text }) => text.replace(/ (voted|changed their vote (to|for)) .*/s, ''))),
 ]
 
-/** Who is in after these lines, and who has gone, by name. */
+/** The names of those who came and those who went, by each person's last line. */
 export function comingsOf(lines: readonly LogLine[]): { came: string[]; went: string[] } {
   const last = new Map<string, boolean>()
   for (const { text } of lines) {

@@ -9,7 +9,7 @@ type MissingProps = {
   more?: number
 }
 
-/** So many names are shown at once; more are there for who wants to see them. */
+/** Number of names shown until the list is expanded. */
 const fewNames = 12
 
 /** Those who are missing, by name. */

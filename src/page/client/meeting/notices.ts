@@ -5,7 +5,7 @@ import type { Poll, Result } from './protocol.ts'
 import { troubled } from './state.ts'
 import type { State } from './state.ts'
 
-/** What is worth to be told to who does not see it, and by a sound. */
+/** An event worth announcing, also by sound, to somebody who does not see it. */
 export type Notice =
   | { type: 'pollBegan'; poll: Poll }
   | { type: 'pollEnded'; result: Result }

@@ -11,7 +11,7 @@ type PeopleProps = {
   people: ReadonlyMap<number, Person>
   /** How many there are of whom `people` are some; 0 where these are all. */
   here: number
-  /** Who was found of those. */
+  /** The result of a search among all attendees. */
   present: Present | null
   admins: readonly number[]
   you: number | null
@@ -20,7 +20,7 @@ type PeopleProps = {
   onRemove: ((person: Person) => void) | null
 }
 
-/** Who is there, by name. */
+/** The attendee list, by name. */
 export const PeopleView = memo(function PeopleView({
   people,
   here,

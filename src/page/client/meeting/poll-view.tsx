@@ -181,7 +181,7 @@ function useFolding(
 }
 
 type AnswersProps = {
-  /** Of the radio buttons. */
+  /** The name of the radio group. */
   name: string
   poll: Poll
   current: number | null
@@ -256,7 +256,7 @@ export function resultSentence({ answers, tally, ending }: Result, texts: Texts)
   return `${texts.results(all, parts)} ${texts.endings[ending]}`
 }
 
-/** Who leads. */
+/** A sentence that names the leading answer. */
 function verdictOf({ answers, tally }: Result, texts: Texts): string {
   if (!tally) return texts.endings.aborted
   const all = sumOf(tally)
@@ -280,12 +280,12 @@ type ResultViewProps = {
   result: Result
   /** The id of the last line that somebody has said: it folds when there is another. */
   spoken: number
-  /** What came of it where rules decide, in place of who leads. */
+  /** Shows the outcome under an assembly's rules, instead of the leading answer. */
   Verdict: ComponentType<{ result: Result; isSmall: boolean }> | undefined
   onClose: () => void
 }
 
-/** The result of the last poll: who leads in words, then bars for the eye with their numbers. */
+/** The result of the last poll: the leading answer in words, then bars with their numbers. */
 export function ResultView({ result, spoken, Verdict, onClose }: ResultViewProps): JSX.Element {
   const { texts } = useTools()
   const { question, answers, tally, ending, present, outcome } = result

@@ -82,7 +82,7 @@ export type Frame =
   | { type: 'users'; data: { users: Person[] } }
   | { type: 'adduser'; data: Person }
   | { type: 'removeuser'; data: Person }
-  /** For a screen in place of who is here, in a crowd beside those who are seen. */
+  /** The number of attendees: it replaces the list on a screen, and supplements it in a crowd. */
   | { type: 'here'; data: { count: number } }
   | { type: 'absent'; data: Absent }
   | { type: 'present'; data: Present }
@@ -137,7 +137,7 @@ export const kickedCode = 4505
 const deletedCode = 4506
 export const kickedForGoodCode = 4508
 
-/** Whether nothing that a member can do lets them in again. */
+/** Whether the member has no way to rejoin. */
 export const isForGood = (code: number): boolean => code === kickedForGoodCode || code === deletedCode
 
 /** Whether a close code of the server says not to come back. */

@@ -1,5 +1,9 @@
 /** One answer of a poll with what it has got. */
-export type Share = { answer: string; votes: number; /** Of all votes, from 0 to 1. */ part: number }
+export type Share = {
+  answer: string
+  votes: number
+  /** Its fraction of all votes, from 0 to 1. */ part: number
+}
 
 /** How many votes there are. */
 export const sumOf = (tally: readonly number[]): number => tally.reduce((sum, votes) => sum + votes, 0)

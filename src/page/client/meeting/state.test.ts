@@ -327,7 +327,7 @@ test('in an assembly one is asked for each vote that one has, and each is on its
     now,
   )
   assert.deepEqual([states.pendingVote(both), states.pendingVote(both, 130)], [1, 0])
-  // Of two for the same member that wait the last one counts.
+  // A queued vote is replaced by a later one for the same member.
   const changed = states.command(both, 'again', { ...cast, for: 130 }, now)
   assert.deepEqual(
     changed.queue.map(({ id }) => id),

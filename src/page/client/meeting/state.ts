@@ -34,10 +34,10 @@ export type Phase =
   | { type: 'ended'; code: number; text: string }
   | { type: 'left' }
 
-/** A command that was refused for good, to be told to who has given it; null: what was refused was no command of theirs. */
+/** A final refusal to show to the user. `command` is null if it was not about one of their commands. */
 export type Refusal = { key: string; text: string; command: Command | null }
 
-/** Whom a chair can name in an assembly, here or not; `isPart`: there are others, whom the server finds by name. */
+/** The members whom a chair can name, present or not. `isPart`: there are more, which the server finds by name. */
 export type Members = Readonly<{ people: ReadonlyMap<number, Absent['people'][number]>; isPart: boolean }>
 
 type Joining = { poll: Poll | null; vote: Choice | null; mandates: readonly Mandate[] }
@@ -52,9 +52,9 @@ export type State = Reading &
     /** The poll and the proxies as the frames of an entry tell them, until they are complete. */
     joining: Joining | null
     people: ReadonlyMap<number, Person>
-    /** Who was missing when it was asked; null: it was not yet. */
+    /** The absent members at the last query; null before the first. */
     absent: Absent | null
-    /** Who was found of those who are not all told. */
+    /** The result of a search among attendees, when the list is incomplete. */
     present: Present | null
     members: Members
     /** How many people are here, where not all of them are told; else 0. */
@@ -76,7 +76,7 @@ export type State = Reading &
     votes: Votes | null
     /** The newest digest of the record. */
     seal: Seal | null
-    /** Who speaks, and who wants to; null in a meeting without rules. */
+    /** The speaker and the queue; null in a meeting without rules. */
     floor: Floor | null
     agenda: readonly Item[]
     offices: readonly Officer[]
@@ -98,7 +98,7 @@ export type Given = {
   looking: boolean
 }
 
-/** Of the page itself, among the texts of refusals. */
+/** A refusal text that comes from the page, not from the server. */
 const lateText = 'The poll was over before your vote could be sent'
 
 /** What the page knows before it is told anything. */
@@ -246,7 +246,7 @@ function takePoll(state: State, poll: Poll | null, now: number): State {
   if (!poll) return state.joining ? { ...state, joining: { ...state.joining, poll } } : { ...state, poll }
   // The difference of both is right even if somebody sets the server's clock; the frame that was delayed least is the best.
   const endsAt = now + poll.closesAt - poll.now
-  // Whoever gives it more time gives it whole minutes: what is later by less is a late frame.
+  // Polls are extended by whole minutes: a smaller difference is only a delayed frame.
   const isExtended = endsAt > state.pollEndsAt + 30_000
   const isKnown = !state.joining && state.poll?.id === poll.id && !isExtended
   const timed: State = {
@@ -262,7 +262,7 @@ function showPoll(state: State, poll: Poll): State {
   return dropLateVotes(shown, poll.id)
 }
 
-/** Whoever has voted in vain is told. */
+/** Drops unsent votes for a poll that is over, and tells the user. */
 function dropLateVotes(state: State, poll: number | null): State {
   const late = new Set(lateVotes(state.queue, poll))
   if (late.size === 0) return state
@@ -336,7 +336,7 @@ export function disconnected(state: State, code: number, until: number, offline:
   return { ...next, phase: { type: 'waiting', until, offline } }
 }
 
-/** Who has left is not among those who are there. */
+/** Removes the user from the attendee list after they have left. */
 function withoutYou(state: State): State {
   const people = new Map(state.people)
   if (state.you) people.delete(state.you.id)

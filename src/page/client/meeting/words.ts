@@ -34,9 +34,9 @@ export function goneWords(code: number, { gone }: Texts): readonly [words: strin
   return told[code] ?? null
 }
 
-/** What somebody is called here: whoever speaks for another member is named first. */
+/** A person's display name; a proxy is named before the member they represent. */
 export const nameOf = ({ name, proxy }: { name: string; proxy?: string }, texts: Texts): string =>
   proxy === undefined ? name : texts.proxyFor(proxy, name)
 
-/** A name as it is looked for: whoever writes "muller" finds Müller. */
+/** Normalizes a name for searching, so that "muller" finds Müller. */
 export const plain = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase()

@@ -28,7 +28,7 @@ export type News = { number: number; at: number } & (
 
 export type State = {
   connection: PresenceState
-  /** Whether the server lets in no pages of this origin. */
+  /** Whether the server refuses pages of this origin. */
   isOriginRefused: boolean
   people: readonly Person[]
   links: readonly LinkView[]
@@ -40,7 +40,7 @@ export type State = {
 const maxNews = 200
 const measureMs = 2000
 
-/** What the page knows: who is online, what has happened, and the links of this tab. */
+/** The page's side of the presence door: the people online, past events, and this tab's links. */
 export class PresenceClient {
   state: State
   readonly #presence: Presence

@@ -1,4 +1,4 @@
-/** What the address of the page says behind its #: whom to watch, and the token of who reads it. */
+/** The page's URL fragment: the people to watch, and the user's token. */
 export type Fragment = { people: readonly string[]; token: string | null }
 
 /** The names in a text for people: between commas, each once. */

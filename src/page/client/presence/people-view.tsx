@@ -15,7 +15,7 @@ type Props = {
   onLink: ((user: string) => void) | null
 }
 
-/** Who is watched, and whether they are online. */
+/** Shows the watched people, and whether they are online. */
 export function PeopleView({ people, linked, fault, onWatch, onLink }: Props): JSX.Element {
   const [text, write] = useFieldText(people.map(({ user }) => user).join(', '))
   return (

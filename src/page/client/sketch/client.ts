@@ -47,9 +47,9 @@ const maxKept = 250_000
 export type Keeping = { read: () => string | null; write: (lines: string | null) => void }
 
 /**
- * The page's side of a document: one websocket at a time. What is drawn shows at once and is appended where the document
- * ends as far as is known here; one append is under way at a time, and whoever was second appends anew after what was
- * first. After a lost connection only what is new is asked for.
+ * The page's side of a document: one websocket at a time. A stroke shows at once and is appended at the last known end
+ * of the document. One append is in flight at a time, and one that loses a race is repeated at the new end. After a
+ * reconnection only the missing bytes are fetched.
  */
 export class SketchClient {
   sketch: Sketch = {
@@ -78,7 +78,7 @@ export class SketchClient {
   #rest = ''
   readonly #known = new Set<string>()
   #underWay: { offset: number; data: Bytes; entries: number } | null = null
-  /** What the server said of what is under way: then a no is for what it is, and not for who sent it. */
+  /** The server's error for the append in flight. If set, a refusal is about the content, not the sender's rights. */
   #complaint: string | null = null
   /** So many steps are appended at once at most: fewer after a refusal, until the one stands alone that it is for. */
   #max = Infinity
@@ -225,7 +225,7 @@ export class SketchClient {
     this.#update({ pending, fault: null, stepRefused: true })
   }
 
-  /** The next bytes of the document, whoever wrote them. */
+  /** Takes the next bytes of the document, from any author. */
   #take(data: Bytes): void {
     this.#length += data.length
     const lines = (this.#rest + this.#decoder.decode(data, { stream: true })).split('\n')

@@ -30,7 +30,7 @@ export function lineOf(entry: Entry): string {
   return `${JSON.stringify({ ...entry, points })}\n`
 }
 
-/** Null for a line that is none of ours: whoever knows a document's id may write into it what they like. */
+/** Returns null for a foreign line: anybody with a document's id can write anything into it. */
 export function parseLine(line: string): Entry | null {
   let found: unknown
   try {

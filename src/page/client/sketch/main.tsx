@@ -17,7 +17,7 @@ const { texts, language } = textsFor(navigator.languages)
 keepFocus()
 const page = document.getElementById('page')
 
-/** 120 bits: whoever does not know a sketch's name does not find it. */
+/** A random name. A sketch's has 120 bits, so that it cannot be guessed. */
 const randomName = (bytes: number): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(bytes)), (byte) =>
     byte.toString(16).padStart(2, '0'),
@@ -44,7 +44,7 @@ function sketchName(): string {
   return fresh
 }
 
-/** Who draws here: the same after the page was loaded anew, so that one's own strokes can still be undone. */
+/** This tab's author id. It survives a reload, so that one's own strokes can still be undone. */
 function ownName(): string {
   const kept = keptInTab('sketch: who')
   if (kept !== null) return kept
@@ -107,7 +107,7 @@ function App({ sketch, client }: { sketch: Sketch; client: SketchClient }): JSX.
     announcer.say(texts.saved(file))
   }
   useEffect(() => announcer.useNames(names), [names])
-  // Before anything else is pressed: who holds Ctrl+Z down takes back one step after the other.
+  // A layout effect runs before the next key event, so that holding Ctrl+Z undoes step after step.
   useLayoutEffect(() => {
     const pressed = (event: KeyboardEvent): void => {
       const key = event.key.toLowerCase()

@@ -13,7 +13,7 @@ type NamesProps = {
   onName: (name: string) => void
 }
 
-/** Who drew what, for those who want to see it, and a name for those who want to have one. */
+/** Controls to show the strokes' authors, and to set one's own name. */
 export function NamesView({ texts, picture, own, isShown, onShow, onName }: NamesProps): JSX.Element {
   return (
     <div class="names">

@@ -23,7 +23,7 @@ export class Painter {
   readonly #moving: HTMLCanvasElement
   readonly #labels: HTMLCanvasElement
   #palette: Palette = { pens: [], card: '', ink: '', font: '' }
-  /** Of a name's letters, in the sheet's units. */
+  /** The font size of names, in the sheet's units. */
   #nameSize = nameSize
   #strokes: readonly Stroke[] = []
   /** Those that are on the canvas, in this order. */

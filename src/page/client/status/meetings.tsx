@@ -7,7 +7,7 @@ type People = { here: Person[]; gone: Person[] }
 
 const order = { open: 0, pending: 1, finished: 2, closed: 3 }
 
-/** The meetings of this process; who is in one is asked for when it is unfolded. */
+/** The meetings of this process. A meeting's attendees are fetched when it is expanded. */
 export function Meetings({ meetings, serving }: { meetings: MeetingReport[]; serving: boolean }) {
   const [shown, setShown] = useState<number | null>(null)
   const sorted = meetings.toSorted((a, b) => order[a.state] - order[b.state] || a.id - b.id)
@@ -126,7 +126,7 @@ function PeopleOf({ id, banned, version }: { id: number; banned: readonly number
   )
 }
 
-/** Those who were removed without return, with what lets them in again. Who was never in has no name here. */
+/** Lists banned members, with the command that unbans them. One who never joined has no name here. */
 function Banned({
   meeting,
   banned,

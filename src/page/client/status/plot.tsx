@@ -1,6 +1,6 @@
 const width = 360
 const height = 64
-/** Of ten minutes. */
+/** Number of samples in ten minutes. */
 const samples = 120
 const step = width / samples
 

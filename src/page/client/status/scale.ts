@@ -11,6 +11,6 @@ export function axisEnd(max: number, min: number, unit = 1): number {
   return step * power * unit
 }
 
-/** The same for bytes: a power of two. */
+/** Like `axisEnd`, for bytes: a power of two. */
 export const bytesAxisEnd = (max: number, min: number): number =>
   2 ** Math.ceil(Math.log2(Math.max(max, min)))

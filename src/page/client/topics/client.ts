@@ -100,7 +100,7 @@ export class FeedClient {
     this.#heartbeat.start()
     onWake(() => {
       this.retryNow()
-      // Of server-sent events none can be asked for: there the next tick has to do.
+      // Server-sent events cannot be pinged: there the next tick has to do.
       if (this.state.way === 'websocket') this.#heartbeat.check()
     })
     onOffline(() => {

@@ -25,8 +25,8 @@ type FeedProps = {
 }
 
 /**
- * The newest messages, at the end of a table that stays as it is while it is paused, or somebody reads further up. Whoever
- * reaches for a message pauses it: nothing is to move under them.
+ * A table of the newest messages. It freezes while paused or scrolled up. Reaching for a message pauses it, so that the
+ * row does not move away.
  */
 export function FeedView({ rows, vault, counted, silence, onFilter }: FeedProps): JSX.Element {
   const { box, content, isAtEnd, scrolled, toEnd } = useFollowing(0)

@@ -65,7 +65,7 @@ function App({ state, client }: { state: State; client: FeedClient }): JSX.Eleme
   )
 }
 
-/** Of the connection, and of the message bus behind it: whether it is quiet, or broken. */
+/** Describes the state of the connection, and of the message bus behind it. */
 function wordsFor({ phase, way, ending, isSourceUp }: State): string {
   switch (phase) {
     case 'connecting':

@@ -51,9 +51,8 @@ export const enqueue = <Command extends Given>(
 export const isStuck = ({ tries }: Pick<Entry<Given>, 'tries'>): boolean => tries >= stuckTries
 
 /**
- * What is to be sent now: one after the other has been answered. Of two under way the first may be the one that has to
- * be sent again, and then a vote would overrule the one that was given after it. What is stuck is overtaken by all that is
- * of another kind: no line keeps its speaker from voting.
+ * The next command to send. Only one is in flight: with two, a resent vote could overrule a later one. Commands of
+ * another kind overtake a stuck one, so that a line never keeps its sender from voting.
  */
 export function due<Command extends Given>(
   queue: CommandQueue<Command>,

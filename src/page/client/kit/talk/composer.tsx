@@ -34,7 +34,7 @@ export function Composer({ texts, text, limit, onWrite, onSay }: ComposerProps):
     current.style.height = 'auto'
     current.style.height = `${current.scrollHeight + 2}px`
   }, [text])
-  // Whoever opens the page is here to read or to write; on a phone the keyboard would hide what there is to read.
+  // Focus the field on load, except on a phone, where the keyboard would hide the log.
   useEffect(() => {
     if (!isTouch && document.activeElement === document.body) field.current?.focus({ preventScroll: true })
   }, [])

@@ -214,10 +214,10 @@ const LineView = memo(function LineView({ line, words, isNamed, isOwn }: LinePro
   )
 })
 
-// Of one width in every language, and as the record has it.
+// A time format with the same width in every language, as in the record.
 const clock = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' })
 
-/** Of a time that no browser's calendar has, as it came is all there is. */
+/** Shows a line's time, allowing for one that the browser cannot represent. */
 function timeView(at: number, title?: string): JSX.Element {
   const isKnown = !Number.isNaN(at)
   return (

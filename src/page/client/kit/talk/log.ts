@@ -6,7 +6,7 @@ export type ToldLine = {
   id: number
   /** Milliseconds since 1970; NaN where the time is none that a browser knows. */
   at: number
-  /** The same as it came, for those who ask. */
+  /** The timestamp as it was received, shown on request. */
   stamp: string
   /** Whose it is: lines of the same speaker are grouped. */
   from: number | string

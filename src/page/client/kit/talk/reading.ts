@@ -17,7 +17,7 @@ export function extended<State extends Reading>(
   log: Log,
   isNews: (line: LogLine) => boolean,
 ): State {
-  // Who looks has seen it; who has never looked here before has missed nothing.
+  // Nothing is unread while the reader is looking, or on their first visit.
   if (state.looking) return { ...state, log }
   const news = linesAfter(log, Math.max(state.log.last, state.seen ?? Infinity)).filter(isNews)
   return { ...state, log, unseen: state.unseen + news.length }

@@ -7,7 +7,7 @@ import { useTools } from '../hooks.ts'
 import type { State } from '../state.ts'
 import { words } from './words.ts'
 
-/** Who helps the chair, and whom the chair appoints. */
+/** Lists the officers, and lets the chair appoint them. */
 export function OfficesDesk({ state }: { state: State }): JSX.Element {
   const { client } = useTools()
   const [user, choose] = useState<number | null>(null)

@@ -26,7 +26,7 @@ export function TypedField({ stored, onSave, ...field }: TypedFieldProps): JSX.E
     const timer = setTimeout(() => onSave(typed), pauseMs)
     return () => clearTimeout(timer)
   }, [typed])
-  // Whoever closes the item has typed it all the same.
+  // Save the typed text even if the item is closed first.
   useEffect(
     () => () => {
       const { typed: last, onSave: save } = latest.current

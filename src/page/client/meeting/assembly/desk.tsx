@@ -15,7 +15,7 @@ import { words } from './words.ts'
 
 type DeskProps = { state: State; onAsk: (ask: Ask) => void }
 
-/** What the chair's desk has besides in an assembly: who speaks, its rules, the roll with the quorum, and the proxies. */
+/** The chair's additional controls in an assembly: the floor, the rules, the roll with the quorum, and the proxies. */
 export function AssemblyDesk({ state, onAsk }: DeskProps): JSX.Element {
   const { client } = useTools()
   const canAsk = state.phase.type === 'in' && state.assembly !== null

@@ -11,7 +11,7 @@ type PersonFieldProps = {
   id: string
   label: string
   people: ReadonlyMap<number, Named>
-  /** Who of them cannot be chosen. */
+  /** The ids that cannot be chosen. */
   but?: readonly (number | null)[]
   chosen: number | null
   onChoose: (id: number | null) => void
@@ -27,7 +27,7 @@ export function PersonField(props: PersonFieldProps): JSX.Element {
   const { id, label, people, but = [], chosen, onChoose, onSearch = null } = props
   const { language, texts } = useTools()
   const [search, write] = useState('')
-  // Who has been chosen stays, whoever is looked for next.
+  // The chosen person stays listed when the search changes.
   const [last, keep] = useState<Named | null>(null)
   useSearch(search.trim(), onSearch)
   const wanted = plain(search.trim())
@@ -83,7 +83,7 @@ export function PersonField(props: PersonFieldProps): JSX.Element {
 
 type MemberFieldProps = Omit<PersonFieldProps, 'people' | 'onSearch'> & { state: State }
 
-/** Whom a chair can name, as far as the page knows them. */
+/** The members whom a chair can name, as far as the page knows them. */
 export const everyone = ({ people, members }: Pick<State, 'people' | 'members'>): Map<number, Named> =>
   new Map([...members.people, ...people])
 

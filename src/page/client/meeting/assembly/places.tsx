@@ -25,7 +25,7 @@ export function Strips({ state, assembly }: { state: State; assembly: Assembly }
   )
 }
 
-/** Above the list of who is here. */
+/** The views above the attendee list. */
 export const MemberViews = (props: { state: State; onAsk: (ask: Ask) => void }): JSX.Element => (
   <>
     <SecretaryView {...props} />

@@ -70,13 +70,13 @@ export type QuestionDraft = {
   barred: number[]
   repeats: number | null
   anyway: boolean
-  /** Of an election, whose answers are names. */
+  /** Set for an election, whose answers are names. */
   election?: Election
   /** The item of the agenda on which it is. */
   item?: number
-  /** Of a secret vote whose urn tellers have to open. */
+  /** Set for a secret vote whose urn the tellers must open. */
   seal?: QuestionRules['seal']
-  /** Of a sealed one: the tellers countersign its papers. */
+  /** Whether the tellers countersign the papers of a sealed vote. */
   signers?: boolean
 }
 
@@ -97,7 +97,7 @@ export type AssemblyCommand =
   | { type: 'goto'; item: number | null }
   | { type: 'propose'; title: string; text: string }
   | { type: 'nominate'; item: number; user?: number; name?: string }
-  /** Of somebody else at the desk, with `user` or `name`. */
+  /** With `user` or `name`, the desk answers for somebody else. */
   | { type: 'stand'; item: number; accept: boolean; user?: number; name?: string }
   | { type: 'tiebreak'; poll: number; answer: number; by: 'chair' | 'lot' }
   | FloorCommand

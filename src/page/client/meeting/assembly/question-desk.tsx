@@ -88,7 +88,7 @@ function EndButton({ state, onAsk, label, ...asked }: EndButtonProps): JSX.Eleme
   )
 }
 
-/** While ballot papers are given out: who has none, and the end of it. */
+/** Shown while papers are issued: the members without one, and the control that ends the phase. */
 function PapersDesk({ state, onAsk }: DeskProps): JSX.Element {
   const { client } = useTools()
   const { poll, people, phase } = state

@@ -22,7 +22,7 @@ export const firstQuestion: QuestionDraft = {
   anyway: false,
 }
 
-/** Who may learn who voted what: secret votes have to be in the rules. */
+/** The available voting modes: secret votes only if the rules allow them. */
 const modesOf = ({ secretVotes }: Rules): readonly Mode[] =>
   secretVotes ? ['named', 'hidden', 'secret'] : ['named', 'hidden']
 
@@ -143,7 +143,7 @@ function SealField({ draft, onChange }: Pick<FieldsProps, 'draft' | 'onChange'>)
   )
 }
 
-/** The same question as another kind; names are no answers, and answers no names. */
+/** Converts a draft to another kind. Candidates' names do not carry over as answers, nor the reverse. */
 export function withKind(draft: Draft, kind: string, rules: Rules, defaults: readonly string[]): Draft {
   const { question, minutes, mode = 'named', barred = [], repeats = null } = draft
   const isElection = kind === 'election'

@@ -3,7 +3,7 @@ import { digestText } from '../../../../meeting/ballot/texts.ts'
 import type { Seal } from './protocol.ts'
 import { words } from './words.ts'
 
-/** The last digest of the record that this page was told: whoever keeps it can check the minutes by it. `record`: its address. */
+/** Shows the record's latest digest, with which a member can check the minutes later. `record`: its address. */
 export function SealView({ seal, record }: { seal: Seal; record: string }): JSX.Element {
   const { title, more, minutes } = words.seal
   return (

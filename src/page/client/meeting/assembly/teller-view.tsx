@@ -20,7 +20,7 @@ export function AwaitedView({ poll }: { poll: Poll }): JSX.Element | null {
   return <p class="hint">{seal.awaited(words.list(awaited.map(({ name }) => name)))}</p>
 }
 
-/** Who can open a sealed urn, and what a teller has to know. */
+/** Shows the tellers who can open a sealed urn, and instructions for a teller. */
 export function TellerView({ state, poll }: { state: State; poll: Poll }): JSX.Element {
   const standing = useTeller(state, poll)
   const { phase, tellers = [], signers } = poll

@@ -33,7 +33,7 @@ export function useTeller(state: State, poll: Poll): TellerStanding | null {
   const isGiven = keys !== null && keys !== undefined && tellers.some(({ key }) => key === keys.key)
   useEffect(() => {
     if (!isTeller) return
-    // Who countersigns has one key for the whole vote, wherever it is.
+    // A countersigning teller has one key for the whole vote, even if it is in another browser.
     const mayMake = phase === 'papers' && !(signers && own)
     void load().then(async ({ tellerKeysOf, makeTellerKeys }) =>
       know(

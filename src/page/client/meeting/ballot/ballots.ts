@@ -26,7 +26,7 @@ export type Kept =
 /** Papers are not all asked for at once: this many a second. */
 const papersPerSecond = 50
 const maxDrawMs = 20_000
-/** A ballot comes to the urn at a time that says nothing of who has just chosen. */
+/** Ballots are sent after a random delay up to this, so that timing does not identify the voter. */
 const maxCastMs = 30_000
 const hurrySeconds = 60
 const retryMs = 2000
@@ -54,7 +54,7 @@ export class OwnBallots implements Ballots {
       if (step === 'asked') this.#ask(Number(member))
       if (step === 'sealed') this.#send(Number(member))
     }
-    // Who closes the page has cast their vote: it does not wait any longer.
+    // Closing the page sends delayed ballots at once.
     window.addEventListener('pagehide', () => {
       for (const member of this.#timers.keys()) this.#send(member)
     })
@@ -143,7 +143,7 @@ export class OwnBallots implements Ballots {
     )
   }
 
-  /** By a connection that has never had the member's key: nothing of who they are goes along. The same ballot may come twice. */
+  /** Sends a ballot anonymously, on a connection that never carried the member's key. Sending it twice is harmless. */
   #send(member: number): void {
     clearTimeout(this.#timers.get(member))
     this.#timers.delete(member)

@@ -56,7 +56,7 @@ test('a teller’s page countersigns one paper a vote, also when it is loaded ag
   }
   const paper = { for: 12, name: 'Ben', blinded: asked.blinded }
   const first = open()
-  // The same again is answered too.
+  // A repeated request is answered too.
   const [one] = await first.take(paper, paper)
   assert.ok(one)
   assert.deepEqual(await first.take(paper), [one, one])

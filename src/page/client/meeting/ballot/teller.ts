@@ -15,7 +15,7 @@ export function tellerKeysOf(vault: Vault, poll: number): TellerKeys | null {
   return kept?.poll === poll ? kept : null
 }
 
-/** Makes them, and has the browser keep them: whoever loads the page again still has them. `signs`: whether papers are countersigned. */
+/** Creates a teller's keys and stores them, so that they survive a reload. `signs`: whether papers are countersigned. */
 export async function makeTellerKeys(vault: Vault, poll: number, signs: boolean): Promise<TellerKeys> {
   const made = { ...(await makeSealKey()), ...(signs && (await makeSigningKey())), poll }
   // Another window may have been faster: the record names one pair.
@@ -60,7 +60,7 @@ type CountersignerOptions = {
 export class Countersigner {
   readonly #options: CountersignerOptions
   readonly #waiting: PaperToSign[] = []
-  /** By what was signed: who is asked again has the answer. */
+  /** Signatures by blinded paper, to answer repeated requests. */
   readonly #signatures = new Map<string, string>()
   /** For whom the server has wanted to have a second paper, which was not signed; null where it has not. */
   twice: string | null = null
@@ -77,7 +77,7 @@ export class Countersigner {
   }
 
   take(papers: readonly PaperToSign[]): void {
-    // Who asks again and again has others wait no longer.
+    // Duplicates are not queued, so that repeated requests do not delay others.
     for (const paper of papers)
       if (this.#waiting.every(({ blinded }) => blinded !== paper.blinded)) this.#waiting.push(paper)
     if (!this.isBusy) void this.#work()
@@ -109,7 +109,7 @@ export class Countersigner {
       changed()
       return null
     }
-    // Kept before it is signed: whoever ends the page in between has not signed a second one.
+    // Store before signing, so that closing the page in between cannot lead to a second signed paper.
     if (!before) vault.write(signedPapers(keys.poll), { ...papers, [member]: { name, hash } })
     changed()
     const known = this.#signatures.get(blinded)

@@ -66,9 +66,9 @@ export interface Recount {
 
 export interface Options {
   vote: SecretVote
-  /** The key as the record's line names it. Who gets another one draws no paper: it would mark it. */
+  /** The key as announced in the record. With any other key no paper is drawn: it could identify the voter. */
   announced: string
-  /** Of a sealed urn. */
+  /** Set if the urn is sealed. */
   seal?: Seal | undefined
   vault: Vault
   /** Takes ballots: `…/ballot/POLL`. */
@@ -80,7 +80,7 @@ export interface Options {
 }
 
 export interface Ballots {
-  /** Of the member whose vote it is. */
+  /** The paper for this member's vote. */
   paper(member: number): Paper
   /** Asks for a paper, once and at a moment of its own. Does nothing where there is one. */
   draw(member: number): void

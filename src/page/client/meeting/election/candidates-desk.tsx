@@ -32,7 +32,7 @@ export function CandidatesDesk({ item, state }: { item: Item; state: State }): J
   const canAdd = isConnected && name !== ''
   const add = (type: 'nominate' | 'stand'): void => {
     if (!canAdd) return
-    // Of several members with one name nobody knows which one is meant.
+    // A name that several members share is sent as plain text.
     say(type, known && !other ? { user: known.id } : { name })
     write('')
   }

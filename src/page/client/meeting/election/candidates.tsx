@@ -25,7 +25,7 @@ const ownOf = ({ candidates }: Item, { you }: State): Item['candidates'][number]
 const isAsked = (item: Item, state: State): boolean =>
   isToCome(item, state) && ownOf(item, state)?.stands === false
 
-/** Who stands for election on an item, with what a member can do about it. */
+/** Shows an item's candidates, and the actions open to a member. */
 export function Candidates({ item, state }: CandidatesProps): JSX.Element | null {
   const { standing, waiting } = candidatesOf(item)
   const isOpen = isToCome(item, state)
@@ -100,7 +100,7 @@ function NominationForm({ item, state }: CandidatesProps): JSX.Element {
   )
 }
 
-/** Asks whoever is nominated whether they accept, above the agenda: that need not be open. */
+/** Asks a nominee whether they accept. It is shown above the agenda, which may be collapsed. */
 export const OwnNominations = ({ state }: { state: State }): JSX.Element => (
   <div class="nominations" role="status">
     {state.agenda

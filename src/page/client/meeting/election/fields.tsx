@@ -13,7 +13,7 @@ import { words } from './words.ts'
 
 type NamesProps = { state: State; draft: Draft; fault: Fault | null; onChange: (draft: Draft) => void }
 
-/** Who can be elected: a name in each line. */
+/** The field for the candidates, one name per line. */
 export function NamesField({ state, draft, fault, onChange }: NamesProps): JSX.Element {
   const hasDrawnOrder = isDrawn(state.assembly?.rules)
   const names = draft.answers.filter((name) => name.trim() !== '')

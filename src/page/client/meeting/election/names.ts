@@ -7,7 +7,7 @@ export const byLastName = (one: string, other: string): number => {
   return (last ?? '').localeCompare(otherLast ?? '') || one.localeCompare(other)
 }
 
-/** The same in an order that nobody has chosen. */
+/** The names in random order. */
 export function shuffled(names: readonly string[]): string[] {
   const drawn = names.map((name) => ({ name, at: crypto.getRandomValues(new Uint32Array(1))[0] ?? 0 }))
   return drawn.sort((a, b) => a.at - b.at).map(({ name }) => name)
@@ -15,7 +15,7 @@ export function shuffled(names: readonly string[]): string[] {
 
 export const isDrawn = (rules: Rules | undefined): boolean => rules?.elections?.order === 'drawn'
 
-/** Who stands for election on an item, and who is nominated and has not answered. */
+/** An item's candidates, and the nominees who have not answered. */
 export function candidatesOf({ candidates }: Pick<Item, 'candidates'>): {
   standing: string[]
   waiting: string[]

@@ -66,7 +66,7 @@ export function marksText(election: Election, marks: Marks | null, texts: Electi
   }
 }
 
-/** Who is elected, with their votes, and what is left to decide. */
+/** Names the elected with their votes, and what is left to decide. */
 export function electedSentence(
   { answers }: Answers,
   { method, seats }: Election,
@@ -81,7 +81,7 @@ export function electedSentence(
     return `${nameOf(index)} (${texts.voted(yes, method === 'each' ? no : null)})`
   })
   return [
-    // Of equals it is said that none of them is.
+    // In a tie, the sentence about the tie already says that nobody is elected.
     ...(people.length > 0 ? [texts.elected(people)] : tied ? [] : [texts.nobody]),
     ...(drawn.length > 0 ? [texts.byLot(drawn.map(nameOf))] : []),
     ...(runOff.length > 0 ? [(tied ? texts.equal : texts.runOffOf)(runOff.map(nameOf))] : []),

@@ -8,7 +8,7 @@ import { endOf, markPassed } from './floor.ts'
 import type { Floor, RequestKind, SpeechEnd } from './floor.ts'
 import { words } from './words.ts'
 
-/** Who speaks and for how long still, one's own hand, and what is asked by a show of hands. */
+/** Shows the speaker and their remaining time, the member's own hand, and any show of hands. */
 export function FloorBar({ state }: { state: State }): JSX.Element | null {
   const { floor, meeting, you, phase } = state
   if (!floor || meeting?.state !== 'open') return null
@@ -155,7 +155,7 @@ function Hands({ floor, hands, canSend }: HandsProps): JSX.Element {
 }
 
 const spokenMs = 8000
-/** Who is far down the list is not told of each step. */
+/** Changes of place are announced only this near the front of the queue. */
 const nearPlace = 3
 
 /** Says aloud, once each, when the time runs out, that one is called, and that one's turn comes near. */

@@ -108,7 +108,7 @@ function SpeakerDesk({ floor, speaker, canSend }: SpeakerProps): JSX.Element {
   )
 }
 
-/** Of the lines that came last. */
+/** How many recent lines are searched for written requests to speak. */
 const lastLines = 100
 
 /** Those who use a page without a button for it, and have written that they want to speak. */

@@ -19,7 +19,7 @@ export type FloorCommand =
 /** When a speech is to end, by the page's steady clock; null where no time runs. */
 export type SpeechEnd = { speech: number; endsAt: number } | null
 
-/** The same after the page was told anew: of several frames about the same speech the one that was delayed least is right. */
+/** Updates a speech's end from a new frame. Among frames about the same speech the least delayed one wins. */
 export function endOf({ speaker, toldAt }: Floor, before: SpeechEnd): SpeechEnd {
   if (!speaker || speaker.left === null || speaker.paused) return null
   const endsAt = toldAt + speaker.left
@@ -39,7 +39,7 @@ export function markPassed(before: number | null, left: number | null): Mark | n
   return marks.find((mark) => before > mark && left <= mark && left > mark - 5) ?? null
 }
 
-/** Who has written that they want to speak, has not done so since, and is not on the list. */
+/** The members who asked for the floor in a line, have not spoken since, and are not in the queue. */
 export function handsWritten(
   lines: readonly { from: number | string; name: string; text: string }[],
   isKnown: (user: number) => boolean,

@@ -24,7 +24,7 @@ export type State =
   | { phase: 'online'; self: Self }
   | { phase: 'ended'; ending: Ending }
 
-/** Who this tab is to others. */
+/** This tab's identity, as others see it. */
 export interface Self {
   /** This tab's connection. */
   sid: string

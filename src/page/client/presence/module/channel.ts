@@ -15,8 +15,8 @@ export type ChannelEvents = {
 }
 
 /**
- * Both sides may add tracks at the same moment, and then make an offer each: who did not make the first one gives way (the pattern
- * of WebRTC 1.0, section 10.7).
+ * Both sides may add tracks at the same moment, and then make an offer each. The side that did not make the first offer
+ * gives way (the pattern of WebRTC 1.0, section 10.7).
  */
 export class Channel implements api.Channel {
   readonly connection: RTCPeerConnection
@@ -49,7 +49,7 @@ export class Channel implements api.Channel {
     })
     this.#data.addEventListener('close', () => this.close())
     this.#data.addEventListener('message', ({ data }) => events.message(String(data)))
-    // Who answers has nothing to offer before there is something new.
+    // The answering side makes no offer until something changes.
     if (isOfferer) this.#offersChanges()
   }
 

@@ -1,6 +1,6 @@
 import { Heartbeat, onOffline, onWake } from '../../kit/heartbeat.ts'
 
-/** The server takes a close frame without a code, or with 1000, for a farewell, and whoever said it for gone. */
+/** The server takes a close frame without a code, or with 1000, as leaving for good. */
 const lostCode = 4000
 /** At first well within the time after which somebody who is lost is gone. */
 const firstWaitMs = 250
@@ -50,7 +50,7 @@ export class Line {
     if (this.#retry !== undefined) this.#connect()
   }
 
-  /** The server has let it in: what is said from now on arrives, or the connection is lost. */
+  /** The client has joined: what is sent from now on arrives, or the connection is lost. */
   joined(): void {
     this.#isIn = true
     this.#failures = 0

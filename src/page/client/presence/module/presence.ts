@@ -44,7 +44,7 @@ export class Presence implements api.Presence {
   readonly #links = new Map<string, Link>()
   /** Those that this tab has asked for. */
   readonly #own = new Set<Link>()
-  /** Who is watched, and whether they are online, as far as this tab has told. */
+  /** The watched people, and the online state last reported for each. */
   readonly #watched = new Map<string, boolean>()
   readonly #mending: ReturnType<typeof setInterval>
   #resume: { key: string; n: number } | null = null
@@ -171,7 +171,7 @@ export class Presence implements api.Presence {
 
   #peer(news: Frame & { type: 'peer' }): void {
     const { token, query } = news
-    // Who is told that a signal has not arrived hears soon that its receiver is gone.
+    // An undelivered signal needs no handling: news that its receiver is gone follows soon.
     if (news.error !== undefined) return
     if (!news.closed) return this.#linkOf(token, query).receive(news)
     const link = this.#links.get(token)
@@ -179,7 +179,7 @@ export class Presence implements api.Presence {
   }
 
   #closed(link: Link): void {
-    // Whoever has ended it is told twice.
+    // The side that ended the link is notified twice.
     if (!this.#links.delete(link.token)) return
     this.#own.delete(link)
     link.end()
@@ -229,7 +229,7 @@ export class Presence implements api.Presence {
   }
 
   #change(state: State): void {
-    // Nobody knows whether the application has done it: whoever asked has to decide.
+    // The application may or may not have done the action: the caller must decide whether to retry.
     if (state.phase === 'waiting')
       for (const [id, { command }] of this.#asked)
         if (command.type === 'action') this.#answer(id)?.reject(new Refusal('The connection was lost'))

@@ -90,7 +90,7 @@ export const en = {
   /** More than a part of something, or at least that. */
   share: ([n, d]: Fraction, atLeast: boolean) =>
     `${atLeast ? 'at least' : 'more than'} ${parts[`${n}/${d}`] ?? (d === 100 ? `${n}%` : `${n}/${d}`)}`,
-  /** Of what: behind a share, and behind a number. */
+  /** A majority's base, worded to follow a share or a number. */
   ofBase: {
     votes: 'of all votes',
     decided: 'of the yes and no votes',

@@ -20,7 +20,7 @@ export const en = {
   seatsOf: (seats: number) => plural(seats, 'One seat is to be filled.', '# seats are to be filled.'),
   mostElected: 'The most votes decide.',
   needs: (share: string) => `Whoever is elected needs ${share}.`,
-  /** Of what a share is, where people do not vote on each name by itself. */
+  /** The base of a share, when names are not voted on separately. */
   ofPapers: { decided: 'of the papers with a name', cast: 'of all papers' } satisfies Partial<
     Record<Base, string>
   >,

@@ -93,7 +93,7 @@ test('those who speak the newer form get that, and what is for them alone', () =
   assert.deepEqual(writes, { ann: ['124'], bob: ['12n3n'] })
 })
 
-test('one gets something else than all others, or something of his own, in the same order', () => {
+test('one gets something else than all others, or something of their own, in the same order', () => {
   const { writes, seats, broadcaster } = room({ ann: admin, bob: { ...member, format: 'v1' }, cid: member })
   const [ann, cid] = ['ann', 'cid'].map((name) => (seats.get(name) as Subscriber<Audience>).socket) as [
     Socket,

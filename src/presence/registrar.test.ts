@@ -66,7 +66,7 @@ test('a second connection writes nothing, and who was there between two commits 
     ['userOnline', 'clientOnline'],
   )
   registrar.release(ada, 'lost')
-  await until('she is gone', () => told.length === 4)
+  await until('they are gone', () => told.length === 4)
   assert.equal(told[3]?.why, 'lost')
   assert.equal(registrar.size, 0)
 })
@@ -144,13 +144,13 @@ test('who goes while their process gets another number is gone at once, and so i
   registrar.release(ada, 'left')
   const hasGone = (user: string): boolean =>
     told.some((event) => event.user === user && event.kind === 'userOffline')
-  await until('she is gone', () => hasGone('ada'))
-  await until('he is written again', async () => {
+  await until('they are gone', () => hasGone('ada'))
+  await until('they are written again', async () => {
     const rows = await sql`select from plenum.presence where expires_at is null`
     return rows.length === 1
   })
   registrar.release(ben, 'lost')
-  await until('he is gone', () => hasGone('ben'))
+  await until('they are gone', () => hasGone('ben'))
   assert.deepEqual(await online(), [])
   assert.deepEqual(
     told.slice(4).map(({ kind, user, why }) => `${kind} ${user} ${why}`),
@@ -196,7 +196,7 @@ test('what a standby lacks that takes over is written again, and what it is told
   )
   await registrar.hold(cleo)
   registrar.release(ada, 'left')
-  await until('she is gone', () => told.length === 8)
+  await until('they are gone', () => told.length === 8)
   await takeOver()
   registrar.release(cleo, 'left')
   await until('what follows is told', () =>
@@ -230,9 +230,9 @@ test('what the database refuses to note of one keeps nobody else, and is not for
     select 'example', name, 'default', 0, now() from unnest(array['dan', 'eve']) name`
   await sql`alter table plenum.presence_event add constraint never check (user_id not in ('ada', 'dan') or why is null)`
   for (const key of people.slice(0, 2)) registrar.release(key, 'left')
-  await until('he is gone', async () => !(await online()).includes('ben'))
+  await until('they are gone', async () => !(await online()).includes('ben'))
   t.mock.timers.tick(1000)
-  await until('she is, too', async () => !(await online()).includes('eve'))
+  await until('eve is, too', async () => !(await online()).includes('eve'))
   assert.deepEqual(await online(), ['ada', 'cleo', 'dan'])
   await sql`alter table plenum.presence_event drop constraint never`
   await sql`update plenum.presence set expires_at = now() where expires_at is not null`

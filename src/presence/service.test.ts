@@ -99,7 +99,7 @@ test('whom the next token does not let watch is watched no more', async (t) => {
   const service = await fixture.open(t)
   const ada = await Page.enter(service, 'ada', { watch: ['ben', 'cleo'] })
   const changes = (): unknown[] => ada.frames.flatMap(({ changes = [] }) => changes as unknown[])
-  await until('she is told how things are', () => changes().length === 2)
+  await until('they are told how things are', () => changes().length === 2)
   ada.say({ type: 'token', id: 'x', token: await tokenOf('ada', { watch: ['c*'] }) })
   const answer = (): Frame | undefined => ada.frames.find(({ id }) => id === 'x')
   await until('it is answered', () => answer() !== undefined)
@@ -127,7 +127,7 @@ test('what was missed while the database was away is made up for: logouts, and l
     select 'busy', n, now() - interval '8 days', 'userOnline', 'x' from generate_series(1, 10010) n`
   now = 400_000
   t.mock.timers.tick(10_000)
-  await until('she is out', () => cleo.frames.some(({ reason }) => reason === 'logout'))
+  await until('they are out', () => cleo.frames.some(({ reason }) => reason === 'logout'))
   await until('both are told', () => [ada, ben].every(({ frames }) => frames.some(({ closed }) => closed)))
   await until('of the old events the last one is left', async () => {
     const rows = await sql`select from plenum.presence_event where domain = 'busy'`
@@ -150,7 +150,7 @@ test('of many events that come before the welcome the last ones are told', async
   await fixture.database.sql.begin(async (sql) => {
     await sql`lock table plenum.presence in access exclusive mode`
     coming = Page.enter(service, 'ada')
-    await until('she can be told', async () => (await send(0)).delivered === 1)
+    await until('they can be told', async () => (await send(0)).delivered === 1)
     for (let n = 1; n <= 300; n++) await send(n)
   })
   const ada = await coming
@@ -175,8 +175,8 @@ test('whoever cannot be let in for a fault of ours is not online', async (t) => 
     values ('t', 'default', 'ada', '', 'ben', '', 'no JSON', '1')`
   const ada = new Page(service)
   ada.say({ type: 'hello', token: await tokenOf('ada') })
-  await until('she is cut', () => ada.socket.endedBy === null)
-  await until('she is offline', async () => {
+  await until('they are cut', () => ada.socket.endedBy === null)
+  await until('they are offline', async () => {
     const rows = await fixture.database.sql`select from plenum.presence_event where user_id = 'ada'`
     return rows.length === 4
   })
@@ -277,10 +277,10 @@ test('a link that the next token does not allow ends, and one that the other sid
   ada.say({ type: 'token', id: 'x', token: await tokenOf('ada', { links: ['dan'] }) })
   const closed = ({ frames }: Page): unknown[] =>
     frames.filter(({ closed }) => closed).map(({ query }) => query)
-  await until('he hears of the end', () => closed(ben).length === 1)
+  await until('they hear of the end', () => closed(ben).length === 1)
   await until('it is answered', () => ada.frames.some(({ id }) => id === 'x'))
   assert.deepEqual([closed(ada), closed(cleo)], [['ben'], []])
-  // Another of her tabs has what its own token allows.
+  // Another of their tabs has what its own token allows.
   const other = await enter('ada', [])
   const { links = [] } = (other.frames[0] ?? {}) as { links?: unknown[] }
   assert.equal(links.length, 1)
@@ -296,7 +296,7 @@ test('who comes to a side with many tabs is introduced to the youngest, and is t
   assert.deepEqual(linksOf(ada), [{ token, query: 'ben', crowd: true }])
   assert.deepEqual(linksOf(tabs[12]), [{ token, query: { user: 'ada' } }])
   const asked = (): Page[] => tabs.filter(({ frames }) => frames.some(({ from }) => from === ada.sid))
-  await until('they are to find her', () => asked().length > 0)
+  await until('they are to find ada', () => asked().length > 0)
   assert.deepEqual(asked(), tabs.slice(1))
 })
 

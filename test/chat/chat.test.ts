@@ -281,7 +281,7 @@ suite('history', () => {
     // What the server has not seen yet is news when it comes.
     await until('it has been seen', () => old.frames.length === 2)
     const alice = await join('Alice', room, { query: 'ids=1' })
-    await until('she has what was said', () => alice.frames.length === 3)
+    await until('they have what was said', () => alice.frames.length === 3)
     await post(room, 'App', 'news')
     await until('both have the news', () => alice.frames.length === 4 && old.frames.length === 3)
     assert.deepEqual(
@@ -324,7 +324,7 @@ suite('history', () => {
     assert.equal(slow.closeCode, null)
   })
 
-  test('more than can be told at once is read by each at his pace', async () => {
+  test('more than can be told at once is read by each at their pace', async () => {
     const room = newRoom()
     const [alice, bob] = [await join('Alice', room), await join('Bob', room, { query: 'ids=1' })]
     await fill(room, 5000, 500)
@@ -521,7 +521,7 @@ suite('lines with an id of their speaker’s', () => {
       lines.map(({ message }) => message).sort(),
       [...Array(10).keys()].map((n) => `line ${n}`),
     )
-    // In her place the line comes before the word that it is stored.
+    // In their place the line comes before the word that it is stored.
     assert.ok(here && there)
     for (const { frames } of [here, there])
       for (let n = 0; n < 10; n++) {

@@ -260,7 +260,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     await first.kill()
     assert.equal((await chair.closed).code, 1006)
     let again: Member | null = null
-    await until('he is back', async () => {
+    await until('they are back', async () => {
       again = await enter(nginx, meeting, 0).catch(() => null)
       return again !== null
     })

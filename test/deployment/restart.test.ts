@@ -48,7 +48,7 @@ async function present(sql: Sql, meeting: MeetingFixture): Promise<number[]> {
   return rows.map(({ id }) => id)
 }
 
-/** Each of them talks and changes his vote while he is connected, a few lines ahead of what he hears, until told to stop. */
+/** Each of them talks and changes their vote while connected, a few lines ahead of what they hear, until told to stop. */
 function talk(speakers: StockPage[]): () => void {
   const said = speakers.map(() => 0)
   const heard = (page: StockPage, index: number) =>

@@ -75,7 +75,7 @@ async function stored(sql: Sql, meeting: number): Promise<unknown> {
   return row?.all
 }
 
-/** Each of them says numbered lines while he is connected, until told to stop. */
+/** Each of them says numbered lines while connected, until told to stop. */
 function talk(speakers: StockPage[]): () => void {
   let count = 0
   const timer = setInterval(() => {

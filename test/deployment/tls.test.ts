@@ -412,7 +412,7 @@ suite('TLS', { concurrency: 3 }, () => {
       if (n % 50 === 0) await settle(chair)
     }
     await plenum.logged(({ event }) => event === 'slowReader')
-    await until('he is gone', async () => (await metric(admin, 'plenum_connections')) === 1)
+    await until('they are gone', async () => (await metric(admin, 'plenum_connections')) === 1)
     slow.ws.terminate()
   })
 })

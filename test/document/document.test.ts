@@ -357,7 +357,7 @@ suite('what comes later', () => {
       if (n === winner) continue
       const append = await client.hears('append', 2)
       assert.deepEqual([append.offset, append.data.toString()], [0, text])
-      // What he lacks has come before he hears that he was too late.
+      // What they lack has come before they hear that they were too late.
       assert.ok(client.heard.indexOf(append) < client.heard.indexOf(answers[n] as Heard))
     }
   })

@@ -57,7 +57,7 @@ async function goesOn(t: TestContext, speaker: Member, ...others: Member[]): Pro
   await settle(speaker, ...others)
 }
 
-/** Has `speaker` say a line again and again until he is not refused, and waits until it is told. */
+/** Has `speaker` say a line again and again until they are not refused, and waits until it is told. */
 async function insist(speaker: Member, text: string): Promise<void> {
   let refused = -1
   await until(`'${text}' is told`, () => {

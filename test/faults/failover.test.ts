@@ -41,7 +41,7 @@ test('a standby that lacks what was told last takes over: all else holds, and wh
   await standby.exec('postgres', 'select pg_promote()')
   way.lead(standby.port)
 
-  // Where her vote still counted, this would be the last one.
+  // Where their vote still counted, this would be the last one.
   await until('the chair has voted', async () => {
     chair.send(vote(0))
     const [row] = await sql<{ votes: number }[]>`select count(*)::int votes from plenum.vote`.catch(() => [])

@@ -271,7 +271,7 @@ suite('bad networks', { concurrency: 3 }, () => {
       await one.reset()
     }
     assert.ok((await talk()).lines > 5)
-    await until('he is not in', async () => {
+    await until('they are not in', async () => {
       const { meetings } = JSON.parse((await plenum.get('/__meetingstatus')).body) as {
         meetings: { id: number; members: unknown[] }[]
       }

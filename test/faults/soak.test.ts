@@ -98,7 +98,7 @@ async function visit(scene: Scene, index: number, over: () => boolean): Promise<
   }
 }
 
-/** One who asks for answers that he does not read. */
+/** One who asks for answers that they do not read. */
 async function readNothing(scene: Scene, index: number, over: () => boolean): Promise<void> {
   const { plenum, meeting } = scene
   const pings = Buffer.concat(
@@ -166,7 +166,7 @@ async function guess(scene: Scene, over: () => boolean): Promise<void> {
     const from = random.chance(0.5) ? elsewhere() : { headers: { 'x-forwarded-for': '198.51.100.7' } }
     const stranger = await join(plenum, meeting.id, newKey(), from)
     const answer = await answerTo(stranger)
-    // While the database's connections end, nobody can be told what he is.
+    // While the database's connections end, nobody can be told what they are.
     assert.notEqual(answer, 'entered')
     count(scene, 'wrong keys')
     await stranger.closed

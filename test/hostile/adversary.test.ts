@@ -177,7 +177,7 @@ suite('commands of a member who is no admin', () => {
     () => ['{"type":"newpoll","answers":{"__proto__":["a","b"]}}', 'Permission denied'],
   ]
 
-  test('forged ones are refused and change nothing, for him and for anybody after him', async () => {
+  test('forged ones are refused and change nothing, for them and for anybody after them', async () => {
     const meeting = await inMeeting(3)
     const [chair, member, other] = await meeting.enterAll(0, 1, 2)
     const told = await toldDuring(chair, other, async () => {
@@ -425,7 +425,7 @@ suite('lines that look like those of the system', () => {
   test('what only looks like them has its sender, live and in history', async () => {
     const meeting = await inMeeting(4, { state: 1 })
     const [chair, member] = await meeting.enterAll(0, 1)
-    // He is never there, so that the system says nothing of him.
+    // They are never there, so that the system says nothing of them.
     const name = meeting.name(3)
     const imitations = [
       // Letters of other alphabets, accents, and a line break: not the text that the site looks for.
@@ -643,7 +643,7 @@ suite('headers', () => {
     )
   })
 
-  test('who guesses is slowed down whatever he claims before the entry of the proxy', async () => {
+  test('who guesses is slowed down whatever they claim before the entry of the proxy', async () => {
     const meeting = await inMeeting(1)
     const tries = 13
     const took = []
@@ -763,7 +763,7 @@ test(`of ${crowded} connections with one key one is left, and nobody else is dis
     assert.deepEqual(
       types.filter((type) => type !== 'message'),
       ['adduser'],
-      'he came once and never went',
+      'they came once and never went',
     )
   }
   const re = (await meeting.texts()).filter((text) => text.includes(' re-joined ')).length

@@ -55,7 +55,7 @@ class Exchange {
   }
 
   async entered(): Promise<void> {
-    assert.ok(await this.until(() => this.#entered), 'he is let in')
+    assert.ok(await this.until(() => this.#entered), 'they are let in')
   }
 
   async ended(): Promise<void> {
@@ -305,7 +305,7 @@ const utf8: Case[] = [
       pongs: ['p'],
     }
   }),
-  // The RFC lets a server fail the connection; this one tells the member, who keeps his place (docs/protocol.md).
+  // The RFC lets a server fail the connection; this one tells the member, who keeps their place (docs/protocol.md).
   ...invalidBytes.flatMap(([name, bytes]): Case[] => [
     { name: `not UTF-8: ${name}`, send: [clientFrame(withBytes(...bytes), { mask })], errors: [notText] },
     {

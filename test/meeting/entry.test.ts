@@ -346,7 +346,7 @@ test('on entry allowrejoin becomes true, of the one who enters only', async () =
   )
 })
 
-test('who enters gets users, status, poll, messages and then his join line; the others adduser and the line', async () => {
+test('who enters gets users, status, poll, messages and then their join line; the others adduser and the line', async () => {
   const meeting = await inMeeting(2)
   const [first] = await meeting.enterAll(0)
   const told = await toldDuring(first, first, async () => {
@@ -374,7 +374,7 @@ test('the server sends text frames', async () => {
   assert.equal(binary, 0)
 })
 
-test('who is alone gets a list of himself and an empty history', async () => {
+test('who is alone gets a list of themselves and an empty history', async () => {
   const meeting = await inMeeting(1)
   const member = await meeting.enter(0)
   const color = String(meeting.keyId(0) % 10)
@@ -390,7 +390,7 @@ test('users lists everyone in the order of their coming, also who is away for le
   const meeting = await inMeeting(4)
   const [, away] = await meeting.enterAll(2, 0, 1)
   await away.reset()
-  await until('his absence is noticed', async () => {
+  await until('their absence is noticed', async () => {
     const status = await meetingStatus(plenum, meeting.id)
     return status?.disconnectedmembers.length === 1
   })
@@ -565,7 +565,7 @@ test('the end of a connection that was taken over is no departure, not even afte
   const [chair, , third] = await meeting.enterAll(0, 1, 2)
   const newer = await meeting.enter(1)
   await newer.line(rejoined(meeting, 1))
-  // His grace time begins after the older connection's end, so that his departure shows that the time is over.
+  // Their grace time begins after the older connection's end, so that their departure shows that the time is over.
   await third.reset()
   const { data } = await chair.next('removeuser')
   assert.equal(data.id, meeting.user(2))
@@ -592,7 +592,7 @@ test('an entry with a key that was changed takes over, and the old key is worth 
   assert.deepEqual(typesOf(told), ['message', 'message'])
 })
 
-test('of many entries of one member at once the last stays, and he is listed once', async () => {
+test('of many entries of one member at once the last stays, and they are listed once', async () => {
   const meeting = await inMeeting(2)
   const chair = await meeting.enter(0)
   const keys = await lock('membership_membermeetingkey')
@@ -661,7 +661,7 @@ test("people are named by their member's id in every message, live and in histor
   )
 })
 
-test("a member's color is the last digit of his key's id: live, in history, in lists and after re-entry", async () => {
+test("a member's color is the last digit of their key's id: live, in history, in lists and after re-entry", async () => {
   const meeting = await inMeeting(2)
   const chair = await meeting.enter(0)
   const colors: Record<string, string> = {}
@@ -712,7 +712,7 @@ test('many who come at once are told by one users frame', async () => {
     return frame.type === 'adduser' ? [...ids, frame.data.id] : ids
   }, [])
   assert.deepEqual(new Set(known), new Set(meeting.members.map(({ id }) => id)))
-  assert.equal(linesOf(told).length, 11, 'each has his line all the same')
+  assert.equal(linesOf(told).length, 11, 'each has their line all the same')
 })
 
 test('a few who come at once into a large meeting are told one by one', async () => {

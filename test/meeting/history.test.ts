@@ -33,7 +33,7 @@ async function said(
     from generate_series(1, ${count}::int) n`
 }
 
-/** Enters, and reads nothing of what he is told until `resume`. */
+/** Enters, and reads nothing of what they are told until `resume`. */
 async function enterPaused(meeting: MeetingFixture, index: number): Promise<Member> {
   const member = await meeting.connect(index)
   member.ws.pause()
@@ -44,7 +44,7 @@ async function enterPaused(meeting: MeetingFixture, index: number): Promise<Memb
 }
 
 async function untilHeHas(member: Member, text: string): Promise<void> {
-  await until('he has all', () => member.texts().includes(text), 20_000)
+  await until('they have all', () => member.texts().includes(text), 20_000)
 }
 
 for (const [count, length] of [
@@ -105,13 +105,13 @@ test('a reader of a long history is in the meeting like anyone, and misses nothi
     frame.type === 'adduser' ? [frame.data] : frame.type === 'users' ? frame.data.users : [],
   )
   assert.ok(people.some(({ id }) => id === meeting.user(3)))
-  // From there on he hears of each line as it is said.
+  // From there on they hear of each line as it is said.
   chair.say('one more')
   await slow.line('one more')
   assert.equal(slow.frames.at(-1)?.type, 'message')
 })
 
-test('who is kicked while he reads gets the word, and nothing after it', async () => {
+test('who is kicked while they read gets the word, and nothing after it', async () => {
   const meeting = await gather(db.sql, plenum, 3)
   await said(db.sql, meeting, 30_000, 150)
   const [chair] = await meeting.enterAll(0)

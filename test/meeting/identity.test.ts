@@ -41,7 +41,7 @@ test('a line is the same in history as it was live, its sender included', async 
   assert.deepEqual(await again.line('hello'), live)
 })
 
-test('a member has one id everywhere, and it is his user id', async () => {
+test('a member has one id everywhere, and it is their user id', async () => {
   const meeting = await gather(db.sql, plenum, 3, { state: 1, allowrejoin: true })
   assert.notEqual(meeting.user(1), meeting.keyId(1))
   const [chair, member, other] = await meeting.enterAll(0, 1, 2)
@@ -60,13 +60,13 @@ test('a member has one id everywhere, and it is his user id', async () => {
   await farewell(member)
 })
 
-test('a second session of a member takes over without anybody seeing him go', async () => {
+test('a second session of a member takes over without anybody seeing them go', async () => {
   const meeting = await gather(db.sql, plenum, 2)
   const [chair, old] = await meeting.enterAll(0, 1)
   const session = await meeting.enter(1)
   assert.match(await farewell(old), /^You have connected from a different session/)
   await settle(chair, session)
-  // The old server removed him when the older connection ended, which need not be at once.
+  // The old server removed them when the older connection ended, which need not be at once.
   await session.quiet(1500, 'removeuser', 'message')
   for (const member of [chair, session]) assert.ok(!member.frames.some(({ type }) => type === 'removeuser'))
   const left = (await meeting.texts()).filter((text) => text.endsWith('left the meeting'))
@@ -114,7 +114,7 @@ test('a kick takes somebody off the list once and says so once', async () => {
   )
 })
 
-test('who comes with the new key of a member takes his place, and they have one vote together', async () => {
+test('who comes with the new key of a member takes their place, and both have one vote together', async () => {
   const meeting = await gather(db.sql, plenum, 2, { state: 1, allowrejoin: true })
   const [chair, old] = await meeting.enterAll(0, 1)
   chair.send(poll)
@@ -166,7 +166,7 @@ test('the list has the same order for everyone, every time', async () => {
   }
 })
 
-test("a proxy speaks under the member's name, and the line of his entry names him", async () => {
+test("a proxy speaks under the member's name, and the line of their entry names them", async () => {
   const meeting = await gather(db.sql, plenum, 2)
   const chair = await meeting.enter(0)
   const proxy = await join(plenum, meeting.id, await assignProxy(meeting, 1, 'Prudence'))

@@ -252,7 +252,7 @@ test('after a restart in an open meeting everyone is back, and nobody has joined
   }
 })
 
-test('a failing database while somebody enters ends his connection without a word, so that he tries again', async () => {
+test('a failing database while somebody enters ends their connection without a word, so that they try again', async () => {
   const meeting = await gather(db.sql, plenum, 1)
   const keys = await holdTransaction(
     db.url,

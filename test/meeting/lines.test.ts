@@ -49,7 +49,7 @@ for (const length of [10, 6000])
       assert.ok(!slow.frames.some(({ type }) => type === 'disconnect'))
       const again = await meeting.enter(2, { first: got.at(-1)?.id ?? 0 })
       // A long history comes in parts.
-      await until('he has the rest', () => again.texts().includes('the last one'), 20_000)
+      await until('they have the rest', () => again.texts().includes('the last one'), 20_000)
       got.push(...again.lines())
     }
     const last = other.lines().find(({ message }) => message === 'the last one')?.id ?? 0
@@ -282,7 +282,7 @@ test("who has entered may rejoin by the site's list, who was refused may not", a
   )
 })
 
-test('nothing that a member sends is done after the line that says he was kicked', async () => {
+test('nothing that a member sends is done after the line that says they were kicked', async () => {
   await Promise.all(
     Array.from({ length: 10 }, async () => {
       const meeting = await gather(db.sql, plenum, 2)
@@ -304,7 +304,7 @@ test('nothing that a member sends is done after the line that says he was kicked
   )
 })
 
-test('what a member says before he leaves stands before the line that he left', async () => {
+test('what a member says before they leave stands before the line that they left', async () => {
   await Promise.all(
     Array.from({ length: 10 }, async () => {
       const meeting = await gather(db.sql, plenum, 2)

@@ -20,10 +20,10 @@ const patienceMs = 30_000
 const db = await createDatabase()
 after(() => db.drop())
 
-/** Someone who comes back after each loss of the connection, and says which lines he has. */
+/** Someone who comes back after each loss of the connection, and says which lines they have. */
 class Visitor {
   readonly fellow: Fellow
-  /** What a page would show: all lines that came, on all connections since he came without any. */
+  /** What a page would show: all lines that came, on all connections since they came without any. */
   lines: Line[] = []
   readonly #plenum: Plenum
   readonly #meeting: TestMeeting
@@ -84,7 +84,7 @@ async function talk(visitor: Visitor, random: Random): Promise<void> {
   }
 }
 
-/** Comes anew several times while the others talk, without any line. Returns what each of his visits has shown. */
+/** Comes anew several times while the others talk, without any line. Returns what each of their visits has shown. */
 async function comeLate(visitor: Visitor, talker: Visitor): Promise<Line[][]> {
   const visits: Line[][] = []
   for (const part of [0.2, 0.4, 0.6]) {

@@ -90,7 +90,7 @@ test('what a stranger sends right after the upgrade is never done', async () => 
   assert.equal(await open.state(), 1)
 })
 
-test('a member who is refused cannot speak, however early he does', async () => {
+test('a member who is refused cannot speak, however early they do', async () => {
   const meeting = await gather(db.sql, plenum, 3, { state: 1, allowrejoin: true })
   const [chair, banned] = await meeting.enterAll(0, 1)
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
@@ -126,7 +126,7 @@ test('those inside see nothing of a stranger who fails to enter', async () => {
   assert.deepEqual(told, [])
 })
 
-test('a member who is refused leaves no line in the record, however often he tries', async () => {
+test('a member who is refused leaves no line in the record, however often they try', async () => {
   const meeting = await gather(db.sql, plenum, 2, { state: 1 })
   const chair = await meeting.enter(0)
   const before = await meeting.texts()
@@ -299,7 +299,7 @@ test('an admin who was kicked without return is out like anybody', async () => {
   assert.equal(await farewell(again), 'You are not allowed to enter this meeting')
 })
 
-test('nobody can kick himself', async () => {
+test('nobody can kick themselves', async () => {
   const meeting = await gather(db.sql, plenum, 2)
   const [chair, other] = await meeting.enterAll(0, 1)
   const told = await toldDuring(chair, other, async () => {

@@ -156,7 +156,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     assert.deepEqual(nobodyElse, [])
   })
 
-  test('who has lost his key is out, and the others see him leave', async () => {
+  test('who has lost their key is out, and the others see them leave', async () => {
     const meeting = await meet(3)
     const [chair, member, away] = await meeting.enterAll(0, 1, 2)
     await away.reset()
@@ -199,7 +199,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     return member
   }
 
-  test('who has got another key is out, and his proxy comes in by the new one', async () => {
+  test('who has got another key is out, and their proxy comes in by the new one', async () => {
     const meeting = await meet(2, { state: 1 })
     const [chair, member] = await meeting.enterAll(0, 1)
     const key = await assignProxy(meeting, 1)
@@ -542,7 +542,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
       await sql`
         delete from membership_membermeetingkey
         where meeting_id = ${meeting.id} and member_id = ${meeting.user(1)}`
-      await until('who has lost his key is out', () => member.isClosed, 10_000)
+      await until('who has lost their key is out', () => member.isClosed, 10_000)
     } finally {
       over = true
       const ends = await visiting

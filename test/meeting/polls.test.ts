@@ -81,7 +81,7 @@ async function ending(meeting: MeetingFixture, sql = db.sql): Promise<string | n
 }
 
 async function isAway(meeting: MeetingFixture, index: number): Promise<void> {
-  await until('he is away', async () => {
+  await until('they are away', async () => {
     const status = await meetingStatus(plenum, meeting.id)
     return status?.disconnectedmembers.some(({ uid }) => uid === meeting.user(index)) ?? false
   })
@@ -693,7 +693,7 @@ suite('polls', { concurrency: 8 }, () => {
     await back.line(allVoted)
     assert.ok(
       !back.texts().includes(`Member ${meeting.name(2)} left the meeting`),
-      'he was back within the grace time',
+      'they were back within the grace time',
     )
   })
 
@@ -794,7 +794,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.equal(await ending(meeting), 'voted')
   })
 
-  test('a second connection of a member takes his vote over', async () => {
+  test('a second connection of a member takes their vote over', async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.enterAll(0, 1)
     await post(chair, [member])

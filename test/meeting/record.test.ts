@@ -430,7 +430,7 @@ const losses: readonly [string, (member: Member) => Promise<void>][] = [
 
 suite('what takes the grace time', { concurrency: true }, () => {
   for (const [what, lose] of losses) {
-    test(`who is back in time after ${what} leaves no trace, and gets what he missed`, async () => {
+    test(`who is back in time after ${what} leaves no trace, and gets what they missed`, async () => {
       const meeting = await inMeeting(3, { state: 1, allowrejoin: true })
       const [chair, member, third] = await meeting.enterAll(0, 1, 2)
       await settle(chair, member)
@@ -469,7 +469,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
       await lose(member)
       const { data } = await chair.next('removeuser', () => true, 10_000)
       const away = performance.now() - lost
-      assert.ok(away > graceSeconds * 1000 - 50, `he had left after ${away} ms`)
+      assert.ok(away > graceSeconds * 1000 - 50, `they had left after ${away} ms`)
       assert.deepEqual(data, {
         name: meeting.name(1),
         color: String(meeting.keyId(1) % 10),
@@ -506,7 +506,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
     await back.reset()
     await chair.next('removeuser', () => true, 10_000)
     const away = performance.now() - lost
-    assert.ok(away > graceSeconds * 1000 - 50, `he had left after ${away} ms`)
+    assert.ok(away > graceSeconds * 1000 - 50, `they had left after ${away} ms`)
   })
 
   test('a member who is back in time gets into a meeting that was finished meanwhile', async () => {
@@ -559,7 +559,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
     assert.match(await farewell(await meeting.connect(0)), /already finished/)
   })
 
-  test('a finished meeting whose last one was lost is closed after the grace time, if he does not return', async () => {
+  test('a finished meeting whose last one was lost is closed after the grace time, if they do not return', async () => {
     const meeting = await inMeeting(1, { state: 1, allowrejoin: true })
     const chair = await meeting.enter(0)
     await finish(chair)
@@ -632,7 +632,7 @@ test('with -grace 0 a lost connection is a departure at once', async () => {
 
 // Kick
 
-test('who is kicked is told so and ended, the others see him go, and the record has one line of it', async () => {
+test('who is kicked is told so and ended, the others see them go, and the record has one line of it', async () => {
   const meeting = await inMeeting(3)
   const [chair, watcher, victim] = await meeting.enterAll(0, 1, 2)
   const told = await toldDuring(chair, watcher, async () => {
@@ -673,7 +673,7 @@ test('an admin can kick another admin', async () => {
   assert.equal(await farewell(chair), kicked)
 })
 
-test('an admin cannot kick himself', async () => {
+test('an admin cannot kick themselves', async () => {
   const meeting = await inMeeting(1)
   const chair = await meeting.enter(0)
   for (const canrejoin of [true, false]) {
@@ -696,7 +696,7 @@ test('who is not in the meeting cannot be kicked, nor kept out by it', async () 
   for (const index of [1, 2]) await settle(await meeting.enter(index))
 })
 
-test('nothing of what a kicked member was saying stands behind the line of his kick', async () => {
+test('nothing of what a kicked member was saying stands behind the line of their kick', async () => {
   const meeting = await inMeeting(3)
   const [chair, watcher, victim] = await meeting.enterAll(0, 1, 2)
   let sent = 0
@@ -738,7 +738,7 @@ test('unban lets in again while the meeting is going on', async () => {
   await farewell(victim)
   const args = ['unban', String(meeting.id), String(meeting.user(1)), '-dburl', strictDb.url]
   assert.equal((await runPlenum(args)).code, 0)
-  await until('he is let in', async () => {
+  await until('they are let in', async () => {
     const again = await meeting.connect(1)
     if ((await answerTo(again)) === 'entered') return true
     await wait(300) // not to fail so often that the server slows down

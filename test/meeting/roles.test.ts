@@ -16,7 +16,7 @@ const plenum = await startPlenum({
   database: db.url,
   grace: 5,
   poll: 0.3,
-  // Each stranger comes from an address of his own: who fails often is kept waiting.
+  // Each stranger comes from an address of their own: who fails often is kept waiting.
   flags: ['-rate', '0', '-behindproxy'],
 })
 after(async () => {
@@ -27,7 +27,7 @@ after(async () => {
 const states = ['pending', 'open', 'polling', 'finished', 'closed'] as const
 type State = (typeof states)[number]
 type Command = 'message' | 'vote' | 'open' | 'finish' | 'newpoll' | 'abortpoll' | 'kick'
-/** `stranger`: not admitted. `kicked`: an admin whom another one has removed, so that it is not his role that counts. */
+/** `stranger`: not admitted. `kicked`: an admin whom another one has removed, so that it is not their role that counts. */
 type Role = 'stranger' | 'kicked' | 'member' | 'admin'
 
 // Everyone's place in each meeting.
@@ -272,7 +272,7 @@ const ownAddress = (): Record<string, string> => {
   return { 'x-forwarded-for': `10.0.${strangers >> 8}.${strangers & 255}` }
 }
 
-/** Who is not admitted in this state, and what he is told. */
+/** Who is not admitted in this state, and what they are told. */
 function strangerIn(state: State, meeting: MeetingFixture): { key: string; told: string } {
   switch (state) {
     case 'pending':
@@ -400,7 +400,7 @@ suite('what each role may do in each state of a meeting', { concurrency: 8 }, ()
           assert.deepEqual(
             told.filter(({ type }) => type !== 'message'),
             effect?.seen(meeting) ?? [],
-            'what else he sees',
+            'what else they see',
           )
           const gone = effect?.leaves
           assert.deepEqual(await readStored(meeting), {
@@ -417,7 +417,7 @@ suite('what each role may do in each state of a meeting', { concurrency: 8 }, ()
         })
       }
 
-  test('a member who gets an admin command wrong is told no more than that he may not', async () => {
+  test('a member who gets an admin command wrong is told no more than that they may not', async () => {
     const meeting = await gather(db.sql, plenum, 2)
     const [first, second] = await meeting.enterAll(0, 1)
     const before = await readStored(meeting)

@@ -51,7 +51,7 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
           await PresenceClient.enter(one, 'ada'),
           await PresenceClient.enter(other, 'ada'),
         ]
-        await until('she is seen', () => changes().length === 2)
+        await until('they are seen', () => changes().length === 2)
         const send = async (to: object) => (await callApi(one, 'send', { event: ['hi'], ...to })).body
         assert.deepEqual(await send({ user: 'ada' }), { delivered: 2, silent: 0 })
         assert.deepEqual(await send({ user: 'ada', to: [{ user: 'ada', sid: there.sid }] }), {
@@ -75,7 +75,7 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
           silent: 0,
         })
         assert.equal(await there.ended(), 4511)
-        await until('he hears that it is gone', () => ben.of('peer').some(({ gone }) => gone === true))
+        await until('they hear that it is gone', () => ben.of('peer').some(({ gone }) => gone === true))
         // A page that was here goes on there, with all that came meanwhile.
         here.lose()
         await until('it is lost', async () => (await send({ user: 'ada' }))['delivered'] === 0)
@@ -83,14 +83,14 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
         const back = await PresenceClient.enter(other, 'ada', {}, { resume })
         assert.deepEqual([back.welcome['resumed'], back.sid === here.sid], [true, false])
         await back.hears(1)
-        await until('he hears its other name', () =>
+        await until('they hear its other name', () =>
           ben.of('peer').some(({ renamed }) => renamed === back.sid),
         )
         back.say({ type: 'peer', token, to: ben.sid, ice: null })
         await until('they hear each other', () => ben.of('peer').some(({ ice }) => ice === null))
         assert.equal(back.of('peer').length, 0)
         back.say({ type: 'leave' })
-        await until('she is seen to go', () => changes().length === 3)
+        await until('they are seen to go', () => changes().length === 3)
         assert.deepEqual(changes(), [
           ['ada', false],
           ['ada', true],

@@ -153,7 +153,7 @@ test('a missing -origin and an empty -listen are errors that say so', async () =
   }
 })
 
-test('what an admin sends with the upgrade is done, and he is not told that he may not', async () => {
+test('what an admin sends with the upgrade is done, and they are not told that they may not', async () => {
   await Promise.all(
     Array.from({ length: 20 }, async () => {
       const meeting = await gather(db.sql, plenum, 2)

@@ -127,7 +127,7 @@ suite('who holds locks holds up who needs them, and nobody else', { concurrency:
     }
   })
 
-  test('somebody holds ten documents: others are written to, and these when he lets go', async (t) => {
+  test('somebody holds ten documents: others are written to, and these when they let go', async (t) => {
     const ids = numbers(10).map((n) => `held ${n}`)
     const clients = await Promise.all(ids.map((id) => draw(t, id)))
     const other = await draw(t, 'free')

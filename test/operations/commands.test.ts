@@ -265,7 +265,7 @@ suite('command line', { concurrency: 4 }, () => {
     const { code, stdout } = await unban(meeting.id, meeting.user(1))
     assert.equal(code, 0)
     assert.match(stdout, new RegExp(`${meeting.user(1)} may enter meeting ${meeting.id} again`))
-    await until('he may enter', async () => (await answerTo(await meeting.connect(1))) === 'entered')
+    await until('they may enter', async () => (await answerTo(await meeting.connect(1))) === 'entered')
     const again = await unban(meeting.id, meeting.user(1))
     assert.equal(again.code, 1)
     assert.match(again.stderr, /is not banned/)

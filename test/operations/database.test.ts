@@ -306,7 +306,7 @@ suite('database', { concurrency: 4 }, () => {
       const [chair, ann, bob] = members
       assert.equal((await ann.next('error')).msg, unavailable)
       for (const member of members) await member.next('poll', ({ data }) => data?.tally[1] === 1)
-      // He tries again: that changes nothing.
+      // They try again: that changes nothing.
       ann.send({ type: 'vote', question: newPoll.question, vote: 1 })
       await settle(ann, bob, chair)
       await assertAllSaw(meeting, members)

@@ -52,6 +52,24 @@ const anchors = (text: string): string[] =>
 const blocks = (text: string, language: string): string[] =>
   Array.from(text.matchAll(new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\`$`, 'gms')), ([, block = '']) => block)
 
+test('people are "they" in code, tests and docs', () => {
+  const gendered = /(?<![\p{L}\d_])(he|his|him|himself|she|her|hers|herself)(?![\p{L}\d_])/iu
+  // Other languages have some of these words, with other meanings.
+  const translated = /\/(de|fr|sv)\.ts:|:\d+: (de|fr|sv): /
+  const sources = ['src', 'test', 'bench', 'demo', 'release']
+    .flatMap(filesIn)
+    .filter((file) => /\.(tsx?|m?js|css)$/.test(file))
+  const found = [...pages, ...sources].flatMap((file) =>
+    read(file)
+      .split('\n')
+      .flatMap((line, n) => (gendered.test(line) ? [`${file}:${n + 1}: ${line.trim()}`] : [])),
+  )
+  assert.deepEqual(
+    found.filter((line) => !translated.test(line) && !line.includes('const gendered =')),
+    [],
+  )
+})
+
 test('docs/flags.md is what the tables of flags say (npm run docs writes it)', () => {
   assert.equal(read('docs/flags.md'), flagsDocument())
 })

@@ -32,7 +32,7 @@ async function bustle(
   await member.close()
   await plenum.get(`/meeting/${meeting.id}/${meeting.key(0)}x`)
   await plenum.get(`/ws/meeting/${meeting.id}/${meeting.key(0)}/0`)
-  await until('he has left', async () => (await meeting.texts()).length === 2)
+  await until('they have left', async () => (await meeting.texts()).length === 2)
   await plenum.stop()
   for (const line of plenum.stderr) assert.ok(!line.includes(meeting.key(0)), line)
   return { plenum, meeting }

@@ -98,7 +98,7 @@ test('a meeting is counted, and nobody in it is named', async () => {
   await chair.next('removeuser')
   assert.equal(await answerTo(await meeting.connect(1)), 'refused')
   await chair.close()
-  await until('he has left', async () => (await samples()).get('plenum_connections') === 0)
+  await until('they have left', async () => (await samples()).get('plenum_connections') === 0)
   const after = await samples()
   const refused = 'plenum_entries_total{result="refused",reason="You are not allowed to enter this meeting"}'
   assert.equal((after.get(refused) ?? 0) - (before.get(refused) ?? 0), 1)
@@ -124,7 +124,7 @@ test('what the database fails is counted', async () => {
     return (await meeting.record()).some(({ text }) => text === 'again')
   })
   await chair.close()
-  await until('he is gone', async () => (await samples()).get('plenum_connections') === 0)
+  await until('they are gone', async () => (await samples()).get('plenum_connections') === 0)
 })
 
 test('refused upgrades are counted by why', async () => {

@@ -77,7 +77,7 @@ suite('status', { concurrency: 4 }, () => {
     const meetings = [await gather(fixture.db.sql, plenum, 1), await gather(fixture.db.sql, plenum, 1)]
     const [first, second] = await Promise.all(meetings.map((meeting) => meeting.enter(0)))
     await first?.reset()
-    await until('he is gone', async () => {
+    await until('they are gone', async () => {
       const status = await meetingStatus(plenum, meetings[0]?.id ?? 0)
       return status?.members.length === 0
     })

@@ -141,7 +141,7 @@ suite('the page for sketches', { skip }, async () => {
       const sketch = newSketch()
       const held: (() => void)[] = []
       let isHeld = false
-      // What the server says to Alice can be kept from her.
+      // What the server says to Alice can be held back.
       const alice = await visit(t, sketch, {
         beforehand: (page) =>
           page.routeWebSocket('**/socket', (socket) => {

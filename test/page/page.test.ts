@@ -455,7 +455,7 @@ suite('the meeting page', { skip: noChromium }, () => {
   })
 
   test(
-    'each in his own language and zone, by a clock that may be wrong; at every zoom, without motion',
+    'each in their own language and zone, by a clock that may be wrong; at every zoom, without motion',
     { skip: onDeno },
     async (t) => {
       const { fixture, plenum } = await open(t)

@@ -92,7 +92,7 @@ suite('the meeting page is served', () => {
     assert.equal(head.headers['content-length'], String(br.body.length))
   })
 
-  test('who has it already gets 304, by whatever way he got it', async () => {
+  test('who has it already gets 304, by whatever way they got it', async () => {
     const { etag } = (await ask(path, { 'accept-encoding': 'br' })).headers
     for (const encoding of ['br', 'gzip', 'identity']) {
       const again = await ask(path, { 'accept-encoding': encoding, 'if-none-match': `W/"x", ${etag}` })

@@ -40,7 +40,7 @@ suite('what the status page is told', { concurrency: 3 }, () => {
       await assert.rejects(
         join(plenum, meeting.id, meeting.key(1), { headers: { origin: 'https://evil.example' } }),
       )
-    await until('he is away', async () => (await report(plenum.listen)).figures.away === 1)
+    await until('they are away', async () => (await report(plenum.listen)).figures.away === 1)
     const { meetings, figures, recent, maxDatabaseConnections } = await report(plenum.listen)
     assert.deepEqual(meetings, [
       {
@@ -110,7 +110,7 @@ suite('what the status page is told', { concurrency: 3 }, () => {
     assert.equal((await fetchFrom(admin, `/meeting/11/${newKey()}/record`)).body, 'not found\n')
   })
 
-  test('who stands by says what he waits for', async (t) => {
+  test('who stands by says what they wait for', async (t) => {
     const fixture = await openServerFixture(t)
     await fixture.start()
     const standby = await fixture.start({ ready: false })

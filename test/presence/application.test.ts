@@ -209,7 +209,7 @@ test('each pair of tabs of two linked people is introduced once, the older one m
   fay2.say({ type: 'leave' })
   await until('the others hear that this one is gone', () => newsOf(gus1).includes(`gone ${fay2.sid}`))
   fay1.say({ type: 'leave' })
-  await until('without her there is no link', () => newsOf(gus2).includes('closed'))
+  await until('without that user there is no link', () => newsOf(gus2).includes('closed'))
   assert.deepEqual([...(await database.sql`select from plenum.presence_link`)], [])
 })
 

@@ -80,7 +80,7 @@ test('who is welcome is reachable: by name, by device, by connection, each conne
   )
   assert.deepEqual(await logOf('ada'), ['userOnline', 'clientOnline default', 'clientOnline phone'])
   for (const client of [tab, other, phone]) client.say({ type: 'leave' })
-  await until('she is offline', async () => (await logOf('ada')).includes('userOffline left'))
+  await until('they are offline', async () => (await logOf('ada')).includes('userOffline left'))
   assert.equal(await tab.ended(), 1000)
   assert.equal((await logOf('ada')).length, 6)
 })
@@ -104,7 +104,7 @@ test('a short loss is no departure, and what came meanwhile is told to who comes
     assert.deepEqual([welcome['resumed'], sid === first.sid], [false, false])
   second.lose()
   third.lose()
-  await until('he is gone', async () => (await logOf('ben')).length === 4)
+  await until('they are gone', async () => (await logOf('ben')).length === 4)
   assert.deepEqual(await logOf('ben'), [
     'userOnline',
     'clientOnline default',

@@ -32,7 +32,7 @@ export class MeetingFixture {
     return this.#meeting.id
   }
 
-  /** The member's user id, by which all frames name him. */
+  /** The member's user id, by which all frames name them. */
   user(index: number): number {
     return this.#fellow(index).id
   }
@@ -54,7 +54,7 @@ export class MeetingFixture {
     return join(this.#target, this.id, this.key(index), options)
   }
 
-  /** Connects and waits until he is in. */
+  /** Connects and waits until they are in. */
   async enter(index: number, options: JoinOptions = {}): Promise<Member> {
     const member = await this.connect(index, options)
     await member.next('messages')
@@ -168,7 +168,7 @@ export async function farewell(member: Member): Promise<string> {
   return data.message
 }
 
-/** How the server answers one who connects; fails when it leaves him without a word. */
+/** How the server answers one who connects; fails when it leaves them without a word. */
 export async function answerTo(member: Member): Promise<'entered' | 'refused' | 'dropped'> {
   for (const deadline = new Deadline(10_000); !deadline.isOver; await wait(5)) {
     if (member.frames.some(({ type }) => type === 'messages')) return 'entered'

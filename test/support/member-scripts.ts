@@ -14,7 +14,7 @@ import type { Tables } from './stored-tables.ts'
 import { Difference } from './frame-oracle.ts'
 import { Deadline } from './patience.ts'
 
-/** What one member does, without waiting for anything but his own connections. */
+/** What one member does, without waiting for anything but their own connections. */
 export type Deed =
   | { do: 'say' | 'open' | 'finish' | 'abortpoll' | 'pause' }
   | { do: 'vote'; poll: number; answer: number }
@@ -161,7 +161,7 @@ function compareActor({ fellow, connections, said }: Actor, model: Model, { reco
   if (own.some((n, index) => n <= (own[index - 1] ?? 0))) fail('said, in this order,', own, 'ascending')
   if (last.isClosed) return
   if (!record.some(({ text }) => text === `${fellow.name}, ${said}`))
-    fail('has the record, without his last word,', record.at(-1), `${fellow.name}, ${said}`)
+    fail('has the record, without their last word,', record.at(-1), `${fellow.name}, ${said}`)
   compareView(last, model, fail)
 }
 

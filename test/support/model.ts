@@ -8,7 +8,7 @@ export interface Person {
   name: string
   color: string
   admin: boolean
-  /** False: the key that he comes with was given to nobody. */
+  /** False: the key that they come with was given to nobody. */
   known: boolean
   proxy: string | null
 }
@@ -62,12 +62,12 @@ export type Action =
 
 export interface Model {
   people: Map<number, Person>
-  /** Whether who loses his connection stays in the meeting: the grace time is longer than anything here lasts. */
+  /** Whether who loses their connection stays in the meeting: the grace time is longer than anything here lasts. */
   forgiving: boolean
   state: 'pending' | 'open' | 'finished' | 'closed'
   /** `from` is null for what the system says. */
   lines: { from: number | null; text: string }[]
-  /** Who is in the meeting, with the number of his connection; null while he is away. */
+  /** Who is in the meeting, with the number of their connection; null while they are away. */
   present: Map<number, number | null>
   attended: Set<number>
   mayRejoin: Set<number>
@@ -169,7 +169,7 @@ function enter(model: Model, who: number, has: number): void {
 function refusal(model: Model, { id, known, admin }: Person): string | null {
   if (!known || model.banned.has(id)) return refusals.notAllowed
   if (model.state === 'closed') return refusals.over
-  // Who is away has not left, so that his return is no entry.
+  // Who is away has not left, so that their return is no entry.
   if (admin || model.present.get(id) === null) return null
   if (model.state === 'finished') return refusals.over
   return model.state === 'open' && !model.mayRejoin.has(id) ? refusals.inProgress : null

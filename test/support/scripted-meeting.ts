@@ -21,7 +21,7 @@ export interface ScriptedMeetingOptions {
 
 type Outcome = 'voted' | 'aborted' | 'left'
 
-/** How many lines one says ahead of what he hears. */
+/** How many lines one says ahead of what they hear. */
 const ahead = 5
 const answerLists = [
   ['yes', 'no'],
@@ -54,7 +54,7 @@ class Speaker {
     this.page = page
   }
 
-  /** Whether he is in, as far as he knows. */
+  /** Whether they are in, as far as they know. */
   get isIn(): boolean {
     this.read()
     return this.page.state === 'open' && this.#enteredAt === this.page.attempts.length

@@ -255,7 +255,7 @@ test('chairs and secretaries name who is no member, and record what others have 
   assert.deepEqual(ask({ type: 'stand', ...grace }, ada), [
     'Ada recorded that Grace Hopper stands for election on item 1',
   ])
-  // Typed as a name before she came.
+  // Typed as a name before they came.
   ask({ type: 'stand', item: 1, name: 'Eve' })
   assert.deepEqual(ask({ type: 'stand', item: 1, accept: false }, eve), [
     'Eve does not stand for election on item 1',

@@ -62,7 +62,7 @@ test('ids that come as texts are numbers: none is left out where they get a digi
   assert.equal(add(log, told), log, 'what it has')
 })
 
-test('a speaker is named where he begins, and after a pause', () => {
+test('a speaker is named where they begin, and after a pause', () => {
   const log = add(emptyLog, [
     line(1, 'a', 1, '19:00:00'),
     line(2, 'b', 1, '19:01:00'),

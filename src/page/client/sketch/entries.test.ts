@@ -63,7 +63,7 @@ test('a line that is none of ours is none', () => {
     assert.equal(parseLine(text), null, text)
 })
 
-test('one takes back what is his own', () => {
+test('people take back what is their own', () => {
   assert.equal(shown(stroke('1', 'a'), stroke('2', 'b'), undo('1', 'a')), '2')
   assert.equal(shown(stroke('1', 'a'), stroke('2', 'b'), undo('1', 'b')), '1,2')
   assert.equal(shown(undo('1', 'a'), stroke('1', 'a')), '')

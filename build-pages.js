@@ -20,22 +20,26 @@ const unready = {
  * `parts`: what pages load once they need it, by the names of the files. `metafiles` say what is in them.
  */
 export async function buildPages() {
-  const names = readdirSync(folder)
-    .filter((name) => existsSync(`${folder}/${name}/main.tsx`))
-    .sort()
-  const [style, presence, ...built] = await Promise.all([
+  const names = foldersWith('main.tsx')
+  const moduleNames = foldersWith('module/client.ts')
+  const [style, modules, ...built] = await Promise.all([
     buildStyle(),
-    buildModule('presence'),
+    Promise.all(moduleNames.map(buildModule)),
     ...names.map(buildPage),
   ])
   return {
     style,
     pages: Object.fromEntries(built.map(({ page }, index) => [names[index], page])),
-    modules: { presence: presence.module },
+    modules: Object.fromEntries(modules.map(({ module }, index) => [moduleNames[index], module])),
     parts: Object.fromEntries(built.flatMap(({ parts }) => parts.map(({ file, brotli }) => [file, brotli]))),
-    metafiles: [presence, ...built.flatMap((one) => [one, ...one.parts])].map(({ metafile }) => metafile),
+    metafiles: [...modules, ...built.flatMap((one) => [one, ...one.parts])].map(({ metafile }) => metafile),
   }
 }
+
+const foldersWith = (file) =>
+  readdirSync(folder)
+    .filter((name) => existsSync(`${folder}/${name}/${file}`))
+    .sort()
 
 const options = {
   outdir: 'out',

@@ -52,8 +52,5 @@ for (const table of ['plenum.command', 'plenum.chat_command'] as const)
     assert.equal(await forgetCommands(sql, options), null)
     assert.deepEqual(await ids(), ['young'])
     // What concerns all of them is not tried one by one.
-    await assert.rejects(
-      forgetCommands(sql, { ...options, table: 'plenum.none' as typeof table }),
-      /does not exist/,
-    )
+    await assert.rejects(forgetCommands(sql, { ...options, table: 'plenum.none' }), /does not exist/)
   })

@@ -7,7 +7,7 @@ const maxForgotten = 10_000
 
 export type ForgetOptions = {
   /** A door's table of idempotency keys, with the time of each in `done_at`. */
-  table: 'plenum.command' | 'plenum.chat_command'
+  table: `plenum.${string}`
   rememberedMs: number
   retry: Retry
   /** Checked after each batch. */

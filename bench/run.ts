@@ -3,6 +3,7 @@ import { cpus } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { noChromium } from '../test/support/browser.ts'
 import { type Comparison, playAgainst } from './against.ts'
 import { draw } from './plot.ts'
 import { isReached, type Outcome, type Scenario, defaultRounds } from './scenario.ts'
@@ -11,26 +12,30 @@ import { burst } from './scenarios/burst.ts'
 import { chat, chatHistory } from './scenarios/chat.ts'
 import { clusterSize } from './scenarios/cluster-size.ts'
 import { document, documentRate, documentSize, stressAt, defaultStress } from './scenarios/document.ts'
-import { bigRoom, fanOut, slowReaders } from './scenarios/fan-out.ts'
+import { bigRoom, busyRoom, fanOut, slowReaders } from './scenarios/fan-out.ts'
 import { growth } from './scenarios/growth.ts'
 import { history } from './scenarios/history.ts'
 import { hotRoom } from './scenarios/hot-room.ts'
 import { idle } from './scenarios/idle.ts'
 import { joinStorm } from './scenarios/join-storm.ts'
 import { manyRooms } from './scenarios/many-rooms.ts'
+import { memory } from './scenarios/memory.ts'
 import { nodes } from './scenarios/nodes.ts'
+import { phone } from './scenarios/phone.ts'
 import { presenceChanges, presenceKill, presenceLinks, presenceSocketIo } from './scenarios/presence-nodes.ts'
 import { presenceCrowd, presenceEvents, presenceLoss } from './scenarios/presence.ts'
 import { quietRoom } from './scenarios/quiet-room.ts'
 import { quorum } from './scenarios/quorum.ts'
 import { restart } from './scenarios/restart.ts'
 import { secretVote } from './scenarios/secret-vote.ts'
+import { start } from './scenarios/start.ts'
 import { takeover } from './scenarios/takeover.ts'
 import { topics } from './scenarios/topic.ts'
 import { Stage } from './stage.ts'
 
 // Arguments: [--runtime node|deno] [--profile FOLDER, for the server's CPU profiles, on Node] [scenario ...]
 //   --against FOLDER: plays each in turn with that checkout's dist/plenum.js, [--rounds N] times
+//   --quick: one round of the main scenarios, in a minute
 //   attack, and the name of one of them behind a hyphen; played only when it is named
 //   growth, minutes long and played only when it is named; it and nodes-tax [--plot FILE.svg]
 //   document [--teachers N] [--students N] [--seconds N, of each round] [--url ws://host:port/path, of any other server]
@@ -39,6 +44,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     runtime: { type: 'string', default: 'node' },
+    quick: { type: 'boolean', default: false },
     profile: { type: 'string' },
     against: { type: 'string' },
     rounds: { type: 'string', default: '5' },
@@ -55,19 +61,23 @@ const stress = {
   seconds: Number(values.seconds),
 }
 const all: Scenario[] = [
+  start,
   fanOut,
   bigRoom,
+  busyRoom,
   hotRoom,
   quietRoom,
-  joinStorm(1000, 2),
-  joinStorm(3000, 8),
+  joinStorm(1000, 0.6),
+  joinStorm(3000, 1.8),
   restart,
   manyRooms,
   burst(300, 40),
   burst(2000, 100),
   idle,
+  memory,
   slowReaders,
   history,
+  ...(noChromium ? [] : [phone]),
   chat,
   chatHistory,
   document(stress),
@@ -88,9 +98,10 @@ const all: Scenario[] = [
   clusterSize,
 ]
 const onlyNamed = [...attacks, growth]
+const quickNames = ['start', 'fan-out', 'hot-room', 'join-storm-1000', 'burst-300', 'document-rate']
 const chosen =
   positionals.length === 0
-    ? all
+    ? all.filter(({ name }) => !values.quick || quickNames.includes(name))
     : [...all, ...onlyNamed].filter(({ name }) => positionals.some((part) => name.startsWith(part)))
 const isStress = stress.teachers >= 1 && stress.students >= 0 && stress.seconds > 0
 if (!isStress) {
@@ -120,7 +131,7 @@ console.log(
 const now = await Stage.open({
   runtime,
   profileFolder: profile,
-  rounds: against === undefined ? defaultRounds : 1,
+  rounds: against === undefined && !values.quick ? defaultRounds : 1,
 })
 const before =
   against === undefined

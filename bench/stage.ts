@@ -95,6 +95,12 @@ export class Stage {
     return this.#setting.rounds
   }
 
+  /** Which build is played, and on which runtime. */
+  get program(): Pick<Given, 'runtime' | 'bundle'> {
+    const { runtime, bundle } = this.#setting
+    return { runtime, ...(bundle === undefined ? {} : { bundle }) }
+  }
+
   get sql(): Sql {
     return this.#setting.sql
   }
@@ -144,13 +150,12 @@ export class Stage {
 
   async plenum(options: Partial<Omit<PlenumOptions, 'runtime'>> = {}): Promise<Plenum> {
     const { flags = [], database = this.database, ...others } = options
-    const { runtime, bundle, profileFolder } = this.#setting
+    const { runtime, profileFolder } = this.#setting
     const profile = profileFolder === null ? [] : ['--cpu-prof', `--cpu-prof-dir=${profileFolder}`]
     const plenum = await startPlenum({
       ...others,
-      ...(bundle === undefined ? {} : { bundle }),
+      ...this.program,
       database,
-      runtime,
       runtimeFlags: runtime === 'deno' ? ['-A', '--preload', collects] : ['--import', collects, ...profile],
       flags: ['-rate', '0', ...flags],
     })

@@ -10,7 +10,7 @@ function compare(
   about: string,
   attendees: number,
   given: Talk,
-  withLatency: boolean,
+  limits: { cpuOfFloor: number; p99OfFloor?: number; p99Ms?: number },
 ): Scenario {
   return {
     name,
@@ -34,9 +34,12 @@ function compare(
           'connections that ended': sum(({ ended }) => ended),
         },
         goals: [
-          { name: 'cpu a delivery, of the floor', value: ratio(({ cpu }) => cpu), atMost: 1.15 },
-          ...(withLatency
-            ? [{ name: 'p99, of the floor', value: ratio(({ p99 }) => p99), atMost: 1.5 }]
+          { name: 'cpu a delivery, of the floor', value: ratio(({ cpu }) => cpu), atMost: limits.cpuOfFloor },
+          ...(limits.p99OfFloor
+            ? [{ name: 'p99, of the floor', value: ratio(({ p99 }) => p99), atMost: limits.p99OfFloor }]
+            : []),
+          ...(limits.p99Ms
+            ? [{ name: 'p99 ms', value: of(ours, ({ p99 }) => p99), atMost: limits.p99Ms }]
             : []),
           { name: 'connections that ended', value: sum(({ ended }) => ended), atMost: 0 },
         ],
@@ -52,7 +55,7 @@ export const fanOut = compare(
   '1,000 attendees, 10 of them say 5 lines a second each',
   1000,
   { speakers: 10, perSecond: 5, seconds: 4, length: lineLength },
-  true,
+  { cpuOfFloor: 0.95, p99OfFloor: 1.5 },
 )
 
 export const bigRoom = compare(
@@ -60,7 +63,15 @@ export const bigRoom = compare(
   '5,000 attendees, 2 lines a second',
   5000,
   { speakers: 2, perSecond: 1, seconds: 4, length: lineLength },
-  false,
+  { cpuOfFloor: 1.15 },
+)
+
+export const busyRoom = compare(
+  'busy-room',
+  '5,000 attendees, 20 lines a second',
+  5000,
+  { speakers: 10, perSecond: 2, seconds: 4, length: lineLength },
+  { cpuOfFloor: 0.9, p99Ms: 250 },
 )
 
 /**

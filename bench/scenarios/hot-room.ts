@@ -53,9 +53,9 @@ export const hotRoom: Scenario = {
         {
           name: 'lines a second, of the floor',
           value: median(ours.map((value, index) => value / (floors[index] ?? NaN))),
-          atLeast: 8,
+          atLeast: 10,
         },
-        { name: 'p99 ms', value: median(p99s), atMost: 50 },
+        { name: 'p99 ms', value: median(p99s), atMost: 20 },
       ],
       lost,
       repeated,

@@ -42,6 +42,7 @@ export function joinStorm(attendees: number, withinSeconds: number): Scenario {
         },
         goals: [
           { name: 'seconds until the last', value: seconds, atMost: withinSeconds },
+          { name: 'cpu, of the floor', value: used / floorCpuUsed, atMost: 3 },
           { name: 'statements a hundred joins', value: (asked / attendees) * 100, atMost: 10 },
         ],
         lost,

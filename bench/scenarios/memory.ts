@@ -1,0 +1,42 @@
+import { setTimeout as wait } from 'node:timers/promises'
+import { residentBytes } from '../process.ts'
+import type { Scenario } from '../scenario.ts'
+import { bareGuests, guestsOf, targetOf } from '../stage.ts'
+
+const attendees = 1000
+
+export const memory: Scenario = {
+  name: 'memory',
+  about:
+    'what the operating system shows for each of 1,000 who join at once; nobody asks for garbage to be collected',
+  async play(stage) {
+    const meeting = await stage.meeting(attendees)
+    const [floor, plenum] = [await stage.floor(), await stage.plenum()]
+    const growthOf = (pid: number): (() => number) => {
+      const empty = residentBytes(pid)
+      return () => (residentBytes(pid) - empty) / attendees / 1024
+    }
+    const [bare, ours] = [growthOf(floor.pid), growthOf(plenum.pid)]
+    await stage.crowd(floor.target).connect(bareGuests(attendees), { atOnce: attendees })
+    const crowd = stage.crowd(targetOf(plenum))
+    await crowd.connect(guestsOf(meeting), { atOnce: attendees })
+    const [atOnce, bareAtOnce] = [ours(), bare()]
+    await wait(60_000)
+    const later = ours()
+    const { lost, repeated } = await crowd.report({ 0: await stage.expected(meeting.id, 0) })
+    return {
+      figures: {
+        'KiB at once': atOnce,
+        'KiB at once, floor': bareAtOnce,
+        'KiB a minute later': later,
+        'KiB a minute later, floor': bare(),
+      },
+      goals: [
+        { name: 'KiB at once', value: atOnce, atMost: 18 },
+        { name: 'KiB a minute later', value: later, atMost: 9 },
+      ],
+      lost,
+      repeated,
+    }
+  },
+}

@@ -1,0 +1,66 @@
+import { setTimeout as wait } from 'node:timers/promises'
+import { freePort } from '../../demo/port.ts'
+import { runPlenum, startPlenum } from '../../test/support/server.ts'
+import { cpuSeconds, median, residentBytes } from '../process.ts'
+import type { Scenario } from '../scenario.ts'
+import type { Stage } from '../stage.ts'
+
+const startsPerRound = 3
+
+async function millisecondsOf(work: () => Promise<unknown>): Promise<number> {
+  const begun = performance.now()
+  await work()
+  return performance.now() - begun
+}
+
+/** Starts the server as an operator does, without what the stage loads into it for other scenarios. */
+async function startOnce({ database, program }: Stage) {
+  const listen = `127.0.0.1:${await freePort()}`
+  const begun = performance.now()
+  const plenum = await startPlenum({ ...program, database, listen })
+  const readyMs = performance.now() - begun
+  await wait(100)
+  const taken = {
+    readyMs,
+    cpuMs: cpuSeconds(plenum.pid) * 1000,
+    megabytes: residentBytes(plenum.pid) / 2 ** 20,
+  }
+  await plenum.stop()
+  return {
+    ...taken,
+    versionMs: await millisecondsOf(() => runPlenum(['--version'], program)),
+    floorMs: await millisecondsOf(() => runPlenum([], { ...program, bundle: 'bench/empty.js' })),
+  }
+}
+
+export const start: Scenario = {
+  name: 'start',
+  about: 'from the start to ready, on a warm disk; floor: the runtime with an empty program',
+  async play(stage) {
+    // The first start makes the tables, and fills the caches.
+    const starts = [await startOnce(stage)]
+    while (starts.length <= stage.rounds * startsPerRound) starts.push(await startOnce(stage))
+    const of = (name: keyof (typeof starts)[number]): number =>
+      median(starts.slice(1).map((one) => one[name]))
+    return {
+      figures: {
+        'ms until ready': of('readyMs'),
+        'cpu ms': of('cpuMs'),
+        'memory MB': of('megabytes'),
+        'ms for --version': of('versionMs'),
+        'ms, floor': of('floorMs'),
+      },
+      goals: [
+        {
+          name: 'ms until ready',
+          value: of('readyMs'),
+          atMost: stage.program.runtime === 'deno' ? 450 : 350,
+        },
+        { name: 'ms for --version', value: of('versionMs'), atMost: 120 },
+        { name: 'memory MB', value: of('megabytes'), atMost: 50 },
+      ],
+      lost: 0,
+      repeated: 0,
+    }
+  },
+}

@@ -45,7 +45,10 @@ const lengthy = (
   'document-life fuzz tls model chat checker acknowledged faults cost conformance bundle'
 ).split(' ')
 
-/** What --quick plays beside the unit tests. */
+/** Unit tests share so many processes: in a single one they would leave a core idle. */
+const unitProcesses = 4
+
+/** What --quick plays beside the unit tests, of which it leaves out those that start a PostgreSQL of their own. */
 const quickFiles = [join('test', 'operations', 'doors.test.ts')]
 
 /** How long a process takes to start on a quiet machine of the kind that this was written on. */
@@ -180,14 +183,20 @@ async function listJobs(): Promise<Job[]> {
     for (const file of blackBox)
       if (isPlayedOn(runtime, file)) jobs.push({ name: file, files: [file], runtime })
   // A process for each of the unit tests would take longer than the tests.
-  const together = []
-  for (const file of units)
+  const together: string[] = []
+  for (const file of units) {
+    const text = await readFile(file, 'utf8')
+    const startsPostgres = text.includes('createCluster')
+    if (quick && startsPostgres) continue
     // With timers that a test turns by hand others in the same process would wait for ever.
-    if (/createCluster|mock\.timers/.test(await readFile(file, 'utf8')))
+    if (startsPostgres || text.includes('mock.timers'))
       jobs.push({ name: file, files: [file], runtime: 'node' })
     else together.push(file)
-  if (together.length > 0)
-    jobs.push({ name: `${together.length} unit tests`, files: together, runtime: 'node' })
+  }
+  for (let part = 0; part < Math.min(unitProcesses, together.length); part++) {
+    const files = together.filter((_, index) => index % unitProcesses === part)
+    jobs.push({ name: `${files.length} unit tests, part ${part + 1}`, files, runtime: 'node' })
+  }
   return jobs.toSorted((a, b) => place(a) - place(b))
 }
 

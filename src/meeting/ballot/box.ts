@@ -164,7 +164,8 @@ export class BallotBox {
         where coalesce(u.body, b.body) = convert_to(asked.body, 'UTF8')`,
     )
     const stored = new Map(rows.map((row) => [row.digest, row]))
-    const [key] = rows.flatMap(({ key }) => (key ? [privateKeyOf(key)] : []))
+    // Every row has the same key, and to read it takes ten times as long as a stamp.
+    const key = rows[0]?.key && privateKeyOf(rows[0].key)
     return new Map(
       ballots.flatMap(({ ballot, checked: { digest } }) => {
         const row = stored.get(digest)

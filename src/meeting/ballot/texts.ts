@@ -96,5 +96,7 @@ export const toBase64url = (bytes: Uint8Array): string =>
     .replace(/=+$/, '')
 
 /** Throws where it is none. */
-export const fromBase64url = (text: string): Uint8Array<ArrayBuffer> =>
-  Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (one) => one.charCodeAt(0))
+export function fromBase64url(text: string): Uint8Array<ArrayBuffer> {
+  const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'))
+  return new Uint8Array(binary.length).map((_, at) => binary.charCodeAt(at))
+}

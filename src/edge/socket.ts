@@ -213,9 +213,9 @@ export class LiveSocket implements Socket {
     while (bytes < pourBytes) {
       const [first] = poured.frames
       if (!first) break
-      let end = 0
+      let end = bytes + first.length <= pourBytes ? first.length : 0
       while (end < first.length && bytes + end < pourBytes) end = frameEnd(first, end)
-      part.push(first.subarray(0, end))
+      part.push(end === first.length ? first : first.subarray(0, end))
       bytes += end
       if (end < first.length) poured.frames[0] = first.subarray(end)
       else poured.frames.shift()

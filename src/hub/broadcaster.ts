@@ -63,20 +63,12 @@ export class Broadcaster<Audience extends string> {
     this.#queue = []
     const begun = performance.now()
     const exceptions = exceptionsOf(queue)
-    const shares = new Map<readonly Audience[], Map<number, Share>>()
-    // Without fragmenting, all subscribers of a format share the same bytes.
-    const isCut = queue.some(({ stock, v1 }) => typeof stock === 'function' || typeof v1 === 'function')
+    const shareOf = sharesOf(queue)
     let deliveries = 0
-    for (const { socket, audiences, format, maxFrameBytes = 0 } of this.#subscribers.values()) {
-      const known = shares.get(audiences) ?? new Map<number, Share>()
-      shares.set(audiences, known)
-      const kind = (isCut ? maxFrameBytes * 2 : 0) + Number(format === 'v1')
-      let share = known.get(kind)
-      if (!share) {
-        share = join(queue, audiences, format, maxFrameBytes)
-        known.set(kind, share)
-      }
-      const own = exceptions.get(socket)
+    for (const subscriber of this.#subscribers.values()) {
+      const { socket } = subscriber
+      const share = shareOf(subscriber)
+      const own = exceptions.size > 0 && exceptions.get(socket)
       const { bytes, frames } = own ? replace(share, own) : share
       if (bytes.length > 0) socket.write(bytes)
       deliveries += frames
@@ -108,8 +100,27 @@ function exceptionsOf(queue: readonly Entry<string>[]): Map<Socket, Exceptions> 
   return exceptions
 }
 
+type Addressed<Audience extends string> = Omit<Entry<Audience>, 'except'>
+
+/** Returns a function that gives a subscriber's share of `queue`. Subscribers of the same kind get the very same bytes. */
+export function sharesOf<Audience extends string>(
+  queue: readonly Addressed<Audience>[],
+): (subscriber: Subscriber<Audience>) => Share {
+  const shares = new Map<readonly Audience[], Map<number, Share>>()
+  // Without fragmenting, all subscribers of a format share the same bytes.
+  const isCut = queue.some(({ stock, v1 }) => typeof stock === 'function' || typeof v1 === 'function')
+  return ({ audiences, format, maxFrameBytes = 0 }) => {
+    const kind = (isCut ? maxFrameBytes * 2 : 0) + Number(format === 'v1')
+    const known = shares.get(audiences)?.get(kind)
+    if (known) return known
+    const share = join(queue, audiences, format, maxFrameBytes)
+    shares.set(audiences, (shares.get(audiences) ?? new Map<number, Share>()).set(kind, share))
+    return share
+  }
+}
+
 function join<Audience extends string>(
-  queue: readonly Entry<Audience>[],
+  queue: readonly Addressed<Audience>[],
   audiences: readonly Audience[],
   format: Format,
   maxFrameBytes: number,

@@ -1,4 +1,4 @@
-import { Broadcaster, type Entry } from './broadcaster.ts'
+import { Broadcaster, type Entry, sharesOf } from './broadcaster.ts'
 import { recover } from './recovery.ts'
 import type { Recent } from './tail.ts'
 import type { Greeting, Lasting, Listening, Millis, Telling, ToAll } from './telling.ts'
@@ -339,18 +339,14 @@ export class Replica<
     lines: readonly (Telling<Audience, Word, One, Item> & { type: 'line' })[],
   ): void {
     this.#broadcaster.flush()
+    const shareOf = sharesOf(lines)
     for (const { one, upTo, arrival, frames, behind } of joining) {
-      const { socket, format, maxFrameBytes = 0 } = one
+      const { socket } = one
       one.behind = behind
       this.#place(one)
       this.#subscribers.set(socket.id, one)
       socket.allowBacklog(frames.reduce((sum, { length }) => sum + length, 0))
-      const own = lines.flatMap((line) => {
-        if (line.to !== 'everyone' && !one.audiences.includes(line.to)) return []
-        const frame = line[format]
-        return typeof frame === 'function' ? frame(maxFrameBytes) : (frame ?? [])
-      })
-      socket.write(behind === null ? [...frames, ...own] : frames)
+      socket.write(behind === null ? [...frames, ...shareOf(one).bytes] : frames)
       if (behind !== null) void this.#recover(one, upTo)
       one.joined(arrival)
     }

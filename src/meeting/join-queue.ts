@@ -18,6 +18,10 @@ export type JoinRequest = { client: Client; meeting: number; key: string; first:
 
 const maxGatherMs = 500
 const lookUpEveryMs = 20
+/** So many requests within `lookUpEveryMs` are a storm. */
+const minStorm = 5
+/** So many requests wait for no further ones: they are all greeted in one turn of the event loop. */
+const maxGathered = 250
 
 type JoinQueueDeps = {
   sql: Sql
@@ -103,9 +107,18 @@ export class JoinQueue {
           if (isRefused(error)) client.disconnect(disconnects.refused, this.#deps.utcOffset())
           else client.close(closeCodes.notLookedUp)
       }
-      await wait(lookUpEveryMs)
+      await this.#gather()
     }
     this.#looking = false
+  }
+
+  /** Waits for more requests, and goes on waiting during a storm: each run of joins costs a write to everybody who is in. */
+  async #gather(): Promise<void> {
+    for (let waitedMs = 0; waitedMs < maxGatherMs; waitedMs += lookUpEveryMs) {
+      const before = this.#waiting.length
+      await wait(lookUpEveryMs)
+      if (this.#waiting.length - before < minStorm || this.#waiting.length >= maxGathered) return
+    }
   }
 
   /**

@@ -1,3 +1,4 @@
+import { writeSync } from 'node:fs'
 import type { Socket } from 'node:net'
 
 /** A socket with more to write than may go at once. */
@@ -51,11 +52,38 @@ function pour(): void {
   if (waiting.length > 0) setImmediate(pour)
 }
 
-/** Hands several pieces to a connection in one write. */
+/** Hands several pieces to a connection in one write, behind all that was written to it before. */
 export function writeTogether(net: Socket, pieces: readonly Buffer[]): void {
-  if (pieces.length > 1) net.cork()
+  const only = pieces[0]
+  if (only && pieces.length === 1) {
+    const sent = writeDirectly(net, only)
+    if (sent < only.length) net.write(sent === 0 ? only : only.subarray(sent))
+    return
+  }
+  net.cork()
   for (const piece of pieces) net.write(piece)
-  if (pieces.length > 1) net.uncork()
+  net.uncork()
+}
+
+/** What Node's sockets have beyond their type. Deno's have no descriptor, and on Windows it is -1. */
+type Internals = { encrypted?: boolean; _handle?: { fd?: number } | null }
+
+/**
+ * Gives the kernel what it takes at once, and returns how many bytes that were. The stream would make a request object and a
+ * callback for each write, which is all that a broadcast costs beside the system call.
+ */
+function writeDirectly(net: Socket & Internals, bytes: Buffer): number {
+  // The descriptor of a TLS socket is that of the connection below it: these bytes would go unencrypted.
+  if (net.encrypted || !net.writable || net.writableLength > 0) return 0
+  // It is asked for each time, because the number of a closed connection is given to the next one.
+  const descriptor = net._handle?.fd ?? -1
+  if (descriptor < 0) return 0
+  try {
+    return writeSync(descriptor, bytes)
+  } catch {
+    // The kernel's buffer is full, or the connection is broken: the stream finds the same, and waits or reports it.
+    return 0
+  }
 }
 
 /** Resolves when a connection takes more, or has ended. */

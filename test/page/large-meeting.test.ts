@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { noChromium, picture, servePages, visit } from '../support/browser.ts'
+import { assertAccessible, noChromium, phone, picture, servePages, visit } from '../support/browser.ts'
 import { gather } from '../support/meeting-fixture.ts'
 import { patience } from '../support/patience.ts'
 import { currentRuntime } from '../support/server.ts'
@@ -12,6 +12,48 @@ const line = (page: Page, text: string) => page.locator('.chunk .line .text').ge
 
 suite('the page of a large meeting', { skip }, async () => {
   const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
+
+  test('earlier lines come by a button that keeps one’s place; search and print have all', async (t) => {
+    const meeting = await gather(sql, plenum, 3)
+    await sql`
+      insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
+      select now(), 'Line ' || n, ${meeting.id}, ${meeting.user(0)} from generate_series(1, 1250) n order by n`
+    const page = await visit(t, browser, plenum, meeting, 1, { viewport: phone })
+    const earlier = page.getByRole('button', { name: 'Show earlier lines' })
+    const oldest = () => page.locator('.line .text').first().textContent()
+    await line(page, 'Line 1250').waitFor()
+    assert.equal(await oldest(), 'Line 801')
+    await earlier.focus()
+    await page.getByRole('button', { name: 'To the end' }).waitFor()
+    await picture(page, 'earlier-phone')
+    await assertAccessible(page, 'a log with earlier lines')
+
+    // Nothing is taken away from somebody who reads further up.
+    const speaker = await meeting.enter(0)
+    for (let n = 0; n < 100; n++) speaker.say(`live ${n}`)
+    await line(page, 'live 99').waitFor({ state: 'attached' })
+    assert.equal(await oldest(), 'Line 801')
+
+    await page.keyboard.press('Enter')
+    await line(page, 'Line 800').waitFor()
+    assert.equal(await oldest(), 'Line 301')
+    assert.equal(await page.locator(':focus .text').first().textContent(), 'Line 801')
+    await picture(page, 'earlier-shown-phone')
+    const { y = -1 } = (await line(page, 'Line 801').boundingBox()) ?? {}
+    assert.ok(y > 0 && y < phone.height, `the line is at ${y}`)
+
+    for (const askForAll of [() => page.keyboard.press('Control+f'), () => page.pdf()]) {
+      await page.reload()
+      await line(page, 'live 99').waitFor()
+      await page.evaluate(
+        `addEventListener('afterprint', () => { window.printed = document.querySelector('.line .text').textContent })`,
+      )
+      await askForAll()
+      await earlier.waitFor({ state: 'detached' })
+      assert.equal(await oldest(), 'Line 1')
+    }
+    assert.equal(await page.evaluate('window.printed'), 'Line 1')
+  })
 
   test('5,000 lines and 500 attendees: soon there, smooth, and small', async (t) => {
     const meeting = await gather(sql, plenum, 502, { name: 'A large meeting' })
@@ -35,7 +77,7 @@ suite('the page of a large meeting', { skip }, async () => {
       lines: document.querySelectorAll('.line').length,
       people: document.querySelectorAll('.person').length,
     })`)) as { firstPaint: number; all: number; lines: number; people: number }
-    assert.ok(figures.lines >= 5501, String(figures.lines))
+    assert.ok(figures.lines > 400 && figures.lines <= 500, String(figures.lines))
     assert.equal(figures.people, 501)
     const session = await page.context().newCDPSession(page)
     await session.send('HeapProfiler.collectGarbage')

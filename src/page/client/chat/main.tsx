@@ -11,6 +11,7 @@ import type { LogLine } from '../kit/talk/log.ts'
 import { isStuck } from '../kit/talk/command-queue.ts'
 import type { Entry } from '../kit/talk/command-queue.ts'
 import { RefusalView, WaitingView } from '../kit/talk/waiting-view.tsx'
+import { localDay } from '../kit/talk/log.ts'
 import { openVault, type Vault } from '../kit/vault.ts'
 import { badRequestCode, refusedCode, type Saying, type Talk, ChatClient } from './talk.ts'
 import { textsFor } from './texts.ts'
@@ -209,12 +210,12 @@ if (page && key === null) render(noKey, page)
 else if (page && key !== null) {
   const announce = createAnnouncer()
   const vault = openVault(`chat ${key}`)
-  const days = new Intl.DateTimeFormat('en-CA', { year: 'numeric', month: '2-digit', day: '2-digit' })
-  // An application may write times that no calendar of a browser has.
-  const dayOf = (at: number): string => (Number.isNaN(at) ? '' : days.format(at))
-  const client = new ChatClient({ page: new URL(location.href), key, vault, dayOf }, (talk, news) => {
-    render(<App talk={talk} client={client} vault={vault} />, page)
-    announce(news, talk)
-  })
+  const client = new ChatClient(
+    { page: new URL(location.href), key, vault, dayOf: localDay },
+    (talk, news) => {
+      render(<App talk={talk} client={client} vault={vault} />, page)
+      announce(news, talk)
+    },
+  )
   client.start()
 }

@@ -1,6 +1,7 @@
 import { render } from 'preact'
 import { Chime } from '../kit/chime.ts'
 import { keepFocus } from '../kit/focus.ts'
+import { localDay } from '../kit/talk/log.ts'
 import { openVault } from '../kit/vault.ts'
 import { App } from './app.tsx'
 import { ToolsContext } from './hooks.ts'
@@ -13,9 +14,8 @@ import { textsFor } from './texts/texts.ts'
 const { language, tag, texts } = textsFor(navigator.languages)
 const path = location.pathname.replace(/\/+$/, '')
 const vault = openVault(path)
-const days = new Intl.DateTimeFormat('en-CA', { year: 'numeric', month: '2-digit', day: '2-digit' })
 const address = `${location.origin.replace(/^http/, 'ws')}/ws${path}`
-const client = new MeetingClient(address, vault, (instant) => days.format(instant))
+const client = new MeetingClient(address, vault, localDay)
 const chime = new Chime()
 let isSoundOn = vault.read('sound', true)
 

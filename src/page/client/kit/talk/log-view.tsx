@@ -4,6 +4,7 @@ import { wallNow } from '../clock.ts'
 import { useFollowing } from '../follow.ts'
 import { findLinks } from '../links.ts'
 import { memo } from '../memo.ts'
+import { useDrawn } from './drawn.ts'
 import { runsOf } from './log.ts'
 import type { Chunk, Log, LogLine } from './log.ts'
 import type { TalkTexts } from './texts.ts'
@@ -44,6 +45,7 @@ export function LogView(props: LogViewProps): JSX.Element {
   const lookAgain = (): void =>
     onLook(follows() && document.visibilityState === 'visible' && document.hasFocus())
   const { box, content, isAtEnd, follows, scrolled, toEnd } = useFollowing(said, lookAgain)
+  const { chunks, showEarlier } = useDrawn(log, isAtEnd, content)
   useEffect(() => {
     for (const event of ['focus', 'blur']) window.addEventListener(event, lookAgain)
     document.addEventListener('visibilitychange', lookAgain)
@@ -73,7 +75,12 @@ export function LogView(props: LogViewProps): JSX.Element {
       >
         <div ref={content}>
           {log.count === 0 && isKnown && <p class="empty">{texts.empty}</p>}
-          {log.chunks.map((chunk) => (
+          {showEarlier && (
+            <button type="button" class="earlier" onClick={showEarlier}>
+              {texts.earlier}
+            </button>
+          )}
+          {chunks.map((chunk) => (
             <ChunkView
               key={chunk.key}
               chunk={chunk}

@@ -43,6 +43,9 @@ const pauseMs = 300_000
 /** Which day an instant is on for the reader. */
 export type DayOf = (instant: number) => string
 
+/** The day in the browser's zone. It is asked twice for each line, and `Intl` takes many times as long. */
+export const localDay: DayOf = (instant) => new Date(instant).toDateString()
+
 /**
  * Adds lines in the order of their ids; those that it has are left out. Ids are compared as numbers, whatever came: as
  * texts "10" would be less than "9", and be left out. `read`: what a line says, after the one `before` it.

@@ -13,6 +13,8 @@ import type { Refusal, State } from './state.ts'
 
 /** So often is looked whether something may be sent that had to wait. */
 const lookEveryMs = 1000
+/** History is drawn when no further page of it has come for so long. */
+const historyPauseMs = 200
 
 /**
  * The page's side of a meeting: one websocket at a time, the state, and the command queue. Views are notified once per
@@ -171,10 +173,15 @@ export class MeetingClient {
   #heard(text: string): void {
     this.#heardAt = steadyNow()
     this.#heartbeat.heard()
-    this.#frames.push(JSON.parse(text) as Frame)
+    const frame = JSON.parse(text) as Frame
+    this.#frames.push(frame)
     // A page that is not shown gets no frames of the screen, and few turns.
     if (document.visibilityState === 'hidden') this.#flush ??= setTimeout(() => this.#take(), 200)
-    else this.#draw()
+    else if (frame.type === 'messages' && this.state.phase.type === 'in') {
+      // More pages of history may follow at once, and to draw each of them would keep the newest lines waiting.
+      clearTimeout(this.#flush)
+      this.#flush = setTimeout(() => this.#take(), historyPauseMs)
+    } else this.#draw()
   }
 
   #take(): void {

@@ -7,7 +7,11 @@ export function textOf(data: Buffer, isBinary: boolean): string | null {
 
 /** One unfragmented, unmasked text frame of a server (RFC 6455, 5.2) around `text`, ready to write to any socket. */
 export function textFrame(text: string): Buffer {
-  return textFrames([text])
+  const length = Buffer.byteLength(text)
+  const frame = Buffer.allocUnsafe(headerOf(length) + length)
+  writeHeader(frame, 0, 0x81, length)
+  frame.write(text, headerOf(length))
+  return frame
 }
 
 /** Such a frame around each of `texts`, one behind the other. */

@@ -221,10 +221,10 @@ type Seated = { job: CommandJob; attendee: Attendee }
 
 /** Decides on commands, dropping those whose sender has been removed. */
 function decideCommands(meeting: Meeting, run: readonly CommandJob[], now: Millis): MeetingDecision {
-  const seated = run.flatMap((job): Seated[] => {
-    const attendee = attendeeBy(meeting, job.member, job.subscriber)
-    return attendee ? [{ job, attendee }] : []
-  })
+  // Every line passes here, and flatMap takes several times as long.
+  const seated = run
+    .map((job) => ({ job, attendee: attendeeBy(meeting, job.member, job.subscriber) }))
+    .filter((one): one is Seated => one.attendee !== undefined)
   const asked = seated.filter(
     ({ job: { id }, attendee }) => id === null || !isDone(meeting, { member: attendee.id, id }),
   )
@@ -271,9 +271,9 @@ function carryOut(
         command.type === 'say' ? silenceOf(meeting, attendee, command.text) : null,
       )
       const heard = asked.filter((_, n) => outcomes[n] === null)
-      const lines = heard.flatMap(({ attendee, job: { command } }) =>
-        command.type === 'say' ? [{ by: attendee.id, text: command.text }] : [],
-      )
+      const lines = []
+      for (const { attendee, job } of heard)
+        if (job.command.type === 'say') lines.push({ by: attendee.id, text: job.command.text })
       const said = say(meeting, lines)
       if (isRejection(said)) return { outcomes: asked.map(() => said), made: none }
       return { outcomes, made: remember(said, named(heard)) }
@@ -306,5 +306,7 @@ function carryOut(
 
 /** The idempotency keys of the commands that have an id. */
 function named(commands: readonly Seated[]): IdempotencyKey[] {
-  return commands.flatMap(({ attendee, job: { id } }) => (id === null ? [] : [{ member: attendee.id, id }]))
+  return commands
+    .map(({ attendee, job: { id } }) => ({ member: attendee.id, id }))
+    .filter((key): key is IdempotencyKey => key.id !== null)
 }

@@ -4,7 +4,7 @@ const english = speak('en')
 const en = {
   screen: 'Big screen',
   present: (n: number) => english.plural(n, 'present', 'present'),
-  cast: (n: number) => english.plural(n, 'vote cast', 'votes cast'),
+  cast: (n: number) => english.plural(n, 'has voted', 'have voted'),
   left: 'left',
   poll: 'Poll',
   standing: {
@@ -26,7 +26,7 @@ const german = speak('de')
 const de: HallTexts = {
   screen: 'Leinwand',
   present: (n) => german.plural(n, 'anwesend', 'anwesend'),
-  cast: (n) => german.plural(n, 'Stimme abgegeben', 'Stimmen abgegeben'),
+  cast: (n) => german.plural(n, 'hat abgestimmt', 'haben abgestimmt'),
   left: 'verbleiben',
   poll: 'Abstimmung',
   standing: {
@@ -48,7 +48,7 @@ const french = speak('fr')
 const fr: HallTexts = {
   screen: 'Grand écran',
   present: (n) => french.plural(n, 'présent', 'présents'),
-  cast: (n) => french.plural(n, 'vote exprimé', 'votes exprimés'),
+  cast: (n) => french.plural(n, 'a voté', 'ont voté'),
   left: 'restantes',
   poll: 'Vote',
   standing: {
@@ -69,7 +69,7 @@ const swedish = speak('sv')
 const sv: HallTexts = {
   screen: 'Storbild',
   present: (n) => swedish.plural(n, 'närvarande', 'närvarande'),
-  cast: (n) => swedish.plural(n, 'röst avgiven', 'röster avgivna'),
+  cast: (n) => swedish.plural(n, 'har röstat', 'har röstat'),
   left: 'kvar',
   poll: 'Omröstning',
   standing: {

@@ -107,7 +107,9 @@ suite('a secret vote in the browser', { skip }, async () => {
     await picture(member, 'secret-urn')
     await member.evaluate('Math.random = () => 0.99')
     await cast(member, 'Yes')
-    await member.getByText(/^Chosen\. It goes to the urn within half a minute/).waitFor()
+    await member
+      .getByText(/^Chosen\. It goes to the urn within half a minute.* keep this page open/)
+      .waitFor()
     await picture(member, 'secret-chosen')
     await member.reload()
     await cast(chair, 'No')

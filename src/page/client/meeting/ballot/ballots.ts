@@ -54,7 +54,8 @@ export class OwnBallots implements Ballots {
       if (step === 'asked') this.#ask(Number(member))
       if (step === 'sealed') this.#send(Number(member))
     }
-    // Closing the page sends delayed ballots at once.
+    // A ballot that waits would be lost with the page. It now arrives just as the member's websocket ends, which can tell whose it
+    // is: so the page asks them to keep it open.
     window.addEventListener('pagehide', () => {
       for (const member of this.#timers.keys()) this.#send(member)
     })

@@ -335,7 +335,7 @@ export const de: AssemblyTexts = {
     yes: 'In die Urne',
     forGood: 'Danach lässt es sich nicht mehr ändern, wie Papier in einer Urne.',
     sealed:
-      'Gewählt. Der Stimmzettel kommt innerhalb einer halben Minute in die Urne, damit niemand an der Zeit erkennt, von wem er ist.',
+      'Gewählt. Der Stimmzettel kommt innerhalb einer halben Minute in die Urne, damit niemand an der Zeit erkennt, von wem er ist. Bitte lassen Sie diese Seite so lange offen: Wenn Sie sie schließen oder neu laden, geht er sofort ab, und die Zeit kann Sie verraten.',
     cast: 'Er ist in der Urne.',
     showCode: 'Code des Stimmzettels zeigen',
     code: 'Code:',
@@ -351,10 +351,12 @@ export const de: AssemblyTexts = {
     openAsk: 'Urne öffnen?',
     openMore: 'Dann gibt es keine Stimmzettel mehr. Wer keinen hat, stimmt nicht mit ab.',
     openYes: 'Urne öffnen',
-    fit: 'Nicht für Wahlen, die ein Gesetz regelt, und nicht, wo Menschen unter Aufsicht abstimmen müssten. Es braucht mindestens 5 Stimmberechtigte und 2 Minuten.',
+    fit: 'Nicht für Wahlen, die ein Gesetz regelt, und nicht, wo Menschen unter Aufsicht abstimmen müssten. Es braucht mindestens 5 Stimmberechtigte und 2 Minuten. Kandidiert, wer den Server betreibt oder dieser Person vorgesetzt ist, und fehlt das Vertrauen, sollte auf anderem Weg abgestimmt werden.',
     limits: [
       'Keine Liste sagt, wer wie gestimmt hat: weder das Protokoll noch die Datenbank, wer auch immer später hineinsieht.',
       'Wer den Server betreibt, könnte es während der Abstimmung trotzdem herausfinden: indem er den Server oder diese Seite ändert oder beobachtet, wer wann sendet.',
+      'Wer den Server betreibt, könnte auch Stimmzettel hinzufügen oder vor dem Ende zählen. Gegen das eine hilft es, wenn die Zählkommission die Stimmzettel mit unterschreibt, gegen das andere, wenn sie die Urne versiegelt.',
+      'Kandidiert, wer den Server betreibt oder dieser Person vorgesetzt ist, und fehlt das Vertrauen, sollte auf anderem Weg abgestimmt werden.',
       'Wer Ihnen über die Schulter sieht, sieht Ihre Wahl, und wenn alle gleich stimmen, wissen es alle.',
       'Behalten Sie den Code Ihres Stimmzettels bis zum Ende für sich: Er zeigt, wie Sie gestimmt haben.',
     ],

@@ -338,7 +338,7 @@ export const en = {
     yes: 'Into the urn',
     forGood: 'It cannot be changed afterwards, like paper in an urn.',
     sealed:
-      'Chosen. It goes to the urn within half a minute, so that nobody can tell by the time whose it is.',
+      'Chosen. It goes to the urn within half a minute, so that nobody can tell by the time whose it is. Please keep this page open until then: if you close it or load it again, the ballot goes at once, and the time can give you away.',
     cast: 'It is in the urn.',
     showCode: 'Show the code of the ballot',
     code: 'Code:',
@@ -353,10 +353,12 @@ export const en = {
     openAsk: 'Open the urn?',
     openMore: 'No more ballot papers are given out. Whoever has none does not vote.',
     openYes: 'Open the urn',
-    fit: 'Not for elections that a law has rules for, nor where people can be made to vote under watch. It takes at least 5 voters and 2 minutes.',
+    fit: 'Not for elections that a law has rules for, nor where people can be made to vote under watch. It takes at least 5 voters and 2 minutes. If whoever runs the server, or their superior, is a candidate and is not trusted, the vote should be held another way.',
     limits: [
       'No list says who voted what: neither the record nor the database, whoever looks at them later.',
       'Whoever runs the server could still find out during the vote, by changing the server or this page, or by watching who sends when.',
+      'Whoever runs the server could also add ballots, or count before the end. Tellers guard against the first if they sign the papers too, and against the second if they seal the urn.',
+      'If whoever runs the server, or their superior, is a candidate and is not trusted, the vote should be held another way.',
       'Whoever looks over your shoulder sees what you choose, and if all vote alike everybody knows.',
       'Keep the code of your ballot to yourself until the end: it shows how you have voted.',
     ],

@@ -336,7 +336,7 @@ export const fr: AssemblyTexts = {
     yes: 'Dans l’urne',
     forGood: 'Ensuite, rien ne peut plus changer, comme un papier dans une urne.',
     sealed:
-      'C’est choisi. Le bulletin arrive dans l’urne en une demi-minute au plus, pour que l’heure ne dise pas de qui il vient.',
+      'C’est choisi. Le bulletin arrive dans l’urne en une demi-minute au plus, pour que l’heure ne dise pas de qui il vient. Gardez cette page ouverte d’ici là : si vous la fermez ou la rechargez, il part aussitôt, et l’heure peut vous trahir.',
     cast: 'Il est dans l’urne.',
     showCode: 'Montrer le code du bulletin',
     code: 'Code :',
@@ -351,10 +351,12 @@ export const fr: AssemblyTexts = {
     openAsk: 'Ouvrir l’urne ?',
     openMore: 'Plus aucun bulletin n’est distribué. Qui n’en a pas ne vote pas.',
     openYes: 'Ouvrir l’urne',
-    fit: 'Pas pour les élections que la loi règle, ni là où l’on pourrait voter sous surveillance. Il faut au moins 5 votants et 2 minutes.',
+    fit: 'Pas pour les élections que la loi règle, ni là où l’on pourrait voter sous surveillance. Il faut au moins 5 votants et 2 minutes. Si l’exploitant du serveur ou son supérieur est candidat et que la confiance manque, il vaut mieux voter autrement.',
     limits: [
       'Aucune liste ne dit qui a voté quoi : ni le procès-verbal ni la base de données, qui que ce soit qui les lise plus tard.',
       'L’exploitant du serveur pourrait tout de même l’apprendre pendant le vote, en modifiant le serveur ou cette page, ou en observant qui envoie quand.',
+      'L’exploitant pourrait aussi ajouter des bulletins, ou compter avant la fin. Les scrutateurs parent au premier risque s’ils signent aussi les bulletins, au second s’ils scellent l’urne.',
+      'Si l’exploitant du serveur ou son supérieur est candidat et que la confiance manque, il vaut mieux voter autrement.',
       'Qui regarde par-dessus votre épaule voit votre choix, et si tous votent de même, chacun le sait.',
       'Gardez le code de votre bulletin pour vous jusqu’à la fin : il montre ce que vous avez voté.',
     ],

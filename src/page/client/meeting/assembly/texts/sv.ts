@@ -318,7 +318,8 @@ export const sv: AssemblyTexts = {
     ask: 'Lägga detta i urnan?',
     yes: 'I urnan',
     forGood: 'Sedan kan det inte ändras, som papper i en urna.',
-    sealed: 'Valt. Röstsedeln kommer till urnan inom en halv minut, så att tiden inte säger vems den är.',
+    sealed:
+      'Valt. Röstsedeln kommer till urnan inom en halv minut, så att tiden inte säger vems den är. Håll sidan öppen till dess: om du stänger den eller läser in den igen skickas röstsedeln genast, och tiden kan avslöja dig.',
     cast: 'Den ligger i urnan.',
     showCode: 'Visa röstsedelns kod',
     code: 'Kod:',
@@ -333,10 +334,12 @@ export const sv: AssemblyTexts = {
     openAsk: 'Öppna urnan?',
     openMore: 'Inga fler röstsedlar delas ut. Den som inte har någon röstar inte.',
     openYes: 'Öppna urnan',
-    fit: 'Inte för val som en lag har regler för, och inte där någon kan tvingas rösta under uppsikt. Det krävs minst 5 röstande och 2 minuter.',
+    fit: 'Inte för val som en lag har regler för, och inte där någon kan tvingas rösta under uppsikt. Det krävs minst 5 röstande och 2 minuter. Om den som driver servern, eller dennes chef, kandiderar och förtroende saknas bör omröstningen hållas på annat sätt.',
     limits: [
       'Ingen lista säger vem som röstade vad: varken protokollet eller databasen, vem som än läser dem senare.',
       'Den som driver servern skulle ändå kunna ta reda på det under omröstningen, genom att ändra servern eller sidan, eller se vem som sänder när.',
+      'Den som driver servern skulle också kunna lägga till röstsedlar eller räkna före slutet. Rösträknare skyddar mot det första om de också skriver under röstsedlarna, och mot det andra om de förseglar urnan.',
+      'Om den som driver servern, eller dennes chef, kandiderar och förtroende saknas bör omröstningen hållas på annat sätt.',
       'Den som tittar över din axel ser vad du väljer, och om alla röstar lika vet alla det.',
       'Behåll din röstsedels kod för dig själv till slutet: den visar hur du har röstat.',
     ],

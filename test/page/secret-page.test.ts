@@ -99,6 +99,11 @@ suite('a secret vote in the browser', { skip }, async () => {
     await chair.getByText('5 of 6 have a ballot paper.').waitFor()
     await picture(chair, 'secret-papers-desk')
     await assertAccessible(chair, 'the desk while papers are given out')
+    // A script has drawn the paper of this member.
+    const robbed = await visit(4, { viewport: phone })
+    const alarm = robbed.getByRole('alert').getByText(/^A ballot paper was given out in your name/)
+    await alarm.waitFor()
+    await picture(robbed, 'secret-alarm')
     await chair.getByRole('button', { name: 'Open the urn …' }).click()
     await chair.getByRole('dialog').getByRole('button', { name: 'Open the urn', disabled: false }).click()
 
@@ -133,6 +138,9 @@ suite('a secret vote in the browser', { skip }, async () => {
         .getByText(/^Carried: 3 of 4 /)
         .waitFor()
     }
+    await robbed.getByText(/^This page has counted all 5/).waitFor()
+    await alarm.waitFor()
+    assert.equal(await member.getByText(/in your name/).count(), 0)
     await picture(member, 'secret-counted')
     await assertAccessible(member, 'a secret vote that is counted')
     await picture(chair, 'secret-counted-desk')

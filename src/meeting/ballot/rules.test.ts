@@ -56,6 +56,23 @@ test('the urn opens by itself ten seconds after everybody has a paper, and not a
   assert.deepEqual([meeting.poll?.endsAt, urnDue(meeting, 1_000_000)], [312_000, null])
 })
 
+test('when the urn opens the record names who has no paper, and they get none any more', () => {
+  const meeting = secretVote()
+  for (const member of [1, 4, 5, 6, 7])
+    meeting.poll?.assembly?.secret?.papers.set(member, { member, by: member, blinded: '', signed: '' })
+  const { write, facts } = outcomeOf(
+    decide(meeting, ada, { type: 'ballot', command: { type: 'openUrn' } }, 0),
+  )
+  assert.deepEqual(
+    write.lines.map(({ text }) => text),
+    ['The urn of question 1 is open; papers given out: 5', 'Question 1: no paper: Bob, Eve'],
+  )
+  for (const fact of facts) apply(meeting, fact, 0)
+  const paper = { poll: 5, member: 2, blinded: 'Q'.repeat(342) }
+  const late = decide(meeting, bob, { type: 'ballot', command: { type: 'drawPaper', paper } }, 0)
+  assert.equal('text' in late && late.text, 'The papers of this ballot have been given out')
+})
+
 test('the urn does not open by itself before the tellers have signed all papers that they have to', () => {
   const meeting = secretVote({ seal: 'tellers', signers: [{ member: 2, name: 'Bob' }] })
   const { secret } = meeting.poll?.assembly ?? {}

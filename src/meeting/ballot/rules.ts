@@ -3,6 +3,7 @@ import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
 import { changeOf } from '../assembly/facts.ts'
+import { listLines } from '../assembly/lines.ts'
 import { voteRefusal } from '../assembly/questions.ts'
 import { type Change, change, systemLine } from '../rules/facts.ts'
 import type { Poll } from '../rules/poll.ts'
@@ -55,13 +56,13 @@ export function decideBallot(meeting: Meeting, by: Attendee, command: BallotComm
   const { poll } = meeting
   const question = poll?.assembly
   if (!poll || !question?.secret) return noPoll
-  const { secret, number } = question
+  const { secret } = question
   if (command.type === 'openUrn') {
     if (secret.phase !== 'papers') return urnIsOpen
     if (secret.tellers?.length === 0) return reject('No teller has sealed the urn yet')
     const { name } = secret.tellers?.[unsignedIn(secret).findIndex((count) => count > 0)] ?? {}
     if (name !== undefined) return reject(`${name} has not signed all ballot papers yet`, notAllSigned)
-    return secret.papers.size < fewestVoters ? tooFew : openUrn(poll.id, number, secret)
+    return secret.papers.size < fewestVoters ? tooFew : openUrn(meeting, poll, secret)
   }
   if (command.type === 'sealUrn') {
     const { seal } = command
@@ -167,19 +168,30 @@ function isSignable(blinded: string, key: string): boolean {
   return number.some(Boolean) && n >= 0 && (number[n] ?? 0) < (modulus[n] ?? 0)
 }
 
-function openUrn(poll: number, number: number, { papers, minutes }: SecretVote): Change {
+/** The record names who has no paper: a member on the site's own page has no other way to see that none was made in their name. */
+function openUrn(
+  { assembly }: Meeting,
+  { id: poll, assembly: question }: Poll,
+  { papers, minutes }: SecretVote,
+): Change {
+  const { number, electors = [] } = question ?? {}
+  const without = Array.from(electors)
+    .filter((member) => !papers.has(member))
+    .map((member) => assembly?.roll?.get(member)?.name ?? '')
   const line = `The urn of question ${number} is open; papers given out: ${papers.size}`
+  const lines = [line, ...listLines(`Question ${number}: no paper: `, without)].map(systemLine)
   return changeOf(
-    { lines: [systemLine(line)], ballot: { poll, urnMinutes: minutes } },
+    { lines, ballot: { poll, urnMinutes: minutes } },
     { type: 'urnOpened', endsInMs: minutes * 60_000 },
   )
 }
 
 /** Opens the urn once everybody who may vote has had a paper for a while. */
-export function urnDue({ poll }: Meeting, now: Millis): Change | null {
+export function urnDue(meeting: Meeting, now: Millis): Change | null {
+  const { poll } = meeting
   const dueAt = urnDueAt(poll?.assembly)
   if (!poll?.assembly?.secret || dueAt === null || dueAt > now) return null
-  return openUrn(poll.id, poll.assembly.number, poll.assembly.secret)
+  return openUrn(meeting, poll, poll.assembly.secret)
 }
 
 /** When that is; null where somebody has no paper yet, or no teller a key. */

@@ -66,6 +66,7 @@ const ofAssembly = [
   'Bob may not vote on question 3',
   'Question 3 is a secret ballot; its papers are signed by key 9f3a-07c1-55be-2d10',
   'The urn of question 3 is open; papers given out: 41',
+  'Question 3: no paper: Ada, Bob',
   'The urn of question 3 is about to be closed',
   'Ballot papers of question 3 are signed by these tellers too: Ada, Eve',
   'Question 3 is sealed with key 9f3a-07c1-55be-2d10 of Ada',

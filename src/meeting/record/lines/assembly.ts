@@ -148,6 +148,11 @@ export const assemblyLines: Translations = {
     fr: 'L’urne de la question # est ouverte ; bulletins distribués : #',
     sv: 'Urnan för fråga # är öppen; utdelade röstsedlar: #',
   },
+  'Question #: no paper: {}': {
+    de: 'Frage #: ohne Stimmzettel: {}',
+    fr: 'Question # : sans bulletin : {}',
+    sv: 'Fråga #: utan röstsedel: {}',
+  },
   'Minutes by which this poll lasts longer: #': {
     de: 'Die Abstimmung dauert länger, in Minuten: #',
     fr: 'Le vote est prolongé, en minutes : #',

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { Recount } from '../ballot/types.ts'
 import type { Result } from '../protocol.ts'
+import { Alarm } from './alarm.tsx'
 import { ballotsOf, listAddress } from './secret.ts'
 import { words } from './words.ts'
 
@@ -23,26 +24,30 @@ export function RecountView({ result }: { result: Result }): JSX.Element {
     )
     return () => clearTimeout(timer)
   }, [id])
+  const isStray = found !== null && found !== 'unread' && ballotsOf(id)?.hasStrayPaper(found)
   return (
-    <p role="status">
-      {found !== null &&
-        (found === 'unread'
-          ? secret.unread
-          : found.isRight
-            ? secret.recounted(found.counted.length, found.ballots)
-            : secret.wrong)}{' '}
-      {found !== null && found !== 'unread' && found.proof !== null && (
-        <a
-          class="link"
-          download="ballots-missing.json"
-          href={`data:application/json,${encodeURIComponent(found.proof)}`}
-        >
-          {secret.proof}
+    <>
+      {isStray && <Alarm text={secret.inYourName} />}
+      <p role="status">
+        {found !== null &&
+          (found === 'unread'
+            ? secret.unread
+            : found.isRight
+              ? secret.recounted(found.counted.length, found.ballots)
+              : secret.wrong)}{' '}
+        {found !== null && found !== 'unread' && found.proof !== null && (
+          <a
+            class="link"
+            download="ballots-missing.json"
+            href={`data:application/json,${encodeURIComponent(found.proof)}`}
+          >
+            {secret.proof}
+          </a>
+        )}{' '}
+        <a class="link" href={listAddress(id)} target="_blank" rel="noopener">
+          {secret.list}
         </a>
-      )}{' '}
-      <a class="link" href={listAddress(id)} target="_blank" rel="noopener">
-        {secret.list}
-      </a>
-    </p>
+      </p>
+    </>
   )
 }

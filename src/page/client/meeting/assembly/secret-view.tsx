@@ -13,6 +13,7 @@ import { ElectionPaper } from '../election/paper.tsx'
 import { paperText } from '../election/sentences.ts'
 import { isRight, marksOf } from '../election/votes.tsx'
 import { words as ofElections } from '../election/words.ts'
+import { Alarm } from './alarm.tsx'
 import type { Choice, Vote } from './protocol.ts'
 import { sealOf, storesNothing, useBallots } from './secret.ts'
 import { TellerView } from './teller-view.tsx'
@@ -114,7 +115,12 @@ function Papers({ state, poll, votes, ballots }: PapersProps): JSX.Element {
               />
             )
           ) : (
-            <PaperState paper={ballots.paper(vote.for)} isElsewhere={vote.state !== 'open'} poll={poll} />
+            <PaperState
+              paper={ballots.paper(vote.for)}
+              vote={vote}
+              isOwn={vote.for === state.you?.id}
+              poll={poll}
+            />
           )}
         </fieldset>
       ))}
@@ -153,16 +159,23 @@ function Papers({ state, poll, votes, ballots }: PapersProps): JSX.Element {
   )
 }
 
-type StateProps = { paper: Paper; isElsewhere: boolean; poll: Poll }
+type StateProps = { paper: Paper; vote: Vote; isOwn: boolean; poll: Poll }
 
 /** What has become of a paper that cannot be written on now. */
-function PaperState({ paper, isElsewhere, poll }: StateProps): JSX.Element {
+function PaperState({ paper, vote, isOwn, poll }: StateProps): JSX.Element {
   const [isShown, show] = useState(false)
   switch (paper.state) {
     case 'none':
+      // A holder has no cause for alarm where their principal has drawn the paper.
+      if (vote.state === 'drawn' || (vote.state === 'taken' && isOwn))
+        return <Alarm text={secret.inYourName} />
       return (
         <p role="status">
-          {isElsewhere ? secret.elsewhere : poll.phase === 'papers' ? secret.drawing : secret.tooLate}
+          {vote.state !== 'open'
+            ? secret.elsewhere
+            : poll.phase === 'papers'
+              ? secret.drawing
+              : secret.tooLate}
         </p>
       )
     case 'asked':

@@ -86,6 +86,7 @@ export function useBallots(state: State, poll: Poll): { ballots: Ballots | null;
           vault,
           seal,
           urn: urnAddress(id),
+          member: state.you?.id ?? 0,
           ask: (paper) => void client.give({ type: 'paper', ...paper }),
           changed: () => listeners.forEach((listener) => listener()),
         })

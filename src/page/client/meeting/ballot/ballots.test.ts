@@ -24,11 +24,12 @@ const code = codeOf(await sha256(own.pk))
 const kept: Record<number, Kept> = { 1: { step: 'cast', ballot, stamp, code } }
 
 /** The page of a member whose ballot is in the urn; `announced`: the key that the record names. */
-const open = (announced = digestText(keyHash)): Promise<Ballots> =>
+const open = (announced = digestText(keyHash), member = 1): Promise<Ballots> =>
   openBallots({
     vote: list,
     announced,
     urn: '',
+    member,
     vault: {
       read: ((name, fallback) =>
         name === `ballot.${list.poll}` ? kept : fallback) as Options['vault']['read'],
@@ -77,4 +78,12 @@ test('a teller’s page finds out that the list hides or renames somebody for wh
     [await isRight(1, 'Member 1'), await isRight(1, 'Member 2'), await isRight(99, 'Member 1')],
     [true, false, false],
   )
+})
+
+test('a page finds out that its member is listed with a paper which it did not draw', async () => {
+  const isStray = async (member: number): Promise<boolean> => {
+    const page = await open(undefined, member)
+    return page.hasStrayPaper(await page.recount(published(list)))
+  }
+  assert.deepEqual([await isStray(1), await isStray(2), await isStray(99)], [false, true, false])
 })

@@ -184,6 +184,13 @@ export class OwnBallots implements Ballots {
     return await recount(address, vote, Object.values(this.#kept), signedFor(vault, vote.poll))
   }
 
+  hasStrayPaper({ listed }: Recount): boolean {
+    const { member } = this.#options
+    const kept = this.#kept[member]
+    const hasNone = !kept || kept.step === 'asked' || (kept.step === 'failed' && kept.reason === 'unsigned')
+    return hasNone && listed.includes(member)
+  }
+
   forget(): void {
     for (const timer of this.#timers.values()) clearTimeout(timer)
     this.#timers.clear()

@@ -45,6 +45,7 @@ export async function recount(
   return {
     isRight: isThis && isNamed && missing.length === 0 && checks.every(({ ok }) => ok !== false),
     checks,
+    listed: list?.papers.map(({ id }) => id) ?? [],
     ballots: found?.ballots.size ?? 0,
     counted: cast.filter(isThere).map(({ code }) => code),
     missing: missing.map(({ code }) => code),

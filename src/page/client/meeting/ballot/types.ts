@@ -62,6 +62,8 @@ export interface Recount {
   missing: readonly string[]
   /** Where one is missing: what proves it, as the text of a file to keep. */
   proof: string | null
+  /** The list says that these members were given a paper. */
+  listed: readonly number[]
 }
 
 export interface Options {
@@ -71,6 +73,8 @@ export interface Options {
   /** Set if the urn is sealed. */
   seal?: Seal | undefined
   vault: Vault
+  /** This member has the page open. */
+  member: number
   /** Takes ballots: `…/ballot/POLL`. */
   urn: string
   /** Gives the command `paper` to the server; its answer goes to `drawn`. */
@@ -95,6 +99,8 @@ export interface Ballots {
   hurry(secondsLeft: number): void
   /** Checks and counts the published list, a file of `/meeting/…/ballots/`. Throws where it cannot be had. */
   recount(address: string): Promise<Recount>
+  /** Whether the list has a paper for this page's member which the page did not get: it may be a forged one. */
+  hasStrayPaper(found: Recount): boolean
   /** Forgets papers and codes: when the meeting is over. */
   forget(): void
 }

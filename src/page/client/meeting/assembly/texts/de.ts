@@ -329,6 +329,8 @@ export const de: AssemblyTexts = {
     ready: 'Ihr Stimmzettel ist bereit. Sie können abstimmen, sobald die Urne offen ist.',
     elsewhere:
       'Den Stimmzettel für diese Stimme hat eine andere Seite oder ein anderes Gerät. Einen zweiten gibt es nicht.',
+    inYourName:
+      'In Ihrem Namen wurde ein Stimmzettel ausgegeben, aber diese Seite hat ihn nicht bekommen. Wenn das weder Sie auf einer anderen Seite oder einem anderen Gerät waren noch Ihre Vertretung, sagen Sie es sofort der Leitung: Jemand anderes könnte damit abstimmen.',
     tooLate: 'Die Stimmzettel waren vorher ausgegeben worden.',
     review: 'Stimme prüfen …',
     ask: 'Das in die Urne werfen?',

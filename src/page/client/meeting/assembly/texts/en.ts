@@ -332,6 +332,8 @@ export const en = {
     drawing: 'Your ballot paper is being made …',
     ready: 'Your ballot paper is ready. You can vote as soon as the urn is open.',
     elsewhere: 'The ballot paper for this vote was given to another page or device. There is no second one.',
+    inYourName:
+      'A ballot paper was given out in your name, but this page did not get it. If that was not you on another page or device, nor your proxy, tell the chair at once: somebody else may vote with it.',
     tooLate: 'The ballot papers had been given out before.',
     review: 'Review your vote …',
     ask: 'Put this into the urn?',

@@ -330,6 +330,8 @@ export const fr: AssemblyTexts = {
     ready: 'Votre bulletin est prêt. Vous pourrez voter dès que l’urne sera ouverte.',
     elsewhere:
       'Le bulletin de cette voix a été remis à une autre page ou un autre appareil. Il n’y en a pas de second.',
+    inYourName:
+      'Un bulletin a été remis en votre nom, mais cette page ne l’a pas reçu. Si ce n’était ni vous, sur une autre page ou un autre appareil, ni votre mandataire, prévenez aussitôt la présidence : quelqu’un d’autre pourrait voter avec.',
     tooLate: 'Les bulletins avaient été distribués avant.',
     review: 'Vérifier le vote…',
     ask: 'Mettre ceci dans l’urne ?',

@@ -313,6 +313,8 @@ export const sv: AssemblyTexts = {
     ready: 'Din röstsedel är klar. Du kan rösta så snart urnan är öppen.',
     elsewhere:
       'Röstsedeln för den här rösten har getts till en annan sida eller enhet. Det finns ingen andra.',
+    inYourName:
+      'En röstsedel har delats ut i ditt namn, men den här sidan har inte fått den. Om det inte var du på en annan sida eller enhet, och inte ditt ombud, säg genast till ordföranden: någon annan kan rösta med den.',
     tooLate: 'Röstsedlarna hade redan delats ut.',
     review: 'Granska rösten …',
     ask: 'Lägga detta i urnan?',

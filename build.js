@@ -1,6 +1,8 @@
+import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { chmod, mkdir, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { brotliDecompressSync } from 'node:zlib'
 import { buildPages } from './build-pages.js'
 import { buildProgram } from './build-program.js'
 import { checkPatches } from './check-patches.js'
@@ -12,12 +14,15 @@ const oldestNode = Number.parseInt(engines.node.replace('>=', ''), 10)
 
 checkPatches()
 const { pages, modules, parts, style, metafiles } = await buildPages()
+const meetingPage = brotliDecompressSync(Buffer.from(pages.meeting.brotli, 'base64'))
+const pageHash = createHash('sha256').update(meetingPage).digest('hex')
 const { script, metafile } = await buildProgram({
   // What Node 14 can parse, so that an older runtime reaches the check and says what it lacks instead of dying of a syntax error.
   target: 'node14.18',
   define: {
     PLENUM_VERSION: JSON.stringify(version),
     PLENUM_PAGES: JSON.stringify(pages),
+    PLENUM_PAGE_HASH: JSON.stringify(pageHash),
     PLENUM_MODULES: JSON.stringify(modules),
     PLENUM_PARTS: JSON.stringify(parts),
     PLENUM_STYLE: JSON.stringify({ text: style }),
@@ -48,7 +53,7 @@ ${script}})()
 await mkdir(dirname(bundle), { recursive: true })
 await writeFile(bundle, text)
 await chmod(bundle, 0o755)
-if (contents) await writeFile(contents, JSON.stringify(inOneFile([metafile, ...metafiles])))
+if (contents) await writeFile(contents, JSON.stringify({ ...inOneFile([metafile, ...metafiles]), pageHash }))
 
 /** What esbuild says of several builds, as if they were one that has made one file. */
 function inOneFile(metafiles) {

@@ -60,14 +60,17 @@ await writeSums([
   deb,
   ...verifiers.map(({ name }) => name),
 ])
+console.log(`SHA-256 of the meeting page: ${metafile.pageHash}`)
+
+type Contents = Metafile & { pageHash: string }
 
 /** The bundle is that of `npm run build`, together with esbuild's word on what is in it. */
-async function build(): Promise<{ bundle: Uint8Array; metafile: Metafile }> {
+async function build(): Promise<{ bundle: Uint8Array; metafile: Contents }> {
   const scratch = await mkdtemp(join(tmpdir(), 'plenum-release-'))
   try {
     const [file, said] = [join(folder, 'plenum.js'), join(scratch, 'contents.json')]
     await run(process.execPath, ['build.js', file, said], { cwd: root })
-    return { bundle: await readFile(file), metafile: JSON.parse(await readFile(said, 'utf8')) as Metafile }
+    return { bundle: await readFile(file), metafile: JSON.parse(await readFile(said, 'utf8')) as Contents }
   } finally {
     await rm(scratch, { recursive: true, force: true })
   }

@@ -7,13 +7,18 @@ import { isRejection } from '../hub/rejection.ts'
 import { choiceText } from './election/marks.ts'
 import { checkBallots, type Checked } from './ballot/published.ts'
 import { checkMinutes } from './minutes/verify.ts'
+import { checkPage } from './verify-page.ts'
 
-type Input = { file: string; code: string | null; digest: string | null; json: boolean }
+/** The build gives the SHA-256 of its own meeting page. */
+declare const PLENUM_PAGE_HASH: string
+
+/** With `page`, `file` is the address of a meeting. */
+type Input = { file: string; page: boolean; code: string | null; digest: string | null; json: boolean }
 type Finding = Readonly<{ ok: boolean | null; text: string }>
 
 function parse(args: readonly string[]): Input {
   const usage =
-    'verify takes FILE, or - for what comes in, and perhaps --code CODE, --digest DIGEST and --json'
+    'verify takes FILE, or - for what comes in, or --page URL, and perhaps --code CODE, --digest DIGEST and --json'
   try {
     const { values, positionals } = parseArgs({
       args: [...args],
@@ -21,12 +26,19 @@ function parse(args: readonly string[]): Input {
       options: {
         code: { type: 'string' },
         digest: { type: 'string' },
+        page: { type: 'boolean', default: false },
         json: { type: 'boolean', default: false },
       },
     })
     const [file, ...others] = positionals
     if (file === undefined || others.length > 0) throw new Error('one file')
-    return { file, code: values.code ?? null, digest: values.digest ?? null, json: values.json }
+    return {
+      file,
+      page: values.page,
+      code: values.code ?? null,
+      digest: values.digest ?? null,
+      json: values.json,
+    }
   } catch (error) {
     throw new UsageError(usage, { cause: error })
   }
@@ -59,22 +71,39 @@ async function check(text: string, { code, digest }: Input): Promise<readonly Fi
 
 const marks = { true: 'ok   ', false: 'WRONG', null: '?    ' }
 
+type Report = Awaited<ReturnType<LocalCommand['run']>>
+
+function report(checks: readonly Finding[], json: boolean): Report {
+  const ok = checks.every((one) => one.ok !== false)
+  const lines = checks.map((one) => `${marks[`${one.ok}`]} ${one.text}`)
+  return { text: json ? JSON.stringify({ ok, checks }, null, 2) : lines.join('\n'), status: ok ? 0 : 1 }
+}
+
+async function verifyPage({ file, digest, json }: Input): Promise<Report> {
+  try {
+    return report(await checkPage(new URL(file), digest ?? PLENUM_PAGE_HASH), json)
+  } catch (error) {
+    const { message, cause } = error as Error
+    const reason = (cause instanceof Error && cause.message) || message
+    return { text: `The page cannot be checked: ${printable(reason)}`, status: 2 }
+  }
+}
+
 /** `plenum verify`: checks minutes, or the ballots of a secret vote, without the server that has published them. */
 export const verifyCommand: LocalCommand<Input> = {
   name: 'verify',
   args: 'FILE',
   help: 'check minutes, or the ballots of a secret vote',
   manual:
-    'Checks the minutes of an assembly (minutes.json): the record that was sealed, signatures, numbers and results; or the published ballots of a secret vote, and counts them anew; - reads them from standard input. A line is printed for each check. With --digest DIGEST it also says what that digest is of, which somebody has kept, and with --code CODE how the ballot with that code is counted; with --json all of it is JSON. It ends with 0 if everything is right, 1 if something is not, and 2 if this is neither. It takes no other flags, and needs neither settings nor a database.',
+    'Checks the minutes of an assembly (minutes.json): the record that was sealed, signatures, numbers and results; or the published ballots of a secret vote, and counts them anew; - reads them from standard input. A line is printed for each check. With --digest DIGEST it also says what that digest is of, which somebody has kept, and with --code CODE how the ballot with that code is counted; with --json all of it is JSON. With --page URL in place of FILE it compares the meeting page that this machine is served there, and the scripts that it loads, with those of this release, or of the one whose SHA-256 --digest gives. It ends with 0 if everything is right, 1 if something is not, and 2 if there is nothing that it can check. It takes no other flags, and needs neither settings nor a database.',
   parse,
   async run(input, { read, cannotRead }) {
     const { file, json } = input
+    if (input.page) return await verifyPage(input)
     const text = read(file)
     if (text === null) return { text: cannotRead(file), status: 2 }
     const checks = await check(text, input)
     if (!checks) return { text: `${printable(file)} has neither minutes nor ballots`, status: 2 }
-    const ok = checks.every((one) => one.ok !== false)
-    const lines = checks.map((one) => `${marks[`${one.ok}`]} ${one.text}`)
-    return { text: json ? JSON.stringify({ ok, checks }, null, 2) : lines.join('\n'), status: ok ? 0 : 1 }
+    return report(checks, json)
   },
 }

@@ -50,14 +50,19 @@ const fullName = ({ group, name }: BomComponent): string => (group ? `${group}/$
 const twice = currentRuntime() === 'deno' ? 'a release is the same for both runtimes' : false
 
 /** Makes a release as another account would elsewhere: with another umask, in another zone. */
-async function release(folder: string, env: Record<string, string> = {}, umask = '022'): Promise<void> {
+async function release(folder: string, env: Record<string, string> = {}, umask = '022'): Promise<string> {
   const command = `umask ${umask}; exec "$0" --import tsx release/release.ts "$1"`
-  await run('sh', ['-c', command, process.execPath, folder], { cwd: root, env: { ...process.env, ...env } })
+  const { stdout } = await run('sh', ['-c', command, process.execPath, folder], {
+    cwd: root,
+    env: { ...process.env, ...env },
+  })
+  return stdout
 }
 
 suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
   let base: string
   let dist: string
+  let printed: string
   let bom: Bom
   let metafile: Metafile
   const deb = `plenum_${version}_all.deb`
@@ -65,7 +70,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
   before(async () => {
     base = await mkdtemp(join(tmpdir(), 'plenum-release-'))
     dist = join(base, 'dist')
-    await release(dist)
+    printed = await release(dist)
     bom = readJson(join(dist, 'plenum.cdx.json')) as Bom
     const [bundle, contents] = [join(base, 'plenum.js'), join(base, 'contents.json')]
     await run(process.execPath, ['build.js', bundle, contents], { cwd: root })
@@ -104,6 +109,11 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       env: { ...process.env, TZ: 'UTC' },
     })
     for (const line of stdout.trim().split('\n')) assert.match(line, / 2100-01-01 00:00 /)
+  })
+
+  test('it prints the hash with which its program compares a page', async () => {
+    const [, hash] = /^SHA-256 of the meeting page: ([\da-f]{64})$/m.exec(printed) ?? []
+    assert.ok(hash && (await readFile(join(dist, 'plenum.js'), 'utf8')).includes(hash))
   })
 
   test('the bill of materials names the program by its hash', async () => {

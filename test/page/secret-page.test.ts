@@ -144,6 +144,8 @@ suite('a secret vote in the browser', { skip }, async () => {
     await picture(member, 'secret-counted')
     await assertAccessible(member, 'a secret vote that is counted')
     await picture(chair, 'secret-counted-desk')
+    assert.equal(await ask(first, { type: 'message', message: 'Thank you' }), 'done')
+    await robbed.locator('.result.small').getByRole('alert').waitFor()
     const list = `/meeting/${meeting.id}/${meeting.key(1)}/ballots/${checker.vote.poll}.json`
     const published = await checkBallots((await plenum.get(list)).body)
     assert.equal(published?.ballots.get(code)?.choice, 0)

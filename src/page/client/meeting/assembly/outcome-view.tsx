@@ -43,7 +43,7 @@ export function OutcomeView({ result, isSmall }: OutcomeProps): JSX.Element | nu
           {turnoutOf(outcome)}
         </p>
       )}
-      {!isSmall && result.mode === 'secret' && <RecountView result={result} />}
+      {result.mode === 'secret' && <RecountView result={result} isSmall={isSmall} />}
     </div>
   )
 }

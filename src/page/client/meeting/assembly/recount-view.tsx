@@ -12,7 +12,7 @@ const { secret } = words
 const maxWaitMs = 5000
 
 /** What this page has found when it counted a secret vote by itself, and where all ballots are to be had. */
-export function RecountView({ result }: { result: Result }): JSX.Element {
+export function RecountView({ result, isSmall }: { result: Result; isSmall: boolean }): JSX.Element | null {
   const { id } = result
   const [found, tell] = useState<Recount | 'unread' | null>(null)
   useEffect(() => {
@@ -24,7 +24,10 @@ export function RecountView({ result }: { result: Result }): JSX.Element {
     )
     return () => clearTimeout(timer)
   }, [id])
-  const isStray = found !== null && found !== 'unread' && ballotsOf(id)?.hasStrayPaper(found)
+  const counted = found === 'unread' ? null : found
+  const isStray = counted !== null && ballotsOf(id)?.hasStrayPaper(counted)
+  // A result folds as soon as somebody speaks, which must neither stop the count nor hide what is wrong.
+  if (isSmall && !isStray && counted?.isRight !== false) return null
   return (
     <>
       {isStray && <Alarm text={secret.inYourName} />}

@@ -21,7 +21,7 @@ const majorities: readonly Pick<Majority, 'base' | 'need' | 'atLeast'>[] = [
 
 /** The rules that an association has of its own, as far as a form has them. */
 export function OwnRules({ rules, onChange }: OwnProps): JSX.Element {
-  const { quorum, mandates, latecomersVote, call } = rules
+  const { quorum, mandates, latecomersVote } = rules
   const percent = quorum ? (quorum.need[0] * 100) / quorum.need[1] : 0
   const held = mandates.allowed ? (mandates.perHolder ?? max) : 0
   return (
@@ -83,14 +83,6 @@ export function OwnRules({ rules, onChange }: OwnProps): JSX.Element {
         {words.own.latecomers}
       </label>
       <OwnFloor rules={rules} onChange={onChange} />
-      <label class="choice">
-        <input
-          type="checkbox"
-          checked={call === 2}
-          onChange={({ currentTarget }) => onChange({ ...rules, call: currentTarget.checked ? 2 : 1 })}
-        />
-        {words.own.secondCall}
-      </label>
     </>
   )
 }

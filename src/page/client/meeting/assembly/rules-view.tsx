@@ -8,6 +8,7 @@ import type { State } from '../state.ts'
 import { explainFloor } from '../floor/own-floor.tsx'
 import { OwnRules } from './own-rules.tsx'
 import type { Rules } from './protocol.ts'
+import { optionsOf, RuleOptions } from './rule-options.tsx'
 import { explain } from './sentences.ts'
 import { words } from './words.ts'
 
@@ -59,7 +60,8 @@ function NewRules({ state, onAsk, onChosen }: RulesProps & { onChosen: () => voi
   )
   const [own, setOwn] = useState<Rules>(known ?? presets.pgeu)
   const canSend = state.phase.type === 'in' && !isUnderWay(state, 'rules')
-  const rules = choice === 'own' ? own : presets[choice]
+  const [options, setOptions] = useState(optionsOf(own))
+  const rules = { ...(choice === 'own' ? own : presets[choice]), ...options }
   return (
     <form
       class="rules-form"
@@ -98,6 +100,7 @@ function NewRules({ state, onAsk, onChosen }: RulesProps & { onChosen: () => voi
         ))}
       </fieldset>
       {choice === 'own' && <OwnRules rules={own} onChange={setOwn} />}
+      <RuleOptions rules={rules} onChange={setOptions} />
       <Explained rules={rules} />
       <button class="main" aria-disabled={!canSend}>
         {words.useRules}

@@ -75,7 +75,7 @@ export function verdictOf(
 
 /** What rules mean, a sentence for each. */
 export function explain(
-  { quorum, call, mandates, majorities, latecomersVote }: Rules,
+  { quorum, call, mandates, majorities, latecomersVote, secretVotes }: Rules,
   texts: AssemblyTexts,
 ): string[] {
   const words = texts.explain
@@ -89,5 +89,6 @@ export function explain(
     ...(ordinary ? [words.ordinary(shareOf(ordinary, texts))] : []),
     mandates.allowed ? words.proxies(mandates.perHolder) : words.noProxies,
     latecomersVote ? words.latecomers : words.noLatecomers,
+    ...(secretVotes ? [words.secretVotes] : []),
   ].map((sentence) => sentence.charAt(0).toUpperCase() + sentence.slice(1))
 }

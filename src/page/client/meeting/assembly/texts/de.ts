@@ -236,8 +236,10 @@ export const de: AssemblyTexts = {
     ordinary: (share) => `Ein Beschluss braucht ${share}.`,
     latecomers: 'Wer später kommt, darf abstimmen.',
     noLatecomers: 'Wer nach dem Beginn einer Abstimmung kommt, stimmt dort nicht mit ab.',
+    secretVotes: 'Über eine Frage kann geheim abgestimmt werden.',
   },
   own: {
+    secretVotes: 'Geheime Abstimmungen zulassen',
     quorum: 'Nötige Anwesenheit, in Prozent der Mitglieder',
     quorumMore: '0: keine',
     at: 'Nötig ist sie',

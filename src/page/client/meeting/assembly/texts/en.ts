@@ -235,8 +235,10 @@ export const en = {
     ordinary: (share: string) => `A question needs ${share}.`,
     latecomers: 'Who comes late may vote.',
     noLatecomers: 'Who comes after a question was put does not vote on it.',
+    secretVotes: 'A question may be put to a secret vote.',
   },
   own: {
+    secretVotes: 'Allow secret votes',
     quorum: 'Quorum, in percent of the members',
     quorumMore: '0: none is needed',
     at: 'It is needed',

@@ -235,8 +235,10 @@ export const fr: AssemblyTexts = {
     ordinary: (share) => `Une décision demande ${share}.`,
     latecomers: 'Les retardataires peuvent voter.',
     noLatecomers: 'Qui arrive après le début d’un vote n’y prend pas part.',
+    secretVotes: 'Une question peut être soumise à un vote secret.',
   },
   own: {
+    secretVotes: 'Autoriser les votes secrets',
     quorum: 'Quorum, en pour cent des membres',
     quorumMore: '0 : aucun',
     at: 'Il est requis',

@@ -224,8 +224,10 @@ export const sv: AssemblyTexts = {
     ordinary: (share) => `Ett beslut kräver ${share}.`,
     latecomers: 'Den som kommer senare får rösta.',
     noLatecomers: 'Den som kommer efter att en fråga ställts röstar inte om den.',
+    secretVotes: 'En fråga kan avgöras med sluten omröstning.',
   },
   own: {
+    secretVotes: 'Tillåt slutna omröstningar',
     quorum: 'Närvaro som krävs, i procent av medlemmarna',
     quorumMore: '0: ingen',
     at: 'Den krävs',

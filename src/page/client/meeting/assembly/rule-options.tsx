@@ -1,0 +1,34 @@
+import type { JSX } from 'preact'
+import type { Rules } from './protocol.ts'
+import { words } from './words.ts'
+
+/** A chair sets these beside whichever rules they choose. */
+export type Options = Pick<Rules, 'secretVotes' | 'call'>
+
+export const optionsOf = ({ secretVotes, call }: Rules): Options => ({ secretVotes, call })
+
+type OptionsProps = { rules: Rules; onChange: (options: Options) => void }
+
+export function RuleOptions({ rules, onChange }: OptionsProps): JSX.Element {
+  const change = (changed: Partial<Options>): void => onChange({ ...optionsOf(rules), ...changed })
+  return (
+    <>
+      <label class="choice">
+        <input
+          type="checkbox"
+          checked={rules.secretVotes === true}
+          onChange={({ currentTarget }) => change({ secretVotes: currentTarget.checked })}
+        />
+        {words.own.secretVotes}
+      </label>
+      <label class="choice">
+        <input
+          type="checkbox"
+          checked={rules.call === 2}
+          onChange={({ currentTarget }) => change({ call: currentTarget.checked ? 2 : 1 })}
+        />
+        {words.own.secondCall}
+      </label>
+    </>
+  )
+}

@@ -58,6 +58,8 @@ const RulesFields = v.strictObject({
   /** A second call needs no quorum; `firstCall` is the meeting that lacked one. */
   call: v.optional(v.picklist([1, 2]), 1),
   firstCall: v.optional(v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(1))), null),
+  /** The first call was on this day. The desk counts from it, as the site may know no such meeting. */
+  firstCallDate: v.optional(v.pipe(v.string(), v.isoDate())),
   /** So many days after the first call the second one may be. */
   secondCall: v.optional(v.nullable(v.strictObject({ days: v.strictTuple([days, days]) })), null),
   mandates: v.strictObject({

@@ -3,9 +3,13 @@ import type { Rules } from './protocol.ts'
 import { words } from './words.ts'
 
 /** A chair sets these beside whichever rules they choose. */
-export type Options = Pick<Rules, 'secretVotes' | 'call'>
+export type Options = Pick<Rules, 'secretVotes' | 'call' | 'firstCallDate'>
 
-export const optionsOf = ({ secretVotes, call }: Rules): Options => ({ secretVotes, call })
+export const optionsOf = ({ secretVotes, call, firstCallDate }: Rules): Options => ({
+  secretVotes,
+  call,
+  firstCallDate,
+})
 
 type OptionsProps = { rules: Rules; onChange: (options: Options) => void }
 
@@ -29,6 +33,18 @@ export function RuleOptions({ rules, onChange }: OptionsProps): JSX.Element {
         />
         {words.own.secondCall}
       </label>
+      {rules.call === 2 && rules.secondCall && (
+        <div class="field">
+          <label for="first-call">{words.own.firstCallDate}</label>
+          <input
+            id="first-call"
+            type="date"
+            required
+            defaultValue={rules.firstCallDate}
+            onInput={({ currentTarget }) => change({ firstCallDate: currentTarget.value || undefined })}
+          />
+        </div>
+      )}
     </>
   )
 }

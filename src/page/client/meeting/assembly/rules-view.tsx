@@ -9,6 +9,7 @@ import { explainFloor } from '../floor/own-floor.tsx'
 import { OwnRules } from './own-rules.tsx'
 import type { Rules } from './protocol.ts'
 import { optionsOf, RuleOptions } from './rule-options.tsx'
+import { SecondCallWarning } from './second-call.tsx'
 import { explain } from './sentences.ts'
 import { words } from './words.ts'
 
@@ -44,11 +45,14 @@ export function RulesView({ state, onAsk }: RulesProps): JSX.Element {
 const sentencesOf = (rules: Rules): string[] => [...explain(rules, words), ...explainFloor(rules)]
 
 const Explained = ({ rules }: { rules: Rules }): JSX.Element => (
-  <ul class="explained">
-    {sentencesOf(rules).map((sentence) => (
-      <li key={sentence}>{sentence}</li>
-    ))}
-  </ul>
+  <>
+    {rules.call === 2 && rules.firstCallDate && <SecondCallWarning rules={rules} />}
+    <ul class="explained">
+      {sentencesOf(rules).map((sentence) => (
+        <li key={sentence}>{sentence}</li>
+      ))}
+    </ul>
+  </>
 )
 
 /** Where rules are chosen; each is explained before it is used. */

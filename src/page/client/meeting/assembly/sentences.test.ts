@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { presets } from '../../../../meeting/assembly/presets.ts'
 import type { Majority, Outcome, Rules } from './protocol.ts'
-import { explain, outcomeSentence, ruleSentence } from './sentences.ts'
+import { explain, outcomeSentence, ruleSentence, secondCallWarning } from './sentences.ts'
 import { assemblyTextsFor } from './texts/texts.ts'
 
 const usual: Majority = { base: 'cast', need: [1, 2], atLeast: false, tie: 'chair' }
@@ -89,4 +90,15 @@ test('rules are explained before they are used', () => {
   ])
   const [second] = explain({ ...rules, call: 2 }, assemblyTextsFor(['de']))
   assert.equal(second, 'Dies ist die zweite Einberufung: Sie ist immer beschlussfähig.')
+})
+
+test('a second call is warned of outside of its days, of which the first and the last are good', () => {
+  const rules: Rules = { ...presets.pgeu, call: 2, firstCallDate: '2026-03-01' }
+  const warns = (date: string): boolean => secondCallWarning(rules, date, assemblyTextsFor(['en'])) !== null
+  assert.deepEqual(['2026-03-07', '2026-03-08', '2026-03-31', '2026-04-01'].map(warns), [
+    true,
+    false,
+    false,
+    true,
+  ])
 })

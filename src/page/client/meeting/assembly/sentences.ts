@@ -92,3 +92,17 @@ export function explain(
     ...(secretVotes ? [words.secretVotes] : []),
   ].map((sentence) => sentence.charAt(0).toUpperCase() + sentence.slice(1))
 }
+
+const dayMs = 86_400_000
+
+/** Warns where a second call on `date` (YYYY-MM-DD) is earlier or later than the rules allow. */
+export function secondCallWarning(
+  { call, firstCallDate, secondCall }: Rules,
+  date: string,
+  texts: AssemblyTexts,
+): string | null {
+  if (call !== 2 || !secondCall || !firstCallDate) return null
+  const days = (Date.parse(date) - Date.parse(firstCallDate)) / dayMs
+  const [min, max] = secondCall.days
+  return days < min || days > max ? texts.own.untimely(days, min, max) : null
+}

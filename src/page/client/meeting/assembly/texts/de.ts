@@ -248,6 +248,9 @@ export const de: AssemblyTexts = {
     ordinary: 'Ein gewöhnlicher Beschluss braucht',
     statutes: 'Eine Satzungsänderung braucht',
     secondCall: 'Dies ist die zweite Einberufung',
+    firstCallDate: 'Tag der ersten Versammlung',
+    untimely: (n, min, max) =>
+      `Tage seit der ersten Versammlung: ${n}. Die Regeln verlangen ${min} bis ${max}: Beschlüsse können angefochten werden.`,
     perHolder: 'Vollmachten, die ein Mitglied haben darf',
     perHolderMore: '0: keine',
     latecomers: 'Wer später kommt, darf abstimmen',

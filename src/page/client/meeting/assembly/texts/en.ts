@@ -247,6 +247,9 @@ export const en = {
     ordinary: 'A usual question needs',
     statutes: 'A change of the statutes needs',
     secondCall: 'This is a second call',
+    firstCallDate: 'Day of the first call',
+    untimely: (n: number, min: number, max: number) =>
+      `Days since the first call: ${n}. The rules ask for ${min} to ${max}: what is decided may be contested.`,
     perHolder: 'Proxies a member may hold',
     perHolderMore: '0: none',
     latecomers: 'Who comes late may vote',

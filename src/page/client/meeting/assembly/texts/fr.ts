@@ -247,6 +247,9 @@ export const fr: AssemblyTexts = {
     ordinary: 'Une décision ordinaire demande',
     statutes: 'Une modification des statuts demande',
     secondCall: 'C’est une deuxième convocation',
+    firstCallDate: 'Date de la première assemblée',
+    untimely: (n, min, max) =>
+      `Jours depuis la première assemblée : ${n}. Les règles en demandent de ${min} à ${max} : les décisions pourraient être contestées.`,
     perHolder: 'Procurations par membre, au plus',
     perHolderMore: '0 : aucune',
     latecomers: 'Les retardataires peuvent voter',

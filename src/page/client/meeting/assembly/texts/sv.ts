@@ -236,6 +236,9 @@ export const sv: AssemblyTexts = {
     ordinary: 'Ett vanligt beslut kräver',
     statutes: 'En stadgeändring kräver',
     secondCall: 'Detta är en andra kallelse',
+    firstCallDate: 'Dag för det första mötet',
+    untimely: (n, min, max) =>
+      `Dagar sedan det första mötet: ${n}. Reglerna kräver ${min} till ${max}: besluten kan klandras.`,
     perHolder: 'Fullmakter som en medlem får ha',
     perHolderMore: '0: inga',
     latecomers: 'Den som kommer senare får rösta',

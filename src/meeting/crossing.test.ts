@@ -2,7 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ada, attendeeOf, away, credentialOf, eve, meetingOf, teaPoll } from '../../test/support/view.ts'
 import { reject } from '../hub/rejection.ts'
-import { meetingCrossing as crossing, joinAgain, RefusedElsewhere } from './crossing.ts'
+import { rollState } from './assembly/schema.ts'
+import { meetingCrossing as crossing, joinAgain, RefusedElsewhere, explain } from './crossing.ts'
 import { idOfClient } from './protocol.ts'
 import type { Job } from './rules/batch.ts'
 
@@ -78,4 +79,11 @@ test('who is refused something elsewhere is told why in the same words', () => {
   const refusal = crossing.refusal('The record is full')
   assert.ok(refusal instanceof RefusedElsewhere)
   assert.equal(crossing.explain(refusal), 'The record is full')
+})
+
+test('a chair is told the GRANT that the roll lacks, and no other words of the database', () => {
+  const text = 'The roll cannot be read: GRANT SELECT ON membership_meeting_members TO plenum'
+  const told = (code: string): string => explain(Object.assign(new Error(text), { code }))
+  assert.equal(told(rollState), text)
+  assert.doesNotMatch(told('P0001'), /GRANT/)
 })

@@ -43,6 +43,8 @@ const commands = {
   },
   endpoll: { type: 'endPoll' },
   extendpoll: { type: 'extendPoll', minutes: 3 },
+  paper: { type: 'ballot', command: { type: 'drawPaper', paper: { poll: 5, member: 2, blinded: '' } } },
+  openurn: { type: 'ballot', command: { type: 'openUrn' } },
 } as const satisfies Record<string, V1Command>
 
 function judge(meeting: Meeting, by: Attendee, command: V1Command): string {
@@ -67,6 +69,7 @@ test('who may do what in which state', () => {
     'without rules': () => meetingOf({ state: 'pending' }),
   }
   const none = 'This meeting has no rules'
+  const notSecret = [noPoll, noPoll, noPoll, noPoll, closed, noPoll]
   const expected: Record<keyof typeof commands, [chair: string[], member: string | string[]]> = {
     rules: [['done', fixed, fixed, fixed, closed, 'done'], denied],
     roll: [[notYet, 'done', 'done', 'done', closed, none], denied],
@@ -79,6 +82,9 @@ test('who may do what in which state', () => {
     tiebreak: [[...Array<string>(4).fill('This question is not tied'), closed, none], denied],
     endpoll: [[noPoll, noPoll, 'done', noPoll, closed, noPoll], denied],
     extendpoll: [[noPoll, noPoll, 'done', noPoll, closed, noPoll], denied],
+    // None of these polls is secret: ballot/rules.test.ts has the phases of one that is.
+    paper: [notSecret, notSecret],
+    openurn: [notSecret, denied],
   }
   for (const [name, command] of Object.entries(commands) as [keyof typeof commands, V1Command][])
     for (const [n, [state, make]] of Object.entries(states).entries()) {

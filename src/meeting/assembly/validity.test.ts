@@ -156,11 +156,40 @@ test('who may not vote on a question does not do so for others either', () => {
   assert.deepEqual(meeting.poll?.assembly?.electors, new Set([1, 3]))
   assert.equal(cast(meeting, 2, 0, 4), 'You may not vote on this question')
   // A principal who joins then votes for themselves.
+  admitDan(meeting)
+  assert.equal(cast(meeting, 4, 0), 'done')
+})
+
+function admitDan(meeting: Meeting): void {
   const { presence: _, revision: __, ...person } = dan
   const joined = { ...person, subscriber: 104, previous: null, arrival: 'joined' as const }
   apply(meeting, { type: 'joined', people: [joined] }, 0)
   settle(meeting, 0)
-  assert.equal(cast(meeting, 4, 0), 'done')
+}
+
+test('a latecomer votes on the question under way only where the rules say so', () => {
+  const answers = [true, false].map((latecomersVote) => {
+    const meeting = assemblyOf([ada, bob], [], { rules: { latecomersVote } })
+    put(meeting)
+    admitDan(meeting)
+    return cast(meeting, 4, 0)
+  })
+  assert.deepEqual(answers, ['done', 'You may not vote on this question'])
+})
+
+test('a principal who comes after their vote was cast is told by whom', () => {
+  const meeting = assemblyOf([ada, bob], [[4, 2]])
+  put(meeting)
+  assert.equal(cast(meeting, 2, 0, 4), 'done')
+  admitDan(meeting)
+  assert.equal(cast(meeting, 4, 1), 'The vote of Dan was cast already by Bob')
+  assert.equal(meeting.poll?.votes.get(4), 0)
+})
+
+test('a second call needs no quorum, and the record says why', () => {
+  assert.match(refusal(assemblyOf([ada]), ada, motion({ anyway: false })), /^There is no quorum/)
+  const said = put(assemblyOf([ada], [], { rules: { call: 2 } }), { anyway: false })
+  assert.match(said.join('\n'), /1 of 4 .*; second call: no quorum is needed$/m)
 })
 
 test('the record says who holds votes that the page of the site cannot cast', () => {

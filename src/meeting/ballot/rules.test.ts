@@ -73,6 +73,36 @@ test('when the urn opens the record names who has no paper, and they get none an
   assert.equal('text' in late && late.text, 'The papers of this ballot have been given out')
 })
 
+test('who may draw a paper and open the urn in which phase', () => {
+  const [late, denied] = ['The papers of this ballot have been given out', 'Permission denied']
+  const guest = { ...bob, id: 7 }
+  for (const [phase, drawn, opened] of [
+    ['papers', 'done', 'A secret ballot needs at least 5 voters'],
+    ['urn', late, 'The urn is open'],
+    ['closed', late, 'The urn is open'],
+  ] as const) {
+    const meeting = secretVote()
+    Object.assign(meeting.poll?.assembly?.secret ?? {}, { phase })
+    const answers = [ada, bob, guest].map((by) => {
+      const paper = { poll: 5, member: by.id, blinded: 'Q'.repeat(342) }
+      return ([{ type: 'drawPaper', paper }, { type: 'openUrn' }] as const).map((one) => {
+        const command = { type: 'ballot', command: one } as const
+        const made = authorise(by, command, meeting) ?? decide(meeting, by, command, 0)
+        return 'text' in made ? made.text : 'done'
+      })
+    })
+    assert.deepEqual(
+      answers,
+      [
+        [drawn, opened],
+        [drawn, denied],
+        ['You may not vote on this question', denied],
+      ],
+      phase,
+    )
+  }
+})
+
 test('the urn does not open by itself before the tellers have signed all papers that they have to', () => {
   const meeting = secretVote({ seal: 'tellers', signers: [{ member: 2, name: 'Bob' }] })
   const { secret } = meeting.poll?.assembly ?? {}

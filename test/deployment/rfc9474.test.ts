@@ -1,0 +1,15 @@
+import assert from 'node:assert/strict'
+import { execFile } from 'node:child_process'
+import { test } from 'node:test'
+import { promisify } from 'node:util'
+import { denoBinary } from '../support/server.ts'
+
+// Unit tests are played on Node, and Deno has an RSA of its own.
+
+test('Deno signs the vector of RFC 9474 as the RFC does', async () => {
+  const args = ['test', '--no-check', '--no-lock', '--allow-all', '--filter', 'the vector of RFC 9474']
+  const { stdout } = await promisify(execFile)(denoBinary, [...args, 'src/meeting/ballot/blind.test.ts'], {
+    env: { ...process.env, NO_COLOR: '1' },
+  })
+  assert.match(stdout, /\b1 passed \| 0 failed/)
+})

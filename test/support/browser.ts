@@ -172,3 +172,11 @@ export async function assertAccessible(page: Page, what: string): Promise<void> 
   }
   await page.emulateMedia({ colorScheme: null, reducedMotion: null })
 }
+
+/** Presses a button that asks first, and says yes. */
+export async function insist(page: Page, button: string | RegExp, yes: string): Promise<void> {
+  await page.getByRole('button', { name: button }).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByRole('button', { name: yes, exact: true, disabled: false }).click()
+  await dialog.waitFor({ state: 'detached' })
+}

@@ -63,8 +63,15 @@ const takes = {
   status: () => undefined,
 }
 
-const socket = new WebSocket(address + last)
-socket.onmessage = ({ data }) => {
+let socket
+function connect() {
+  socket = new WebSocket(address + last)
+  socket.onmessage = take
+  socket.onclose = () => setTimeout(connect, 1000)
+}
+connect()
+
+function take({ data }) {
   const frame = JSON.parse(data)
   get('#status').textContent = frame.type === 'error' ? frame.msg : 'Connected'
   if (frame.type !== 'error') takes[frame.type](frame.data)

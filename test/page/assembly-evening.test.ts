@@ -126,7 +126,7 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
   await ask('Shall the accounts of 2025 be approved?')
   await holder.getByText('“Yes” needs more than half of all votes, abstentions included.').waitFor()
   const late = await openSitePage(t, browser, plenum, meeting, 3)
-  await late.getByRole('button', { name: 'Yes' }).waitFor()
+  await chair.getByText('0 of 6 have voted.').waitFor()
   await holder.getByRole('group', { name: 'The same for all' }).getByRole('button', { name: 'Yes' }).click()
   const forOther = holder.getByRole('group', { name: `For ${name(6)}` })
   await forOther.getByRole('radio', { name: 'No' }).check()

@@ -143,10 +143,13 @@ function tellFact(meeting: Meeting, assembly: Assembly, fact: AssemblyFact): Tel
       return tellMandates(meeting, [...fact.holders, ...admins])
     }
     case 'electorsJoined':
-      return tellVotes(
-        meeting,
-        fact.members.flatMap((member) => [member, assembly.mandates.get(member)?.holder ?? member]),
-      )
+      return [
+        ...tellVotes(
+          meeting,
+          fact.members.flatMap((member) => [member, assembly.mandates.get(member)?.holder ?? member]),
+        ),
+        { type: 'sums', soon: true },
+      ]
     case 'paperDrawn':
     case 'papersSigned':
     case 'ballotsCast':

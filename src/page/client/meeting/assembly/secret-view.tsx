@@ -37,7 +37,7 @@ export function SecretView({ state, poll }: SecretProps): JSX.Element {
     <>
       <details class="limits">
         <summary>{secret.what}</summary>
-        <ul>
+        <ul class="explained">
           {secret.limits.map((limit) => (
             <li key={limit}>{limit}</li>
           ))}
@@ -125,7 +125,7 @@ function Papers({ state, poll, votes, ballots }: PapersProps): JSX.Element {
         </fieldset>
       ))}
       {canChoose.length > 0 && (
-        <div class="row">
+        <div class="row to-urn">
           <button
             type="button"
             class="main"
@@ -153,6 +153,9 @@ function Papers({ state, poll, votes, ballots }: PapersProps): JSX.Element {
             ))}
           </ul>
           <p>{secret.forGood}</p>
+          <p>
+            <strong>{secret.keepOpen}</strong>
+          </p>
         </AskDialog>
       )}
     </>

@@ -341,6 +341,7 @@ export const de: AssemblyTexts = {
     ask: 'Das in die Urne werfen?',
     yes: 'In die Urne',
     forGood: 'Danach lässt es sich nicht mehr ändern, wie Papier in einer Urne.',
+    keepOpen: 'Lassen Sie diese Seite offen, bis dort „Er ist in der Urne“ steht.',
     sealed:
       'Gewählt. Der Stimmzettel kommt innerhalb einer halben Minute in die Urne, damit niemand an der Zeit erkennt, von wem er ist. Bitte lassen Sie diese Seite so lange offen: Wenn Sie sie schließen oder neu laden, geht er sofort ab, und die Zeit kann Sie verraten.',
     cast: 'Er ist in der Urne.',

@@ -344,6 +344,7 @@ export const en = {
     ask: 'Put this into the urn?',
     yes: 'Into the urn',
     forGood: 'It cannot be changed afterwards, like paper in an urn.',
+    keepOpen: 'Keep this page open until it says “It is in the urn”.',
     sealed:
       'Chosen. It goes to the urn within half a minute, so that nobody can tell by the time whose it is. Please keep this page open until then: if you close it or load it again, the ballot goes at once, and the time can give you away.',
     cast: 'It is in the urn.',

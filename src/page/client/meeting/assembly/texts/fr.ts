@@ -342,6 +342,7 @@ export const fr: AssemblyTexts = {
     ask: 'Mettre ceci dans l’urne ?',
     yes: 'Dans l’urne',
     forGood: 'Ensuite, rien ne peut plus changer, comme un papier dans une urne.',
+    keepOpen: 'Gardez cette page ouverte jusqu’à ce qu’elle affiche « Il est dans l’urne ».',
     sealed:
       'C’est choisi. Le bulletin arrive dans l’urne en une demi-minute au plus, pour que l’heure ne dise pas de qui il vient. Gardez cette page ouverte d’ici là : si vous la fermez ou la rechargez, il part aussitôt, et l’heure peut vous trahir.',
     cast: 'Il est dans l’urne.',

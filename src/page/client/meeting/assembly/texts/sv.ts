@@ -325,6 +325,7 @@ export const sv: AssemblyTexts = {
     ask: 'Lägga detta i urnan?',
     yes: 'I urnan',
     forGood: 'Sedan kan det inte ändras, som papper i en urna.',
+    keepOpen: 'Håll sidan öppen tills det står ”Den ligger i urnan”.',
     sealed:
       'Valt. Röstsedeln kommer till urnan inom en halv minut, så att tiden inte säger vems den är. Håll sidan öppen till dess: om du stänger den eller läser in den igen skickas röstsedeln genast, och tiden kan avslöja dig.',
     cast: 'Den ligger i urnan.',

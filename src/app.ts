@@ -27,30 +27,33 @@ export type AppDeps = Omit<UpgradeDeps, 'callerOf' | 'upgradeWebSocket'> & {
   proxy: ProxyTrust
   registry: MetricsRegistry
   readiness: Readiness
-  /** Null where it does, else why not. */
+  /** Resolves to null if the database responds, otherwise to the reason. */
   databaseAnswers: () => Promise<string | null>
   report: () => unknown
-  /** Whose name, logo and color pages show, as of now. */
+  /** The current name, logo and color for pages. */
   brand: () => Brand | null
-  /** The file with what `/` lists; null where it lists nothing. */
+  /** The file of links listed at `/`; null if there is none. */
   home: string | null
   /** Whether status and health have a listener of their own. */
   adminApart: boolean
-  /** Refuses there who does not mean it. */
+  /** Guards the admin routes against requests addressed to another host. */
   ownHost: MiddlewareHandler
-  /** Hears of each upgrade that no route gets to see. */
+  /** Reports upgrades that are refused before routing. */
   upgradeRefused: (listener: ListenerName) => WebSocketOptions['refused']
 }
 
 type CallerOf = (c: Context) => Caller
 
-/** What a listener serves, and has its websockets on a server. */
+/** A listener's app, and the function that attaches its websockets to a server. */
 export type AttachedApp = Readonly<{ app: Hono; attach: ReturnType<typeof createWebSockets>['attach'] }>
 
 /** The app of a listener that one door has to itself. */
 export type OwnApp = AttachedApp & Readonly<{ listener: OwnListener; address: ListenAddress }>
 
-/** What the listeners serve: `app` with its websockets, `admin` beside it, and what doors serve at listeners of their own. */
+/**
+ * Builds the listeners' apps: the main `app` with its websockets, `admin`, and those of doors with their own
+ * listener.
+ */
 export function createApps(deps: AppDeps): AttachedApp & { admin: Hono; own: readonly OwnApp[] } {
   const { doors } = deps
   const callerOf: CallerOf = (c) => {
@@ -67,7 +70,7 @@ export function createApps(deps: AppDeps): AttachedApp & { admin: Hono; own: rea
   return { app, attach, admin, own: doors.flatMap((served) => createOwnApp(served, callerOf, deps)) }
 }
 
-/** None, where the door has no listener for itself. */
+/** Returns an empty list if the door has no listener of its own. */
 function createOwnApp(served: ServedDoor, callerOf: CallerOf, deps: AppDeps): OwnApp[] {
   const { door, config } = served
   if (!('listener' in door) || !door.listener) return []
@@ -91,14 +94,17 @@ function openApp(doors: readonly ServedDoor[], listener: ListenerName, { log, up
   return { app, ...webSockets }
 }
 
-/** What is done with every request: an id, a line of the log, and words where nothing or something else is found. */
+/**
+ * Installs the common middleware: request id, brand, access log, path check, and the 404 and 500 handlers.
+ */
 function answerInOrder(app: Hono, callerOf: CallerOf, { log, clock, proxy, brand }: AppDeps): void {
-  // A proxy that gives its requests an id finds them here under the same.
+  // Reuse the proxy's request id, so that the two logs can be correlated.
   app.use(
     requestId({
       headerName: proxy.behindProxy ? 'X-Request-Id' : '',
       limitLength: 64,
-      // 48 random bits. It keeps randomness in store; randomBytes asks for it each time, which costs more than the rest.
+      // 48 random bits. randomUUID caches entropy; randomBytes fetches it on every call, which is much
+      // slower.
       generator: () => randomUUID().slice(0, 13),
     }),
   )
@@ -151,7 +157,7 @@ function routeDoor(
   )
 }
 
-/** Behind the doors, which may have websockets at the same address. */
+/** Must be registered after the doors, which may serve websockets at the same path. */
 function routeHome(app: Hono, { home, log, clock }: AppDeps): void {
   const answer = homePage(home, clock, (error, count) =>
     log({ level: 'warn', event: 'homeUnreadable', count, error }),

@@ -14,12 +14,12 @@ const pingMs = 5000
 
 export type Cluster = Readonly<{ nodes: Nodes; close: () => Promise<void> }>
 
-/** The database of a process, by the ways that are not a door's. */
+/** The process's database access outside the doors' pools. */
 export type ServedDatabase = Readonly<{
   options: DatabaseOptions
-  /** The one connection for the lease, and for whether the database answers. */
+  /** The single connection used for the lease and the health check. */
   control: Sql
-  /** Opens a connection that is closed again. */
+  /** Opens an extra connection, which the caller must close. */
   openOne: () => Sql
 }>
 
@@ -31,13 +31,16 @@ type ClusterDeps = Readonly<{
   self: NodeSelf
 }>
 
-/** What this process says of itself among the nodes, and how it counts. */
+/** The figures that this node reports to the others, and its cluster metrics. */
 export type NodeSelf = Pick<NodesDeps, 'figures' | 'metrics'>
 
-/** This process among the nodes of its database. */
+/** This process's identity in the cluster. */
 export type Membership = Readonly<{ number: number; name: string; id: string; key: Buffer }>
 
-/** Makes this process one of the nodes; connections that are opened from now on have ids of their own everywhere. */
+/**
+ * Registers this process as a node. Connections opened from now on get ids that are unique across the
+ * cluster.
+ */
 export async function joinNodes(sql: Sql, config: Config): Promise<Membership> {
   const { id, secret: key } = await readCluster(sql)
   const name = nameOf(config)
@@ -46,14 +49,14 @@ export async function joinNodes(sql: Sql, config: Config): Promise<Membership> {
   return { number, name, id, key }
 }
 
-/** What people call this node. */
+/** This node's display name. */
 function nameOf({ node, listen }: Config): string {
   if (node !== null) return node
   const place = listen.type === 'unix' ? listen.path : String(listen.port)
   try {
     return `${hostname()}:${place}`
   } catch {
-    // Deno may not be allowed to say it, and nothing depends on it.
+    // Deno may lack permission to read the host name, and nothing depends on it.
     return place
   }
 }
@@ -66,16 +69,16 @@ async function openBus(
   database: DatabaseOptions,
 ): Promise<ClosableBus> {
   if (bus !== null && bus !== 'postgres') {
-    // Its library is for those alone who use it.
+    // Load the NATS library only when it is used.
     const { NatsBus } = await import('./hub/nats-bus.ts')
     return new NatsBus({ ...bus, prefix: `plenum.${cluster}`, pingMs })
   }
-  // What a bus carries need not be there after a crash: no commit waits for the disk.
+  // Bus messages need not survive a crash, so commits do not wait for the disk.
   const parameters = { ...database.parameters, synchronous_commit: 'off' }
   return new NotifyBus({ ...database, parameters }, { timezone })
 }
 
-/** Has this node tell the others of its rooms and hear of theirs, until it is closed. */
+/** Connects this node to the bus, over which nodes exchange room events. */
 export async function openCluster(
   { number, name, id, key }: Membership,
   { config, clock, log, database, self }: ClusterDeps,

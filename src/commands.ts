@@ -49,8 +49,8 @@ export async function runMigrate(config: Config): Promise<Outcome> {
 }
 
 /**
- * `plenum check`: the configuration has been read, the certificate and the brand too; sockets can be made; the database answers, is
- * migrated, grants what is needed, and takes what is to be written.
+ * `plenum check`: verifies that sockets can be created, migrates the database, and checks privileges and
+ * writes. The caller has already read the configuration, certificate and brand.
  */
 export async function runCheck(
   config: Config,
@@ -87,7 +87,7 @@ const fine = ({ database }: Config): string =>
     ? `configuration and database are fine: ${describeDatabase(database)}`
     : 'the configuration is fine, without a database'
 
-/** Returns statements that would make it faster, and what its settings give away. */
+/** Returns statements recommended for performance, and warnings about database settings that expose data. */
 async function checkDatabase(sql: Sql, config: Config): Promise<{ advice: string[]; exposures: string[] }> {
   await checkWritable(sql)
   await migrateDoors(sql)
@@ -98,7 +98,10 @@ async function checkDatabase(sql: Sql, config: Config): Promise<{ advice: string
   return { advice, exposures: await findExposures(sql, config) }
 }
 
-/** Whether Unix sockets can be made where flags want them. What systemd makes may be missing while the service is down. */
+/**
+ * Checks that the configured Unix sockets can be created. Directories that systemd creates may be missing
+ * while the service is down.
+ */
 async function checkPlaces(config: Config): Promise<{ failures: string[]; notes: string[] }> {
   const found: { failures: string[]; notes: string[] } = { failures: [], notes: [] }
   for (const [flag, address] of [...serverListeners(config), ...doorListeners(config)]) {
@@ -114,13 +117,13 @@ async function checkPlaces(config: Config): Promise<{ failures: string[]; notes:
   return found
 }
 
-/** What to compare with the address in members' browsers; a page of another origin may not connect. */
+/** Lists the allowed origins, for the operator to compare with the address in members' browsers. */
 function noteOrigins({ origins, database }: Config, certificate: Certificate | null): string[] {
-  // Doors without a database say themselves whose pages may.
+  // Doors without a database have their own origin settings.
   if (origins.type === 'any' || !database) return []
   const hosts = Array.from(origins.origins, (origin) => /\/\/(.*):\d*$/.exec(origin)?.[1] ?? '')
   const own = certificate && new X509Certificate(certificate.cert)
-  // A page that this server shows itself is at one of these names.
+  // This server's own pages are served under one of the certificate's names.
   if (
     own &&
     !hosts.some((host) => own.checkHost(host.replace('*', 'any')) ?? own.checkIP(host.replace(/[[\]]/g, '')))
@@ -143,7 +146,7 @@ export async function runHealth(config: Config): Promise<Outcome> {
     address.type === 'unix'
       ? { socketPath: address.path }
       : { host: reachable(address.host), port: address.port }
-  // The certificate names no address of this machine, and nothing secret is asked or told.
+  // The certificate is not verified: it names no local address, and nothing secret is exchanged.
   const secured = config.tls !== null && config.adminListen === null
   const options = { ...where, path: '/readyz', timeout: healthTimeoutMs }
   const ask = secured ? getSecurely : get
@@ -172,7 +175,10 @@ export async function runHealth(config: Config): Promise<Outcome> {
   })
 }
 
-/** `place` is where it was asked. The error's own words stay, for they have the address that was taken. */
+/**
+ * Adds a hint to a failed health request to `place`. Keeps the original message, which has the resolved
+ * address.
+ */
 function explainSilence(error: Error & { code?: string }, place: string): string {
   const hints: Readonly<Record<string, string>> = {
     ECONNREFUSED: 'nobody listens',

@@ -13,7 +13,9 @@ import type { Certificate } from './edge/tls.ts'
 type AnyServer = Server | TlsServer
 type Opened = Readonly<{ server: AnyServer; address: string }>
 
-/** What is served where: `app` with its websockets on -listen, beside it what is for the operator, and what doors have. */
+/**
+ * The apps to serve: `app` with its websockets on -listen, the admin and profiling apps, and the doors' own.
+ */
 export type ListenerOptions = AttachedApp & {
   admin: Hono
   profiles: Hono
@@ -24,7 +26,7 @@ export type ListenerOptions = AttachedApp & {
   refusals: Refusals
 }
 
-/** Where each listener is reached, in words. A listener that is not open has no entry. */
+/** Each open listener's address, formatted for display. */
 export type Addresses = Readonly<{ listen: string } & Partial<Record<ListenerName, string>>>
 
 /** The sockets that this process listens on. */
@@ -32,7 +34,7 @@ export class Listeners {
   readonly #config: ServerConfig
   readonly #options: ListenerOptions
   readonly #stops: (() => Promise<void>)[] = []
-  /** Those of -listen and of doors: for everybody. */
+  /** The public servers: those of -listen and of the doors. */
   readonly #servers: AnyServer[] = []
 
   constructor(config: ServerConfig, options: ListenerOptions) {
@@ -40,7 +42,7 @@ export class Listeners {
     this.#options = options
   }
 
-  /** Resolves when it listens everywhere, to where that is. Throws `ListenError`. */
+  /** Opens all listeners and returns their addresses. Throws `ListenError`. */
   async open(): Promise<Addresses> {
     const { listen, adminListen, profileListen } = this.#config
     const { app, attach, admin, profiles, own } = this.#options
@@ -53,7 +55,7 @@ export class Listeners {
     return { listen: describe(members), ...named({ adminlisten, profilelisten, ...ofDoors }) }
   }
 
-  /** So long a connection may take to send a request, from now on. */
+  /** Updates the timeout for receiving request headers. */
   limit({ requestTimeoutMs }: Pick<ServerConfig, 'requestTimeoutMs'>): void {
     for (const server of this.#servers) server.headersTimeout = requestTimeoutMs
   }
@@ -64,12 +66,12 @@ export class Listeners {
       if ('setSecureContext' in server) server.setSecureContext(toTls(certificate))
   }
 
-  /** Nothing new is accepted any more. */
+  /** Stops accepting connections. */
   async close(): Promise<void> {
     for (const stop of this.#stops) await stop()
   }
 
-  /** Sockets that are passed take the place of the flag's address. */
+  /** Sockets passed by systemd override the flag's address. */
   #places(name: keyof PassedSockets, address: ServerConfig['listen'] | null): readonly Place[] {
     const passed = this.#options.passed[name].map((descriptor): Place => ({ type: 'passed', descriptor }))
     return passed.length > 0 || !address ? passed : [address]
@@ -128,7 +130,7 @@ function progressOf(request: IncomingMessage, response: ServerResponse): Progres
 
 const describe = (opened: readonly Opened[]): string => opened.map(({ address }) => address).join(', ')
 
-/** Those that are open. */
+/** Returns the addresses of the open listeners, by name. */
 function named(
   listeners: Readonly<Record<string, readonly Opened[]>>,
 ): Partial<Record<ListenerName, string>> {

@@ -49,7 +49,7 @@ function readFile(path: string | number): string | null {
   }
 }
 
-/** At most so many bytes of a file from its beginning. */
+/** Reads up to `maxBytes` from the start of a file; null on error. */
 function readBytes(path: string, maxBytes: number): Uint8Array | null {
   let descriptor: number | null = null
   try {
@@ -66,7 +66,7 @@ function readBytes(path: string, maxBytes: number): Uint8Array | null {
   }
 }
 
-/** Asked after `readFile` or `readBytes` has given null. */
+/** Explains why `readFile` or `readBytes` returned null. */
 function whyUnreadable(path: string): string {
   try {
     readFileSync(path)
@@ -106,14 +106,20 @@ function runtimeName(): string {
   return deno ? `deno ${deno}` : `node ${node}`
 }
 
-/** What suits where stderr leads: systemd says which of a service's streams are journald's (systemd.exec(5)). */
+/**
+ * Picks the log format for stderr's destination. JOURNAL_STREAM identifies journald's stream
+ * (systemd.exec(5)).
+ */
 function suitingFormat(): LogFormat {
   if (isatty(stderrFd)) return 'plain'
   const { dev, ino } = fstatSync(stderrFd)
   return process.env['JOURNAL_STREAM'] === `${dev}:${ino}` ? 'journal' : 'json'
 }
 
-/** Why it ends, in one line or few: "systemctl status" shows but the last ten. In the journal each is an error. */
+/**
+ * Prints a fatal error, at error priority in the journal. Keep it short: "systemctl status" shows only ten
+ * lines.
+ */
 function complain(text: string): void {
   const lines = `plenum: ${text}`.split('\n')
   const priority = suitingFormat() === 'journal' ? '<3>' : ''
@@ -143,11 +149,12 @@ async function serve(
   let report = (): void => undefined
   const log: Log<LogEntry> = (entry) => {
     write(entry)
-    // What has happened is in the log before it is so.
+    // Deferred, because events are logged before the state changes.
     setImmediate(() => report())
   }
   tell = log
-  // Each await that a socket can reach has an owner; should one have been forgotten, the meeting goes on.
+  // Every promise that a client can trigger should have a handler. If one was missed, log it and keep
+  // serving.
   process.on('unhandledRejection', (error) => {
     log({ level: 'error', event: 'unexpected', where: 'unhandled rejection', error: stackOf(error) })
   })
@@ -181,7 +188,7 @@ function reloader(settings: Settings, running: RunningNode): () => void {
   return createReload(settings, {
     read() {
       const invocation = parse()
-      // The command line is what it was.
+      // This cannot happen: the command line does not change.
       if (invocation.command !== 'serve') throw new Error('the command line has changed')
       return invocation
     },
@@ -192,7 +199,7 @@ function reloader(settings: Settings, running: RunningNode): () => void {
   })
 }
 
-/** Tells the supervisor how things stand, where that has changed. */
+/** Returns a function that sends the status line to the supervisor if it has changed. */
 function standingReporter(supervisor: Supervisor, { standing }: { standing: () => string }): () => void {
   let told = ''
   return () => {
@@ -210,7 +217,7 @@ async function finish(outcome: Promise<Outcome>): Promise<void> {
   process.exitCode = 1
 }
 
-/** What is found out goes to standard output, whatever it is; that nothing could be to the other one. */
+/** Runs a local command. Its result goes to stdout, even if negative; usage errors go to stderr. */
 async function runLocal({ command, input }: LocalInvocation): Promise<void> {
   const { text, status } = await command.run(input, {
     read: (path) => readFile(path === '-' ? stdinFd : path),
@@ -292,7 +299,7 @@ function attempt<T>(read: () => T): T | null {
   try {
     return read()
   } catch (error) {
-    // Deno, which was not allowed to look: without a word another role than the right one might be taken.
+    // Deno denied permission. Ignoring that could silently select the wrong database role.
     if (error instanceof Error && error.name === 'NotCapable') throw error
     return null
   }
@@ -309,7 +316,7 @@ function parse(): Invocation {
   return parseInvocation(process.argv.slice(2), process.env, { ...account(), readFile, whyUnreadable })
 }
 
-/** The files that the settings name, of commands that serve what is in them, or check it. */
+/** Reads the certificate and brand files, for `serve` and `check` only. */
 function prepareFiles(invocation: Invocation): Pick<Prepared, 'certificate' | 'brand'> {
   if (invocation.command !== 'serve' && invocation.command !== 'check')
     return { certificate: null, brand: null }

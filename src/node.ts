@@ -34,7 +34,7 @@ export const maxDatabaseConnections = 10
 const controlConnections = 1
 /** Shorter than the timeout of a readiness probe. */
 const maxAnswerMs = 2000
-/** With what comes after it, well below the 10 s within which the server ends. */
+/** Together with the rest of the shutdown, this stays well below the 10 s limit. */
 const drainMs = 6000
 
 type AdjustableName =
@@ -51,18 +51,18 @@ export type NodeDeps = {
   runtime: string
   passed: PassedSockets
   certificate: Certificate | null
-  /** Whose name, logo and color the pages show. */
+  /** The name, logo and color that pages show. */
   brand: Brand | null
   log: Log<LogEntry>
-  /** How many entries the log could not be told. */
+  /** Number of dropped log entries. */
   logLost: () => number
-  /** Hears of what only the operator can mend. */
+  /** Called on errors that only the operator can fix. */
   onFatal: (error: Error) => void
 }
 
 /**
- * Starts the server. Resolves when it listens; it serves its doors when the database answers and as far as no other process
- * does. With a certificate `config.listen` speaks TLS, the others do not. Throws `ListenError`.
+ * Starts the server and resolves once it listens. Doors are served when the database responds, unless another
+ * process holds their lease. With a certificate, the public listeners use TLS. Throws `ListenError`.
  */
 export async function startNode(config: Config, deps: NodeDeps): Promise<RunningNode> {
   const node = new RunningNode(config, deps)
@@ -80,7 +80,7 @@ export class RunningNode {
   readonly #about: About
   readonly #clock = (): number => performance.now()
   readonly #database: ServedDatabase | null
-  /** Those that are ended with this process. */
+  /** The pools to close at shutdown. */
   readonly #pools: Sql[] = []
   readonly #keepalive: Keepalive
   readonly #connectionLimits: ConnectionLimits
@@ -127,7 +127,7 @@ export class RunningNode {
       database: this.#database,
       self: {
         figures: () => ({ version, connections: this.#connectionLimits.connections }),
-        // Without -bus there are no figures of nodes: an alert would take them for a bus that is lost.
+        // Without -bus, export no cluster metrics: an alert would mistake them for a lost bus.
         metrics:
           config.bus === null
             ? this.#registry.metrics
@@ -144,14 +144,14 @@ export class RunningNode {
     })
   }
 
-  /** Logs, with the entry counted. */
+  /** Logs an entry, and records it for the metrics and the status page. */
   readonly log: Log<LogEntry> = (entry) => {
     this.#registry.count(entry)
     this.#recent.add(entry)
     this.#deps.log(entry)
   }
 
-  /** How things stand, in words. */
+  /** A human-readable status line. */
   readonly standing = (): string => this.#serving.standing()
 
   /** Resolves when it listens. */
@@ -184,12 +184,12 @@ export class RunningNode {
     this.#listeners.certify(certificate)
   }
 
-  /** Pages that are loaded from now on show this. */
+  /** Sets the brand for pages loaded from now on. */
   show(brand: Brand | null): void {
     this.#brand = brand
   }
 
-  /** Commits and sends what is under way, ends all connections and gives everything back. */
+  /** Shuts down gracefully: finishes in-flight work, closes all connections and releases all resources. */
   async stop(): Promise<void> {
     this.#stopping = true
     await this.#serving.forewarn()
@@ -216,18 +216,18 @@ export class RunningNode {
   }
 
   #openDatabase(options: DatabaseOptions): ServedDatabase {
-    // It does not connect before it is used; no pool does.
+    // Like all pools, this one connects lazily.
     const control = openPool(options, { ...this.#poolOptions, max: controlConnections })
     this.#pools.push(control)
     return { options, control, openOne: () => openPool(options, { ...this.#poolOptions, max: 1 }) }
   }
 
-  /** Gives each door that is to be served what it has of this node, its share of the connections among it. */
+  /** Builds each served door's dependencies, including its share of the database connections. */
   #supplyDoors(): ServedDoor[] {
     const config = this.#config
     const served = servedDoors(config)
     const share = sharesOf(served.map(({ door }) => door))
-    // Those that are not served have metrics as well: they say 0.
+    // Disabled doors export their metrics too, as 0.
     const metrics = new Map(
       allDoors.map((door: Door) => [
         door.name,
@@ -293,7 +293,7 @@ export class RunningNode {
     const listeners = [listen, adminListen, profileListen]
     return ownHosts({
       names: () => ownNames(this.#adjusted.adminHosts, this.#adjusted.origins, listeners),
-      // The status page's address may stand anywhere; what a profile costs is not for a link.
+      // Other sites may link to the status page, but a link must not trigger an expensive profile.
       links: listener !== 'profilelisten',
       refused: (reason, request) => this.#refusals.refused(reason, { listener, ...request }),
     })
@@ -311,7 +311,7 @@ export class RunningNode {
     }
   }
 
-  /** Null where it does, or where there is none, else why not. */
+  /** Resolves to null if the database responds or none is configured, otherwise to the reason. */
   async #databaseAnswers(): Promise<string | null> {
     if (!this.#database) return null
     const silence = 'the database does not answer'

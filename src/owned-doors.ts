@@ -7,7 +7,7 @@ import { allOrNone } from './hub/all-or-none.ts'
 import type { Door, DoorHub, Node } from './hub/door.ts'
 import type { Nodes } from './hub/nodes/nodes.ts'
 
-/** A door that is to be served, with its config and with what it has of the node. */
+/** An enabled door, with its config and the node's services. */
 export type ServedDoor = Readonly<{ door: Door; config: unknown; node: Node }>
 
 type Deps = Readonly<{
@@ -21,17 +21,17 @@ type Deps = Readonly<{
   /** The one connection that holds the lease. */
   sql: Sql
   holder: LeaseHolder
-  /** What this process is among the nodes that share these doors' rooms; null where no others have them. */
+  /** This process's cluster identity; null if these doors' rooms are not shared with other nodes. */
   member: Membership | null
 }>
 
-/** Doors with one owner a room, which this process serves while it has the lease on them. */
+/** Doors whose rooms each have a single owner. This process serves them while it holds their lease. */
 export class OwnedDoors {
   readonly #served: readonly ServedDoor[]
   readonly #deps: Deps
   readonly #lease: Lease
   #cluster: Cluster | null = null
-  /** Why they are not served, as the log has it. */
+  /** The last logged reason for not serving them. */
   #told = ''
 
   constructor(served: readonly ServedDoor[], deps: Deps) {
@@ -57,7 +57,7 @@ export class OwnedDoors {
     return this.#cluster?.nodes ?? null
   }
 
-  /** Gives back the lease. Hubs have been drained before. */
+  /** Releases the lease. The hubs must already be drained. */
   async close(): Promise<void> {
     await this.#cluster?.close()
     await this.#lease.close()

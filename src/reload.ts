@@ -23,9 +23,9 @@ export type ReloadDeps = {
 const certificateFlags = new Set(['tlscert', 'tlskey'])
 
 /**
- * What SIGHUP asks for: gives a function that reads the settings, the certificate and the brand again and has the server
- * take what it can take while it runs. The log says what came of it. Settings that cannot be used change nothing; a
- * certificate or a brand that cannot be used leaves the old one in its place.
+ * Returns the SIGHUP handler. It rereads the settings, certificate and brand, applies what can change at run
+ * time, and logs the result. Invalid settings change nothing; an invalid certificate or brand leaves the old
+ * one in place.
  */
 export function createReload(started: Settings, deps: ReloadDeps): () => void {
   const { log, running } = deps
@@ -40,7 +40,7 @@ export function createReload(started: Settings, deps: ReloadDeps): () => void {
     const { config, settings } = deps.read()
     const { taken, later, settings: next } = compareSettings(current, settings)
     running.adjust(config)
-    // A server that speaks TLS and is to be started without it goes on with what it has.
+    // If TLS was removed from the settings, keep the current certificate until restart.
     const certificate = tls && config.tls ? renew(config.tls, deps) : null
     const kept = tls && !certificate
     const rebranded = rebrand(config.brand, deps)
@@ -82,7 +82,7 @@ export function createReload(started: Settings, deps: ReloadDeps): () => void {
   }
 }
 
-/** Null where the old one stays. */
+/** Reloads the certificate. Returns null if the old one is kept. */
 function renew(files: CertificateFiles, { readCertificate, running, log }: ReloadDeps): Certificate | null {
   try {
     const certificate = readCertificate(files)
@@ -95,7 +95,7 @@ function renew(files: CertificateFiles, { readCertificate, running, log }: Reloa
   }
 }
 
-/** False where the old one stays. */
+/** Reloads the brand. Returns false if the old one is kept. */
 function rebrand(path: string | null, { readBrand, running, log }: ReloadDeps): boolean {
   try {
     running.show(path === null ? null : readBrand(path))

@@ -15,7 +15,7 @@ export type ReportDeps = Readonly<{
   recent: RecentEntries
 }>
 
-/** What `/status.json` answers: how the server stands and has stood, and what its doors say of themselves. */
+/** The body of `/status.json`: the server's current and past stats, and each door's report. */
 export function report(deps: ReportDeps): Readonly<Record<string, unknown>> {
   const { about, maxDatabaseConnections, serving, sampler, recent } = deps
   const { logLost: _, serving: _serving, ...figures } = deps.stats()

@@ -24,17 +24,17 @@ export type ServingDeps = Readonly<{
 }>
 
 /**
- * Which doors are served by this process: at once those that need no database, once that is prepared those that every node
- * serves, and those with one owner a room while it has the lease.
+ * Tracks which doors this process serves. Doors without a database open at once, doors that every node serves
+ * open once the database is prepared, and doors with single-owner rooms are open while it holds the lease.
  */
 export class Serving {
   readonly #doors: readonly ServedDoor[]
   readonly #deps: ServingDeps
-  /** By the names of their doors. */
+  /** Keyed by door name. */
   readonly #hubs = new Map<string, DoorHub>()
-  /** By the leases on them, the first door's first; null until the database is prepared. */
+  /** One entry per lease, starting with the first door's; null until the database is prepared. */
   #owned: readonly OwnedDoors[] | null = null
-  /** What this process is among the nodes, where there are several. */
+  /** This process's cluster identity; null without -bus. */
   #member: Membership | null = null
   #waitsFor = 'the database has not answered yet'
   #stopping = false
@@ -64,14 +64,14 @@ export class Serving {
     return this.#stopping ? null : this.hub(name)
   }
 
-  /** Why what has one owner is not served here; null while it is. Without a database: what keeps any door from serving. */
+  /** Why the single-owner doors (without a database: any door) are not served here; null while they are. */
   waiting(): string | null {
     if (this.#stopping) return 'draining'
     if (!this.#deps.database) return this.#waitingAlone()
     return this.#owned ? (this.#owned[0]?.waitsFor ?? null) : this.#waitsFor
   }
 
-  /** Whether the first door is served here: where there are meetings these. */
+  /** Whether the first door is served here. That is the meeting door, if enabled. */
   get isServing(): boolean {
     return this.#hubs.has(this.#first?.door.name ?? '')
   }
@@ -80,7 +80,7 @@ export class Serving {
     return this.#doors.find(hasOwners) ?? this.#doors[0]
   }
 
-  /** How things stand, in words for the operator: of the first door, then of others that have trouble of their own. */
+  /** The status line for the operator: the first door's state, then any problems of other doors. */
   standing(): string {
     const first = this.#first
     const reason = this.waiting()
@@ -96,7 +96,7 @@ export class Serving {
   async prepare(): Promise<void> {
     const { log, database } = this.#deps
     for (const served of this.#doors) await this.#openPlain(served)
-    // Each door's first connection is made while the tables are looked at.
+    // Warm up each door's pool while the tables are checked.
     for (const { door, node } of this.#doors)
       if (database && door.serving !== 'without a database') node.sql`select`.catch(() => undefined)
     while (database && !this.#stopping) {
@@ -120,17 +120,17 @@ export class Serving {
     await Promise.all(Array.from(this.#hubs.values(), async (hub) => await hub.forewarn?.()))
   }
 
-  /** Nobody comes in any more. */
+  /** Stops accepting new clients. */
   stop(): void {
     this.#stopping = true
   }
 
-  /** Does and sends what is under way, then ends all connections. */
+  /** Finishes in-flight work, then closes all connections. */
   async drain(): Promise<void> {
     await Promise.all(Array.from(this.#hubs.values(), (hub) => hub.drain()))
   }
 
-  /** Gives back the lease, and what doors have besides their pools. */
+  /** Releases the leases and the doors' resources, except their pools. */
   async close(): Promise<void> {
     const others = this.#doors.filter((served) => !hasOwners(served))
     await Promise.all([

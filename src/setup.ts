@@ -13,7 +13,7 @@ export async function migrateDoors(sql: Sql): Promise<number> {
   )
 }
 
-/** Throws `SetupError` with what the role lacks on the tables of others that the doors need, and on our own. */
+/** Throws `SetupError` listing the privileges that the role lacks on external tables and on our own. */
 export async function checkDoors(sql: Sql, config: Config): Promise<void> {
   await checkRights(
     sql,
@@ -21,7 +21,7 @@ export async function checkDoors(sql: Sql, config: Config): Promise<void> {
   )
 }
 
-/** Makes what the doors need outside of schema plenum, where that is not there. Says in words what was made. */
+/** Creates missing tables outside schema plenum. Returns descriptions of what was created. */
 export async function makeTables(sql: Sql, config: Config): Promise<string[]> {
   const made: string[] = []
   for (const { door, config: own } of servedDoors(config))
@@ -29,7 +29,7 @@ export async function makeTables(sql: Sql, config: Config): Promise<string[]> {
   return made.filter((words) => words !== '')
 }
 
-/** Throws `SetupError` where one of these is not as it has to be. Returns statements that would make it faster. */
+/** Throws `SetupError` if a door's tables are unsuitable. Returns statements recommended for performance. */
 export async function checkTables(sql: Sql, config: Config): Promise<string[]> {
   const advice: string[] = []
   for (const { door, config: own } of servedDoors(config))
@@ -37,13 +37,13 @@ export async function checkTables(sql: Sql, config: Config): Promise<string[]> {
   return advice
 }
 
-/** What the database's settings give away, in words. */
+/** Returns warnings about database settings that expose data. */
 export async function findExposures(sql: Sql, config: Config): Promise<string[]> {
   const found = servedDoors(config).map(async ({ door }) => await door.schema.exposure?.(sql))
   return (await Promise.all(found)).filter((exposure) => typeof exposure === 'string')
 }
 
-/** Tries to write whatever the doors write, and takes it back. Throws `SetupError`. */
+/** Tries the doors' writes in a transaction that is rolled back. Throws `SetupError`. */
 export async function tryDoors(sql: Sql, config: Config): Promise<void> {
   await tryWrites(
     sql,

@@ -23,7 +23,10 @@ type Given = { staged: Staged; config: Config; settings: Settings }
 /** Environment variables that apply to one process only, or are set afresh for the child. */
 const notInherited = /^(PLENUM_|PG|LISTEN_|NOTIFY_SOCKET$|WATCHDOG_|JOURNAL_STREAM$)/
 
-/** What a command has that starts servers of its own. Throws `SetupError` where the settings name no database. */
+/**
+ * Builds the context for a command that starts its own servers. Throws `SetupError` if no database is
+ * configured.
+ */
 export function openStage(
   { staged, config, settings }: Given,
   { version, runtime, file, args, env }: Program,
@@ -45,7 +48,7 @@ export function openStage(
         env: Object.fromEntries([
           ...inherited,
           ...told,
-          // A password file may know the database of the settings alone.
+          // The password file may have an entry only for the configured database.
           ...(database.password === null ? [] : [['PGPASSWORD', database.password]]),
           ['PLENUM_DBURL', toDatabase(settings.dburl.text ?? '', name)],
         ]) as NodeJS.ProcessEnv,

@@ -4,18 +4,18 @@ import { flagsByName } from './flags.ts'
 
 type OwnFlags = Readonly<Record<string, Pick<Flag<unknown>, 'value' | 'takes'>>>
 
-/** What the command line says behind the command: flags by their names, and the rest. */
+/** The arguments after the command: flags by name, and positional arguments. */
 export type Arguments = {
   texts: ReadonlyMap<string, string>
   positional: readonly string[]
-  /** What is wanted in place of the command. */
+  /** Set if -version or -help overrides the command. */
   asked: 'version' | 'help' | null
 }
 
 /**
- * Takes the command line apart, as Go's flag package does, except that flags may also stand behind positional arguments:
- * one dash or two, the value after a space or =, of flags that are on or off after = only; the last one counts. `own`: flags that
- * the command has besides.
+ * Parses the command line like Go's flag package, except that flags may follow positional arguments. A flag
+ * takes one or two dashes, and its value after a space or = (boolean flags: only =). The last occurrence
+ * wins. `own` holds the command's extra flags.
  *
  * @throws UsageError
  */
@@ -47,7 +47,7 @@ export function splitArguments(args: readonly string[], own: OwnFlags = {}): Arg
 }
 
 function unknownFlag(name: string, known: readonly string[]): string {
-  // Whatever else it is may be a password that went astray.
+  // Do not echo anything else: it may be a misplaced password.
   if (!/^[a-z][\w-]{0,30}$/i.test(name)) return 'an argument that begins with - is not a flag'
   const meant = nearest(name, known)
   return `-${name} is not a flag: ${meant ? `did you mean -${meant}?` : '"plenum help" lists them'}`

@@ -2,7 +2,7 @@ import { readSourceUrl, type SourceUrl } from '../edge/bus-url.ts'
 import type { NatsBusOptions } from '../hub/nats-bus.ts'
 import { contents, flag, type Values, withReason } from './flag.ts'
 
-/** By what nodes tell each other what happens: by their database, or by servers of NATS. */
+/** The transport between nodes: their database, or NATS servers. */
 export type BusConfig = 'postgres' | Omit<NatsBusOptions, 'prefix' | 'pingMs'>
 
 /** The server's flags for several nodes. */
@@ -57,7 +57,7 @@ function parseBus(text: string): 'postgres' | SourceUrl {
   return readSourceUrl(text, { nats: form, tls: form })
 }
 
-/** What is made of them; null where this process serves alone. */
+/** Builds the bus config from the flags; null if this process serves alone. */
 export function toBus(values: Values<typeof busFlags>): BusConfig | null {
   const { bus, 'bus-ca': ca, 'bus-cert': cert, 'bus-key': key, 'bus-creds': credentials } = values
   if (bus === null || bus === 'postgres') return bus

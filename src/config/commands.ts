@@ -2,7 +2,9 @@ import { doors } from '../doors.ts'
 import type { Door, DoorCommand, LocalCommand, StagedCommand } from '../hub/door.ts'
 import { statusCommand } from '../hub/nodes/status-command.ts'
 
-/** What is to be known of a command to document it; `args` stands behind its name, '' for nothing; `flags` are its own. */
+/**
+ * A command's documentation. `args` follows its name in the usage ('' for none); `flags` are its own flags.
+ */
 export type Command = Readonly<{
   name: string
   args: string
@@ -11,18 +13,18 @@ export type Command = Readonly<{
   flags?: StagedCommand['flags']
 }>
 
-/** Those that are done in the database: that of the nodes, and those that doors bring. */
+/** Commands that run against the database: the nodes' status, and the doors' commands. */
 export const doorCommands: readonly DoorCommand[] = [
   statusCommand,
   ...doors.flatMap(({ commands = [] }: Door) => commands),
 ]
 
-/** Those that need nothing but their arguments. */
+/** Commands that need only their arguments. */
 export const localCommands: readonly LocalCommand[] = doors.flatMap(
   ({ localCommands = [] }: Door) => localCommands,
 )
 
-/** Those that start servers of their own. */
+/** Commands that start their own servers. */
 export const stagedCommands: readonly StagedCommand[] = doors.flatMap(
   ({ stagedCommands = [] }: Door) => stagedCommands,
 )

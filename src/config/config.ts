@@ -36,7 +36,7 @@ export function servedDoors(config: Config): readonly Readonly<{ door: Door; con
 
 const needsDatabase = ({ serving }: Door): boolean => serving !== 'without a database'
 
-/** The listeners that doors have for themselves, by their flags. */
+/** The doors' own listeners, each with its flag. */
 export function doorListeners(config: Config): (readonly [flag: string, address: ListenAddress])[] {
   return servedDoors(config).flatMap(({ door, config: own }) => {
     const listener = 'listener' in door ? door.listener : undefined

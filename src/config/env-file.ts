@@ -1,12 +1,12 @@
-/** One assignment of a file of environment variables, and where it stands. */
+/** One assignment in an environment file, with its line number. */
 export type Assignment = Readonly<{ name: string; value: string; line: number }>
 
 /**
- * Reads what systemd takes as an EnvironmentFile: `NAME=value` a line, values bare or in quotes of either kind, comments
- * that begin with `#` or `;`, a backslash before what is to be taken as it stands or before a line's end. Other than
- * systemd it passes over nothing: a line that would have no effect is a mistake.
+ * Parses systemd's EnvironmentFile format: one `NAME=value` per line, bare or quoted values, `#` and `;`
+ * comments, and backslashes for escapes and line continuation. Unlike systemd, it rejects invalid lines
+ * instead of ignoring them.
  *
- * @throws Error that names the line and repeats nothing of it
+ * @throws Error that gives the line number but never the line's content
  */
 export function parseEnvFile(text: string): Assignment[] {
   const assignments: Assignment[] = []
@@ -27,7 +27,7 @@ export function parseEnvFile(text: string): Assignment[] {
   return assignments
 }
 
-/** Whether the last thing is a backslash that is not itself taken as it stands. */
+/** Whether the value ends in an unescaped backslash. */
 function endsWithin(value: string): boolean {
   return (/\\+$/.exec(value)?.[0].length ?? 0) % 2 === 1
 }

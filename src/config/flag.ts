@@ -4,20 +4,23 @@ import { type ListenAddress, maxSocketPathBytes, parseAddress } from '../edge/ad
 /** The command line or the environment cannot be used; the message is one line and repeats nothing that may be secret. */
 export class UsageError extends Error {}
 
-/** A reason that is worth telling beyond what the flag takes, and safe to tell. */
+/** A parse error whose message is useful and safe to show to the operator. */
 export class Reason extends Error {}
 
-/** Variables of the environment from the file that -config names, for those that are not in the environment. */
+/** The variables from the -config file. The real environment takes precedence. */
 export type SettingsFile = Readonly<{ path: string; variables: ReadonlyMap<string, string> }>
 
-/** What a flag's text may have to be read with. */
+/** The context available to a flag's parser. */
 export type FlagContext = Readonly<{ env: Env; host: Host; file: SettingsFile | null }>
 
-/** One flag of the command line. Usage text, manual page, docs/flags.md and environment twin are made from it. */
+/**
+ * A command-line flag. The usage text, manual page, docs/flags.md and environment variable are derived from
+ * it.
+ */
 export type Flag<T> = Readonly<{
-  /** What stands for the value in the usage; null for a flag that is on or off. */
+  /** The value's placeholder in the usage text; null for a boolean flag. */
   value: string | null
-  /** As the operator would write it, '' where it is not set; null where it has to be given. */
+  /** The default as the operator would write it: '' for unset, null if the flag is required. */
   default: string | null
   /** One line for the usage text and the manual page. */
   help: string
@@ -25,24 +28,24 @@ export type Flag<T> = Readonly<{
   meaning: string
   /** Ends the sentence 'the flag takes ...'. */
   takes: string
-  /** Behind which flag it is shown; without it behind the one before it in its table. */
+  /** The flag after which this one is listed. By default, flags are listed in table order. */
   after?: string
   /** Whether a running server takes a new value (SIGHUP). No such value is secret: it is logged. */
   live?: true
-  /** Whether nothing, given for it on the command line, is an error: a variable of a shell that was not set. */
+  /** Whether an empty value on the command line is an error. This catches unset shell variables. */
   filled?: true
-  /** Its value is never repeated. */
+  /** The value is never echoed in messages. */
   secret?: true
-  /** Throws where it cannot use `text`: a `Reason` is told, of any other error it is only told what the flag takes. */
+  /** Throws if `text` is invalid. A `Reason`'s message is shown; for other errors only `takes` is. */
   parse: (text: string, context: FlagContext) => T
 }>
 
 export type Flags = Readonly<Record<string, Flag<unknown>>>
 
-/** What the flags of a table are set to. */
+/** The parsed values of a table's flags. */
 export type Values<F extends Flags> = { readonly [Name in keyof F]: ReturnType<F[Name]['parse']> }
 
-/** Flags by their names in the order in which they are shown, and what is made of their values. */
+/** Flags by name in display order, and the function that builds a config from their values. */
 export type FlagTable<Config> = Readonly<{
   flags: Flags
   /** Throws `UsageError` where the values do not go together. */
@@ -92,7 +95,7 @@ export const oneOf = <const Word extends string>(words: readonly Word[]) => ({
   },
 })
 
-/** Off where it is not given. */
+/** A boolean flag, off by default. */
 export const onOff = {
   value: null,
   default: 'false',
@@ -126,7 +129,7 @@ export const contents = {
   },
 } as const
 
-/** What is called over HTTP; null where nothing is. Its address may hold a secret, a name and a password stand elsewhere. */
+/** A URL that the server calls; null if unset. It may contain a secret, but no user name or password. */
 export const calledUrl = {
   secret: true,
   value: 'URL',
@@ -158,10 +161,13 @@ export const optionalListener = {
   parse: (text: string): ListenAddress | null => (text === '' ? null : listener.parse(text)),
 } as const
 
-/** RFC 7518, section 3.2: a key for HS256 is no shorter than its hash. From one JWT a shorter one can be searched at leisure. */
+/**
+ * RFC 7518, section 3.2: an HS256 key must be at least as long as the hash. A shorter one can be brute-forced
+ * offline from a single JWT.
+ */
 const minKeyBytes = 32
 
-/** A key that JWTs are signed with, as it was written: for `readJwtKey`, with a flag that says whether it is in Base64. */
+/** A JWT signing key as written. `readJwtKey` decodes it, according to a companion Base64 flag. */
 export const jwtKey = {
   secret: true,
   value: 'KEY',
@@ -196,7 +202,7 @@ function parseWhole(text: string, min: number, max: number): number {
   return parseDecimal(text, min, max)
 }
 
-/** For messages that are known to repeat no value. */
+/** Rethrows errors as `Reason`. Use it only for parsers whose messages never contain the value. */
 export function withReason<T>(parse: () => T): T {
   try {
     return parse()
@@ -205,7 +211,7 @@ export function withReason<T>(parse: () => T): T {
   }
 }
 
-/** The environment variable that counts where the flag is not given. */
+/** The environment variable used when the flag is not given. */
 export function envTwin(name: string): string {
   return `PLENUM_${name.toUpperCase().replaceAll('-', '_')}`
 }

@@ -5,7 +5,7 @@ import { lastFlags, serverFlags } from './server-flags.ts'
 /** All flags by their names, in the order in which they are shown. */
 export const flagsByName: ReadonlyMap<string, Flag<unknown>> = collect()
 
-/** What is to be known of each flag to document it, in the order of the usage text. */
+/** Each flag's documentation, in the order of the usage text. */
 export const flags: readonly Readonly<{
   name: string
   env: string

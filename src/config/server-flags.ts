@@ -20,24 +20,24 @@ import {
   withReason,
 } from './flag.ts'
 
-/** What the server is told, whatever doors it has. */
+/** The configuration that is independent of the doors. */
 export type ServerConfig = Readonly<{
   origins: AllowedOrigins
   behindProxy: boolean
   trustedHops: number
-  /** Null: there is none, and only doors are served that need none. */
+  /** If null, only doors that need no database are served. */
   database: DatabaseOptions | null
   listen: ListenAddress
   socketMode: number
-  /** What `listen` speaks TLS with; null is plain HTTP. */
+  /** The certificate files for `listen`; null means plain HTTP. */
   tls: CertificateFiles | null
   adminListen: ListenAddress | null
   profileListen: ListenAddress | null
-  /** Names under which status, health and profiles may be asked for, besides those that are ours anyway. */
+  /** Additional host names accepted for status, health and profile requests. */
   adminHosts: readonly string[]
   pingMs: number
   pollMs: number
-  /** Commands a second and connection; 0 is without limit. */
+  /** Commands per second per connection; 0 means no limit. */
   ratePerSecond: number
   maxConnections: number
   maxPerAddress: number
@@ -45,16 +45,16 @@ export type ServerConfig = Readonly<{
   requestTimeoutMs: number
   /** IANA name; null leaves it to the database's session. */
   timezone: string | null
-  /** How this process and others tell each other what happens in their rooms; null where it has all rooms by itself. */
+  /** The transport between nodes; null if this process serves all rooms alone. */
   bus: BusConfig | null
-  /** The name of this node for people; null is that of its host. */
+  /** This node's display name; null means its host and port. */
   node: string | null
-  /** The file that says whose pages these are; null where nobody's name is shown. */
+  /** The brand file; null if pages are unbranded. */
   brand: string | null
   /** The file with the links that `/` lists; null where it lists none. */
   home: string | null
   logLevel: LogLevel
-  /** `auto`: what suits where the log goes. */
+  /** `auto` picks the format by the log's destination. */
   logFormat: LogFormat | 'auto'
 }>
 
@@ -69,7 +69,7 @@ const logFormats = [
   'journal',
 ] as const satisfies readonly ServerConfig['logFormat'][]
 
-/** The server's own flags, but for those that are shown last. */
+/** The server's own flags, except `lastFlags`. */
 export const serverFlags = {
   origin: flag<AllowedOrigins | null>({
     value: 'ORIGIN',
@@ -237,7 +237,7 @@ export const serverFlags = {
   }),
 } as const
 
-/** Those that are shown behind the doors' flags. */
+/** Flags listed after the doors' flags. */
 export const lastFlags = {
   loglevel: flag({
     ...oneOf(logLevels),
@@ -263,7 +263,7 @@ export const lastFlags = {
   }),
 } as const
 
-/** What the values of the server's own flags come to. `servesPages`: it needs to know of which origin they are. */
+/** Builds the server config from flag values. `servesPages` makes -origin required. */
 export function toServerConfig(
   values: Values<typeof serverFlags & typeof lastFlags>,
   { servesPages }: { servesPages: boolean },
@@ -321,7 +321,7 @@ export const serverListeners = ({
   ['-profilelisten', profileListen],
 ]
 
-/** Throws `UsageError` where two of them cannot listen at the same time. */
+/** Throws `UsageError` if two listen addresses conflict. */
 export function checkListeners(
   listeners: readonly (readonly [flag: string, address: ListenAddress | null])[],
 ): void {
@@ -351,7 +351,7 @@ function parseHosts(text: string): string[] {
 
 function parseTimezone(text: string): string | null {
   if (text === '') return null
-  // PostgreSQL takes offsets for what they are in POSIX, the other way round.
+  // Refuse offsets: PostgreSQL reads them as POSIX does, with the sign reversed.
   if (!/^[a-z]/i.test(text)) throw new Error('not a name')
   return Intl.DateTimeFormat('en', { timeZone: text }) && text
 }

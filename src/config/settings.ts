@@ -9,7 +9,7 @@ import { envTwin, type Flag, type FlagContext, Reason, UsageError } from './flag
 import { flagsByName } from './flags.ts'
 import { lastFlags, type serverFlags } from './server-flags.ts'
 
-/** What a flag is set to, by whichever way, as it was written and as it was understood. May hold a password. */
+/** A flag's raw text and parsed value, from any source. It may hold a password. */
 export type Setting = Readonly<{ text: string | null; value: unknown }>
 
 /** Settings by the names of their flags: there is one for each. */
@@ -39,7 +39,7 @@ export function readSettings(texts: ReadonlyMap<string, string>, env: Env, host:
 }
 
 /**
- * Reads what the flags are set to that one command has: on the command line, else by their defaults.
+ * Reads a command's own flags from the command line, falling back to their defaults.
  *
  * @throws UsageError
  */
@@ -53,7 +53,7 @@ export function readOwnFlags(
   return Object.fromEntries(Object.entries(flags).map((flag) => [flag[0], read(flag)]))
 }
 
-/** The variables by which PostgreSQL is reached, of the environment and the file of -config. */
+/** The PostgreSQL connection variables, from the environment and the -config file. */
 export function databaseEnvironment(texts: ReadonlyMap<string, string>, env: Env, host: Host): Env {
   const merged = withFile(texts.get('config'), env, host).env
   return Object.fromEntries(databaseVariables.map((name) => [name, merged[name]]))
@@ -89,7 +89,7 @@ function unknownVariable(name: string, line: number): string {
   return `line ${line}: ${what} is no variable of Plenum's or PostgreSQL's that may stand there${hint}`
 }
 
-/** The flag, else its environment twin unless that is empty, else the default. */
+/** Uses the flag, else its environment variable unless that is empty, else the default. */
 function readSetting(
   [name, flag]: readonly [string, OwnFlag & Partial<Flag<unknown>>],
   given: string | undefined,
@@ -105,7 +105,7 @@ function readSetting(
     const inFile = context.file?.variables.get(envTwin(name)) === twin ? ` in ${context.file?.path}` : ''
     const where = given === undefined && twin !== undefined ? ` (from ${envTwin(name)}${inFile})` : ''
     const reason = error instanceof Reason ? `: ${error.message}` : ''
-    // What is on the command line is no secret, but for what may have been meant for another flag.
+    // Command-line values are safe to echo, unless they look like a secret meant for another flag.
     const shown = given !== undefined && given !== '' && !flag.secret && !/@|pass/i.test(given)
     const was = shown ? `; ${printable(given.slice(0, maxShown))} was given` : ''
     throw new UsageError(`-${name}${where} takes ${flag.takes}${reason}${was}`, { cause: error })
@@ -113,8 +113,8 @@ function readSetting(
 }
 
 /**
- * What has changed between two readings of the settings: `taken` has what a running server takes, with its new value,
- * `later` what it takes at its next start. `settings` is what the server runs with once the former are taken.
+ * Compares the running settings with newly read ones. `taken` has the changes that apply at run time, with
+ * their values; `later` names those that need a restart. `settings` is the result of applying `taken`.
  */
 export function compareSettings(
   running: Settings,
@@ -123,7 +123,7 @@ export function compareSettings(
   const changed = Array.from(flagsByName.keys()).filter(
     (name) => !isDeepStrictEqual(running[name]?.value, read[name]?.value),
   )
-  // A server that speaks TLS may be given other files; whether it does is settled when it starts.
+  // The certificate files can change at run time, but turning TLS on or off needs a restart.
   const takes = (name: string): boolean =>
     (flagsByName.get(name)?.live ?? false) &&
     (!['tlscert', 'tlskey'].includes(name) ||

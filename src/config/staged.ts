@@ -8,16 +8,19 @@ import { flagsByName } from './flags.ts'
 import { serverFlags } from './server-flags.ts'
 import { databaseEnvironment, readOwnFlags, type Settings } from './settings.ts'
 
-/** A command that starts servers of its own, with what it was told. */
+/** A command that starts its own servers, with its parsed input. */
 export type Staged = Readonly<{
   command: StagedCommand
   input: unknown
-  /** What such a server is told: but for where it listens, which database it has, and what would be in the way of the one that serves. */
+  /**
+   * Arguments for those servers, without listeners, database, or anything that would conflict with
+   * production.
+   */
   args: readonly string[]
   env: Env
 }>
 
-/** Flags that belong to the one server that people use. */
+/** Flags that apply only to the production server. */
 const notStaged = new Set([
   ...Object.keys(busFlags),
   ...['dburl', 'listen', 'socketmode', 'tlscert', 'tlskey', 'adminlisten', 'profilelisten', 'node', 'home'],
@@ -27,7 +30,7 @@ export const findStaged = (name: string): StagedCommand | undefined =>
   stagedCommands.find((command) => command.name === name)
 
 /**
- * Reads what a staged command is told besides the settings.
+ * Reads a staged command's own flags, and builds the arguments for its servers.
  *
  * @throws UsageError
  */

@@ -18,12 +18,12 @@ const advice: Readonly<Record<string, string>> = {
 }
 
 /**
- * An error of a database that let us not in, in words for an operator: which database was meant, and what to do, in one
- * line without the password. Any other error as it is.
+ * Turns a refused connection into a one-line message that names the database (without password) and gives
+ * advice. Other errors are returned unchanged.
  */
 export function withAdvice(error: unknown, options: DatabaseOptions): unknown {
   const told = describeError(error)
-  // What the way to it has to say is advice already.
+  // Network errors that end in a question already contain advice.
   const text = told.endsWith('?') ? undefined : advice[codeOf(error) ?? '']
   return text === undefined
     ? error

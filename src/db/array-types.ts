@@ -1,4 +1,4 @@
-/** Numbers of types, each with that of its arrays (pg_type.dat of PostgreSQL): those of which statements may have arrays. */
+/** Type OIDs and their array OIDs (PostgreSQL's pg_type.dat), for the array types that statements may use. */
 export const arrayTypes: readonly (readonly [type: number, array: number])[] = [
   [16, 1000], // boolean
   [17, 1001], // bytea

@@ -17,7 +17,7 @@ export class Claims {
     this.#node = node
   }
 
-  /** Takes the room, unless a node has it that lives; with `forced` from that one too. Says who has it now. */
+  /** Claims the room unless a live node owns it; `forced` takes it regardless. Returns the current claim. */
   async claim(room: string, forced: boolean): Promise<Claim> {
     const sql = this.#sql
     const [claim] = await sql<Claim[]>`
@@ -26,13 +26,16 @@ export class Claims {
     return claim
   }
 
-  /** Anybody may take the room, if it still is this node's. Terms are counted on: what this node has said last may be heard late. */
+  /**
+   * Releases the room if this node still owns it. The term is kept, because this node's last messages may
+   * arrive late.
+   */
   async release(room: string, term: number): Promise<void> {
     await this.#sql`
       update plenum.room set node = ${nobody} where name = ${room} and node = ${this.#node} and term = ${term}`
   }
 
-  /** Those of `nodes` that are no more. */
+  /** Returns those of `nodes` that are dead. */
   async gone(nodes: readonly number[]): Promise<number[]> {
     const sql = this.#sql
     const rows = await sql<{ node: number }[]>`
@@ -49,8 +52,8 @@ export class Claims {
 }
 
 /**
- * What sets apart, on a bus that others use too, what nodes of this database tell each other, and their key (32 bytes). A copy of the
- * database, made to try something, has others; a standby that takes its place has the same.
+ * Returns the cluster's id, which namespaces its messages on a shared bus, and its 32-byte key. A copy of the
+ * database gets different values; a promoted standby keeps them.
  */
 export async function readCluster(sql: Sql): Promise<{ id: string; secret: Buffer }> {
   const [cluster] = await sql<{ id: string; secret: Buffer }[]>`
@@ -61,7 +64,7 @@ export async function readCluster(sql: Sql): Promise<{ id: string; secret: Buffe
   return cluster
 }
 
-/** Gives this process its number among the nodes; `name` is for people. Forgets those that are long gone. */
+/** Assigns this process a node number; `name` is for display. Also deletes old rows of dead nodes. */
 export async function registerNode(sql: Sql, name: string): Promise<number> {
   await sql`
     delete from plenum.node where started_at < now() - interval '1 day' and not plenum.node_lives(number)`

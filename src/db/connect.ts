@@ -8,7 +8,7 @@ import type { Tls } from './tls.ts'
 /** Length and code of the message with which PostgreSQL's protocol asks for TLS. */
 const sslRequest = Buffer.from([0, 0, 0, 8, 4, 210, 22, 47])
 
-/** An error of the way to the server; its code has the same place as those of Node and of SQL. */
+/** A connection error. It has a `code`, like Node's and SQL errors. */
 export class ConnectError extends Error {
   readonly code: string
   constructor(code: string, message: string, options?: ErrorOptions) {
@@ -18,11 +18,11 @@ export class ConnectError extends Error {
 }
 
 /**
- * Opens the way to one server, up to where PostgreSQL's startup message goes, TLS included. postgres.js could do it
- * too, but waits for ever where all of several hosts are down, and compares certificates with "localhost" where the
- * host is an address.
+ * Connects to one server and negotiates TLS, stopping before PostgreSQL's startup message. postgres.js could
+ * do this, but it hangs if all of several hosts are down, and checks certificates against "localhost" if the
+ * host is an IP address.
  *
- * @param timeoutSeconds for all of it; 0 is without end
+ * @param timeoutSeconds overall timeout; 0 means none
  */
 export async function connectTo(place: DatabaseHost, mode: Tls, timeoutSeconds: number): Promise<Socket> {
   const encryption: Tls = isSocket(place) ? { type: 'disable' } : mode
@@ -49,7 +49,7 @@ export async function connectTo(place: DatabaseHost, mode: Tls, timeoutSeconds: 
   }
 }
 
-/** Destroys the socket of the moment when the time is over. */
+/** Destroys the current socket on timeout. */
 class Deadline {
   readonly #timer: NodeJS.Timeout | null = null
   readonly #error: ConnectError
@@ -144,7 +144,7 @@ async function offersTls(socket: Socket, place: DatabaseHost): Promise<boolean> 
   })
   const text = Buffer.isBuffer(answer) ? answer.toString('latin1') : ''
   if (text === 'S' || text === 'N') return text === 'S'
-  // More than the one byte would be somebody in between who wants it to be taken for what comes after TLS.
+  // Extra bytes could be plaintext that a man in the middle injects ahead of the TLS handshake.
   socket.destroy()
   throw new ConnectError('08P01', `${describePlace(place)} answered the question for TLS with something else`)
 }
@@ -162,7 +162,7 @@ async function encrypt(
     ...(verifies && mode.ca !== null ? { ca: mode.ca } : {}),
     ...mode.client,
     rejectUnauthorized: verifies,
-    // Without a name (an address is none to TLS) Node would compare with "localhost".
+    // Without a server name (an IP address cannot be one), Node would check against "localhost".
     checkServerIdentity: (_name, certificate) =>
       mode.type === 'verify-full' ? tls.checkServerIdentity(place.host, certificate) : undefined,
   })

@@ -14,9 +14,9 @@ export type DatabaseOptions = Readonly<{
   database: string
   user: string
   password: string | null
-  /** Means the hosts on TCP: a Unix socket never uses TLS. */
+  /** Applies to TCP hosts only: a Unix socket never uses TLS. */
   tls: Tls
-  /** For each host. 0 is without end. */
+  /** Per host; 0 means no timeout. */
   connectTimeoutSeconds: number
   applicationName: string
   targetSessionAttrs: SessionAttrs | null
@@ -24,7 +24,7 @@ export type DatabaseOptions = Readonly<{
   parameters: Readonly<Record<string, string>>
 }>
 
-/** Where no host is given. */
+/** Used when no host is given. */
 const defaultSocketFolder = '/var/run/postgresql'
 const defaultPort = '5432'
 const defaultConnectTimeoutSeconds = 10
@@ -49,10 +49,10 @@ const environment: readonly (readonly [variable: string, keyword: string])[] = [
   ['PGOPTIONS', 'options'],
 ]
 
-/** The variables of libpq that say where and how to connect, as far as the connection string does not. */
+/** libpq's connection variables. The connection string overrides them. */
 export const databaseVariables: readonly string[] = environment.map(([variable]) => variable)
 
-/** To go on without these would connect elsewhere, or less safely, than the operator believes. */
+/** Ignoring these would connect elsewhere, or less safely, than the operator expects. */
 export const unsupportedVariables: readonly string[] = [
   'PGHOSTADDR',
   'PGSERVICE',

@@ -5,23 +5,23 @@ import type { DatabaseOptions } from './conninfo.ts'
 import { codeOf, openPool, type PoolOptions, statementTimeoutMs } from './pool.ts'
 
 /**
- * How long a transaction of a door may wait for one lock with a connection in its hand. Locks of our own are held for a
- * commit; a longer wait is for somebody else's.
+ * How long a door's transaction may hold a connection while waiting for one lock. Our own locks last for one
+ * commit, so a longer wait means that another program holds it.
  */
 const lockTimeoutMs = 250
 
-/** SQLSTATE of a transaction that was undone, all of it, because a lock was not to be had within `lock_timeout`. */
+/** SQLSTATE of a transaction that was rolled back because `lock_timeout` expired. */
 const lockedState = '55P03'
 /**
- * SQLSTATE of a transaction that was undone because a table has been altered since one of its statements was prepared, and of the
- * statements behind that one. The driver has forgotten the plan then, and outside of a transaction asks again by itself.
+ * SQLSTATEs of a prepared statement whose table has since been altered, and of later statements in its
+ * transaction. The driver then drops the cached plan, but retries by itself only outside a transaction.
  */
 const outdatedPlanStates = ['0A000', '25P02']
 const pauseMs = { first: 50, max: 500 }
 
 /**
- * Does a transaction, and does it again for as long as somebody else holds what it needs. Gives what it gives, or throws
- * what it throws, in the end also that the lock was not to be had.
+ * Runs a transaction, retrying on lock timeouts. Passes on its result or error, including the lock timeout
+ * once the retry time is used up.
  */
 export type Retry = <T>(transaction: () => Promise<T>) => Promise<T>
 
@@ -34,13 +34,16 @@ export class Contention {
   readonly #patienceMs: number
   readonly #clock: () => number
 
-  /** `patienceMs`: after so long it is given up. */
+  /** `patienceMs` is how long to keep retrying. */
   constructor(patienceMs: number, clock: () => number) {
     this.#patienceMs = patienceMs
     this.#clock = clock
   }
 
-  /** For those who do one transaction after the other, as a room does, or who would meet the same locks. */
+  /**
+   * Creates a `Retry` for one sequence of transactions, such as a room's, or for callers that need the same
+   * locks.
+   */
   retrier(): Retry {
     let blocked = false
     return async <T>(transaction: () => Promise<T>): Promise<T> => {
@@ -67,7 +70,7 @@ export class Contention {
   }
 }
 
-/** A door's own connections: what keeps them busy is of no concern to the other doors (a bulkhead). */
+/** A door's own connection pool, which isolates it from load on other doors (a bulkhead). */
 export type Bulkhead = Readonly<{ sql: Sql; retrier: () => Retry }>
 
 /** `pool.max` connections for one door. A statement and the wait for a lock have the same limit. */

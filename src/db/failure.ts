@@ -24,14 +24,14 @@ const unavailableCodes = new Set([
   'ERR_STREAM_WRITE_AFTER_END',
   'CONNECT_TIMEOUT',
 ])
-// SQLSTATE: lost connections, lacking resources, shutdown, cancelled or waited too long, a system that fails, read-only,
-// and what has to be done again. 25P02 and 26000: a statement that was prepared before its table was changed, in a
-// transaction; the driver prepares it anew.
+// Transient SQLSTATEs: lost connection, insufficient resources, shutdown, cancellation or timeout, system
+// error, read-only server, and rollbacks to retry. 25P02 and 26000 occur when a transaction uses a statement
+// prepared before its table changed; the driver prepares it again.
 const unavailableStates = /^(?:08...|40...|53...|57...|58...|25006|25P0[234]|26000|55006|55P03)$/
 
 /**
- * Says whether an error means that the database cannot be had now, so that the same may succeed later; nothing of
- * the statement or transaction is known to have been done.
+ * Whether the error means that the database is temporarily unavailable, so a retry may succeed. No part of
+ * the statement or transaction is known to have taken effect.
  */
 export function isUnavailable(error: unknown): boolean {
   const code = codeOf(error)
@@ -42,10 +42,9 @@ export function isUnavailable(error: unknown): boolean {
 }
 
 /**
- * Says whether PostgreSQL refuses what it was asked for, and would refuse it again: for its content (a character that the
- * database's encoding lacks, a constraint or trigger), or for what has become of the table or of the role's rights.
- * Nothing was done, and what was known of the database before holds. What ends a whole connection, as a wrong password
- * does, is no refusal of what was to be done by it.
+ * Whether PostgreSQL rejected the statement and would do so again, because of its data (encoding, constraint,
+ * trigger) or a changed table or privilege. Nothing was written, so cached state is still valid. Errors that
+ * end the connection, such as a wrong password, do not count.
  */
 export function isRefused(error: unknown): boolean {
   if (error instanceof UnreadableNumber) return true
@@ -57,7 +56,7 @@ export function isRefused(error: unknown): boolean {
   )
 }
 
-/** What is read of a refusal, by what it is for. */
+/** The messages that clients see for a refused statement, by cause. */
 export const refusalTexts = {
   character: 'The database lacks one of these characters: please leave it out',
   length: 'The database refuses this as too long: please make it shorter',
@@ -81,13 +80,13 @@ export function explainRefusal(error: unknown, other: string = refusalTexts.othe
 }
 
 /**
- * Whether a refusal is for what has become of a table or of the role's rights (SQLSTATE class 42), which concerns everybody and
- * the operator; not for what one has sent.
+ * Whether a refusal is due to the schema or privileges (SQLSTATE class 42), and so affects everybody, rather
+ * than to one client's input.
  */
 export const isSchemaFault = (error: unknown): boolean =>
   isRefused(error) && codeOf(error)?.startsWith('42') === true
 
-/** What of a refusal helps an operator besides its code and message; '' where the database does not say it. */
+/** The table and constraint of a refusal, for the log; '' if the database does not name them. */
 export function whereRefused(error: unknown): { table: string; constraint: string } {
   const { table_name: table = '', constraint_name: constraint = '' } =
     error instanceof postgres.PostgresError ? error : {}

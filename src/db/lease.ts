@@ -4,9 +4,9 @@ import { describeError } from './pool.ts'
 import { lockSpace, locks, nodeLockSpace, wireLockSpace } from './schema.ts'
 
 /**
- * What a process is to the meetings: `waiting` for the lock (a warm standby, or no database), or the one that serves
- * them, with the epoch that its writes must name. `unsure`: it served them and has lost the connection that held the
- * lock; nobody else is known to have it, and the fence refuses its writes if somebody has.
+ * The state of the lease. `waiting`: this process lacks the lock (a warm standby, or no database). `held`: it
+ * serves, and its writes must carry the epoch. `unsure`: it lost the connection that held the lock; no other
+ * holder is known, and the fence refuses its writes if there is one.
  */
 type Holding =
   | { type: 'waiting'; reason: string }
@@ -17,19 +17,20 @@ const retryMs = 500
 
 export type LeaseEvents = {
   /**
-   * This process serves the meetings once this resolves; its writes are to name `epoch`. Where it rejects, nothing may be
-   * left of what it began: the lock is given back, and it is called again with another epoch when that is had again.
+   * Called when the lease is acquired; writes must carry `epoch`. If it rejects, it must leave nothing
+   * running: the lock is released, and it is called again on the next acquisition.
    */
   gained: (epoch: string) => Promise<void>
-  /** It does no longer: another one does, or may. */
+  /** Called when the lease is lost: another process may be serving. */
   lost: () => void
-  /** It cannot, for `reason`. Called at every try. */
+  /** Called on every failed attempt to acquire the lease. */
   waits: (reason: string) => void
 }
 
 /**
- * `alone`: no other process serves anything that this one does. `node`: it has this number among the nodes, which hold the lease
- * together, if they speak with each other in the same version (`wire`). `one node`: of these it alone serves `what`, for people, of which nodes do not share the rooms.
+ * `alone`: this process holds the lease exclusively. `node`: it shares the lease with nodes of the same
+ * protocol version (`wire`). `one node`: it is the only node serving the unshared doors, whose display name
+ * is `what`.
  */
 export type LeaseHolder =
   | Readonly<{ type: 'alone' }>
@@ -37,16 +38,16 @@ export type LeaseHolder =
   | Readonly<{ type: 'one node'; what: string }>
 
 /**
- * Holds the session-level advisory lock that makes one process at a time the one that serves the meetings, on a
- * connection of its own (`sql` with `max: 1`). Nodes hold it together, and each a lock on its number besides, which says that it
- * lives.
+ * Holds the session-level advisory lock that lets one process at a time serve the meetings, on a dedicated
+ * connection (`sql` with `max: 1`). Cluster nodes hold it in shared mode, and each also locks its own number
+ * to show that it is alive.
  */
 export class Lease {
   readonly #sql: Sql
   readonly #on: LeaseEvents
   readonly #holder: LeaseHolder
   readonly #lock: number
-  /** What it serves, for people. */
+  /** What the lease covers, for messages. */
   readonly #what: string
   #holding: Holding = { type: 'waiting', reason: 'the database has not answered yet' }
   #timer: NodeJS.Timeout | null = null
@@ -68,8 +69,8 @@ export class Lease {
   }
 
   /**
-   * To be called when the fence refused a write that named `epoch`: another process has taken over. What is left of an
-   * older epoch says nothing of the one that is held now.
+   * Call this when the fence refused a write with `epoch`: another process has taken over. Late failures from
+   * an older epoch are ignored.
    */
   fenced(epoch: string): void {
     const holding = this.#holding
@@ -153,14 +154,14 @@ export class Lease {
   }
 
   /**
-   * Whether all other nodes speak in this one's version: else they would take each other for silent. From then on none begins that
-   * does not.
+   * Whether all other nodes use this protocol version; otherwise they would consider each other unresponsive.
+   * If so, takes a lock that keeps other versions from starting.
    */
   async #isUnderstood(): Promise<boolean> {
     const holder = this.#holder
     if (holder.type !== 'node') return true
     return await this.#sql.begin(async (tx) => {
-      // One after the other.
+      // Serialize this check across nodes.
       await tx`select pg_advisory_xact_lock(${lockSpace}, ${locks.meetingsFence})`
       const held = await tx`
         select pg_advisory_lock_shared(${wireLockSpace}, ${holder.wire}) where not exists (
@@ -170,7 +171,10 @@ export class Lease {
     })
   }
 
-  /** Nodes have one epoch together until somebody serves alone; the one that serves what they do not share has its own. */
+  /**
+   * Nodes share one epoch until a process serves alone. The node serving the unshared doors has a separate
+   * epoch.
+   */
   async #beginEpoch(tx: TransactionSql): Promise<string> {
     const { type } = this.#holder
     await tx`select pg_advisory_xact_lock(${lockSpace}, ${locks.meetingsFence})`
@@ -198,8 +202,8 @@ export class Lease {
   }
 
   /**
-   * Another process may be able to serve what this one could not begin to. The session has the lock as many times as it has asked for it; where it cannot
-   * be asked, it is gone, and its locks with it.
+   * Releases the locks after a failed start, so that another process can try. Advisory locks stack, hence
+   * unlock_all. If that fails, the session is gone and its locks with it.
    */
   async #giveBack(error: unknown): Promise<never> {
     if (this.#holding.type === 'waiting')

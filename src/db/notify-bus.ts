@@ -6,24 +6,24 @@ import type { DatabaseOptions } from './conninfo.ts'
 import { describeError, openPool, type PoolOptions } from './pool.ts'
 import { quoteName } from './schema.ts'
 
-/** So many messages share a commit: each commit wakes up all who listen. */
+/** Maximum messages per commit. They are batched because each commit wakes every listener. */
 const maxTogether = 100
 const retryMs = 1000
-/** A connection that only hears would never notice that the other end is gone. */
+/** Probe interval: a connection that only receives would never notice that its peer is gone. */
 const probeMs = 5000
 
 /**
- * A bus by LISTEN and NOTIFY, on a connection of its own, which is made again whenever it is lost. A topic is a channel,
- * and a message its number, with the body behind it. Not by the library's `listen`, which gives up for good where LISTEN is
- * refused on a connection that stays, as by a standby that is about to be promoted.
+ * A bus over LISTEN and NOTIFY, on a dedicated connection that reconnects when lost. A topic is a channel; a
+ * payload is the sequence number followed by the body. It avoids the library's `listen`, which gives up
+ * permanently if LISTEN is refused on a live connection, as on a standby about to be promoted.
  */
 export class NotifyBus implements Bus {
-  /** PostgreSQL takes less than 8000 bytes: so there is room for the number. */
+  /** PostgreSQL's payloads must be under 8000 bytes; this leaves room for the sequence number. */
   readonly maxBodyBytes = 7900
   readonly #sql: Sql
   readonly #messages: Batcher<readonly [topic: string, payload: string], void>
   readonly #subscriptions = new Subscriptions()
-  /** Channels of the connection as it is now; null while there is none. */
+  /** The channels that the current connection listens to; null while disconnected. */
   #channels: Set<string> | null = null
   #timer: NodeJS.Timeout | null = null
   #isLooking = false
@@ -51,7 +51,7 @@ export class NotifyBus implements Bus {
     await this.#messages.ask([topic, payloadOf(message)])
   }
 
-  /** Those who listen get them in this order. */
+  /** Listeners receive the messages in this order. */
   async #notify(messages: readonly (readonly [topic: string, payload: string])[]): Promise<void[]> {
     const [topics, payloads] = [messages.map(([topic]) => topic), messages.map(([, payload]) => payload)]
     await this.#sql`
@@ -68,7 +68,7 @@ export class NotifyBus implements Bus {
     }
   }
 
-  /** Ends the connection; nobody hears of anything any more. */
+  /** Closes the connection and drops all subscriptions. */
   async close(): Promise<void> {
     this.#closed = true
     if (this.#timer) clearTimeout(this.#timer)
@@ -82,11 +82,13 @@ export class NotifyBus implements Bus {
     if (!this.#isLooking) void this.#look()
   }
 
-  /** Listens to what is subscribed to, and to nothing else; where it does already, this shows that somebody is there. */
+  /**
+   * Syncs the LISTEN channels with the subscriptions. If nothing changed, this serves as a liveness probe.
+   */
   async #look(): Promise<void> {
     this.#isLooking = true
     if (this.#timer) clearTimeout(this.#timer)
-    // Those who subscribe or leave together are one statement.
+    // Batch the subscription changes of this tick into one query.
     await Promise.resolve()
     do {
       this.#isChanged = false
@@ -109,7 +111,7 @@ export class NotifyBus implements Bus {
       do {
         ended = this.#ended
         if (statements.length > 0) await this.#sql.unsafe(statements.join(';'))
-        // Where it ended meanwhile, the next one does not listen.
+        // Repeat if the connection ended meanwhile: its replacement is not listening.
       } while (ended !== this.#ended)
       this.#channels = wanted
       for (const channel of wanted) this.#subscriptions.back(channel)
@@ -133,7 +135,7 @@ export class NotifyBus implements Bus {
 
 const payloadOf = ({ seq, body }: BusMessage): string => (body === '' ? String(seq) : `${seq} ${body}`)
 
-/** What other programs notify of may have no number. */
+/** Notifications from other programs may have no sequence number. */
 function parsePayload(payload: string): HeardMessage {
   const [, digits, body = ''] = /^(\d{1,16})(?: (.*))?$/s.exec(payload) ?? []
   const seq = Number(digits)

@@ -10,8 +10,8 @@ type Deps = {
 }
 
 /**
- * Whether the database answers a door that asks it again and again what is new. The one place that says that it is lost, and
- * that it is back: each once, however many questions fail meanwhile.
+ * Tracks database availability for a door that polls. It logs the loss and the recovery once each, however
+ * many queries fail in between.
  */
 export class Outage {
   readonly #deps: Deps
@@ -21,7 +21,7 @@ export class Outage {
     this.#deps = { door, log, metrics }
   }
 
-  /** How many questions in a row have failed. */
+  /** Number of consecutive failed queries. */
   get failures(): number {
     return this.#failures
   }
@@ -33,7 +33,7 @@ export class Outage {
     this.#failures = 0
   }
 
-  /** A question has failed by `error`. */
+  /** Records a failed query. */
   failed(error: unknown): void {
     const { door, log, metrics } = this.#deps
     this.#failures++

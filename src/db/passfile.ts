@@ -18,7 +18,7 @@ type Account = {
 export function findPassword({ settings, hosts, database, user }: Account, host: Host): string | null {
   const given = settings.get('passfile')
   const text = host.readFile(given ?? `${host.home}/.pgpass`)
-  // Silence would end in "password authentication failed", which sends people to look elsewhere.
+  // Ignoring this would lead to a misleading "password authentication failed".
   if (text === null && given !== undefined) throw new Error(`passfile: ${cannotRead(given, host)}`)
   if (text === null) return null
   const lines = text.split(/\r?\n/).filter((line) => line !== '' && !line.startsWith('#'))

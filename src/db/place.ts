@@ -2,8 +2,8 @@
 export type Env = Readonly<Record<string, string | undefined>>
 
 /**
- * What the operating system knows. `readFile` gives null for a file that cannot be read; `whyUnreadable` says then why, as
- * the end of a sentence, and what to do.
+ * Access to the operating system. `readFile` returns null for an unreadable file; `whyUnreadable` then gives
+ * the reason and advice, as the end of a sentence.
  */
 export type Host = Readonly<{
   osUser: string
@@ -12,7 +12,7 @@ export type Host = Readonly<{
   whyUnreadable?: (path: string) => string
 }>
 
-/** For people: that a file cannot be read, and why. */
+/** The error message for an unreadable file. */
 export function cannotRead(path: string, host: Pick<Host, 'whyUnreadable'>): string {
   const reason = host.whyUnreadable?.(path)
   return `${path} cannot be read${reason ? `: ${reason}` : ''}`
@@ -32,7 +32,7 @@ export function socketPath({ host, port }: DatabaseHost): string {
   return `${host.replace(/\/+$/, '')}/.s.PGSQL.${port}`
 }
 
-/** For people: a socket's path, or host and port. */
+/** Formats a socket path, or host and port, for messages. */
 export function describePlace(place: DatabaseHost): string {
   if (isSocket(place)) return socketPath(place)
   return place.host.includes(':') ? `[${place.host}]:${place.port}` : `${place.host}:${place.port}`

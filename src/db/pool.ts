@@ -6,29 +6,32 @@ import { ConnectError, connectTo } from './connect.ts'
 import type { DatabaseHost, DatabaseOptions, SessionAttrs } from './conninfo.ts'
 
 export type PoolOptions = Readonly<{
-  /** Connections at most. */
+  /** Maximum number of connections. */
   max: number
   /** Time zone of every session; null leaves it to the connection string and the server. */
   timezone: string | null
-  /** For each statement and for a transaction that does nothing. 0 is without end. */
+  /** Timeout for each statement and for idle transactions; 0 means none. */
   statementTimeoutMs?: number
-  /** For each lock, in a commit too, which the limit for a statement leaves out. 0, as without it, is without end. */
+  /**
+   * Timeout for each lock wait. Unlike the statement timeout, it also covers commits. The default, 0, means
+   * none.
+   */
   lockTimeoutMs?: number
-  /** Hears of each connection that is made (1) or lost (-1). */
+  /** Called when a connection opens (1) or closes (-1). */
   onConnection?: (change: 1 | -1) => void
-  /** Hears what is notified to the channels that its connections listen to. */
+  /** Called for each NOTIFY that the pool's connections receive. */
   onNotify?: (channel: string, payload: string) => void
 }>
 
 const defaultStatementTimeoutMs = 10_000
-/** How long, against its own limit for a statement, the server may keep silent before it counts as lost. */
+/** The server counts as lost after this multiple of the statement timeout without a response. */
 const silenceFactor = 1.5
 const maxRetrySeconds = 1
 const keepAliveSeconds = 60
 
 /**
- * Opens a pool. It connects when it is first used, and again by itself, at most a second after a loss. What the
- * environment says is not looked at: `options` has it already.
+ * Opens a pool. It connects lazily, and reconnects within a second of a loss. It ignores the environment,
+ * which `options` already reflects.
  */
 export function openPool(options: DatabaseOptions, pool: PoolOptions): Sql {
   const statementTimeoutMs = pool.statementTimeoutMs ?? defaultStatementTimeoutMs
@@ -45,7 +48,7 @@ export function openPool(options: DatabaseOptions, pool: PoolOptions): Sql {
     password: (mechanism?: 'SCRAM') => passwordFor(mechanism, options.password ?? ''),
     connection: {
       application_name: options.applicationName,
-      // What the server takes at the start only.
+      // The server accepts `options` only in the startup message.
       ...(options.parameters['options'] === undefined ? {} : { options: options.parameters['options'] }),
     },
     setup: setupStatement(parameters),
@@ -64,7 +67,7 @@ export function openPool(options: DatabaseOptions, pool: PoolOptions): Sql {
     target_session_attrs: undefined,
     prepare: true,
     debug: false,
-    // PostgreSQL's own types have the same numbers everywhere: so no session has to ask for them first.
+    // Built-in types have fixed OIDs, so sessions need not fetch them.
     fetch_types: false,
     array_types: arrayTypes,
     types: { bigint: wholeNumbers },
@@ -98,12 +101,12 @@ export function statementTimeoutMs({ parameters }: DatabaseOptions): number {
 }
 
 /**
- * A password as it is sent or hashed. For SCRAM PostgreSQL and its own clients prepare it by SASLprep (RFC 4013), and take
- * it as it is where that refuses it: it may be no text at all.
+ * Prepares a password for authentication. For SCRAM, PostgreSQL and its clients apply SASLprep (RFC 4013),
+ * and fall back to the raw password if that fails.
  */
 async function passwordFor(mechanism: 'SCRAM' | undefined, password: string): Promise<string> {
   if (mechanism !== 'SCRAM' || isAscii(password)) return password
-  // Its tables take longer to load than a connection to make, and SASLprep changes nothing in ASCII.
+  // Loaded lazily: its tables take longer to load than connecting does, and ASCII does not need them.
   const { saslprep } = await import('@mongodb-js/saslprep')
   try {
     return saslprep(password) || password
@@ -114,7 +117,7 @@ async function passwordFor(mechanism: 'SCRAM' | undefined, password: string): Pr
 
 const isAscii = (text: string): boolean => Buffer.byteLength(text) === text.length
 
-/** SQL's bigint as a number: ids are, and those that a number cannot hold are not rounded. */
+/** Parses bigint, the type of ids, as a number. Unsafe integers throw instead of being rounded. */
 const wholeNumbers = {
   to: 20,
   from: [20],
@@ -126,7 +129,7 @@ const wholeNumbers = {
   },
 }
 
-/** What the database holds and we cannot: it does not pass by itself. */
+/** A database value too large for a JavaScript number. Retrying does not help. */
 export class UnreadableNumber extends Error {
   readonly code = 'NUMBER_TOO_LARGE'
 }
@@ -179,9 +182,9 @@ function suits({ standby, readOnly }: Session, attrs: SessionAttrs): boolean {
 }
 
 /**
- * What a session has to be set to, whatever the server, the database, the role or the connection string says: settings
- * that change what values mean on the wire, and some that would end a session or a transaction for no reason of ours.
- * Those that a server does not know yet are left out.
+ * Session settings that override the server, database, role and connection string: those that affect wire
+ * formats, and some that could end a session or transaction unexpectedly. Settings unknown to an older server
+ * are skipped.
  */
 const pinned: Readonly<Record<string, string>> = {
   datestyle: 'ISO, MDY',
@@ -190,20 +193,20 @@ const pinned: Readonly<Record<string, string>> = {
   extra_float_digits: '1',
   standard_conforming_strings: 'on',
   array_nulls: 'on',
-  // A later snapshot in each statement: what another process has done in the meantime must be seen.
+  // Each statement needs a fresh snapshot, to see what other processes have committed meanwhile.
   default_transaction_isolation: 'read committed',
-  // A connection of ours may be quiet, and a migration may last.
+  // Our connections may be idle, and migrations may take long.
   idle_session_timeout: '0',
   transaction_timeout: '0',
   exit_on_error: 'off',
-  // The locks of a machine that is gone without a word are free after 8 s, and not when TCP gives up, in hours.
+  // Release a vanished machine's locks after 8 s, instead of the hours that TCP takes by default.
   tcp_keepalives_idle: '4',
   tcp_keepalives_interval: '2',
   tcp_keepalives_count: '2',
   tcp_user_timeout: '8000',
 }
 
-/** By lower-case name, for that is how the server compares them. `pinned` is not among them. */
+/** Session settings other than `pinned`, keyed by lower-case name because the server ignores case. */
 function sessionParameters(
   { parameters }: DatabaseOptions,
   { timezone, statementTimeoutMs, lockTimeoutMs = 0 }: PoolOptions & { statementTimeoutMs: number },
@@ -219,8 +222,8 @@ function sessionParameters(
 }
 
 /**
- * What each session begins with. Not parameters of the startup message: PgBouncer takes few of these, and a session that
- * was somebody else's before has had its own.
+ * The statement that initializes each session. Startup parameters would not do: PgBouncer accepts few of
+ * them, and a reused session was started with another client's.
  */
 function setupStatement(parameters: ReadonlyMap<string, string>): string {
   const wanted = Array.from(parameters).filter(([name]) => name !== 'options' && !(name in pinned))
@@ -232,12 +235,12 @@ function setupStatement(parameters: ReadonlyMap<string, string>): string {
     where pg_catalog.current_setting(name, true) is not null`
 }
 
-/** A text as SQL takes it, whatever `standard_conforming_strings` is. */
+/** Quotes an SQL string literal, independently of `standard_conforming_strings`. */
 const literal = (text: string): string => `E'${text.replaceAll('\\', '\\\\').replaceAll("'", "''")}'`
 
 /**
- * Ends a connection on which something was sent and nothing comes back for longer than the server may take. Without
- * it a machine that is gone, not down, would hold each statement for the quarter of an hour that TCP tries.
+ * Destroys a connection that gets no response within `silenceMs` of a write. Otherwise an unreachable machine
+ * would block each statement for the 15 minutes that TCP retries.
  */
 function watchSilence(socket: Socket, silenceMs: number | null): Socket {
   if (silenceMs === null) return socket

@@ -13,11 +13,11 @@ const reason =
  */
 export async function refuseSharedSessions(sql: Sql, openAnother: () => Sql): Promise<void> {
   const own = await askPid(sql)
-  // The server has named itself when the connection was made. A pooler gives a number of its own there.
+  // The server announces its backend pid on connection. A pooler announces a made-up one.
   if (own.pid === own.announced) return
   const other = openAnother()
   try {
-    // While this transaction has a session, it is not for others: it is ours, or we get another one.
+    // This transaction pins a session. If sessions are shared, it takes ours or we get a different one.
     await other.begin(async (tx) => {
       if ((await askPid(tx)).pid === own.pid || (await askPid(sql)).pid !== own.pid)
         throw new SetupError(reason)

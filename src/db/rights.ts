@@ -1,21 +1,18 @@
 import type { ISql } from 'postgres'
 import { grantsOnSchema, quoteName, SetupError } from './schema.ts'
 
-/** Tables of another program that a door reads or writes: never altered, and as they have to be. */
+/** Requirements on another program's tables that a door reads or writes. Plenum never alters their schema. */
 export type ForeignTables = Readonly<{
-  /** Whose they are. */
+  /** The name of the program that owns them. */
   of: string
   needs: readonly Readonly<{ object: string; privilege: string; columns?: string }>[]
   /** Id columns, whose values clients receive as numbers. */
   ids: readonly (readonly [table: string, column: string])[]
-  /** Columns that may have their values from a sequence, to which a right is needed as well. */
+  /** Columns that may be filled from a sequence, which needs its own privilege. */
   serials: readonly (readonly [table: string, column: string])[]
 }>
 
-/**
- * Throws `SetupError` with the GRANTs that are missing on the tables of others and on our own, or with the tables that are not
- * there.
- */
+/** Throws `SetupError` listing missing tables, or missing GRANTs on external tables and on our own. */
 export async function checkRights(sql: ISql, foreign: readonly ForeignTables[]): Promise<void> {
   const grants: string[] = []
   for (const tables of foreign) {
@@ -58,7 +55,7 @@ async function missingGrants(sql: ISql, { of, needs }: ForeignTables): Promise<s
   })
 }
 
-/** Throws `SetupError` where a column of ids is not there, or is of a type that has no numbers or others than these. */
+/** Throws `SetupError` if an id column is missing or not of an integer type. */
 async function checkIds(sql: ISql, { ids }: ForeignTables): Promise<void> {
   const rows = await sql<{ name: string; type: string | null }[]>`
     select col.tab || '.' || col.name as name, format_type(a.atttypid, null) as type

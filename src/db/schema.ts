@@ -10,27 +10,30 @@ export const lockSpace = 0x506c656e
  */
 export const locks = { migration: 0, meetings: 1, meetingsFence: 2, unshared: 3, rehearsal: 4 } as const
 
-/** The first integer of the locks that say which nodes live: the second one is the node's number. */
+/** The namespace of the nodes' liveness locks. The second integer is the node's number. */
 export const nodeLockSpace = lockSpace + 3
 
-/** The first integer of the locks that say in which version nodes speak with each other: the second one is that version. */
+/** The namespace of the locks that record the nodes' protocol version. The second integer is that version. */
 export const wireLockSpace = lockSpace + 5
 
 /** SQLSTATE that `plenum.fence` raises when another process has become the one that serves the meetings. */
 export const fencedState = 'PL001'
 
-/** SQLSTATE that `plenum.fence` raises when the meeting has been read anew since the write was decided. */
+/** SQLSTATE that `plenum.fence` raises when the meeting was reloaded after the write was decided. */
 export const outdatedState = 'PL002'
 
-/** SQLSTATE that `plenum.require_rows` raises when fewer rows were stored than were to be: a refusal like any other. */
+/**
+ * SQLSTATE that `plenum.require_rows` raises when fewer rows were stored than expected. It counts as a
+ * refusal.
+ */
 export const leftOutState = 'PL003'
 
 /** SQLSTATE that `plenum.require_owner` raises when another node has taken over the room. */
 export const movedState = 'PL004'
 
 /**
- * SQL that makes or changes tables in schema `plenum`, by the version of the schema that it leads to. Versions are counted over
- * all doors; what has been released stays as it is, and what is new has the next number.
+ * Migrations of schema `plenum`, keyed by target version. Version numbers are shared by all doors. Never
+ * change a released migration: add one with the next number.
  */
 export type Migrations = Readonly<Record<number, string>>
 
@@ -50,8 +53,8 @@ export const ownMigrations: Migrations = {
     end if;
     return true;
   end $$`,
-  // A trigger or policy of the site may leave out rows without an error. What is not stored must not be told, so that each
-  // write says how many rows it wants.
+  // A trigger or policy of the site can drop rows silently. Rows that were not stored must not be broadcast,
+  // so each write asserts its row count.
   8: `
   create function plenum.require_rows(table_name text, stored bigint, wanted bigint) returns boolean
   language plpgsql volatile as $$
@@ -62,8 +65,8 @@ export const ownMigrations: Migrations = {
     end if;
     return true;
   end $$`,
-  // Several nodes: each process has a number of its own, and holds a lock on it as long as it lives. A row of plenum.room says
-  // which of them decides what happens in a room; nobody does where that node is gone.
+  // Cluster support: each process has a node number and holds a lock on it while it runs. plenum.room records
+  // each room's owner; a room whose node is dead has none.
   11: `
   -- One row: by what nodes of this database encrypt what they tell each other, and how they find it among what others do.
   create table plenum.cluster (
@@ -118,12 +121,16 @@ export const ownMigrations: Migrations = {
   end $$`,
 }
 
-/** What the operator has to do before Plenum can run on this database; `message` says it in full, alternatives in lines of their own. */
+/**
+ * The operator must fix something before Plenum can use this database. `message` has the instructions, one
+ * alternative per line.
+ */
 export class SetupError extends Error {}
 
 /**
- * Brings schema `plenum` up to date, under an advisory lock, so that several processes may start at once: what is for all, and
- * what the doors want. Returns how many steps were done. Throws `SetupError` where the role may not.
+ * Applies the common and the doors' migrations to schema `plenum`, under an advisory lock so that processes
+ * can start concurrently. Returns the number of steps applied. Throws `SetupError` if the role lacks
+ * privileges.
  */
 export async function migrate(sql: Sql, ofDoors: readonly Migrations[] = []): Promise<number> {
   const steps = inOrder([ownMigrations, ...ofDoors])
@@ -178,7 +185,7 @@ export async function migrate(sql: Sql, ofDoors: readonly Migrations[] = []): Pr
   }
 }
 
-/** The steps by version; of one version those of the doors behind our own. */
+/** Groups migrations by ascending version. Within a version they keep the given order. */
 export function inOrder(migrations: readonly Migrations[]): { version: number; statements: string[] }[] {
   const versions = new Set(migrations.flatMap((steps) => Object.keys(steps).map(Number)))
   return Array.from(versions)
@@ -190,5 +197,5 @@ export function grantsOnSchema(role: string): string {
   return `GRANT USAGE ON SCHEMA plenum TO ${role}; GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA plenum TO ${role}; ALTER DEFAULT PRIVILEGES IN SCHEMA plenum GRANT SELECT, INSERT, UPDATE, DELETE ON TABLES TO ${role};`
 }
 
-/** A name as SQL takes it whatever it is. */
+/** Quotes an SQL identifier. */
 export const quoteName = (name: string): string => `"${name.replaceAll('"', '""')}"`

@@ -1,6 +1,6 @@
 import { cannotRead, type Host, type Settings } from './place.ts'
 
-/** What the client shows of itself, in PEM. */
+/** A client certificate and its key, in PEM. */
 export type ClientCertificate = Readonly<{ cert: string; key: string }>
 
 /**
@@ -43,7 +43,7 @@ export function readTls(settings: Settings, host: Host): Tls {
 function readVerifying(mode: 'require' | 'verify-ca' | 'verify-full', settings: Settings, host: Host): Tls {
   const client = readClient(settings, host)
   if (settings.get('sslrootcert') === 'system') {
-    // Anybody can get a certificate from a public authority, so that only the host name says anything.
+    // Anybody can get a certificate from a public authority, so the host name must be checked too.
     if (mode !== 'verify-full') throw new Error('sslrootcert=system takes sslmode=verify-full')
     return { type: mode, ca: null, client }
   }
@@ -76,7 +76,7 @@ function readClient(settings: Settings, host: Host): ClientCertificate | null {
 function readPem(keyword: string, settings: Settings, host: Host): string {
   const value = settings.get(keyword) ?? ''
   if (isTrue(settings.get('sslinline'))) return value
-  // A whole certificate here, for want of sslinline, would be neither a good path nor a good message.
+  // Without sslinline, PEM text would be treated as a path and end up in the error message.
   if (value.includes('\n')) throw new Error(`${keyword} takes a path, or PEM with sslinline=true`)
   const pem = host.readFile(value)
   if (pem === null) throw new Error(`${keyword}: ${cannotRead(value, host)}`)

@@ -20,15 +20,15 @@ export async function checkWritable(sql: Sql): Promise<void> {
     )
 }
 
-/** Tries one write, or says what cannot be written: `what`. */
+/** Tries one write; `what` names its target in the error message. */
 export type Attempt = (what: string, write: (tx: TransactionSql) => Promise<unknown>) => Promise<void>
 
 /** Writes to each table that a door writes to. */
 export type Trial = (tx: TransactionSql, attempt: Attempt) => Promise<void>
 
 /**
- * Writes to each table that the server writes to, and takes it back: the rights alone do not say what a trigger, a
- * constraint or a policy has against it. Nothing stays but numbers that sequences have given.
+ * Writes to each table that the server writes to, then rolls back. This finds triggers, constraints and
+ * policies that a privilege check would miss. Only sequences advance.
  *
  * @throws SetupError that names what could not be written
  */

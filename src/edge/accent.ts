@@ -1,16 +1,19 @@
 /**
- * The colors of a page that follow an accent, as `#rrggbb`. `main` is that of the button that leads on, `onMain` of what stands
- * on it.
+ * The page colors derived from an accent, as `#rrggbb`. `main` is the primary button's color, `onMain` its
+ * label's.
  */
 export type Accent = Readonly<{ accent: string; soft: string; on: string; main: string; onMain: string }>
 
 /** An accent as pages show it on a light and on a dark screen. */
 export type Accents = Readonly<{ light: Accent; dark: Accent }>
 
-/** What WCAG 2.2 asks of text of any size (1.4.3). */
+/** WCAG 2.2's minimum contrast for text of any size (1.4.3). */
 export const minContrast = 4.5
 
-/** What an accent stands on (src/page/client/kit/tokens.css), and what it is mixed with until it can be read there. */
+/**
+ * The backgrounds of an accent (src/page/client/kit/tokens.css), and the color mixed in to make it readable
+ * on them.
+ */
 export const schemes = {
   light: {
     paper: '#f6f4ef',
@@ -32,15 +35,15 @@ export const schemes = {
   },
 } as const
 
-/** Colors that differ by less are taken for the same, where they are not beside each other. */
+/** Colors closer than this look the same unless they are side by side. */
 export const minDifference = 0.12
 
 const steps = 100
 
 /**
- * An accent color of one's own for light and for dark screens. It is as it was given where text in it, and text on it, has
- * the contrast of 4.5 to 1; else it is made darker, or lighter, until that is so. Where it looks like the color of what cannot
- * be undone, buttons that do no harm have that of the text instead.
+ * Adapts a custom accent color to light and dark mode. It is darkened or lightened as needed until text in it
+ * and on it has a contrast of 4.5:1. If it resembles the danger color, primary buttons use the text color
+ * instead.
  *
  * @param color `#rrggbb`
  */
@@ -87,7 +90,7 @@ function oklab(color: string): number[] {
   ]
 }
 
-/** The channels as parts of the light that they stand for. */
+/** Converts sRGB channels to linear light. */
 const linear = (color: string): number[] =>
   channels(color).map((channel) => {
     const part = channel / 255

@@ -4,7 +4,7 @@ import { posix } from 'node:path'
 /** Where a server listens. Host '' means all addresses of the machine, IPv6 included; port 0 a free one. */
 export type ListenAddress = { type: 'tcp'; host: string; port: number } | { type: 'unix'; path: string }
 
-/** The least of what Linux and macOS allow. */
+/** The lower of the Linux and macOS limits. */
 export const maxSocketPathBytes = 103
 
 /**

@@ -21,33 +21,33 @@ export const isGuessable = (secret: { length: number }): boolean => secret.lengt
 type Minute = { count: number; since: number; toldAt: number }
 
 /**
- * Bounds how fast secrets can be tried, by the client's network (IPv6: /64) and in all, however many try at the same time.
+ * Rate-limits attempts to guess secrets, per client network (IPv6: /64) and globally.
  *
- * What can be guessed is not even looked at past 10 failures a minute of a network, or past the first one while there are
- * more than 100 a minute in all: then it is for good that a right one is refused, too, until the minute is over. What cannot
- * be guessed, a meeting's key of 320 bits or a signed token, always passes; a wrong one is told late, so that somebody who
- * tries does not keep out the hundreds who share their address.
+ * Guessable secrets are no longer checked after 10 failures per minute from a network, or after one while
+ * there are over 100 per minute in total. Even a correct one is then refused until the minute ends.
+ * Unguessable secrets (a 320-bit meeting key, a signed token) always pass if correct. Wrong ones only get a
+ * delayed answer, so that one attacker cannot lock out hundreds who share their address.
  *
- * `Secret`: names of what can be guessed, for people choose it, or it is as short. Failures at one do not count at the
- * others. A door names its own; 'key' is what cannot be guessed.
+ * `Secret` names a door's kinds of guessable (human-chosen or short) secrets, each counted separately. 'key'
+ * stands for the unguessable ones.
  */
 export class AuthThrottle<Secret extends string = string> {
   readonly #clock: () => number
   readonly #onMany: (secret: string, address: string) => void
-  /** By what was tried and from which network, in the order of their minutes' beginnings. */
+  /** One-minute failure windows, keyed by kind of secret and network, oldest first. */
   readonly #minutes = new Map<string, Minute>()
-  /** Networks from which a right one has come, the last at the end. */
+  /** Networks that have sent a correct secret, most recent last. */
   readonly #proven = new Set<string>()
   readonly #inAll = new Map<string, Minute>()
   #waiting = 0
 
-  /** `onMany` hears, once a minute and network, that it has failed as often as it may. */
+  /** `onMany` is called when a network reaches its failure limit, once per minute and network. */
   constructor(clock: () => number, onMany: (secret: string, address: string) => void) {
     this.#clock = clock
     this.#onMany = onMany
   }
 
-  /** In how many milliseconds a secret from `address` is looked at again; null: it is now. */
+  /** The remaining lockout of `address` in milliseconds; null if it is not locked out. */
   lockedMs(secret: Secret, address: string): number | null {
     const now = this.#clock()
     const name = nameOf(secret, address)
@@ -56,7 +56,7 @@ export class AuthThrottle<Secret extends string = string> {
     return minute.count < this.#maxOf(secret, name, now) ? null : minute.since + minuteMs - now
   }
 
-  /** A secret from `address` was looked at, and was right. */
+  /** Records a correct secret from `address`. */
   proven(secret: Secret, address: string): void {
     const name = nameOf(secret, address)
     this.#proven.delete(name)
@@ -65,7 +65,7 @@ export class AuthThrottle<Secret extends string = string> {
     if (this.#proven.size > maxNetworks) this.#proven.delete(oldest)
   }
 
-  /** A secret from `address` was looked at, and was wrong. */
+  /** Records a wrong secret from `address`. */
   failed(secret: Secret, address: string): void {
     const now = this.#clock()
     const name = nameOf(secret, address)
@@ -77,9 +77,9 @@ export class AuthThrottle<Secret extends string = string> {
   }
 
   /**
-   * Takes note that what cannot be guessed was wrong, and calls `tell`, which says so: at once, or past 10 in a minute from
-   * this network a second later and one each 100 ms. Where too many wait already it calls `drop`, which ends the
-   * connection without a word.
+   * Records a wrong unguessable secret and calls `tell` to send the refusal. After 10 failures per minute
+   * from the network, refusals are delayed by a second and spaced 100 ms apart. If too many are waiting, it
+   * calls `drop` instead, which closes the connection silently.
    */
   refuse(address: string, tell: () => void, drop: () => void): void {
     const now = this.#clock()
@@ -103,7 +103,10 @@ export class AuthThrottle<Secret extends string = string> {
     )
   }
 
-  /** Calls `tell` for somebody who has a right key and is refused nevertheless: a second late where many are wrong. */
+  /**
+   * Refuses a client whose key is valid. `tell` is delayed by a second if their network has sent many wrong
+   * keys.
+   */
   turnAway(address: string, tell: () => void): void {
     const minute = this.#minutes.get(nameOf('key', address))
     const isLate = minute && !isOver(minute, this.#clock()) && minute.count > perMinute

@@ -2,8 +2,8 @@ const firstMs = 100
 const lastMs = 5000
 
 /**
- * How long to wait, in milliseconds, before a connection is tried again after `failures` in a row: 100 ms, then twice as long
- * each time, up to 5 s. Up to half of it is taken off at random, so that many who were cut at once do not come at once.
+ * The reconnect delay in milliseconds after `failures` consecutive failures: exponential from 100 ms to 5 s.
+ * Jitter takes off up to half, so that clients disconnected together do not return together.
  */
 export function backoffMs(failures: number): number {
   const maxMs = Math.min(firstMs * 2 ** Math.max(0, failures - 1), lastMs)

@@ -4,8 +4,8 @@ export const pieceBytes = 16 * 1024
 const encoder = new TextEncoder()
 
 /**
- * A response's body of what `pieces` yields, read only as fast as the client takes it, in parts of 16 KiB; `onRead` hears
- * of each. When the client goes away it ends; when it throws, `onError` hears of it, and has to end the connection.
+ * Streams `pieces` as a response body with backpressure, in chunks of up to 16 KiB; `onRead` is called for
+ * each. The generator is closed if the client disconnects. If it throws, `onError` must close the connection.
  */
 export function streamOf(
   pieces: AsyncGenerator<string | Uint8Array>,

@@ -7,7 +7,7 @@ import { LogoError, type LogoType, logoType, maxLogoBytes } from './logo.ts'
 import { nearest } from './nearest.ts'
 import { printable } from './printable.ts'
 
-/** Whose pages these are. `logo`: the picture as a `data:` URL. */
+/** The association's branding. `logo.url` is a `data:` URL. */
 export type Brand = Readonly<{
   name: string
   logo: Readonly<{ url: string; type: LogoType; bytes: number }> | null
@@ -18,9 +18,9 @@ export type Brand = Readonly<{
 export class BrandError extends Error {}
 
 export type BrandFiles = {
-  /** At most so many bytes of a file from its beginning; null where it cannot be read. */
+  /** Reads up to `maxBytes` from the start of a file; null on error. */
   read: (path: string, maxBytes: number) => Uint8Array | null
-  /** Says so in words. */
+  /** Returns the error message for an unreadable file. */
   cannotRead: (path: string) => string
 }
 
@@ -64,7 +64,7 @@ function parseFile(bytes: Uint8Array, refuse: (reason: string) => never): Given 
     return refuse(`has more than ${maxFileBytes / 1024} KiB: it is to be like ${example}`)
   let json: unknown
   try {
-    // Some editors begin a file with a mark of its encoding.
+    // Some editors write a byte order mark.
     json = JSON.parse(
       Buffer.from(bytes)
         .toString('utf8')
@@ -95,7 +95,7 @@ function parseFile(bytes: Uint8Array, refuse: (reason: string) => never): Given 
   return { name: shown, logo: logo ?? null, accent: color === undefined ? null : longColor(color) }
 }
 
-/** What breaks a line or turns a text around. */
+/** Control characters, lone surrogates, line separators and bidirectional controls. */
 const unshowable = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/u
 
 const longColor = (color: string): string =>
@@ -125,15 +125,15 @@ export function describeBrand({ name, logo, accents }: Brand): string {
 
 const variable = 'brand'
 
-/** Says to whatever answers a request whose pages these are. */
+/** Makes the brand available to the request's handlers. */
 export function setBrand(c: Context, brand: Brand | null): void {
   c.set(variable, brand)
 }
 
-/** Whose pages these are, while a request is answered; null where nobody has said it. */
+/** The brand for this request; null if none is set. */
 export const brandOf = (c: Context): Brand | null => (c.get(variable) as Brand | null | undefined) ?? null
 
-/** The style element's text that gives a page its accent; '' where it keeps its own. On paper it has none. */
+/** The CSS that applies the brand's accent, on screens only; '' if it has no accent. */
 export function brandStyle({ accents }: Brand): string {
   if (!accents) return ''
   const { light, dark } = accents

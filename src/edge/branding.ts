@@ -18,12 +18,12 @@ function whose(brand: Brand | null): Whose {
   return known
 }
 
-/** What documents that the server writes need for a brand besides their own style; it may be empty. */
+/** The brand's extra CSS for server-rendered documents; it may be empty. */
 export const brandingStyle = (brand: Brand | null): string => whose(brand).style
 
 /**
- * The header of a document that the server writes: the same as that of the pages (client/kit/header.tsx). `title`: what it is
- * called; `tools`: what one can do there.
+ * The header of a server-rendered document, matching the pages' (client/kit/header.tsx). `tools` holds its
+ * controls.
  */
 export function documentHeader(brand: Brand | null, title: string, tools: Markup): Markup {
   const { logo, name } = whose(brand)
@@ -34,7 +34,7 @@ ${logo}<div class="title"><p class="name-of">${title}</p>${name && markup`<div c
 `
 }
 
-/** That of a document that says one thing: whose it is, where that is known. */
+/** The header of a notice page: the brand's logo and name, or null without a brand. */
 export function noticeHeader(brand: Brand | null): Markup | null {
   const { logo, name } = whose(brand)
   return (

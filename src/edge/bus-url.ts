@@ -3,7 +3,7 @@ import { describePlace } from '../db/place.ts'
 /** One address of a bus. */
 export type Endpoint = Readonly<{ host: string; port: number }>
 
-/** Where a message bus is and what is wanted of it, as the operator has written it, its escapes undone. */
+/** A parsed and percent-decoded message bus URL. */
 export type SourceUrl<Scheme extends string = string> = Readonly<{
   scheme: Scheme
   user: string | null
@@ -15,9 +15,9 @@ export type SourceUrl<Scheme extends string = string> = Readonly<{
   parameters: ReadonlyMap<string, string>
 }>
 
-/** What the URLs of a scheme may say. */
+/** The URL syntax that a scheme allows. */
 export type SourceForm = Readonly<{
-  /** Null where the bus is in this process: then the URL is no more than its scheme. 0 where each host has to have a port. */
+  /** Null for an in-process bus, whose URL has no host. 0 if every host needs an explicit port. */
   defaultPort: number | null
   /** There may be no host: others connect to us. */
   isHostOptional?: boolean
@@ -25,10 +25,10 @@ export type SourceForm = Readonly<{
 }>
 
 /**
- * Reads `scheme://user:password@host:port,host:port/path?parameter=value&…`. A `#` is a character like any other: patterns
- * of brokers have it, and a bus has no fragments. So is a `+`, which is no space.
+ * Parses `scheme://user:password@host:port,host:port/path?parameter=value&...`. `#` is literal, since brokers
+ * use it in patterns. `+` is literal too, not a space.
  *
- * @throws Error whose message contains no value of the URL but its scheme and the names of its parameters
+ * @throws Error whose message contains nothing from the URL except its scheme and parameter names
  */
 export function readSourceUrl<Scheme extends string>(
   text: string,
@@ -47,7 +47,7 @@ export function readSourceUrl<Scheme extends string>(
   }
   if (!place.startsWith('//')) throw new Error(`"//" and a host have to follow "${scheme}:"`)
   const [authority, path] = split(place.slice(2), '/')
-  // Else a part of the password would be taken for the host, and told as such.
+  // Otherwise part of the password would be parsed, and logged, as the host.
   if (path?.includes('@'))
     throw new Error('an "@" stands after the first "/": write %2F for a "/" in a password')
   const at = authority.lastIndexOf('@')
@@ -96,7 +96,7 @@ function readParameters(query: string | undefined, { parameters }: SourceForm): 
   return read
 }
 
-/** What is before the first `mark`, and what is behind it: undefined where there is no mark. */
+/** Splits at the first `mark`. The second part is undefined if there is none. */
 function split(text: string, mark: string): [string, string?] {
   const at = text.indexOf(mark)
   return at < 0 ? [text] : [text.slice(0, at), text.slice(at + mark.length)]

@@ -1,4 +1,4 @@
-/** Ids of connections are whole numbers below 2^53: there is room for so many nodes, and for so many connections of each. */
+/** The size of each node's range of connection ids. All ids stay below 2^53. */
 export const idsOfNode = 2 ** 28
 
 /** The number of the node that has the connection with this id; 0 where nodes have no numbers. */

@@ -3,10 +3,13 @@ import type { ListenerName } from './refusals.ts'
 import { transportOf } from './tls.ts'
 import { clientAddress, clientNetwork, type ProxyTrust } from './remote.ts'
 
-/** Where a connection stands: it has to ask, or to go on asking or reading; waits for our answer; has read it whole. */
+/**
+ * An HTTP connection's state: waiting for the client to send or read, waiting for our response, or fully
+ * answered.
+ */
 export type Progress = 'asking' | 'owed' | 'answered'
 
-/** `asking` is what has sent a request: with TLS not the connection itself. */
+/** `asking` is the socket that carried the request: with TLS, the TLS socket rather than the TCP one. */
 type Pending = {
   since: number
   network: string | null
@@ -20,39 +23,39 @@ type Cut = 'too slow' | 'too many pending' | 'too many pending from this address
 type OnCut = (reason: Cut, cut: Readonly<{ listener: ListenerName; peer: string }>) => void
 
 /**
- * So many times the usual who still has something to read: the kernel holds megabytes for a slow reader, and says nothing
- * of it until a third of them has gone.
+ * Timeout multiplier for clients with unread data: the kernel buffers megabytes for a slow reader, and
+ * reports no progress until a third of them is gone.
  */
 const patienceWithReaders = 6
 
 export type Limits = Readonly<{
-  /** Websockets in all; 0 is without limit. */
+  /** Total number of websockets; 0 means no limit. */
   maxConnections: number
-  /** Websockets, and others, from one client; 0 is without limit. */
+  /** Websockets per client, and separately its other connections; 0 means no limit. */
   maxPerAddress: number
-  /** Connections that are no websockets (yet). */
+  /** Connections that are not (yet) websockets. */
   maxPending: number
   /** How long one of these may take to send a request. */
   requestTimeoutMs: number
 }>
 
 /**
- * Bounds what strangers can hold open: connections that never ask for anything or never finish asking, and websockets
- * by their number. A refused client may try again; the stock page does.
+ * Limits what unauthenticated clients can hold open: connections that never send or finish a request, and the
+ * number of websockets. A refused client may retry; the stock page does.
  */
 export class ConnectionLimits {
   readonly #proxy: ProxyTrust
   #limits: Limits
   readonly #clock: () => number
   readonly #onCut: OnCut
-  /** By the time of their beginning, or of their last request: the oldest first. */
+  /** Ordered by last activity, oldest first. */
   readonly #pending = new Map<NetSocket, Pending>()
   readonly #pendingPerNetwork = new Map<string, number>()
   readonly #perNetwork = new Map<string, number>()
   #connections = 0
   #timer: NodeJS.Timeout
 
-  /** `onCut` hears of each connection that is cut, and who had connected; not of one that has nothing to ask any more. */
+  /** `onCut` reports each dropped connection and its peer, except idle keep-alive connections. */
   constructor(limits: Limits & ProxyTrust, clock: () => number, onCut: OnCut) {
     this.#proxy = limits
     this.#limits = limits
@@ -61,7 +64,7 @@ export class ConnectionLimits {
     this.#timer = this.#sweeping()
   }
 
-  /** From now on these hold. Nobody who is here is cut for them, but for taking too long to ask. */
+  /** Applies new limits. Only the request timeout affects existing connections. */
   limit(limits: Limits): void {
     this.#limits = limits
     clearInterval(this.#timer)
@@ -69,14 +72,14 @@ export class ConnectionLimits {
   }
 
   /**
-   * A connection has been made, of which a TLS handshake may be still to come. From a client that has too many it is cut; where there are too many in all, it is the one
-   * that has kept us waiting for longest.
+   * Registers a new connection, before any TLS handshake. It is dropped if its client has too many. If there
+   * are too many in total, the longest-idle one is dropped.
    */
   connected(socket: NetSocket, listener: ListenerName): void {
-    // One that asked for something else than a websocket is read once more.
+    // A non-websocket upgrade is parsed again, which reports its connection a second time.
     if (this.#pending.has(socket)) return
     const { maxPending, maxPerAddress } = this.#limits
-    // What a proxy passes on is counted when it has said for whom.
+    // Behind a proxy, the client's address is unknown until the request arrives.
     const network = this.#proxy.behindProxy
       ? null
       : clientNetwork(clientAddress(socket.remoteAddress, undefined, this.#proxy))
@@ -94,8 +97,8 @@ export class ConnectionLimits {
   }
 
   /**
-   * It has sent a request or a part of one, or reads what it asked for: it may take its time for the next anew. `progress`
-   * tells from then on where it stands.
+   * Restarts a connection's timeout because it sent or read something. `progress` reports its state from now
+   * on.
    */
   requested(asking: NetSocket, progress?: () => Progress): void {
     const socket = transportOf(asking)
@@ -110,12 +113,12 @@ export class ConnectionLimits {
     })
   }
 
-  /** Why one more websocket from `address` cannot be: too many in all, or from there; null if it can. */
+  /** Why another websocket from `address` must be refused; null if it is allowed. */
   refusal(address: string): 'too many connections' | 'too many connections from this address' | null {
     const { maxConnections, maxPerAddress } = this.#limits
     if (maxConnections > 0 && this.#connections >= maxConnections) return 'too many connections'
     const network = clientNetwork(address)
-    // A proxy on this machine that was not announced is no client.
+    // Local addresses are exempt: they may be a proxy that was not configured as one.
     if (network === null || maxPerAddress === 0) return null
     if ((this.#perNetwork.get(network) ?? 0) < maxPerAddress) return null
     return 'too many connections from this address'
@@ -178,7 +181,7 @@ export class ConnectionLimits {
   }
 
   #cut(socket: NetSocket, reason: Cut): void {
-    // A browser keeps a connection for a while that it may have no more use for.
+    // Idle keep-alive connections are normal, so they are not reported.
     const pending = this.#pending.get(socket)
     if (pending && pending.progress() !== 'answered')
       this.#onCut(reason, { listener: pending.listener, peer: socket.remoteAddress ?? 'unix' })

@@ -2,7 +2,7 @@ import type { Context } from 'hono'
 
 const discreet = new WeakSet<Context>()
 
-/** Has nothing logged of this request, whatever the level: neither that it came nor when. */
+/** Keeps this request out of the log entirely, at every level. */
 export const beDiscreet = (c: Context): void => void discreet.add(c)
 
 export const isDiscreet = (c: Context): boolean => discreet.has(c)

@@ -1,15 +1,14 @@
 import { createHash } from 'node:crypto'
 
-/** What build-pages.js makes of client/kit/document.css. */
+/** client/kit/document.css, as compiled by build-pages.js. */
 declare const PLENUM_STYLE: Readonly<{ text: string }> | undefined
 
 /** Colors, typeface, header, buttons and links of all pages. There is none in unit tests, which have no build. */
 export const commonStyle = typeof PLENUM_STYLE === 'undefined' ? '' : PLENUM_STYLE.text
 
 /**
- * The Content-Security-Policy of a document that the server writes: its own style and, if it has one, its own script, both by
- * their hashes; pictures that it carries in itself; and nothing from anywhere. `hasForms`: what is written in it may be sent to where it
- * is from.
+ * The Content-Security-Policy of a server-rendered document. It allows only the inline style and script, by
+ * hash, and `data:` images. `hasForms` allows same-origin form submission.
  */
 export function inlinePolicy(style: string, script: string | null = null, hasForms = false): string {
   return [
@@ -40,7 +39,7 @@ export function documentHeaders(policy: string): Record<string, string> {
   }
 }
 
-/** Those of whatever is had at an address that holds a key. */
+/** Headers for any response whose URL contains a key. */
 export const privateHeaders = {
   'referrer-policy': 'no-referrer',
   'x-robots-tag': 'noindex',

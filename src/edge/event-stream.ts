@@ -13,7 +13,7 @@ const lingerMs = 2000
 
 export type EventStreamDeps = Readonly<{
   connectionLimits: ConnectionLimits
-  /** Its reader does not keep up, and it was cut. */
+  /** Called when the stream is dropped because its reader is too slow. */
   onSlow: (stream: EventStream) => void
   /** Called once, whichever side ended the stream. */
   ended: () => void
@@ -22,11 +22,14 @@ export type EventStreamDeps = Readonly<{
 export const eventHeaders = {
   'content-type': 'text/event-stream; charset=utf-8',
   'cache-control': 'no-store',
-  // Else nginx would keep them until it has many.
+  // Otherwise nginx would buffer the events.
   'x-accel-buffering': 'no',
 } as const
 
-/** Answers a request by server-sent events. Null where it has come behind another one on its connection, or its client has gone. */
+/**
+ * Answers a request with server-sent events. Returns null if the request is pipelined behind another, or the
+ * client has disconnected.
+ */
 export function openEventStream(
   c: Context,
   headers: Readonly<Record<string, string>>,
@@ -47,8 +50,8 @@ export function openEventStream(
 }
 
 /**
- * A response of server-sent events that goes on until somebody ends it. It is written to the connection itself, without
- * chunks, so that the same bytes serve all. It counts among the websockets.
+ * An open-ended response of server-sent events. It writes to the socket without chunked encoding, so that all
+ * clients can share the same bytes. It counts against the websocket limits.
  */
 export class EventStream implements Pourer {
   readonly remote: string
@@ -60,7 +63,7 @@ export class EventStream implements Pourer {
   #whenPoured: (() => void)[] = []
   #open = true
 
-  /** For a response of which nothing is written yet: its headers are sent at once. */
+  /** `response` must not have been written to. Its headers are sent at once. */
   constructor(
     response: ServerResponse,
     headers: Readonly<Record<string, string>>,
@@ -77,7 +80,7 @@ export class EventStream implements Pourer {
     response.flushHeaders()
     connectionLimits.opened(this.#net, this.remote)
     this.#net.setNoDelay(true)
-    // Nothing can follow on this connection: what would be asked there would wait, and pile up.
+    // Further requests on this connection could never be answered, and would pile up.
     this.#net.on('data', () => this.destroy())
     this.#net.once('close', () => {
       this.#open = false

@@ -1,12 +1,12 @@
-/** From the least important on; the priorities are syslog's. */
+/** Log levels from least to most severe, with their syslog priorities. */
 export const priorities = { debug: 7, info: 6, warn: 4, error: 3 } as const
 
 export type LogLevel = keyof typeof priorities
 export const logLevels = Object.keys(priorities) as LogLevel[]
 
 /**
- * What a value of an entry can be. All are safe to keep: no keys, no passwords, no texts of members. `settings` are values
- * of flags by their names.
+ * The kinds of log values. They must never contain keys, passwords or members' texts. `settings` holds flag
+ * values by name.
  */
 type Kinds = {
   number: number
@@ -18,8 +18,8 @@ type Kind = keyof Kinds
 type KindsOf = Readonly<Record<string, Kind | `${Kind}?`>>
 
 /**
- * Events of the log by their names, with the names and kinds of their values. A value whose kind ends in ? may be missing.
- * What is logged is held to these by types.
+ * Log events by name, with the names and kinds of their values. A kind ending in ? is optional. Log calls are
+ * type-checked against this table.
  */
 export type EventTable = Readonly<Record<string, Readonly<{ levels: readonly LogLevel[]; values: KindsOf }>>>
 
@@ -53,11 +53,11 @@ export const warn = define('warn')
 export const error = define('error')
 
 /**
- * What any server logs, whatever its doors. `address` is a client's address, `request` the id of the request by which they
- * came; `reason` and `error` come from `describeError` or are words of our own.
+ * Log events common to all doors. `address` is the client's address and `request` their request id. `reason`
+ * and `error` come from `describeError` or are our own text.
  */
 export const serverEvents = {
-  // Where each listener is reached; several sockets of one are in a row, with commas between.
+  // Each listener's addresses, comma-separated.
   started: info({
     version: 'text',
     runtime: 'text',
@@ -90,7 +90,7 @@ export const serverEvents = {
   notifyFailed: warn({ error: 'text' }),
   statusPublic: warn({ reason: 'text' }),
   guessing: warn({ secret: 'text', address: 'text' }),
-  // `peer` is who has connected, which may be a proxy; `times` so many, since the last such line.
+  // `peer` is the TCP peer, possibly a proxy. `times` counts refusals since the last such entry.
   requestRefused: {
     levels: ['info', 'warn'],
     values: { reason: 'text', listener: 'text', peer: 'text?', host: 'text?', times: 'number' },

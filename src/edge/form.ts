@@ -1,12 +1,12 @@
 import { turn } from './turns.ts'
 
-/** What a form says: its fields with their bytes as they were sent, of which text is UTF-8. */
+/** A form's fields as raw bytes. Text is UTF-8. */
 export type Form = ReadonlyMap<string, Buffer>
 
-/** No form of ours has a tenth of it, and each costs more than its bytes. */
+/** Ten times what our forms need. Fields are limited because each has overhead beyond its bytes. */
 const maxFields = 100
 
-/** What stands before a part of a multipart form: its name, a file's, a type. */
+/** Limit of one multipart part's headers, in bytes. */
 const maxHeadLength = 8 * 1024
 
 /** A form has so many fields that it is not read. */
@@ -22,7 +22,7 @@ class Fields {
     if (!this.all.has(name)) this.all.set(name, value)
   }
 
-  /** One more has come, if only an empty place for one: it costs as much. */
+  /** Counts a field. Empty ones count too, because they cost as much. */
   count(): void {
     if (++this.#count > maxFields) throw new TooManyFields('a form of too many fields')
   }
@@ -67,12 +67,12 @@ export async function readUrlencoded(body: Buffer): Promise<Form> {
 }
 
 const [percent, ampersand, plus, space, equalsSign] = [0x25, 0x26, 0x2b, 0x20, 0x3d]
-/** By its code: what a hexadecimal digit stands for; of all others 255. */
+/** Maps a character code to its hex digit value, or to 255 if it is not a hex digit. */
 const digits = Uint8Array.from({ length: 256 }, (_, code) => {
   const digit = '0123456789abcdef'.indexOf(String.fromCharCode(code).toLowerCase())
   return digit < 0 ? 255 : digit
 })
-/** So much is looked at before others have their turn: a millisecond. */
+/** Bytes decoded before yielding to the event loop: about a millisecond of work. */
 const atOnce = 256 * 1024
 
 async function unescape(bytes: Buffer): Promise<Buffer> {
@@ -88,7 +88,7 @@ async function unescape(bytes: Buffer): Promise<Buffer> {
   return out.subarray(0, length)
 }
 
-/** Does a part of `bytes` from `at` on, behind the `length` bytes that `out` has. */
+/** Decodes one slice of `bytes` from `at`, appending to the `length` bytes already in `out`. */
 function unescapeInto(
   out: Buffer,
   length: number,

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 
-/** What a client's frame says as text; null where it is binary or not UTF-8. */
+/** Decodes a client's text frame; null if it is binary or not UTF-8. */
 export function textOf(data: Buffer, isBinary: boolean): string | null {
   return isBinary || !isUtf8(data) ? null : data.toString()
 }
@@ -14,7 +14,7 @@ export function textFrame(text: string): Buffer {
   return frame
 }
 
-/** Such a frame around each of `texts`, one behind the other. */
+/** One text frame for each of `texts`, concatenated. */
 export function textFrames(texts: readonly string[]): Buffer {
   const lengths = texts.map((text) => Buffer.byteLength(text))
   const frames = Buffer.allocUnsafe(lengths.reduce((sum, length) => sum + headerOf(length) + length, 0))
@@ -29,7 +29,7 @@ export function textFrames(texts: readonly string[]): Buffer {
   return frames
 }
 
-/** Such a frame around `head`, bytes that are UTF-8, and `tail`. */
+/** A text frame of `head`, the UTF-8 `bytes`, and `tail`. */
 export function textFrameAround(head: string, bytes: Uint8Array, tail: string): Buffer {
   const headLength = Buffer.byteLength(head)
   const length = headLength + bytes.length + Buffer.byteLength(tail)
@@ -50,7 +50,7 @@ export function binaryFrame(parts: readonly Uint8Array[]): Buffer {
   return Buffer.concat([header, ...parts], header.length + length)
 }
 
-/** Writes the header of a binary frame of a server that has `length` bytes at `at`. */
+/** Writes, at offset `at`, the header of a binary server frame with a payload of `length` bytes. */
 export function writeBinaryHeader(frames: Buffer, at: number, length: number): void {
   writeHeader(frames, at, 0x82, length)
 }
@@ -67,10 +67,10 @@ function writeHeader(frames: Buffer, at: number, first: number, length: number):
   }
 }
 
-/** How many bytes the header of a server's frame has, by the length of what is in it. */
+/** The header size of a server frame with a payload of `length` bytes. */
 export const headerOf = (length: number): number => (length < 126 ? 2 : length < 65_536 ? 4 : 10)
 
-/** Where the frame of a server ends that begins at `at`. */
+/** The end offset of the server frame that starts at `at`. */
 export function frameEnd(frames: Buffer, at: number): number {
   const short = frames[at + 1] as number
   if (short < 126) return at + 2 + short

@@ -2,15 +2,15 @@ const minBytes = 1024
 const small = 16
 
 /**
- * Joins bytes that come in parts in one buffer that grows: a part costs what it has, however small it is. Kept as a list
- * each would cost a hundred bytes more, and a client may send millions of them.
+ * Collects chunks in one growing buffer, without per-chunk overhead. In a list each would cost about 100
+ * extra bytes, and a client may send millions.
  */
 export class GrowingBuffer {
   readonly #maxBytes: number
   #bytes = Buffer.alloc(0)
   #length = 0
 
-  /** `maxBytes`: how many bytes there can be; it makes room for no more. */
+  /** `maxBytes` caps the capacity that is allocated in advance. */
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes
   }
@@ -24,7 +24,7 @@ export class GrowingBuffer {
     return this.#bytes.length
   }
 
-  /** What there is; good until the next change. */
+  /** The contents, valid until the next change. */
   get view(): Buffer {
     return this.#bytes.subarray(0, this.#length)
   }
@@ -32,7 +32,7 @@ export class GrowingBuffer {
   append(part: Uint8Array): void {
     const length = this.#length + part.length
     if (length > this.#bytes.length) {
-      // Twice as much each time, so that all copies together are no more than what there is in the end.
+      // Doubling keeps the total cost of copying linear.
       const capacity = Math.max(length, Math.min(Math.max(this.#bytes.length * 2, minBytes), this.#maxBytes))
       const bytes = Buffer.allocUnsafeSlow(capacity)
       this.view.copy(bytes)
@@ -45,7 +45,7 @@ export class GrowingBuffer {
     this.#length = length
   }
 
-  /** Gives what there is away, and begins anew. */
+  /** Returns the contents and resets the buffer. */
   take(): Buffer {
     const { view } = this
     this.clear()

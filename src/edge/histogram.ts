@@ -1,19 +1,19 @@
 const growth = Math.log(1.01)
-/** From a microsecond, as which a shorter duration counts, to eleven minutes, as which a longer one counts. */
+/** The buckets span one microsecond to eleven minutes. Durations outside that range are clamped. */
 const buckets = 2048
 const minMs = 0.001
 
-/** Durations, counted in buckets that grow by a hundredth: its size does not depend on how many they are. */
+/** A fixed-size histogram of durations, with buckets that grow by 1%. */
 export class Histogram {
   readonly #counts: Uint32Array
 
-  /** `counts`: those of another one. */
+  /** `counts` restores another histogram's `counts`. */
   constructor(counts: readonly number[] = []) {
     this.#counts = new Uint32Array(buckets)
     this.#counts.set(counts)
   }
 
-  /** How many durations are in each bucket, to go to another process. */
+  /** The bucket counts, for sending to another process. */
   get counts(): number[] {
     return [...this.#counts]
   }
@@ -21,7 +21,7 @@ export class Histogram {
   /** Counts a duration in milliseconds. */
   add(milliseconds: number): void {
     const bucket = Math.floor(Math.log(milliseconds / minMs) / growth)
-    // What is no duration counts as the shortest.
+    // NaN and values below the range go into the first bucket.
     const index = bucket > 0 ? Math.min(buckets - 1, bucket) : 0
     this.#counts[index] = (this.#counts[index] ?? 0) + 1
   }
@@ -32,7 +32,9 @@ export class Histogram {
       this.#counts[bucket] = (this.#counts[bucket] ?? 0) + count
   }
 
-  /** Milliseconds within which a share (0 to 1) of the durations were, at most a hundredth too many; null of none. */
+  /**
+   * The quantile for `share` (0 to 1) in milliseconds, at most 1% too high; null if the histogram is empty.
+   */
   quantile(share: number): number | null {
     const all = this.#counts.reduce((sum, count) => sum + count, 0)
     if (all === 0) return null
@@ -44,7 +46,7 @@ export class Histogram {
     return minMs * Math.exp((bucket + 1) * growth)
   }
 
-  /** Begins anew. */
+  /** Resets all counts. */
   clear(): void {
     this.#counts.fill(0)
   }

@@ -8,9 +8,9 @@ const maxBytes = 64 * 1024
 const unreadableEveryMs = 60_000
 
 /**
- * Answers `/`: a page says what this server is, and lists what the operator's file says (docs/flags.md, -home). It is read
- * each time, so that it may change; where it cannot be, the page is shown without it, and `unreadable` is told why, and of how
- * many requests since it was told last: anybody may ask.
+ * Serves `/`: a page that describes the server and lists the links in the -home file (docs/flags.md). The
+ * file is read on each request. If that fails, the list is omitted and `unreadable` gets the reason and a
+ * failure count, at most once a minute because anybody can trigger it.
  */
 export function homePage(
   file: string | null,
@@ -36,7 +36,7 @@ async function readBounded(file: string): Promise<string> {
   return await readFile(file, 'utf8')
 }
 
-/** An address and what it is called; all other lines stand between the lists as they are. */
+/** Matches a URL followed by its label. Other lines become paragraphs between the lists. */
 const link = /^(\/(?!\/)\S*|https?:\/\/\S+)[ \t]+(\S.*)$/
 
 function listOf(text: string): Markup {

@@ -6,9 +6,9 @@ import { refuseRequest } from './notice.ts'
 import type { AllowedOrigins } from './origin.ts'
 
 /**
- * Whether a server that asks for no password may answer to this `Host`. A page of a foreign site can have its own name lead
- * to an address of ours (DNS rebinding), and then reads what it is answered as its own: so a name has to be one of `names`,
- * in small letters. An address is nobody's name. No header is one of no browser (RFC 9112, 3.2).
+ * Whether an unauthenticated route may answer this `Host`. To prevent DNS rebinding, a host name must be
+ * localhost or in `names` (lower case). IP addresses are safe, and a request without the header is not from a
+ * browser (RFC 9112, 3.2).
  */
 export function isKnownHost(header: string, names: ReadonlySet<string>): boolean {
   if (header === '') return true
@@ -18,7 +18,9 @@ export function isKnownHost(header: string, names: ReadonlySet<string>): boolean
   return isIP(name) === 4 || name === 'localhost' || names.has(name)
 }
 
-/** The names under which an operator's pages are asked for: those given, and those that are the operator's anyway. */
+/**
+ * The host names accepted for admin pages: those given, plus those of the allowed origins and the listeners.
+ */
 export function ownNames(
   given: readonly string[],
   origins: AllowedOrigins,
@@ -33,8 +35,8 @@ export function ownNames(
 type Headers = Readonly<Record<string, string | string[] | undefined>>
 
 /**
- * Whether a page of another site has its browser ask, by what browsers say themselves (Fetch Metadata, and `Origin`). A link
- * that somebody follows is no such request where `links` are good: a page's address may stand anywhere.
+ * Whether a request is cross-site, according to Fetch Metadata and `Origin`. With `links`, top-level
+ * navigations are exempt.
  */
 export function isCrossSite(headers: Headers, { links }: { links: boolean }): boolean {
   const { host, origin, 'sec-fetch-site': site, 'sec-fetch-mode': mode, 'sec-fetch-dest': target } = headers

@@ -1,8 +1,8 @@
 import { Markup, markup } from './markup.ts'
 
 /**
- * How a document that the server writes begins, up to its body. `language`: a tag of BCP 47; `style`: what its style
- * element holds, '' where it has none.
+ * The start of a server-rendered document, up to `<body>`. `language` is a BCP 47 tag; `style` is its CSS, or
+ * ''.
  */
 export const beginning = (language: string, title: string, style = ''): string =>
   markup`<!doctype html>
@@ -18,10 +18,10 @@ ${style === '' ? null : markup`<style>${new Markup(style)}</style>\n`}</head>
 <body>
 `.text
 
-/** How it ends. */
+/** The end of a server-rendered document. */
 export const ending = '</body>\n</html>\n'
 
-/** A heading, and one thing that is said. */
+/** A heading and one paragraph. */
 export const saying = (title: string, text: string): Markup => markup`<h1>${title}</h1>
 <p>${text}</p>
 `

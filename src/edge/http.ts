@@ -8,8 +8,8 @@ import { type Certificate, tlsOptions } from './tls.ts'
 import { boundBody } from './unread.ts'
 
 /**
- * A server for `app`, over TLS with a certificate, that does not listen yet. What it refuses by itself, before the app has
- * seen it, is told to `refusals` under the name `listener`.
+ * Creates a server for `app` (HTTPS with a certificate) that is not listening yet. Requests refused before
+ * they reach the app are reported to `refusals` under the name `listener`.
  */
 export function createHttpServer(
   app: Hono,
@@ -26,7 +26,8 @@ export function createHttpServer(
     return new Response(null, { status: 400 })
   }
   const listening = getRequestListener(app.fetch, { errorHandler })
-  // HTTP/1.0 has no Host: load balancers' own checks ask so (HAProxy's httpchk). The name goes into a URL and nowhere else.
+  // HTTP/1.0 requests, such as HAProxy's httpchk, may lack Host. The fallback name is only used to build the
+  // URL.
   const withoutHost = getRequestListener(app.fetch, { errorHandler, hostname: 'localhost' })
   const handle = limitPipelining(
     (request, response) => {
@@ -37,7 +38,7 @@ export function createHttpServer(
   )
   const options = {
     maxHeaderSize: maxHeaderBytes,
-    // The adapter refuses it, so that it is heard of.
+    // Let the adapter refuse a missing Host, so that it is reported.
     requireHostHeader: false,
   }
   const server = certificate
@@ -47,7 +48,7 @@ export function createHttpServer(
   return server
 }
 
-/** What a server over TLS is given of a certificate, at its start or later. */
+/** The TLS options for a certificate, at startup or reload. */
 export function toTls({ cert, key }: Certificate): { cert: string; key: string } & typeof tlsOptions {
   return { cert, key, ...tlsOptions }
 }

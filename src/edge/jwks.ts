@@ -8,23 +8,23 @@ export type JwksOptions = Readonly<{
   /** The audience that JWTs must name; null accepts any. */
   audience: string | null
   clock: () => number
-  /** The keys cannot be had; those that were had before are used. The reason is in words. */
+  /** Called when fetching the keys fails. The previous keys stay in use. */
   onFailed: (reason: string) => void
 }>
 
 type Jwk = webcrypto.JsonWebKey & { kid?: string }
 
 const keptMs = 600_000
-/** So often at most it is asked again for a key that it did not have, and where it did not answer. */
+/** Minimum interval between fetches. After a failure, `retryMs` applies instead. */
 const askEveryMs = 30_000
 const retryMs = 5000
 const answerWithinMs = 5000
 const maxBytes = 256 * 1024
 const maxKeys = 100
-/** NIST SP 800-131A: shorter keys of RSA are no good. */
+/** NIST SP 800-131A requires RSA keys of 2048 bits, which is 342 Base64 characters. */
 const minModulus = 342
 
-/** Nobody knows yet whether there is the key that a JWT names: it may be good a little later. */
+/** The JWT's key is not cached and cannot be looked up right now. A retry may succeed. */
 export class KeyUnknown extends Error {}
 
 /** Verifies JWTs by the public keys that somebody publishes (JWKS, RFC 7517). */
@@ -57,7 +57,7 @@ export class Jwks {
     // A JWT with a known key need not wait for the refresh.
     if (!this.#keys.has(kid)) await this.#asking
     const key = this.#keys.get(kid)
-    // What was published before may lack a new one: only an answer of now can say that there is none.
+    // The cached set may lack a new key: only a fresh response proves that it does not exist.
     if (!key && this.#readAt < now) throw new KeyUnknown('this key is not known yet')
     return key
   }
@@ -79,7 +79,7 @@ export class Jwks {
   }
 }
 
-/** Null for a key that is not for signatures, has no name or is of a kind that is not taken. */
+/** Returns null for a key that is not for signatures, has no `kid`, or is of an unsupported type. */
 async function importPublished(key: Jwk | null): Promise<readonly [kid: string, key: JwtKey] | null> {
   const algorithm = key && algorithmOf(key)
   if (!algorithm || typeof key.kid !== 'string') return null

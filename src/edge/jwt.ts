@@ -1,10 +1,10 @@
 import { createPublicKey, webcrypto } from 'node:crypto'
 import { verify } from 'hono/jwt'
 
-/** How the JWTs are signed that are taken here (RFC 7518, RFC 8037). */
+/** The accepted JWT signature algorithms (RFC 7518, RFC 8037). */
 export type JwtAlgorithm = 'HS256' | 'EdDSA' | 'ES256' | 'RS256'
 
-/** A key with the one algorithm that it is for: what a JWT says of itself decides nothing. */
+/** A key bound to one algorithm. The JWT's own `alg` header never selects it. */
 export type JwtKey = Readonly<{ algorithm: JwtAlgorithm; key: webcrypto.CryptoKey }>
 
 const parameters = {
@@ -24,7 +24,7 @@ export async function importKey(key: Buffer): Promise<JwtKey> {
   }
 }
 
-/** A public key as a JWK (RFC 7517), of an algorithm that it is fit for. Rejects where it is not. */
+/** Imports a public JWK (RFC 7517). Rejects if it does not suit the algorithm. */
 export async function importJwk(jwk: webcrypto.JsonWebKey, algorithm: JwtAlgorithm): Promise<JwtKey> {
   return {
     algorithm,
@@ -45,12 +45,12 @@ export function readEd25519(pem: string): webcrypto.JsonWebKey | null {
 /** How far the issuer's clock may be ahead of ours, in seconds: JWTs arrive right after they are issued. */
 const leeway = 60
 
-/** What a JWT says, and for how many milliseconds more it is good. */
+/** A JWT's claims, and its remaining lifetime in milliseconds. */
 export type Verified = Readonly<{ claims: Readonly<Record<string, unknown>>; leftMs: number }>
 
 /**
- * Reads a JWT that is signed with the key, says when it ends (`exp`), and is good now; gives null for any other. `audience`: whom it
- * has to be for (`aud`), where that is asked for.
+ * Verifies that a JWT is signed with the key, has an `exp`, and is currently valid; returns null otherwise.
+ * If `audience` is given, `aud` must match it.
  */
 export async function verifyJwt(
   text: string,
@@ -69,7 +69,7 @@ export async function verifyJwt(
   }
 }
 
-/** Whether a time (seconds since 1970) is still to come, or is none. */
+/** Whether a time claim (Unix seconds) is in the future or malformed. */
 const isAhead = (time: unknown): boolean =>
   time !== undefined && !(typeof time === 'number' && time <= Date.now() / 1000 + leeway)
 
@@ -77,8 +77,8 @@ const isAhead = (time: unknown): boolean =>
 export const isJwt = (text: string): boolean => /^[\w-]+\.[\w-]+\.[\w-]+$/.test(text)
 
 /**
- * Whether a JWT was issued before a change (seconds since 1970). Most say the second only: within it, it counts as issued
- * after, for an application changes the rights and then issues anew.
+ * Whether a JWT was issued before a change (Unix seconds). A whole-second `iat` in the same second counts as
+ * after, because applications change rights first and then issue a new token.
  */
 export function wasBefore(issuedAt: number, changedAt: number): boolean {
   return issuedAt < (Number.isInteger(issuedAt) ? Math.floor(changedAt) : changedAt)
@@ -87,7 +87,9 @@ export function wasBefore(issuedAt: number, changedAt: number): boolean {
 /** The longest time that a timer of the runtimes can wait. */
 const maxTimerMs = 2 ** 31 - 1
 
-/** Calls `expired` when what is good for so long ends; the timer is to be cleared before. A longer time than 24 days ends then, too. */
+/**
+ * Calls `expired` after `leftMs`, capped at about 24 days. The caller must clear the timer when done with it.
+ */
 export function atExpiry(leftMs: number | null, expired: () => void): NodeJS.Timeout | null {
   return leftMs === null ? null : setTimeout(expired, Math.min(leftMs, maxTimerMs)).unref()
 }

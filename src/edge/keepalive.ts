@@ -31,7 +31,7 @@ export class Keepalive {
     if (this.#sockets.size === 0) for (const resolve of this.#whenEmpty.splice(0)) resolve()
   }
 
-  /** What waits for clients to read it, in bytes. */
+  /** Total bytes buffered for clients. */
   get unsentBytes(): number {
     let bytes = 0
     for (const socket of this.#sockets) bytes += socket.unsentBytes
@@ -54,8 +54,8 @@ export class Keepalive {
 
   #sweep(): void {
     const now = this.#clock()
-    // After a pause of this process (a suspended machine, SIGSTOP) the silence was ours: the peers' signs of life wait
-    // in the kernel, so the time that we slept does not count against them.
+    // If this process was suspended (sleep, SIGSTOP), the peers' pongs are waiting in the kernel, so that
+    // time does not count against them.
     const slept = now - this.#sweptAt > 4 * this.#everyMs
     const pause = slept ? now - this.#sweptAt : 0
     this.#sweptAt = now

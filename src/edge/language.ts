@@ -1,6 +1,6 @@
 /**
- * The language of those offered that an Accept-Language prefers (RFC 9110, 12.5.4), by the first part of its tags; the first one
- * offered where it has none of them.
+ * Picks the offered language that Accept-Language prefers (RFC 9110, 12.5.4), by primary subtag. Defaults to
+ * the first one offered.
  */
 export function preferredLanguage<Language extends string>(
   accepted: string,

@@ -20,17 +20,17 @@ export type Place = ListenAddress | { type: 'passed'; descriptor: number }
 
 /** A server that listens. */
 export type Listening = {
-  /** Where it is reached, for people and logs: with the port that the system chose where 0 was asked for. */
+  /** The address for display and logs. For port 0 it has the port that the system chose. */
   readonly address: string
   /** Ends listening: nothing new is accepted, and a socket file of ours is removed. */
   close: () => Promise<void>
 }
 
 /**
- * Makes `server` listen. A Unix socket's file that nobody answers on is replaced; one that is answered, or a file of
- * another kind, is an error.
+ * Makes `server` listen. A stale Unix socket file is replaced; one in use, or another kind of file, is an
+ * error.
  *
- * @param flag is named where it cannot listen
+ * @param flag the flag to name in error messages
  * @throws ListenError
  */
 export async function listen(
@@ -67,7 +67,7 @@ export async function listen(
   }
 }
 
-/** The runtimes know the address of each TCP socket, but of a passed Unix socket they do not tell the path. */
+/** Formats the bound address. The runtimes do not report the path of a passed Unix socket. */
 function addressOf(server: Server, place: Place): string {
   const bound = server.address()
   const described =
@@ -79,10 +79,10 @@ function addressOf(server: Server, place: Place): string {
   return `${path} (passed by systemd)`
 }
 
-/** It cannot be listened there; the message is one line and says what to do. */
+/** Listening failed. The message is one line and says what to do. */
 export class ListenError extends Error {}
 
-/** Why no server could listen at `address`, as far as can be seen without doing it; null where nothing is seen. */
+/** Checks, without binding, whether listening at `address` would fail. Returns the reason, or null. */
 export async function obstacle(address: ListenAddress): Promise<string | null> {
   if (address.type !== 'unix') return null
   try {

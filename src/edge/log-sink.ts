@@ -3,16 +3,16 @@ import { Socket } from 'node:net'
 import process from 'node:process'
 import { isatty } from 'node:tty'
 
-/** How much may wait for a reader that does not keep up. */
+/** Limit of bytes buffered for a slow reader. */
 const defaultMaxBytes = 1024 * 1024
 const retryMs = 50
-/** How long a last word waits for its reader. */
+/** How long `print` waits for a blocked reader. */
 const maxWaitMs = 1000
 
 /** The kernel takes no more than 1,024 lines in one write (IOV_MAX). */
 const maxAtOnce = 256
 
-/** Writes a part of what it is given and says how many bytes. Throws an error with code EAGAIN instead of waiting. */
+/** Writes as much as it can and returns the byte count. Throws EAGAIN instead of blocking. */
 type WriteSome = (lines: readonly Uint8Array[]) => number
 
 /** Pipes and sockets that we have made non-blocking: were these objects collected, their descriptors would be closed. */
@@ -36,11 +36,11 @@ export class LogSink {
   /** A line was begun and could not be ended. */
   #torn = false
   #writing = false
-  /** What is written in one turn is gathered until its end: a hundred who join together cost one write. */
+  /** Lines are batched until the next microtask, so a hundred simultaneous joins cost one write. */
   #isGathering = false
   #timer: NodeJS.Timeout | null = null
 
-  /** `onRecovered` hears that writing works again, and how many entries are missing before what it logs now. */
+  /** `onRecovered` is called when writing works again, with the number of entries lost. */
   constructor(
     descriptor: number,
     onRecovered: (gap: { lost: number; reason: string }) => void,
@@ -57,7 +57,7 @@ export class LogSink {
     return this.#lost
   }
 
-  /** Writes a line, which ends in a line feed, before anything else happens, or when the reader takes it. */
+  /** Queues a newline-terminated line. It is written in a microtask, or later if the reader is slow. */
   write(line: string): void {
     const bytes = Buffer.from(line)
     if (this.#isGathering && this.#queuedBytes + bytes.length > this.#maxBytes / 2) this.#pump()
@@ -92,7 +92,7 @@ export class LogSink {
     this.#timer = setTimeout(() => this.#pump(), retryMs).unref()
   }
 
-  /** False where the reader has to read before more can be written. */
+  /** Returns false if the write would block. */
   #writeNext(): boolean {
     try {
       if (this.#torn) {
@@ -138,8 +138,8 @@ export class LogSink {
 }
 
 /**
- * Writes what a command says, or a last word, before it returns. A reader that is gone wants no more, as
- * `plenum help | head -1`: that is no failure. Returns why it could not be written, or null.
+ * Synchronously writes a command's output or a fatal message. A closed pipe, as in `plenum help | head -1`,
+ * is not a failure. Returns the error code, or null.
  */
 export function print(descriptor: number, text: string): string | null {
   let rest = Buffer.from(text)
@@ -160,17 +160,20 @@ export function print(descriptor: number, text: string): string | null {
 function withoutWaiting(descriptor: number): WriteSome {
   if (descriptor === process.stderr.fd && isatty(descriptor)) return throughTerminal()
   const stat = fstatSync(descriptor)
-  // What the runtimes' network takes over is non-blocking from then on. A file has nobody wait.
+  // Wrapping the descriptor in a Socket makes it non-blocking. Regular files have no reader to wait for.
   if (stat.isFIFO() || stat.isSocket())
     held.add(new Socket({ fd: descriptor, readable: false, writable: true }).unref())
   return (lines) => writevSync(descriptor, lines)
 }
 
-/** A terminal can be halted (Ctrl+S), and be gone. The descriptor stays as other programs expect it: they wait. */
+/**
+ * A terminal can be paused (Ctrl+S) or closed. The descriptor stays blocking for other programs, which expect
+ * that.
+ */
 function throughTerminal(): WriteSome {
   const { stderr } = process
   stderr.on('error', () => undefined)
-  // What both runtimes do without being asked is to wait.
+  // Both runtimes block on terminal writes by default.
   const { _handle: handle } = stderr as { _handle?: { setBlocking?: (blocking: boolean) => void } }
   handle?.setBlocking?.(false)
   return (lines) => {

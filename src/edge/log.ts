@@ -11,8 +11,8 @@ export type LogEntry = Readonly<{
 export type Log<Entry extends LogEntry = ServerEntry> = (entry: Entry) => void
 
 /**
- * `json`: one object a line. `plain`: words for people, with the time. `journal`: the same for journald, which knows the
- * time and takes the priority from the line's beginning (sd-daemon(3)).
+ * `json`: one object per line. `plain`: readable text with a timestamp. `journal`: text for journald, with a
+ * priority prefix (sd-daemon(3)) and no timestamp.
  */
 export type LogFormat = 'json' | 'plain' | 'journal'
 
@@ -32,8 +32,8 @@ export function createLog(
 }
 
 /**
- * The event's name and its values, on one line: what is not plain is in quotes, as JSON has it. Values that have names of
- * their own go by these.
+ * Formats the event and its name=value pairs on one line. Values are JSON-quoted if needed, and records are
+ * flattened.
  */
 function words(entry: LogEntry): string {
   const values = Object.entries(entry).flatMap(([name, value]) =>
@@ -47,12 +47,12 @@ function words(entry: LogEntry): string {
   return [entry.event, ...shown].join(' ')
 }
 
-/** A path of a request without what could be a key. */
+/** Redacts anything in a request path that could be a key. */
 export function shortPath(path: string): string {
   return path.replace(/[^/]{24,}/g, '…')
 }
 
-/** What a client says in a header, as much of it as helps and without what could be a key. */
+/** Truncates a header value for the log, and redacts anything that could be a key. */
 export function shortHeader(text: string): string {
   return withoutKeys(text).slice(0, 100)
 }

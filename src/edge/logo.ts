@@ -1,9 +1,9 @@
 import { Buffer } from 'node:buffer'
 import { deflateRawSync } from 'node:zlib'
 
-/** A logo that is at most so long, in bytes. */
+/** Maximum size of a logo, in bytes. */
 export const maxLogoBytes = 32 * 1024
-/** So much it may add to each page as it is sent, in bytes. The page of a meeting has 50 KB by itself. */
+/** Maximum compressed bytes that a logo may add to each page. The meeting page itself is 50 KB. */
 const maxAddedBytes = 15 * 1024
 const maxSide = 2048
 
@@ -13,8 +13,8 @@ export type LogoType = 'image/svg+xml' | 'image/png'
 export class LogoError extends Error {}
 
 /**
- * What kind of picture a logo is. What a browser would show as a broken or an empty picture is refused. (That an SVG runs no
- * script is not for this to see to: pages show it by `<img>`, where none runs and nothing is loaded.)
+ * Detects a logo's type, and rejects images that a browser would show as broken or empty. This is not a
+ * security check: pages show logos with `<img>`, which runs no scripts and loads nothing.
  *
  * @throws LogoError
  */

@@ -1,4 +1,4 @@
-/** A piece of HTML. Only `markup` makes one of what others have said. */
+/** A piece of safe HTML. Untrusted text must go through `markup`. */
 export class Markup {
   readonly text: string
 
@@ -10,8 +10,8 @@ export class Markup {
 type Part = Markup | string | number | null | readonly Part[]
 
 /**
- * HTML in which all that is put in is text, unless it is a piece made the same way; null is nothing. (A tag called `html`
- * would have prettier put spaces where there must be none.)
+ * Template tag that escapes every value except `Markup`; null renders as nothing. (If it were named `html`,
+ * prettier would insert unwanted whitespace.)
  */
 export function markup(strings: TemplateStringsArray, ...parts: Part[]): Markup {
   return new Markup(

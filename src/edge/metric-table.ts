@@ -2,7 +2,7 @@ import type { LogEntry } from './log.ts'
 
 type Labels = Readonly<Record<string, string>>
 
-/** What is counted up. It is `plenum_NAME_total`; several doors that count the same under one name share it. */
+/** A counter, exported as `plenum_NAME_total`. Doors that use the same name share it. */
 type CounterDefinition = Readonly<{
   help: string
   labels?: readonly string[]
@@ -18,8 +18,8 @@ type FigureDefinition<Stats> = Readonly<{
 }>
 
 /**
- * What a door counts and measures. Labels are words of our own, never anything that a client or the database said.
- * (Methods and not functions: a list of tables of different doors is one of `MetricTable`.)
+ * A door's metrics. Label values must be our own constants, never text from clients or the database. (Method
+ * syntax makes every door's table assignable to plain `MetricTable`.)
  */
 export type MetricTable<
   Entry extends LogEntry = LogEntry,
@@ -27,11 +27,11 @@ export type MetricTable<
   Counter extends string = string,
 > = Readonly<{
   counters: Readonly<Record<Counter, CounterDefinition>>
-  /** What an entry of the log counts as, if anything. */
+  /** The counter that a log entry increments, if any. */
   counted?(entry: Entry): readonly [counter: NoInfer<Counter>, labels: Labels] | null
-  /** Figures of the moment, `plenum_NAME`. */
+  /** Gauges, exported as `plenum_NAME`. */
   gauges: Readonly<Record<string, FigureDefinition<Stats>>>
-  /** What the door has counted itself since it is served, `plenum_NAME_total`. */
+  /** Counters that the door maintains itself, exported as `plenum_NAME_total`. */
   totals?: Readonly<Record<string, FigureDefinition<Stats>>>
   /** What the status page shows over time. */
   series?: SeriesTable<Stats>

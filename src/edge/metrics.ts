@@ -11,12 +11,12 @@ import type { MetricTable } from './metric-table.ts'
 import type { StatsSampler } from './stats-sampler.ts'
 import { type RefusalReason, refusalReasons } from './refusals.ts'
 
-/** What there is at the moment, asked for at each scrape. */
+/** The server's current stats, read at each scrape. */
 export type ServerStats = {
   /** Whether the first of its doors is served here. */
   serving: boolean
   connections: number
-  /** How many there may be; 0 is without limit. */
+  /** The connection limit; 0 means none. */
   maxConnections: number
   pending: number
   unsentBytes: number
@@ -25,29 +25,29 @@ export type ServerStats = {
   logLost: number
 }
 
-/** What a door counts besides its log. */
+/** The metrics that a door records directly, rather than through log entries. */
 export type Metrics<Name extends string = string> = {
-  /** A commit took so many milliseconds, and stored what the counters of these names count. */
+  /** Records a commit's duration, and adds the `stored` amounts to the named counters. */
   committed(milliseconds: number, stored: Readonly<Partial<Record<Name, number>>>): void
   databaseFailed(): void
-  /** To hand frames to all in a room took so many milliseconds. */
+  /** Records a broadcast's duration and number of deliveries. */
   fannedOut(milliseconds: number, deliveries: number): void
-  /** `reason` is one of the texts that clients get, of which there are so many and no more. */
+  /** `reason` must come from the fixed set of rejection texts, to bound label cardinality. */
   rejected(reason: string): void
-  /** Counts one of the counter of this name. */
+  /** Increments the named counter. */
   counted(name: Name, labels: Readonly<Record<string, string>>): void
 }
 
 type Setter<Label extends string> = (value: number, labels?: Record<Label, string>) => void
 
 const seconds = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]
-/** Counted from 0 on: an alert on growth does not see a series begin. */
+/** These start at 0, because a rate alert misses the first sample of a new series. */
 const refusals = ['origin', 'too many connections', 'too many connections from this address']
 const percentiles = [50, 90, 99]
 
 /**
- * The figures of this process in Prometheus' text format. Labels are words of our own, never anything that a client or the
- * database said.
+ * This process's metrics in Prometheus text format. Label values are our own constants, never text from
+ * clients or the database.
  */
 export class MetricsRegistry {
   readonly #registry = new Registry()
@@ -75,11 +75,11 @@ export class MetricsRegistry {
   readonly #stats: () => ServerStats
   readonly #sampler: StatsSampler
   #now: ServerStats
-  /** What is there is asked for once a scrape, for all that tells of it. */
+  /** Stats are read once per scrape and shared by all gauges. */
   readonly #refreshes = [() => void (this.#now = this.#stats())]
   readonly #loop = monitorEventLoopDelay({ resolution: 10 })
 
-  /** `sampler` hears of all that is counted by the second. */
+  /** `sampler` also receives the per-second counts and the latencies. */
   constructor(build: { version: string; runtime: string }, stats: () => ServerStats, sampler: StatsSampler) {
     this.#stats = stats
     this.#sampler = sampler
@@ -122,7 +122,9 @@ export class MetricsRegistry {
     this.#process()
   }
 
-  /** Has what `table` names too; `stats` gives what its gauges read, null where the door is not served here. */
+  /**
+   * Registers a door's metrics. `stats` feeds its gauges, and returns null while the door is not served here.
+   */
   add<Stats, Name extends string>(
     table: MetricTable<never, Stats, Name>,
     stats: () => Stats | null,
@@ -159,7 +161,7 @@ export class MetricsRegistry {
     return this.metrics
   }
 
-  /** Counts what the log is told. */
+  /** Updates the counters for a log entry. */
   count(entry: LogEntry): void {
     this.#logEntries.inc({ level: entry.level, event: entry.event })
     this.#countOwn(entry as ServerEntry)
@@ -222,7 +224,7 @@ export class MetricsRegistry {
     return new Counter({ name: `plenum_${name}_total`, help, labelNames, registers: [this.#registry] })
   }
 
-  /** A counter of what is counted elsewhere. */
+  /** Exports a counter whose value is maintained elsewhere. */
   #total<Label extends string>(
     name: string,
     help: string,
@@ -263,7 +265,7 @@ export class MetricsRegistry {
     })
   }
 
-  /** The names that Prometheus gives these for any process. */
+  /** Registers Prometheus' standard process metrics. */
   #process(): void {
     const registers = [this.#registry]
     const startedAt = Date.now() / 1000 - process.uptime()

@@ -1,6 +1,6 @@
 import { connect, credsAuthenticator, errors, type NatsConnection } from '@nats-io/transport-node'
 
-/** Where a server of NATS is, and how to sign in there. */
+/** A NATS server's address and credentials. */
 export type NatsOptions = Readonly<{
   host: string
   port: number
@@ -8,19 +8,19 @@ export type NatsOptions = Readonly<{
   password: string | null
   /** The text of a `.creds` file. */
   credentials: string | null
-  /** What to trust and to show, in PEM; null where TLS is not asked for. A server may ask for it all the same. */
+  /** The CA and client certificate in PEM; null if we do not require TLS. The server may still require it. */
   tls: Readonly<{ ca?: string; cert?: string; key?: string }> | null
-  /** How often it is asked for a sign of life. Without two of them the connection ends. */
+  /** The ping interval. Two missed pongs end the connection. */
   pingMs: number
 }>
 
 const dialMs = 10_000
 
 /**
- * Opens one connection, for whatever is to be heard or told on it. It is not made again when it is lost: the library would
- * throw away what was published meanwhile, and keep something of each attempt for ever.
+ * Opens one connection for publishing and subscribing. Automatic reconnection is off: the library would
+ * discard messages published meanwhile, and leak memory on each attempt.
  *
- * @throws Error in words, without the password
+ * @throws Error with a readable message, without the password
  */
 export async function dialNats(options: NatsOptions): Promise<NatsConnection> {
   const { host, port, user, password, credentials, tls, pingMs } = options

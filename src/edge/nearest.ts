@@ -1,13 +1,13 @@
 /**
- * The one of `known` that was probably meant by `given`: the nearest by letters added, left out, exchanged or swapped, at
- * most one in three, or the only one that begins with it. Null where there is none.
+ * Suggests the word in `known` that `given` probably meant: the closest by edit distance (at most one edit
+ * per three letters), else the only one with that prefix, else null.
  */
 export function nearest(given: string, known: readonly string[]): string | null {
   const wanted = given.toLowerCase()
   const max = Math.max(1, Math.floor(wanted.length / 3))
   let best: { word: string; distance: number } | null = null
   for (const word of known) {
-    // Longer by more than that it is further away, too.
+    // The length difference is a lower bound of the distance.
     if (Math.abs(word.length - wanted.length) > max) continue
     const distance = distanceOf(wanted, word.toLowerCase())
     if (distance <= max && distance < (best?.distance ?? Infinity)) best = { word, distance }
@@ -19,7 +19,7 @@ export function nearest(given: string, known: readonly string[]): string | null 
   return only !== undefined && others.length === 0 ? only : null
 }
 
-/** How many letters have to be added, left out, exchanged, or swapped with the next (optimal string alignment). */
+/** The edit distance, counting adjacent transpositions (optimal string alignment). */
 function distanceOf(one: string, other: string): number {
   let before: number[] = []
   let row = Array.from({ length: other.length + 1 }, (_, n) => n)

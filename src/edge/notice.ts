@@ -9,9 +9,9 @@ import { type Markup, markup } from './markup.ts'
 type Told = readonly [title: string, text: string]
 type InLanguages = Record<'en' | 'de' | 'fr' | 'sv', Told>
 
-/** What people read who come by a link, in place of the short text for programs. */
+/** The notices shown in browsers, instead of the short text that programs get. */
 export const notices = {
-  /** At `/`, where nothing is refused. */
+  /** The home page, the only notice that is not an error. */
   home: {
     en: [
       'General assemblies are held here',

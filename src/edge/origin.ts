@@ -1,14 +1,14 @@
 import { nearest } from './nearest.ts'
 
-/** The origins whose pages may open a connection. An empty list lets no page in. */
+/** The origins whose pages may open a connection. An empty list allows none. */
 export type AllowedOrigins = { type: 'any' } | { type: 'list'; origins: ReadonlySet<string> }
 
 const defaultPorts: Readonly<Record<string, string>> = { 'http:': '80', 'https:': '443' }
 
-/** What a browser can have for a host: names in the letters that it sends, and addresses. `*` stands for a first label. */
+/** Hosts as a browser sends them: ASCII names and IP addresses. `*` may replace the first label. */
 const browsersHost = /^(?:\[[0-9a-f:.]+\]|(?:\*\.)?[a-z0-9_-]+(?:\.[a-z0-9_-]+)*\.?)$/
 
-/** Lets no page in: for commands that listen to nobody. */
+/** Allows no origin. Used by commands that do not listen. */
 export const noOrigins: AllowedOrigins = { type: 'list', origins: new Set() }
 
 /**
@@ -29,8 +29,8 @@ export function parseOrigins(text: string): AllowedOrigins {
 }
 
 /**
- * Says whether a request with this `Origin` header may be upgraded. No header is allowed: every browser sends
- * one, so who sends none is not a page that abuses somebody's cookies or keys.
+ * Whether a request with this `Origin` header may be upgraded. A missing header is allowed: browsers always
+ * send one, so the request cannot come from a page abusing somebody's cookies or keys.
  */
 export function isAllowedOrigin(allowed: AllowedOrigins, header: string | undefined): boolean {
   if (header === undefined || allowed.type === 'any') return true

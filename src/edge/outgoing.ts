@@ -1,14 +1,14 @@
-/** What is asked of another server. */
+/** An outgoing HTTP request. */
 export type Call = Readonly<{
   method?: string
   headers?: Readonly<Record<string, string>>
   body?: string | URLSearchParams
   withinMs: number
-  /** How much of the answer is read at most; of a longer one nothing is. 0: nobody wants it. */
+  /** Limit of the response body; a longer one fails the call. 0 discards the body. */
   maxBytes: number
 }>
 
-/** Why there is no answer that can be used: in words without the address, which may hold a secret. */
+/** The call got no usable response. The message omits the URL, which may hold a secret. */
 export class CallFailed extends Error {
   readonly isLate: boolean
 
@@ -18,7 +18,7 @@ export class CallFailed extends Error {
   }
 }
 
-/** Calls another server, and follows nobody who leads elsewhere. Throws `CallFailed`. */
+/** Makes an HTTP request without following redirects. Throws `CallFailed`. */
 export async function call(
   url: string,
   { withinMs, maxBytes, ...request }: Call,

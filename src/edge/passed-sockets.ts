@@ -4,22 +4,22 @@ import { fstatSync, readFileSync } from 'node:fs'
 const firstDescriptor = 3
 const maxSockets = 100
 
-/** What can be listened to: the flags' names, without `listen` at their end for those that have more. */
+/** The names of passed sockets, for -listen, -adminlisten and -profilelisten. */
 export const listeners = ['listen', 'admin', 'profile'] as const
 
-/** The descriptors of sockets that somebody has opened for us, by what is to be served on them. */
+/** The descriptors of passed sockets, by listener. */
 export type PassedSockets = Readonly<Record<(typeof listeners)[number], readonly number[]>>
 
 /** What was passed cannot be used; the message is one line. */
 export class PassedSocketError extends Error {}
 
-/** What a socket is called whose unit gives it no name: by systemd its unit, by others what sd_listen_fds(3) says. */
+/** Whether this is a default name: systemd uses the unit's name, others "unknown" (sd_listen_fds(3)). */
 const isNameless = (name: string): boolean => name === '' || name === 'unknown' || name.endsWith('.socket')
 
 /**
- * Reads which sockets systemd has passed to the process `pid` (LISTEN_PID, LISTEN_FDS, LISTEN_FDNAMES), and takes these
- * variables away: they are not for other programs that this one starts. A name says what a socket serves; one without a
- * name serves what -listen does.
+ * Reads the sockets that systemd passed to process `pid` (LISTEN_PID, LISTEN_FDS, LISTEN_FDNAMES), and unsets
+ * these variables so that children do not inherit them. A socket's name selects its listener; the default is
+ * -listen.
  *
  * @throws PassedSocketError
  */
@@ -58,14 +58,14 @@ function mayBeSocket(descriptor: number): boolean {
   try {
     return fstatSync(descriptor).isSocket()
   } catch {
-    // Deno looks at what it has opened itself only. Listening shows it.
+    // Deno can only stat descriptors that it opened. If this is not a socket, listening will fail.
     return true
   }
 }
 
 /**
- * The path at which a passed Unix socket was bound (proc_net(5), unix(7)); an abstract one begins with @. Null where
- * nothing says it: outside Linux, and under Deno, which lets no program look that has not every permission.
+ * The path of a passed Unix socket (proc_net(5), unix(7)); abstract ones begin with @. Null outside Linux,
+ * and under Deno without all permissions.
  */
 export function pathOfPassed(descriptor: number): string | null {
   try {
@@ -75,7 +75,7 @@ export function pathOfPassed(descriptor: number): string | null {
       if (inode === String(ino)) return path ?? null
     }
   } catch {
-    // it stays without a name
+    // The path stays unknown.
   }
   return null
 }

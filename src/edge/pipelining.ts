@@ -3,19 +3,19 @@ import type { Socket } from 'node:net'
 
 type Listener = (request: IncomingMessage, response: ServerResponse) => void
 
-/** More than anything asks for at once that does not want to do harm: browsers and proxies wait for each answer. */
+/** No legitimate client pipelines this many requests: browsers and proxies wait for each response. */
 const maxAtOnce = 32
 
 /** Beyond this many ignored requests the connection is cut at once: the rest would be parsed in this same turn. */
 const maxIgnored = 1000
 
 /**
- * Hands on what a server is asked, but for those of more than 32 requests that one connection sends in one go (RFC 9112,
- * 9.3.2), which would all be answered in one turn of the event loop: 64 KiB hold 1,300. The next one gets 429, and the
- * connection ends once what came before has been answered; `onRefused` hears of it.
+ * Limits a connection to 32 pipelined requests (RFC 9112, 9.3.2) per turn of the event loop; 64 KiB could
+ * hold 1,300. The next request gets 429 and is reported to `onRefused`, and the connection closes after the
+ * earlier responses.
  */
 export function limitPipelining(listener: Listener, onRefused: (peer: string) => void): Listener {
-  /** How many have come in this turn, or since one was refused. */
+  /** Requests per connection in this turn. The count is not reset after a refusal. */
   const counts = new WeakMap<Socket, number>()
   return function limited(request, response) {
     const { socket } = request

@@ -8,16 +8,16 @@ export type Pourer = {
 }
 
 const perTurn = 1024 * 1024
-/** A write to a socket costs the kernel some 9 µs, however short it is. */
+/** A socket write costs the kernel about 9 microseconds, however short it is. */
 const writesPerTurn = 1000
-/** To hear of the end of a turn costs one more: the few writes of several turns count as those of one. */
+/** Scheduling the budget's reset costs as much as a write, so it is only done after this many writes. */
 const fewWrites = 50
 const minCost = Math.ceil(perTurn / writesPerTurn)
 const waiting: Pourer[] = []
 let writesLeft = writesPerTurn
 let isRenewing = false
 
-/** Whether one more socket may be written to at once in this turn of the event loop; else it is for `pourLater`. */
+/** Takes one write from this event-loop turn's budget. If it returns false, use `pourLater`. */
 export function mayWriteNow(): boolean {
   if (!isRenewing && writesLeft <= writesPerTurn - fewWrites) {
     isRenewing = true
@@ -30,9 +30,8 @@ export function mayWriteNow(): boolean {
 }
 
 /**
- * Has sockets write what is long in parts, each in its turn and all of them only so much in one turn of the event loop: the
- * kernel copies at some GB/s, so that a long message for many people, or a short one for thousands, would take that long for
- * everybody else.
+ * Queues a socket for chunked round-robin writing, with a shared budget per turn of the event loop. The
+ * kernel copies only a few GB/s, so a large broadcast would otherwise block everybody else.
  */
 export function pourLater(pourer: Pourer): void {
   if (waiting.push(pourer) === 1) setImmediate(pour)
@@ -45,7 +44,7 @@ function pour(): void {
     if (!pourer) return
     const { bytes, again } = pourer.pour()
     left -= Math.max(bytes, minCost)
-    // The first one goes last, so that this function is called as long as there is one.
+    // Push before shifting, so that the queue is never empty while there is work.
     if (again) waiting.push(pourer)
     waiting.shift()
   }
@@ -69,13 +68,13 @@ export function writeTogether(net: Socket, pieces: readonly Buffer[]): void {
 type Internals = { encrypted?: boolean; _handle?: { fd?: number } | null }
 
 /**
- * Gives the kernel what it takes at once, and returns how many bytes that were. The stream would make a request object and a
- * callback for each write, which is all that a broadcast costs beside the system call.
+ * Writes straight to the descriptor and returns the number of bytes accepted. This avoids the stream's
+ * request object and callback, a broadcast's only cost besides the system call.
  */
 function writeDirectly(net: Socket & Internals, bytes: Buffer): number {
   // The descriptor of a TLS socket is that of the connection below it: these bytes would go unencrypted.
   if (net.encrypted || !net.writable || net.writableLength > 0) return 0
-  // It is asked for each time, because the number of a closed connection is given to the next one.
+  // Never cache this: descriptor numbers are reused after a connection closes.
   const descriptor = net._handle?.fd ?? -1
   if (descriptor < 0) return 0
   try {

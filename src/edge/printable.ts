@@ -1,7 +1,4 @@
-/**
- * Text of others, in quotes, so that it does nothing in a terminal: control characters, and marks that hide text or turn
- * it around, are written as escapes.
- */
+/** Quotes untrusted text for a terminal, escaping control, invisible and bidirectional characters. */
 export function printable(text: string): string {
   return JSON.stringify(text).replace(/[\p{C}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/gu, (one) =>
     Array.from(

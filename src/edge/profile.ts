@@ -5,8 +5,8 @@ const defaultSeconds = 30
 const maxSeconds = 300
 
 /**
- * CPU profile and heap snapshot of this process, in the formats that Chrome DevTools opens. Without authentication: for a
- * listener of its own, where `ownHost` refuses who does not mean it. The paths are those of Go's profiler.
+ * Serves CPU profiles and heap snapshots for Chrome DevTools, at the paths of Go's profiler. There is no
+ * authentication, so use a separate listener; `ownHost` refuses foreign hosts and cross-site requests.
  */
 export function profileRoutes(ownHost: MiddlewareHandler): Hono {
   const app = new Hono()
@@ -30,8 +30,8 @@ export function profileRoutes(ownHost: MiddlewareHandler): Hono {
   })
   app.get('/debug/pprof/heap', async () => {
     const snapshot = await inspect(async (session) => {
-      // The snapshot has the line of each function. V8 counts lines from the file's beginning each time, for seconds, until
-      // a stack has made it keep them.
+      // The snapshot needs each function's line number. V8 spends seconds recounting lines unless a stack
+      // trace has made it cache them.
       void new Error().stack
       const chunks: string[] = []
       session.on('HeapProfiler.addHeapSnapshotChunk', ({ params }) => chunks.push(params.chunk))

@@ -1,4 +1,5 @@
-// The package as a whole brings in what a push gateway, a cluster of processes and default metrics need: a tenth of the bundle.
+// Types for deep imports. The whole package would add push gateway, cluster and default metrics: a tenth of
+// the bundle.
 declare module 'prom-client/lib/counter.js' {
   export { Counter as default } from 'prom-client'
 }

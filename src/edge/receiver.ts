@@ -1,9 +1,6 @@
 import type { WebSocket } from 'ws'
 
-/**
- * The part of a `ws` connection that reads frames, as it is in ws 8.23: what of it has to be known here. Where it is
- * another, `receiver.test.ts` fails.
- */
+/** The internals of the frame parser of ws 8.23 that we use. `receiver.test.ts` fails if they change. */
 export type Receiver = {
   _allowSynchronousEvents: boolean
   _bufferedBytes: number
@@ -24,13 +21,13 @@ type Done = (error?: Error) => void
 const states = { getData: 4, deferEvent: 6 } as const
 const firstControl = 8
 
-/** What reads the frames of `raw`: a field of `ws` without a public name. */
+/** The frame parser of `raw`, a private field of `ws`. */
 export const receiverOf = (raw: WebSocket): Receiver => (raw as unknown as { _receiver: Receiver })._receiver
 
 /**
- * Has the data frames that are not whole when they are looked at, or not the last of their message, handed to `part` as
- * they come, one part in a turn of the event loop; the 'message' event brings the end of a message then. `ws` itself would
- * keep each segment that comes as an object of its own, and unmask and join them in one go: 16 MiB take 40 ms.
+ * Streams incomplete or non-final data frames to `part`, one chunk per turn of the event loop; the 'message'
+ * event then marks the message's end. `ws` itself would keep an object per segment, and unmask and join them
+ * all at once: 40 ms for 16 MiB.
  */
 export function takeInParts(receiver: Receiver, part: (data: Buffer) => void): void {
   const getWhole = receiver.getData.bind(receiver)
@@ -49,7 +46,7 @@ export function takeInParts(receiver: Receiver, part: (data: Buffer) => void): v
     receiver._payloadLength -= length
     isBegun = true
     part(data)
-    // As `ws` does it for an event that is to come in another turn: the loop that called this ends by the state.
+    // This is how `ws` defers an event: the state stops the calling loop.
     receiver._state = states.deferEvent
     setImmediate(() => {
       receiver._state = states.getData

@@ -1,21 +1,21 @@
 import type { LogEntry } from './log.ts'
 
-/** An entry of the log, or several that differ in who caused them alone: then it is the last one. */
+/** The latest of a group of log entries that differ only in address and request id. */
 export type RecentEntry = { first: string; last: string; count: number; entry: LogEntry }
 
 const kept = 50
 
-/** The last warnings and errors of the log. Those that are alike are one, so that a flood of them leaves room for others. */
+/** The latest warnings and errors. Duplicates are merged, so that a flood does not evict other entries. */
 export class RecentEntries {
   readonly #now: () => Date
-  /** By what they say, the one that was added to last at the end. */
+  /** Keyed by content, most recently updated last. */
   readonly #entries = new Map<string, RecentEntry>()
 
   constructor(now: () => Date) {
     this.#now = now
   }
 
-  /** Takes an entry up if it is a warning or an error. */
+  /** Records the entry if it is a warning or an error. */
   add(entry: LogEntry): void {
     if (entry.level !== 'warn' && entry.level !== 'error') return
     const alike = JSON.stringify({ ...entry, address: undefined, request: undefined })

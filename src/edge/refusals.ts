@@ -6,7 +6,7 @@ import { transportOf } from './tls.ts'
 /** Limit of a request's line and headers at every listener, in bytes. Single sign-on cookies may be large. */
 export const maxHeaderBytes = 64 * 1024
 
-/** What becomes of a request before any route has seen it. */
+/** Reasons for refusing a request before routing. */
 export const refusalReasons = [
   'headers too large',
   'malformed',
@@ -24,20 +24,22 @@ export type RefusalReason = (typeof refusalReasons)[number]
 /** The flag name of a listener that serves one door only. */
 export type OwnListener = `${string}-listen`
 
-/** By the flag that gives its address. */
+/** A listener is named after the flag that sets its address. */
 export type ListenerName = 'listen' | 'adminlisten' | 'profilelisten' | OwnListener
 
 type Refused = Readonly<{ listener: ListenerName; peer?: string; host?: string }>
 
-/** The last of `times` that were refused alike. */
+/** The last of `times` refusals of one kind. */
 type Told = Refused & Readonly<{ reason: RefusalReason; times: number }>
 
-/** A stranger may cause as many refusals as they like, and this many milliseconds pass between two lines of one kind. */
+/** Minimum interval between log entries of one kind, because anybody can cause any number of refusals. */
 const quietMs = 60_000
-/** For an answer to arrive while the rest of what was refused is still on its way: a reset would overtake it. */
+/**
+ * Delay before closing, so that a TCP reset does not overtake the response while the client is still sending.
+ */
 const lingerMs = 1000
 
-/** Those whose cause is seldom a person who wants to come in: a public port is scanned all day. */
+/** Reasons logged at info level: they mostly come from port scans, not from real users. */
 const routine: ReadonlySet<RefusalReason> = new Set<RefusalReason>([
   'malformed',
   'no websocket',
@@ -55,7 +57,7 @@ const routine: ReadonlySet<RefusalReason> = new Set<RefusalReason>([
 export class Refusals {
   readonly #log: Log
   readonly #count: (reason: RefusalReason) => void
-  /** By kind; what it holds is the last of those that were not logged yet. */
+  /** Keyed by kind. `held` is the latest refusal that has not been logged yet. */
   readonly #quiet = new Map<string, { held: Told | null; timer: NodeJS.Timeout }>()
 
   constructor({ log, count }: { log: Log; count: (reason: RefusalReason) => void }) {
@@ -70,12 +72,12 @@ export class Refusals {
     else this.#tell({ reason, ...refused, times: 1 })
   }
 
-  /** Hears what `server` refuses by itself, and answers it in words. */
+  /** Records the client errors of `server`, and answers them with an explanation. */
   watch(server: Server, listener: ListenerName): void {
     server.on('clientError', (error: NodeJS.ErrnoException, socket: Socket) => {
       const code = error.code ?? ''
       const reason = reasonOf(code)
-      // Not a request, but the end of a connection; or one that was refused before, of which more comes.
+      // The connection just ended, or sent more data after being refused.
       if (reason === null || (reason !== 'no TLS' && !socket.writable)) return void socket.destroy()
       this.refused(reason, { listener, peer: transportOf(socket).remoteAddress ?? 'unix' })
       if (reason === 'no TLS' || isAnswering(socket)) return void socket.destroy()
@@ -118,7 +120,7 @@ function kindOf({ listener, reason }: Pick<Told, 'listener' | 'reason'>): string
   return `${listener} ${reason}`
 }
 
-/** What has happened, by the code of the runtime's error; null where nobody asked for anything. */
+/** Maps the runtime's error code to a reason; null if the error is not a refused request. */
 function reasonOf(code: string): 'headers too large' | 'malformed' | 'too slow' | 'no TLS' | null {
   if (code === 'HPE_HEADER_OVERFLOW') return 'headers too large'
   if (code === 'ERR_HTTP_REQUEST_TIMEOUT') return 'too slow'
@@ -128,7 +130,10 @@ function reasonOf(code: string): 'headers too large' | 'malformed' | 'too slow' 
   return /^ERR_(SSL|TLS)_/.test(code) ? 'no TLS' : null
 }
 
-/** Whether an answer is under way, into which another one would be written. The runtimes have no public name for it. */
+/**
+ * Whether a response is in progress, which a second one would corrupt. The runtimes have no public API for
+ * this.
+ */
 function isAnswering(socket: Socket): boolean {
   const { _httpMessage: answer } = socket as { _httpMessage?: { headersSent: boolean } | null }
   return answer?.headersSent ?? false

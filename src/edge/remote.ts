@@ -21,10 +21,10 @@ const maxEntryLength = 64
 const loopback = 1n
 
 /**
- * Gives the client's address for logs, for the status page and for slowing down guesses, never for admission:
- * the entry of `X-Forwarded-For` that our own outermost proxy wrote, else the peer, else `unix`.
+ * The client's address, for logs, the status page and throttling, but never for authorization: the
+ * `X-Forwarded-For` entry written by our outermost proxy, else the peer, else `unix`.
  *
- * Entries further to the left are the client's own words and are not looked at.
+ * Entries further left are client-controlled and ignored.
  */
 export function clientAddress(
   peer: string | undefined,
@@ -36,8 +36,8 @@ export function clientAddress(
 }
 
 /**
- * What stands for one client where clients are counted: an IPv4 address, or the /64 network of an IPv6 one, of which a
- * subscriber has all. Null for this machine and for what is no address.
+ * The key for per-client limits: an IPv4 address, or an IPv6 /64 network, since one customer gets a whole
+ * /64. Null for loopback and for non-IP addresses.
  */
 export function clientNetwork(address: string): string | null {
   if (isIPv4(address)) return address.startsWith('127.') ? null : address

@@ -8,9 +8,9 @@ export function wantsWebSocket({ headers }: Pick<IncomingMessage, 'headers'>): b
 }
 
 /**
- * Returns what has `server` read a request once more that came as an upgrade, as if it had not asked for one (RFC 9110,
- * 7.8): with its body, and with what follows on the connection. Once a server has listeners for upgrades the runtimes hand
- * it all of them.
+ * Returns a function that makes `server` parse an upgrade request again as a plain one (RFC 9110, 7.8), with
+ * its body and whatever follows. Once a server has an 'upgrade' listener, the runtimes send it every upgrade,
+ * not only websockets.
  */
 export function plainReader(
   server: Server,
@@ -21,14 +21,14 @@ export function plainReader(
   )
   return function rereadPlain(request, socket, head) {
     const { method, url, httpVersion, rawHeaders } = request
-    // Deno has read what came of a body at once.
+    // Deno has already buffered the body received so far.
     const body = (request.read() as Buffer | null) ?? Buffer.alloc(0)
     const lines = [`${method} ${url} HTTP/${httpVersion}`]
     for (let at = 0; at < rawHeaders.length; at += 2)
       if (rawHeaders[at]?.toLowerCase() !== 'upgrade') lines.push(`${rawHeaders[at]}: ${rawHeaders[at + 1]}`)
     const reread = (): void => {
       if (socket.destroyed) return
-      // It was to end a connection on which nothing more is asked.
+      // Clear the keep-alive idle timeout.
       if ('setTimeout' in socket) (socket as TLSSocket).setTimeout(0)
       socket.unshift(Buffer.concat([Buffer.from(`${lines.join('\r\n')}\r\n\r\n`, 'latin1'), body, head]))
       server.emit(socket instanceof TLSSocket ? 'secureConnection' : 'connection', socket)

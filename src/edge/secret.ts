@@ -1,16 +1,16 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { Context } from 'hono'
 
-/** What a request shows in `Authorization` as its bearer (RFC 6750); null where there is nothing of the kind. */
+/** The request's bearer token (RFC 6750), or null. */
 export function bearerOf(c: Context): string | null {
   const [, token = null] = /^bearer +(\S+) *$/i.exec(c.req.header('authorization') ?? '') ?? []
   return token
 }
 
-/** What is kept of a secret in its place: SHA-256 as hexadecimal digits. For secrets that nobody can guess. */
+/** The hex SHA-256 that is stored in place of a secret. Only suitable for unguessable secrets. */
 export const hashOf = (secret: Buffer | string): string => createHash('sha256').update(secret).digest('hex')
 
-/** Whether both are the same; how long that takes tells nothing of either. */
+/** Compares two secrets in constant time. */
 export function isSame(given: Buffer | string, wanted: Buffer | string): boolean {
   const digest = (secret: Buffer | string): Buffer => createHash('sha256').update(secret).digest()
   return timingSafeEqual(digest(given), digest(wanted))

@@ -1,17 +1,19 @@
-/** Counts what may happen often, and is to be logged once in a while. */
+/** Rate-limits the logging of a frequent event, and counts its occurrences. */
 export class Seldom {
   readonly #everyMs: number
   readonly #clock: () => number
   #count = 0
   #saidAt = -Infinity
 
-  /** `everyMs`: so long after it was logged it is not logged again. `clock` gives milliseconds. */
+  /** `everyMs` is the minimum interval between log entries. `clock` returns milliseconds. */
   constructor(everyMs: number, clock: () => number) {
     this.#everyMs = everyMs
     this.#clock = clock
   }
 
-  /** It has happened, `times` at once: returns how often since it was last to be logged if it is to be logged now, else null. */
+  /**
+   * Counts `times` occurrences. If a log entry is due, returns the count since the last one; otherwise null.
+   */
   happened(times = 1): number | null {
     this.#count += times
     const now = this.#clock()
@@ -23,5 +25,5 @@ export class Seldom {
   }
 }
 
-/** How often it is said at most that the database refuses something of the same meeting, room or document. */
+/** Minimum interval between log entries about database refusals for one meeting, room or document. */
 export const refusalEveryMs = 10_000

@@ -15,19 +15,22 @@ export interface Socket {
   readonly id: number
   /** The client's address, for people to read. */
   readonly remote: string
-  /** The id of the request by which it came, for the log. */
+  /** The id of the upgrade request, for the log. */
   readonly request: string
   /** The websocket subprotocol that both speak; '' for none. */
   readonly protocol: string
   /** Sends whole websocket frames in one write. Past 1 MiB unread the connection is destroyed as too slow. */
   write(frames: readonly Buffer[]): void
-  /** What was written and has not left this process yet. */
+  /** Bytes written but still buffered in this process. */
   readonly unsentBytes: number
-  /** Lets this many bytes more be unread until the client has caught up: for a long list at entry. */
+  /**
+   * Raises the backlog limit by `bytes` until the client has caught up, for example for a long list on
+   * joining.
+   */
   allowBacklog(bytes: number): void
   /** Resolves when nearly all that was written has left this process, or when the connection is gone. */
   drained(): Promise<void>
-  /** Reads no more of what the client sends, but for what has come already, until `resume`. */
+  /** Stops reading until `resume`. Data already received is still delivered. */
   pause(): void
   resume(): void
   /** Sends what was written, then ends the connection: by a close frame with `code`, or without one (browsers: 1006). */
@@ -36,13 +39,13 @@ export interface Socket {
   destroy(): void
 }
 
-/** What a door wants to hear of a connection. */
+/** A door's callbacks for a connection. */
 export interface SocketHandlers {
-  /** `data` may be a part of a larger buffer; of a text frame its bytes, which need not be UTF-8. */
+  /** `data` may be a view of a larger buffer. Text frames are not validated as UTF-8. */
   frame(data: Buffer, isBinary: boolean): void
   /**
-   * Where it is there, it gets long frames, and those of several fragments, in parts as they come; `frame` then brings the
-   * rest. So nothing is kept of a frame but by the door.
+   * If defined, it receives long or fragmented messages in chunks, and `frame` receives the rest. Only the
+   * door buffers them then.
    */
   part?(data: Buffer): void
   /** Called once, whichever side ended the connection. */
@@ -54,7 +57,7 @@ export type SocketDeps = {
   clock: () => number
   keepalive: Keepalive
   connectionLimits: ConnectionLimits
-  /** Time between two pings; undefined is the usual one. */
+  /** The ping interval; undefined means the server's default. */
   pingMs?: number | undefined
   onSlow: (socket: Socket) => void
   onError: (error: unknown) => void
@@ -62,17 +65,17 @@ export type SocketDeps = {
 
 const maxUnread = 1024 * 1024
 const lingerMs = 2000
-/** More than that is written in parts, in turns with others. */
+/** Larger writes are chunked, and interleaved with those of other sockets. */
 const maxAtOnce = 16 * 1024
 const pourBytes = 64 * 1024
-/** What a client may have looked at in one go, before others have their turn: bytes, of which each frame has some. */
+/** Bytes processed from one client before yielding. Each frame counts as at least `minFrame`. */
 const maxInTurn = 64 * 1024
 const minFrame = 4 * 1024
 const closeNormal = 1000
 const closeWithoutCode = 1005
 const closeBrokenProtocol = 1002
 
-/** What `ws` makes of an upgrade: once it is live, all that it has to say goes there. */
+/** The class that `ws` instantiates for an upgrade. Once `live` is set, all events go there. */
 export class Connection extends WebSocket {
   live: LiveSocket | null = null
 
@@ -86,12 +89,12 @@ export class Connection extends WebSocket {
    */
   override close(code?: number, data?: string | Buffer): void {
     const isAnswer = code === undefined || data !== undefined
-    // The client's reason is not repeated: its bytes may be any.
+    // Do not echo the client's reason: it may contain arbitrary bytes.
     if (isAnswer || code === closeBrokenProtocol) super.close(code)
     else this.terminate()
   }
 
-  /** Begins to end the connection by a close frame of ours. */
+  /** Starts the closing handshake from our side. */
   farewell(code: number): void {
     super.close(code)
   }
@@ -101,22 +104,22 @@ type Pour = { frames: Buffer[]; bytes: number; whenDone: (() => void)[] }
 
 let lastId = 0
 
-/** From now on ids of connections are those of the node with this number, and of no other. */
+/** Allocates future connection ids from this node's range. */
 export function numberConnections(node: number): void {
   lastId = Math.max(lastId, node * idsOfNode)
 }
 
 /**
- * A server-side `ws` connection. Frames are written below `ws`'s sender, so that bytes that were built once serve every
- * socket; this holds as long as compression stays off, when `ws` itself writes control frames only. Thousands of these
- * wait for most of the time: hence no listeners of their own.
+ * A server-side `ws` connection. It bypasses the sender of `ws`, so that a frame built once serves every
+ * socket. This is safe while compression is off, because `ws` then writes only control frames. To save memory
+ * on thousands of idle sockets, it has no event listeners.
  */
 export class LiveSocket implements Socket {
   readonly id = ++lastId
   readonly remote: string
   readonly request: string
   readonly protocol: string
-  /** Times of the clock, in whole milliseconds: these take no room of their own. */
+  /** Clock times in whole milliseconds, because small integers need no heap allocation. */
   lastSeen: number
   pingAt = 0
   readonly #raw: Connection
@@ -125,13 +128,13 @@ export class LiveSocket implements Socket {
   #handlers: SocketHandlers | null = null
   #open = true
   #allowance = 0
-  /** What is allowed to be unread more by the next write. */
+  /** Extra backlog allowance that takes effect with the next write. */
   #granted = 0
   #inTurn = 0
-  /** What is to be written in parts, and what comes behind it; null where nothing is. */
+  /** A chunked write in progress and the frames queued behind it, or null. */
   #poured: Pour | null = null
 
-  /** For a connection that has just been opened, in its 'open' event: `handle` is to be called in the same. */
+  /** Construct it in the connection's 'open' event, and call `handle` in the same event. */
   constructor(raw: Connection, caller: { address: string; request: string }, deps: SocketDeps) {
     this.remote = caller.address
     this.request = caller.request
@@ -173,7 +176,7 @@ export class LiveSocket implements Socket {
   }
 
   resume(): void {
-    // The silence was ours.
+    // Time spent paused does not count against the client.
     this.lastSeen = Math.trunc(this.#deps.clock())
     this.#raw.resume()
   }
@@ -183,7 +186,7 @@ export class LiveSocket implements Socket {
     // Even an empty write would count against the limit of writes in one turn.
     if (frames.length === 0 || !this.#open || raw.readyState !== raw.OPEN) return
     if (this.#tooSlow) return this.#cutSlow()
-    // For what is written here: the client had caught up before it.
+    // Apply the grant only now: the check above resets the allowance of a client that has caught up.
     this.#allowance += this.#granted
     this.#granted = 0
     let bytes = 0
@@ -199,7 +202,7 @@ export class LiveSocket implements Socket {
     }
   }
 
-  /** Writes the next part of what is long: whole frames, for `ws` may write between them. */
+  /** Writes the next chunk. It must end on a frame boundary, because `ws` may write between chunks. */
   pour(): { bytes: number; again: boolean } {
     const poured = this.#poured
     const net = this.#net
@@ -275,7 +278,7 @@ export class LiveSocket implements Socket {
     return true
   }
 
-  /** One segment may bring ten thousand frames: when so much has been looked at, the next one waits for its own turn. */
+  /** One segment may hold ten thousand frames, so yield to the event loop after `maxInTurn` bytes. */
   #yieldAfter(bytes: number): void {
     this.#inTurn += Math.max(bytes, minFrame)
     const isEnough = this.#inTurn >= maxInTurn

@@ -5,7 +5,7 @@ const everyMs = 5000
 const kept = 120
 const lookEveryMs = 50
 
-/** What a sample takes from elsewhere. */
+/** The server stats included in each sample. */
 export type SampledStats = {
   connections: number
   unsentBytes: number
@@ -13,8 +13,8 @@ export type SampledStats = {
 }
 
 /**
- * What happened in `everyMs`, and how things were at its end, by names: what is counted by the second, latencies in
- * milliseconds (null where there were none), and figures of the moment.
+ * One interval's values by name: rates per second, latencies in milliseconds (null if there were none), and
+ * gauges at its end.
  */
 type Sample = Readonly<Record<string, number | null>>
 
@@ -49,12 +49,12 @@ export class StatsSampler {
     for (const timer of this.#timers) timer.unref()
   }
 
-  /** From now on samples have `NAMEPerSecond`, of what `counted` is told. */
+  /** Adds the series `NAMEPerSecond`, fed by `counted`. */
   counts(name: string): void {
     this.#counts.set(name, 0)
   }
 
-  /** From now on samples have what `read` gives, under this name. */
+  /** Adds a gauge series, sampled from `read`. */
   reads(name: string, read: () => number): void {
     this.#readings.set(name, read)
   }
@@ -87,7 +87,10 @@ export class StatsSampler {
     for (const timer of this.#timers) clearInterval(timer)
   }
 
-  /** Not by monitorEventLoopDelay: the runtimes do not mean the same by it. */
+  /**
+   * Measures event loop delay. monitorEventLoopDelay is not used because its meaning differs between
+   * runtimes.
+   */
   #look(): void {
     const now = performance.now()
     this.#delays.add(Math.max(0, now - this.#looked - lookEveryMs))
@@ -96,7 +99,7 @@ export class StatsSampler {
 
   #take(): void {
     const now = performance.now()
-    // Longer than it should be, where the loop was held up.
+    // This exceeds `everyMs` if the event loop was blocked.
     const seconds = (now - this.#began) / 1000
     const { user, system } = process.cpuUsage(this.#cpu)
     const { connections, unsentBytes, databaseConnections } = this.#stats()

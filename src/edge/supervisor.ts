@@ -2,15 +2,15 @@ import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 
 const run = promisify(execFile)
-/** systemd may be busy, but a messenger that never comes back is not to be followed by more and more of them. */
+/** Timeout for systemd-notify: systemd may be busy, but hung processes must not pile up. */
 const maxMs = 5000
 
 /** What systemd says in the environment of a service of Type=notify (sd_notify(3), sd_watchdog_enabled(3)). */
 export type SupervisorOptions = Readonly<{ socket: string | null; watchdogMs: number | null }>
 
 /**
- * Tells systemd how things stand. Neither runtime can write to the datagram socket that systemd listens on: so its own
- * program does, and the unit needs NotifyAccess=all.
+ * Reports the service's state to systemd. Neither runtime can write to its datagram socket, so this runs
+ * systemd-notify, and the unit needs NotifyAccess=all.
  */
 export class Supervisor {
   readonly #options: SupervisorOptions
@@ -21,22 +21,22 @@ export class Supervisor {
   #beating = false
   #told: Promise<void> = Promise.resolve()
 
-  /** `onError` hears of the first message that could not be sent, and of the next one after others could. */
+  /** `onError` is called for the first of each run of failed notifications. */
   constructor(options: SupervisorOptions, onError: (error: unknown) => void) {
     this.#options = options
     this.#onError = onError
   }
 
-  /** We listen. From here on the watchdog is told in time that we live, as long as the event loop turns. */
+  /** Reports readiness and starts the watchdog heartbeat, which continues while the event loop runs. */
   ready(): void {
     void this.#send('--ready')
     const { watchdogMs } = this.#options
-    // Three times, so that one may be lost.
+    // Three heartbeats per period, so that one may be lost.
     if (watchdogMs !== null)
       this.#timer = setInterval(() => void this.#beat(), Math.max(1, watchdogMs / 3)).unref()
   }
 
-  /** A word for `systemctl status`: of several at once the last one stays. */
+  /** Sets the text of `systemctl status`. Updates are sent in order, so the last one wins. */
   status(text: string): void {
     if (this.#silent) return
     this.#told = this.#told.then(() => this.#send(`--status=${text}`))
@@ -44,9 +44,9 @@ export class Supervisor {
 
   stopping(): void {
     if (this.#timer) clearInterval(this.#timer)
-    // systemd may end the messenger with the service.
+    // systemd may kill systemd-notify along with the service.
     this.#silent = true
-    // What it did is over, also in "systemctl status" of a service that has ended.
+    // Clear the status, which "systemctl status" would still show after exit.
     void this.#send('STOPPING=1', 'STATUS=')
   }
 

@@ -1,6 +1,6 @@
 /**
- * Whether the path in a request's target is to be taken as it stands. One that steps up leads elsewhere for us than for a
- * proxy that passes on, unresolved, what begins with the path of the meetings: to the status page, which names people.
+ * Whether the request path is free of dot segments and backslashes. A proxy may forward by prefix without
+ * normalizing, so `..` could lead from the meetings' path to the status page, which names people.
  */
 export function isLiteralPath(target: string): boolean {
   const [path = ''] = target.split(/[?#]/)

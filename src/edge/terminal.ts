@@ -9,8 +9,8 @@ export function terminals(): readonly number[] {
 }
 
 /**
- * Gives up those of `found` that are gone, as when their window was closed. Node, when it exits, brings each terminal back
- * to what it was at the start, and crashes (SIGABRT or SIGSEGV instead of the exit status) where that cannot be done.
+ * Closes those terminals in `found` that are gone, for example because their window was closed. Node restores
+ * each terminal's settings at exit, and crashes (SIGABRT or SIGSEGV) if it cannot.
  */
 export function leaveLostTerminals(found: readonly number[]): void {
   for (const descriptor of found) if (!isatty(descriptor)) closeSync(descriptor)

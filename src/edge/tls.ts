@@ -2,21 +2,21 @@ import { createPrivateKey, X509Certificate } from 'node:crypto'
 import type { Socket } from 'node:net'
 import { createSecureContext } from 'node:tls'
 
-/** Where a certificate with its chain, and its key, are to be read. */
+/** The paths of a certificate chain and its key. */
 export type CertificateFiles = Readonly<{ cert: string; key: string }>
 
-/** What a server shows of itself, in PEM, and until when that is believed. */
+/** The server's certificate and key in PEM, and the expiry date. */
 export type Certificate = Readonly<{ cert: string; key: string; validTo: Date }>
 
 /** A certificate or its key cannot be used; the message is one line and repeats nothing of them. */
 export class CertificateError extends Error {}
 
-/** How TLS is spoken. */
+/** TLS settings for all listeners. */
 export const tlsOptions = { minVersion: 'TLSv1.2' } as const
 
 /**
- * Reads a certificate and its key and makes sure that a server can use them. `readFile` gives null for a file that cannot
- * be read, and `cannotRead` says so in words.
+ * Reads and validates a certificate and its key. `readFile` returns null for an unreadable file, and
+ * `cannotRead` gives the error message.
  *
  * @throws CertificateError that names the flag and the file
  */
@@ -32,7 +32,7 @@ export function readCertificate(
   }
   const cert = read('tlscert', files.cert)
   const key = read('tlskey', files.key)
-  // Each by itself: a runtime may take a chain for granted that it has not looked at.
+  // Parse every certificate: a runtime may accept a chain without checking it.
   const chain = cert.match(/-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----/gs) ?? []
   const [own] = chain.map((one) =>
     tried(

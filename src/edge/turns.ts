@@ -3,8 +3,8 @@ const everyMs = 1
 let waiting: (() => void)[] = []
 
 /**
- * Resolves soon, for only so many callers in a millisecond: for heavy work that must not hold up what else there is to
- * do. Pages of history leave at 256 MB a second at most, connections are taken in at 4,000.
+ * Paces heavy work by resolving for only `perTurn` callers per millisecond. This caps history pages at 256 MB
+ * per second, and upgrades at 4,000 per second.
  */
 export function turn(): Promise<void> {
   return new Promise((resolve) => {

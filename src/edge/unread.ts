@@ -2,20 +2,21 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import process from 'node:process'
 import { GrowingBuffer } from './growing.ts'
 
-/** For an answer to arrive while the rest of a body is still on its way: a reset would overtake it. */
+/**
+ * Delay before closing, so that a TCP reset does not overtake the response while the body is still arriving.
+ */
 const lingerMs = 1000
 
 /**
- * Has the chunks of a request's body read once in a turn of the event loop, 64 KiB at most, and handed over in one piece: the runtimes
- * read up to 32 times as much in one go, and each chunk of it, of one byte perhaps, would go its own way through the streams.
- * A connection whose request was answered before its body had been read whole ends: nobody reads on for nothing.
- * On Node only.
+ * Reads a chunked request body at most 64 KiB per turn of the event loop, merged into one piece. The runtimes
+ * would read up to 32 times as much, and push every chunk, even of one byte, through the streams. If the
+ * response comes before the body's end, the connection is closed instead of drained. Node only.
  */
 export function boundBody(request: IncomingMessage, response: ServerResponse): void {
   // Deno's requests do not go on after such a pause.
   if ('deno' in process.versions) return
   const { headers, socket } = request
-  // A body of a known length comes in as large pieces as there are.
+  // A body of known length already arrives in large pieces.
   if (headers['transfer-encoding'] === undefined) return
   joinChunks(request)
   const { shouldKeepAlive } = response
@@ -26,7 +27,7 @@ export function boundBody(request: IncomingMessage, response: ServerResponse): v
     socket.destroySoon = destroySoon
   })
   socket.destroySoon = () => {
-    // What was not asked for stays where it is.
+    // Leave the rest of the body unread.
     request._read = () => undefined
     socket.pause()
     socket.end()
@@ -34,7 +35,7 @@ export function boundBody(request: IncomingMessage, response: ServerResponse): v
   }
 }
 
-/** Has all that comes of a body in a turn pushed in the next one, and nothing more read until then. */
+/** Merges the chunks of one turn and pushes them in the next, pausing the socket meanwhile. */
 function joinChunks(request: IncomingMessage): void {
   const push = request.push.bind(request)
   const read = request._read.bind(request)
@@ -42,7 +43,7 @@ function joinChunks(request: IncomingMessage): void {
   let pending: NodeJS.Immediate | null = null
   let isLast = false
   let wanted: number | null = null
-  // It would have the socket go on in this very turn.
+  // The original would resume the socket in this same turn.
   request._read = (size) => {
     if (pending) wanted = size
     else read(size)

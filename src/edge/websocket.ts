@@ -19,9 +19,9 @@ export type UpgradeWebSocket = ReturnType<typeof createNodeWebSocket>['upgradeWe
 
 export type WebSocketOptions = {
   subprotocols: ReadonlySet<string>
-  /** The longest message of a client in bytes, by path, where it is not the usual one. */
+  /** Limits of client message size in bytes, for paths that do not use the default. */
   maxFrames: ReadonlyMap<string, number>
-  /** Hears of each upgrade that no route gets to see. */
+  /** Reports upgrades that are refused before routing. */
   refused: (reason: 'malformed' | 'no websocket', peer: string) => void
 }
 
@@ -41,14 +41,14 @@ export function createWebSockets(
     closeTimeout: closeTimeoutMs,
     perMessageDeflate: false,
     WebSocket: Connection,
-    // The sockets look themselves: close code 1007 would keep the stock page away for good.
+    // We validate UTF-8 ourselves: after close code 1007 the stock page never reconnects.
     skipUTF8Validation: true,
-    // The sockets bound by bytes what is not read, answers to pings among it.
+    // Our sockets already limit unsent bytes, including pongs.
     maxPendingAutoPongs: 0,
     maxFragments: maxParts,
     maxBufferedChunks: maxParts,
   })
-  // Nobody asks for the list of connections, which costs each of them a listener.
+  // Disable client tracking, which is unused and costs a listener per connection.
   Object.assign(adapter.wss, { clients: undefined })
   forgetFailedUpgrades(adapter.wss)
   limitFrames(adapter.wss, maxFrames)
@@ -73,7 +73,7 @@ export function createWebSockets(
           refused(status === 400 ? 'malformed' : 'no websocket', request.socket.remoteAddress ?? 'unix')
           return refuse(socket, status)
         }
-        // Hundreds who come at the same moment must not hold up those who are here.
+        // Pace upgrades, so that a burst does not delay connected clients.
         turn()
           .then(() => upgrade?.(request, socket, head))
           .catch((error: unknown) => {
@@ -86,8 +86,8 @@ export function createWebSockets(
 }
 
 /**
- * The app as the adapter asks it. The adapter comes with what a `Request` is made of; to make one takes longer than all else
- * that an upgrade needs, and a thousand may come at once. So routes see a plain object, which has what they read.
+ * Wraps the app for the adapter, so that routes get a minimal plain object instead of a `Request`.
+ * Constructing one costs more than the rest of an upgrade, and a thousand may arrive at once.
  */
 function withLightRequests(app: Hono): Hono {
   const request = (url: URL, _copied: RequestInit, env: HttpBindings): Response | Promise<Response> => {
@@ -99,8 +99,8 @@ function withLightRequests(app: Hono): Hono {
 }
 
 /**
- * The adapter keeps each request until its connection is there. A peer that is gone by then gets none: a dead one in its
- * place lets the adapter forget the request.
+ * The adapter keeps each request until its 'connection' event, which never fires if the peer is gone.
+ * Emitting a closed dummy connection prevents that leak.
  */
 function forgetFailedUpgrades(wss: WebSocketServer): void {
   const handleUpgrade = wss.handleUpgrade.bind(wss)
@@ -117,7 +117,9 @@ function forgetFailedUpgrades(wss: WebSocketServer): void {
   }
 }
 
-/** `ws` gives a connection the limit that its options have while it takes the request, in one go. */
+/**
+ * Sets the size limit per path. This works because `ws` reads its options synchronously during the upgrade.
+ */
 function limitFrames(wss: WebSocketServer, maxFrames: ReadonlyMap<string, number>): void {
   wss.options.maxPayload = defaultMaxFrame
   if (maxFrames.size === 0) return
@@ -138,12 +140,12 @@ export function isUpgrade(c: Context): boolean {
 }
 
 /**
- * The status by which a request is refused; null where it may go on to the adapter. What `ws` would refuse is refused
- * here, because the adapter never forgets a request that it handed to `ws` and that did not become a connection.
+ * Returns the status to refuse a request with, or null to pass it on. It anticipates the checks of `ws`,
+ * because the adapter leaks requests that `ws` refuses.
  */
 function guard(request: IncomingMessage, subprotocols: ReadonlySet<string>): 400 | 426 | null {
   const { headers, method, url } = request
-  // Only a path: of an absolute target, or one with two slashes, the adapter would take host and password for its own.
+  // Accept only a path: the adapter would use the host and credentials of an absolute or `//` target.
   if (!url || !/^\/(?!\/)/.test(url) || !URL.canParse(url, 'http://localhost')) return 400
   if (headers.host === undefined) return 400
   if (method !== 'GET') return 426
@@ -151,7 +153,7 @@ function guard(request: IncomingMessage, subprotocols: ReadonlySet<string>): 400
   if (!/^[+/0-9A-Za-z]{22}==$/.test(headers['sec-websocket-key'] ?? '')) return 400
   // `ws` does not understand a list in this header.
   headers.upgrade = 'websocket'
-  // An unreadable offer would be refused by `ws`, and of a readable one it would take the first.
+  // Choose the subprotocol here: `ws` would refuse a malformed list, and otherwise take its first entry.
   const offers = headers['sec-websocket-protocol']?.split(',') ?? []
   const spoken = offers.map((offer) => offer.trim()).find((offer) => subprotocols.has(offer))
   if (spoken === undefined) delete headers['sec-websocket-protocol']

@@ -2,29 +2,36 @@ import type { RoomHooks } from '../room-rules.ts'
 import type { Millis } from '../telling.ts'
 import type { Nodes } from './nodes.ts'
 
-/** How what belongs to a door crosses to other nodes: as plain data, and without secrets. */
+/** How a door's jobs, answers and views are serialized for other nodes: as plain data, without secrets. */
 export type Crossing<View, Job, Fact, Answer> = {
-  /** Whether it says only what an owner has to know: the next one finds out by itself. Such a job does not cross. */
+  /**
+   * Whether the job matters only to the current owner. It is not forwarded: the next owner finds out by
+   * itself.
+   */
   isForOwner: (job: Job) => boolean
   job: (job: Job) => unknown
   jobFrom: (packed: unknown) => Job
   /** Gives the job an idempotency key, so that it is done once however often it is sent. */
   named: (job: Job, name: string) => Job
-  /** Whether nodes that listen need it, and not the owner alone. */
+  /** Whether followers need the fact, not just the owner. */
   isForAll: (fact: Fact) => boolean
   jobOf: (answer: Answer) => Job
-  /** What the node has to know whose client has asked, which knows the job; null where nobody waits for it. */
+  /**
+   * Serializes an answer for the originating node, which already has the job; null if nobody waits for it.
+   */
   answer: (answer: Answer) => unknown
   /** Unpacks an answer and ties it to the original job, on the node whose client asked. */
   answerTo: (packed: unknown, job: Job) => Answer
   view: (view: View, now: Millis) => unknown
   viewFrom: (packed: unknown, now: Millis) => View
-  /** What those are told whom the database refuses something, and the error by which they are told so elsewhere. */
+  /**
+   * Turns a database refusal into text for clients; `refusal` turns that back into an error on their node.
+   */
   explain: (error: unknown) => string
   refusal: (explained: string) => Error
 }
 
-/** What a door does of what happens in its rooms, as far as other nodes are concerned. */
+/** The room hooks that are relevant across nodes. */
 export type SharedHooks<View, Job, Fact, Answer> = Pick<
   RoomHooks<View, Job, never, never, Fact, Answer>,
   | 'answer'
@@ -58,7 +65,7 @@ export type OwnedRoom<View, Job> = OwnerHalf<Job> & {
 }
 
 export type SharedRoomDeps<View, Job, Fact, Answer> = {
-  /** Different for each room of all doors. */
+  /** Unique across all doors. */
   name: string
   nodes: Nodes
   clock: () => Millis
@@ -71,15 +78,15 @@ export type SharedRoomDeps<View, Job, Fact, Answer> = {
   }
   /** What the door does for this node's clients, whichever node owns the room. */
   hooks: SharedHooks<View, Job, Fact, Answer>
-  /** Makes the owner half; `isStale`: there is a view already, which is to be loaded anew. */
+  /** Creates the owner half. `isStale` means that a view exists and must be reloaded. */
   open: (hooks: SharedHooks<View, Job, Fact, Answer>, isStale: boolean) => OwnedRoom<View, Job>
-  /** What an owner whose view is this has yet to know of the connections that are here. */
+  /** Returns the jobs that bring the owner's view up to date with this node's connections. */
   missing: (view: View) => readonly Job[]
-  /** What is to be done about the connections of a node that is no more. */
+  /** Returns the jobs that clean up a lost node's connections. */
   lost: (view: View, node: number) => readonly Job[]
-  /** Whether nobody is here, and nobody waits. */
+  /** Whether the room has no connected or waiting clients on this node. */
   isEmpty: () => boolean
-  /** Nobody needs the room here any more. */
+  /** Called when this node no longer needs the room. */
   forget: () => void
   /** The room's owner has been silent too long: its clients should reconnect, here or elsewhere. */
   unreachable: () => void

@@ -3,7 +3,7 @@ import { metricTable } from '../../edge/metric-table.ts'
 
 export type NodesStats = Readonly<{
   isConnected: boolean
-  /** How many are heard, this one among them. */
+  /** Number of responsive nodes, including this one. */
   nodes: number
   rooms: Readonly<Record<'owned' | 'followed', number>>
 }>

@@ -1,35 +1,41 @@
 import * as v from 'valibot'
 
 /**
- * The version of all that is below, and of what doors have cross to other nodes. To be raised with each change that a node of the
- * version before would misunderstand: then those of the new one wait until the last of the old one has ended (`Lease`).
+ * The version of the inter-node protocol: the messages below and the doors' serialized data. Increment it on
+ * every incompatible change. New nodes then wait until the last old one has stopped (`Lease`).
  */
 export const wire = 1
 
-/** What one node asks of another that may have a room. */
+/** A direct message from one node to another about a room. */
 export type Letter =
-  /** It is to be told what becomes of the room, beginning with how it is. */
+  /** Subscribes the sender to the room, starting with a snapshot. */
   | { type: 'attach' }
   | { type: 'detach' }
-  /** Jobs of its clients, each with its number. `after` and `upTo`: the highest number that was sent before, and is now. */
+  /**
+   * Numbered jobs from the sender's clients. `after` and `upTo` are the highest numbers sent before and
+   * including this message.
+   */
   | { type: 'do'; after: number; upTo: number; jobs: readonly (readonly [n: number, job: unknown])[] }
-  /** Nobody knows what it has missed: it is to attach anew. */
+  /** The recipient may have missed messages and must attach again. */
   | { type: 'attachAgain' }
 
-/** What the owner of a room tells all nodes that have it open, in order. */
+/** An item in the ordered stream from a room's owner to its followers. */
 export type Item =
   | { type: 'facts'; facts: readonly unknown[] }
-  /** The room as it is: for some nodes, or where it was loaded anew for all (`to` is null). Null: there is none. */
+  /**
+   * A snapshot for the nodes in `to`, or for all (null) after a reload. `view` is null if the room does not
+   * exist.
+   */
   | { type: 'view'; to: readonly number[] | null; view: unknown }
   | { type: 'answer'; to: number; n: number; answer: unknown }
-  /** The job was not done: `text` is what those who asked are told. */
+  /** The job failed; `text` is the message for its client. */
   | { type: 'notDone'; to: number; n: number; how: NotDone; text: string }
   /** These jobs of that node are done, or have been answered. */
   | { type: 'finished'; to: number; jobs: readonly number[] }
 
 export type NotDone = 'refused' | 'unavailable' | 'absent'
 
-/** `term`: how often the room has been taken over. */
+/** A batch of items from a room's owner. `term` increases with each takeover. */
 export type Tidings = { from: number; term: number; items: readonly Item[] }
 
 const Beat = v.object({
@@ -39,7 +45,7 @@ const Beat = v.object({
   connections: v.number(),
   rooms: v.number(),
 })
-/** By this a node says twice a second that it lives. `rooms`: how many it owns. */
+/** A node's heartbeat, sent twice a second. `rooms` is the number that it owns. */
 export type Beat = v.InferOutput<typeof Beat>
 
 const Envelope = v.object({ from: v.number(), room: v.string(), letter: v.looseObject({ type: v.string() }) })
@@ -51,7 +57,10 @@ const Tidings = v.object({
 
 export type Envelope = { from: number; room: string; letter: Letter }
 
-/** Null for what no node has written. What nodes of one version tell each other has the form that its types say. */
+/**
+ * These parsers return null for malformed input. Payloads from nodes of the same version are trusted to match
+ * their types.
+ */
 export const parseBeat = (text: string): Beat | null => parse(Beat, text) as Beat | null
 export const parseEnvelope = (text: string): Envelope | null => parse(Envelope, text) as Envelope | null
 export const parseTidings = (text: string): Tidings | null => parse(Tidings, text) as Tidings | null

@@ -15,7 +15,7 @@ import {
 } from './messages.ts'
 import { Parcels } from './parcels.ts'
 
-/** What the nodes have of the database. */
+/** The database operations for room ownership. */
 export type NodeClaims = {
   claim: (room: string, forced: boolean) => Promise<Claim>
   release: (room: string, term: number) => Promise<void>
@@ -23,20 +23,20 @@ export type NodeClaims = {
   owned: () => Promise<Set<string>>
 }
 
-/** A room that this node has open, as its owner or to listen. None of this throws. */
+/** A room that this node owns or follows. None of these methods throws. */
 export type NodeRoom = {
   letter: (from: number, letter: Letter) => void
-  /** That node is silent, or no more (`isGone`): the connections that it has are taken for lost. */
+  /** A node is unresponsive, or dead (`isGone`). Its connections count as lost. */
   nodeLost: (node: number, isGone: boolean) => void
-  /** It was silent, and is heard again. */
+  /** An unresponsive node is sending heartbeats again. */
   nodeBack: (node: number) => void
-  /** Whether it believes to be the owner. */
+  /** Whether this node believes that it owns the room. */
   readonly isOwner: boolean
-  /** It is not any more, as the database says. */
+  /** The database says that this node no longer owns the room. */
   moved: () => void
   /** Called twice a second. */
   tick: () => void
-  /** Letters and tidings may have been missed. */
+  /** Bus messages may have been lost. */
   missed: () => void
 }
 
@@ -44,17 +44,17 @@ export type NodesDeps = {
   bus: Bus
   /** 32 bytes, which only nodes of the same database know. */
   key: Buffer
-  /** This node's own number, and its name for people. */
+  /** This node's number and display name. */
   number: number
   name: string
-  /** What it says of itself besides. */
+  /** Extra figures for the heartbeat. */
   figures: () => Pick<Beat, 'version' | 'connections'>
   metrics: Pick<Metrics<NodesCounter>, 'counted'>
   claims: NodeClaims
   clock: () => Millis
-  /** The bus is there, or is lost for a reason. */
+  /** Called with null when the bus connects, and with the reason when it is lost. */
   onBus: (lost: string | null) => void
-  /** The database does not say who lives. */
+  /** Called when the liveness and ownership check in the database fails. */
   onError: (error: unknown) => void
 }
 
@@ -82,11 +82,11 @@ export class Nodes {
   readonly #parcels: Parcels
   readonly #rooms = new Map<string, NodeRoom>()
   readonly #openers = new Map<string, (room: string) => void>()
-  /** The other nodes: when they were heard last, and what they said. */
+  /** The other nodes' last heartbeats, with their arrival times. */
   readonly #heard = new Map<number, { at: Millis; beat: Beat; isSilent: boolean }>()
   readonly #ends: (() => void)[]
   readonly #timer: NodeJS.Timeout
-  /** Rooms that are just being given up. */
+  /** Room releases in progress. */
   readonly #releasing = new Set<Promise<void>>()
   #busSince: Millis | null = null
   #ticks = 0
@@ -123,7 +123,7 @@ export class Nodes {
     this.#timer = setInterval(() => this.#tick(), tickMs)
   }
 
-  /** Whether the bus is there. */
+  /** Whether the bus is connected. */
   get isConnected(): boolean {
     return this.#busSince !== null
   }
@@ -143,7 +143,7 @@ export class Nodes {
     return [{ ...this.#ownBeat(), isHeard: true }, ...others].sort((a, b) => a.number - b.number)
   }
 
-  /** Counts what a room has seen happen. */
+  /** Increments a counter on behalf of a room. */
   counted(what: Exclude<NodesCounter, 'bus_messages_dropped'>): void {
     this.#deps.metrics.counted(what, {})
   }
@@ -153,7 +153,7 @@ export class Nodes {
     this.#openers.set(kind, open)
   }
 
-  /** Has a room hear of what concerns it. Returns what ends that. */
+  /** Registers a room for messages and node events. Returns the function that unregisters it. */
   register(name: string, room: NodeRoom): () => void {
     this.#rooms.set(name, room)
     return () => {
@@ -161,7 +161,7 @@ export class Nodes {
     }
   }
 
-  /** A number for a job, higher than all before and never used again: owners know by it what they have done. */
+  /** Returns a strictly increasing job number, which owners use to detect duplicates. */
   nextNumber(): number {
     return ++lastJob
   }
@@ -170,7 +170,10 @@ export class Nodes {
     return this.#deps.claims.claim(room, forced)
   }
 
-  /** Gives a room up, and has these nodes ask whose it is. Where that fails, the room is that of a node that will be no more. */
+  /**
+   * Releases a room and tells its followers to look up the owner. If that fails, the claim lapses when this
+   * node stops.
+   */
   release(room: string, term: number, listeners: readonly number[]): void {
     const release = async (): Promise<void> => {
       await this.#deps.claims.release(room, term)
@@ -182,12 +185,12 @@ export class Nodes {
     this.#releasing.add(released)
   }
 
-  /** Whether the other node lives, as far as is known; rooms are told once it does not. */
+  /** Whether the other node is responsive. Rooms are notified when that changes. */
   isHeard(node: number): boolean {
     return this.#heard.get(node)?.isSilent === false
   }
 
-  /** How long another node has been silent while it could have been heard. */
+  /** Time since a node's last heartbeat, counted only while the bus has been connected. */
   silence(node: number): Millis {
     if (this.#busSince === null) return 0
     return this.#deps.clock() - Math.max(this.#busSince, this.#heard.get(node)?.at ?? 0)
@@ -198,12 +201,12 @@ export class Nodes {
     this.#post(to, room, letter).catch(() => undefined)
   }
 
-  /** Tells all nodes that have the room open. Rejects where they may have missed it. */
+  /** Publishes to all followers of the room. Rejects if they may have missed it. */
   tell(room: string, seq: number, tidings: Tidings): Promise<void> {
     return this.#parcels.publish(room, { seq, body: JSON.stringify(tidings) })
   }
 
-  /** Hears what the owner of a room tells. Returns what ends it. */
+  /** Subscribes to a room owner's stream. Returns the unsubscribe function. */
   listen(
     room: string,
     listener: { heard: (seq: number, tidings: Tidings) => void; back: () => void },
@@ -218,13 +221,13 @@ export class Nodes {
     })
   }
 
-  /** Tells something, as JSON, to all nodes that hear of `topic`. Rejects where some may have missed it. */
+  /** Publishes a JSON value to all subscribers of `topic`. Rejects if some may have missed it. */
   publish(topic: string, value: unknown): Promise<void> {
     const body = JSON.stringify({ from: this.number, value })
     return this.#parcels.publish(topic, { seq: ++this.#seq, body })
   }
 
-  /** Hears what nodes publish on `topic`, also this one. Returns what ends it. */
+  /** Subscribes to `topic`, including this node's own messages. Returns the unsubscribe function. */
   subscribe(topic: string, heard: (from: number, value: unknown) => void): () => void {
     return this.#parcels.subscribe(topic, {
       heard({ body }) {
@@ -299,7 +302,7 @@ export class Nodes {
     for (const room of Array.from(this.#rooms.values())) room.nodeLost(node, isGone)
   }
 
-  /** Asks the database about who is silent, and whether all is ours that we believe to be. */
+  /** Checks in the database whether unresponsive nodes are dead, and whether we still own our rooms. */
   async #look(): Promise<void> {
     const { claims } = this.#deps
     const silent = Array.from(this.#heard).flatMap(([node, { isSilent }]) => (isSilent ? [node] : []))

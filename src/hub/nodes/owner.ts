@@ -18,23 +18,26 @@ export type OwnerDeps<View, Job, Fact, Answer> = {
   moved: () => void
 }
 
-/** A room that this node owns, as other nodes see it: does what they ask for, and tells them what becomes of it, in order. */
+/**
+ * The cluster side of a room that this node owns: it runs the followers' jobs and streams the results to them
+ * in order.
+ */
 export class Owner<View, Job extends object, Fact, Answer> {
   readonly room: OwnedRoom<View, Job>
   readonly term: number
   readonly #deps: OwnerDeps<View, Job, Fact, Answer>
   /** The nodes that have the room open, each with the highest number of a job that it has sent since it attached. */
   readonly #listeners = new Map<number, number>()
-  /** Those of them that were lost, and are to attach anew when they are back. */
+  /** Unresponsive followers, which must attach again when they return. */
   readonly #silent = new Set<number>()
-  /** Those that are about to be told how the room is. */
+  /** Followers waiting for a snapshot. */
   readonly #shown = new Set<number>()
-  /** Where jobs have come from that are done for other nodes. */
+  /** The origin of each job forwarded by another node. */
   readonly #origins = new WeakMap<Job, Origin>()
   #items: Item[] = []
   #flushing: NodeJS.Immediate | null = null
   #seq = 0
-  /** Whether something was told since the last tick. */
+  /** Whether anything was published since the last tick. */
   #hasTold = false
 
   constructor(deps: OwnerDeps<View, Job, Fact, Answer>) {
@@ -63,11 +66,11 @@ export class Owner<View, Job extends object, Fact, Answer> {
         this.#listeners.delete(from)
         return this.room.wake()
       case 'do': {
-        // The next owner is asked for them.
+        // The sender will resend these jobs to the next owner.
         if (this.room.draining) return
         const taken = this.#listeners.get(from)
-        // It has asked an earlier owner alone, its connections are taken for lost, or something before that was lost on the way:
-        // what a member does must not come before their being here.
+        // The sender attached only to an earlier owner, was considered lost, or an earlier message went
+        // missing. It must attach again, so that a member's commands never precede their join.
         if (taken === undefined || letter.after > taken)
           return nodes.send(from, name, { type: 'attachAgain' })
         if (letter.after < taken) return
@@ -84,7 +87,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
     }
   }
 
-  /** That node is silent: its connections are taken for lost, and it has to say anew which it has; or it is no more. */
+  /** Drops an unresponsive follower. Unless it is dead, it must attach again and report its connections. */
   lost(node: number, isGone: boolean): void {
     if (this.#listeners.delete(node)) this.#silent.add(node)
     if (isGone) this.#silent.delete(node)
@@ -102,7 +105,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
     for (const node of this.#listeners.keys()) nodes.send(node, name, { type: 'attachAgain' })
   }
 
-  /** Says again how far it is: by that the loss of the last that was told is found out. */
+  /** Repeats the current sequence number, so that followers detect a lost last message. */
   tick(): void {
     if (this.#hasTold && this.#listeners.size > 0 && this.#items.length === 0) this.#publish([])
     this.#hasTold = false
@@ -149,8 +152,8 @@ export class Owner<View, Job extends object, Fact, Answer> {
   }
 
   /**
-   * Tells a node how the room is, after all that is queued, together with others that ask meanwhile: after a takeover all do, and
-   * each hears what is told to any. Where that fails they ask again.
+   * Sends a node a snapshot after the queued jobs. Concurrent requests share one, since all nodes ask after a
+   * takeover and all receive every message. On failure they ask again.
    */
   #show(to: number): void {
     this.#shown.add(to)

@@ -2,18 +2,20 @@ import type { Bus, BusMessage, BusSubscriber } from '../bus.ts'
 import { seal, unseal } from './seal.ts'
 
 export type ParcelOptions = Readonly<{
-  /** The version of what is said: texts of another one are not heard. */
+  /** The protocol version. Messages of other versions are dropped. */
   wire: number
   /** Different for each process on the bus. */
   sender: number
   /** 32 bytes. */
   key: Buffer
-  /** Something was not heard: it is of another version, or not by somebody who has the key. */
+  /** Called when a message is dropped for a wrong version or failed authentication. */
   dropped: (why: 'version' | 'key') => void
 }>
 
-/** Carries texts of any length over a bus, for those alone who have the same key: in parts, each with the
- * version, its sender, its number and how many there are. */
+/**
+ * Sends encrypted messages of any length over a bus. Each fragment's header has the version, the sender, its
+ * index and the fragment count.
+ */
 export class Parcels {
   readonly #bus: Bus
   readonly #options: ParcelOptions
@@ -25,7 +27,7 @@ export class Parcels {
     this.#partBytes = bus.maxBodyBytes - headerOf(options, maxParts, maxParts).length
   }
 
-  /** As `Bus.publish`; where it rejects, nobody hears a part of it. */
+  /** Like `Bus.publish`. Subscribers never receive a partial message. */
   async publish(topic: string, { seq, body }: BusMessage): Promise<void> {
     const sealed = seal(this.#options.key, `${topic} ${seq}`, body)
     const count = Math.ceil(sealed.length / this.#partBytes)
@@ -37,9 +39,9 @@ export class Parcels {
     )
   }
 
-  /** As `Bus.subscribe`; what is published by others than those who have the key is not heard. */
+  /** Like `Bus.subscribe`, but drops messages that were not sealed with the key. */
   subscribe(topic: string, subscriber: BusSubscriber): () => void {
-    /** By sender, what there is of a text that is not whole yet. */
+    /** The fragments of incomplete messages, by sender. */
     const begun = new Map<string, string[]>()
     return this.#bus.subscribe(topic, {
       heard: ({ seq, body }) => {

@@ -1,9 +1,12 @@
 import type { Millis } from '../telling.ts'
 
-/** A letter may have been lost without a word; an owner whose database is slow must not get the same ever faster. */
+/**
+ * The initial resend delay, as messages can be lost silently. It doubles, to spare an owner with a slow
+ * database.
+ */
 const againMs = 4000
 
-/** Jobs that the owner of a room is asked for, by their numbers, until it is known that they are finished. */
+/** Jobs for a room's owner, kept by number until they are confirmed as finished. */
 export class Pending<Job> {
   readonly #jobs = new Map<number, Job>()
   /** The jobs not yet sent to the room's current owner. */
@@ -11,12 +14,12 @@ export class Pending<Job> {
   readonly #nextNumber: () => number
   /** The highest job number sent to the room's current owner. */
   #sent = 0
-  /** When those that wait are sent again, and how long after the last time. */
+  /** The time of the next resend, and the current backoff. */
   #again: { at: Millis; delay: Millis }
-  /** Hears that no job waits any more. */
+  /** Called when no job is pending any more. */
   #emptied: (() => void) | null = null
 
-  /** `nextNumber` gives one that is higher than all before. */
+  /** `nextNumber` must be strictly increasing. */
   constructor(nextNumber: () => number, now: Millis) {
     this.#nextNumber = nextNumber
     this.#again = { at: now + againMs, delay: againMs }
@@ -44,7 +47,7 @@ export class Pending<Job> {
     this.#sent = 0
   }
 
-  /** What is to be sent, and counts as sent then. `after` and `upTo`: as in a letter. */
+  /** Returns the unsent jobs and marks them as sent. `after` and `upTo` are as in `Letter`. */
   takeUnsent(): { after: number; upTo: number; jobs: (readonly [n: number, job: Job])[] } {
     const after = this.#sent
     // The former owner may have said meanwhile that it has done some of them.
@@ -60,7 +63,7 @@ export class Pending<Job> {
     if (this.#jobs.size === 0) this.#emptied?.()
   }
 
-  /** Whether nothing was heard for so long of what waits that it is to be asked for again; each time that is longer. */
+  /** Whether the pending jobs are overdue and should be resent. The delay doubles each time. */
   isLate(now: Millis): boolean {
     if (this.#jobs.size === 0) this.#again = { at: now + againMs, delay: againMs }
     if (now < this.#again.at) return false
@@ -69,7 +72,7 @@ export class Pending<Job> {
     return true
   }
 
-  /** Gives all that waits, and forgets it. */
+  /** Removes and returns all pending jobs. */
   takeAll(): (readonly [n: number, job: Job])[] {
     const jobs = Array.from(this.#jobs)
     this.#jobs.clear()

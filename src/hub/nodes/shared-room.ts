@@ -6,8 +6,8 @@ import { Owner } from './owner.ts'
 import { Pending } from './pending.ts'
 
 /**
- * Another node owns the room, as far as is known `since` then. `seq`: the last tidings that the view has; null while one is waited for,
- * since `askedAt`.
+ * Another node has owned the room `since` then, as far as we know. `seq` is the last batch applied to the
+ * view; it is null while we wait for the snapshot requested at `askedAt`.
  */
 type Following = {
   type: 'following'
@@ -26,15 +26,15 @@ const patienceMs = 2000
 const worriedMs = 700
 const stalledMs = 5000
 const forceAfterMs = 10_000
-/** As long. */
+/** The same duration as `forceAfterMs`, in ticks. */
 const lonelyTicks = 20
-/** For so long everybody has been at other nodes when one of them gets the room. */
+/** After this many ticks with clients only on other nodes, the room is handed over. */
 const elsewhereTicks = 4
 
 /**
- * The owner half of a room that several nodes may have open. One of them owns it, as the database says. The others hand on to
- * it what their clients ask for, and keep their view by what it tells. When it is gone another one takes over: what was not
- * known to be done is asked for again, and is done once.
+ * The owner half of a room that several nodes may have open. The database decides which node owns it. The
+ * followers forward their clients' jobs to it and update their views from its stream. If it dies, another
+ * node takes over; unconfirmed jobs are resent and take effect once.
  */
 export class SharedRoom<View, Job extends object, Fact, Answer> implements OwnerHalf<Job>, NodeRoom {
   readonly #deps: SharedRoomDeps<View, Job, Fact, Answer>
@@ -42,7 +42,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
   /** Empty where this node owns the room. */
   readonly #pending: Pending<Job>
   #sending: NodeJS.Immediate | null = null
-  /** Nodes that have asked how the room is while nobody knew whose it is. */
+  /** Nodes that asked to attach while the owner was unknown. */
   readonly #asking = new Set<number>()
   readonly #leave: () => void
   #unlisten: (() => void) | null = null
@@ -53,7 +53,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
    * Counted rather than measured: a suspended process hears nothing.
    */
   #lonelyTicks = 0
-  /** How many ticks this node has owned the room for others alone. */
+  /** Consecutive ticks in which the room had clients only on other nodes. */
   #elsewhereTicks = 0
   #isFinding = false
   #draining = false
@@ -153,7 +153,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
   }
 
   moved(): void {
-    // What is under way may be stored all the same: it finds out by itself whether it was.
+    // In-flight work may still be committed, and discovers the outcome by itself.
     if (this.#room?.queued === 0) this.#giveWay()
   }
 
@@ -189,8 +189,8 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
   }
 
   /**
-   * Where everybody is at other nodes, one of these had better have the room: each line goes to the owner and back. So it is after
-   * a node was stopped and is there again.
+   * Releases the room if all its clients are on other nodes, as after this node's restart. That saves each
+   * line a round trip to the owner.
    */
   #leaveToOthers({ listeners, room }: Owner<View, Job, Fact, Answer>): void {
     const { isEmpty, forget } = this.#deps
@@ -222,7 +222,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     this.#pending.push(jobs.filter((job) => !this.#deps.crossing.isForOwner(job)))
   }
 
-  /** Nobody is connected by that node any more. */
+  /** Treats all of that node's connections as lost. */
   #takeForLost(node: number): void {
     const { replica, lost } = this.#deps
     if (replica.view) this.#room?.push(...lost(replica.view, node))
@@ -232,7 +232,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     return this.#role.type === 'owning' ? this.#role.owner.room : null
   }
 
-  /** Asks the database whose the room is; with `forced` it is this node's. */
+  /** Looks up the room's owner, claiming the room if it is free. `forced` claims it regardless. */
   async #find(forced: boolean): Promise<void> {
     if (this.#isFinding || this.#closed) return
     this.#isFinding = true
@@ -298,7 +298,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     })
   }
 
-  /** Asks how the room is. What is heard before the answer is in it. */
+  /** Requests a snapshot. It will include everything published before it. */
   #attach(role: Following): void {
     const { nodes, name, clock } = this.#deps
     role.seq = null
@@ -355,7 +355,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     hooks.unavailable([job], new Error('the owner of the room does not reach the database'))
   }
 
-  /** Takes the room as its owner sees it, and asks for what that lacks. */
+  /** Applies the owner's snapshot, and sends jobs for whatever it lacks about our connections. */
   #see(packed: unknown, wasReloaded: boolean): void {
     const { replica, crossing, clock, missing } = this.#deps
     const view = packed === null ? null : crossing.viewFrom(packed, clock())
@@ -367,7 +367,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     this.#send()
   }
 
-  /** Hands on what has not been sent to the owner yet. */
+  /** Forwards the unsent jobs to the owner. */
   #send(): void {
     if (this.#sending) clearImmediate(this.#sending)
     this.#sending = null

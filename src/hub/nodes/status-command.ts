@@ -6,7 +6,7 @@ const maxNamed = 10
 
 type NodeRow = { number: number; name: string; since: string; rooms: string[]; count: number }
 
-/** `plenum status`: the nodes that live, and whose rooms are whose. */
+/** `plenum status`: lists the live nodes and the rooms that each owns. */
 export const statusCommand: DoorCommand = {
   name: 'status',
   args: '',

@@ -21,7 +21,7 @@ export const announcer: ReplicaRules<View, Fact, Audience, CloseCode, One> = {
   reloaded: () => [],
 }
 
-/** What a fact has a room's clients told. */
+/** Turns a fact into messages for the room's clients. */
 export function tell(fact: Fact): Telling<Audience, CloseCode, One>[] {
   if (fact.type === 'missed') return [{ type: 'missed', after: fact.after }]
   return fact.lines.map(({ id, json }) => ({

@@ -24,7 +24,7 @@ export type ChatClientDeps = { ratePerSecond: () => number; clock: () => number;
 
 /** What a client needs of the room that it is in. */
 export type ChatClientRoom = {
-  /** `id`: under which the client wants an answer. */
+  /** `id` is the client's command id, if it wants an acknowledgement. */
   say: (client: ChatClient, message: string, id: string | null) => void
   ended: (client: ChatClient, how: Ending) => void
   /** The connection was told to end. */
@@ -38,21 +38,21 @@ export class ChatClient implements SocketHandlers, Listening<Audience, CloseCode
   behind: number | null = null
   audiences: readonly Audience[] = []
   readonly late = new LateLines()
-  /** The id after which it lacks lines; null where its query has yet to be looked up. */
+  /** The id after which history starts; null until the query is resolved. */
   start: number | null
-  /** Older lines are not wanted, as long as it reads history. */
+  /** Lines up to this time are skipped while the client reads history. */
   since: string | null
   readonly #deps: ChatClientDeps
   readonly #rate: RateLimit
   #joined: { identity: Identity; room: ChatClientRoom } | null = null
   #open = true
-  /** Whether it has had its history. */
+  /** Whether the client has received its history. */
   #live = false
 
   constructor(socket: Socket, query: ChatQuery, deps: ChatClientDeps) {
     this.socket = socket
     this.query = query
-    // Where there is a limit or a time, it is looked for where to begin.
+    // With `limit` or `since`, the starting id must be looked up.
     this.start = query.limit === null && query.since === null ? 0 : null
     this.since = query.since
     this.#deps = deps
@@ -73,7 +73,7 @@ export class ChatClient implements SocketHandlers, Listening<Audience, CloseCode
     return this.#joined?.identity ?? null
   }
 
-  /** What comes before it has joined is ignored: clients are to wait. */
+  /** Frames sent before the join are ignored: clients must wait for it. */
   frame(data: Buffer, isBinary: boolean): void {
     if (!this.#open || !this.#joined) return
     const { ids } = this.query
@@ -82,7 +82,7 @@ export class ChatClient implements SocketHandlers, Listening<Audience, CloseCode
     const text = textOf(data, isBinary)
     const { id, command } = text === null ? { id: null, command: refusals.notText } : parseRequest(text, ids)
     if (isRejection(command)) this.reply(isInTime ? command : refusals.tooFast, id)
-    // Costs no more than the refusal would, which is a sign of life as well.
+    // Pings are answered even over the rate limit: a pong costs no more than a rejection.
     else if (command.type === 'ping') this.socket.write([pongFrame(Date.now())])
     else if (!isInTime) this.reply(refusals.tooFast, id)
     else this.#joined.room.say(this, command.message, id)
@@ -93,16 +93,16 @@ export class ChatClient implements SocketHandlers, Listening<Audience, CloseCode
     this.#joined?.room.ended(this, how)
   }
 
-  /** It is in this room from now on, as somebody. */
+  /** Joins the room with this identity, and confirms that to the client. */
   join(identity: Identity, room: ChatClientRoom): void {
     this.#joined = { identity, room }
     this.socket.write([authenticatedFrame({ ...identity, now: Date.now() }, this.query.ids)])
   }
 
-  /** No fact has it join a room. */
+  /** Unused: in the chat, joins are not facts. */
   joined(): void {}
 
-  /** It has read its history, and hears of everything from here on; what it may miss later it gets whole. */
+  /** The client has read its history and is live. Later recoveries are not filtered by `since`. */
   caughtUp(): void {
     this.since = null
     if (this.query.ids && !this.#live) this.socket.write([liveFrame])

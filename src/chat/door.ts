@@ -38,7 +38,7 @@ export const chatDoor = {
   routes(edge, _config, hub) {
     const app = new Hono()
     app.route('/', chatRoutes({ ...edge, hub: () => hub()?.chat ?? null }))
-    // Its key is in the query, which the page takes out of the address.
+    // The session key is in the query, which the page removes from the address bar.
     app.get('/chat', edge.page('chat'))
     return app
   },

@@ -15,13 +15,13 @@ export const chatEvents = {
 export type ChatEntry = EntryOf<typeof chatEvents>
 export type Log = LogOf<ChatEntry | ServerEntry>
 
-/** What can be guessed at this door, by the name that the log has for it. */
+/** This door's guessable secret, as named in the log. */
 export type Secret = 'sessionKey'
 
 /** How many rooms there are, and how many lines wait in them. */
 export type ChatStats = Readonly<{ rooms: number; queued: number }>
 
-/** What the chat door counts. Its lines are the meetings' lines: what people have said, wherever. */
+/** The chat door's metrics. It shares the `lines` counter with the meetings. */
 export const chatMetrics = metricTable<ChatEntry, ChatStats>()({
   counters: { lines: { help: 'Lines stored in records', perSecond: true } },
   gauges: {

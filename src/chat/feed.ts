@@ -5,7 +5,7 @@ import type { Log } from './events.ts'
 import type { Fact, Line } from './rules.ts'
 import { readNews, readTop, type Store } from './store.ts'
 
-/** A room with people in it, as what is new reaches it. */
+/** An open room, which receives new lines from the feed. */
 export type FeedRoom = {
   onFacts: (facts: readonly Fact[]) => void
 }
@@ -19,21 +19,24 @@ type FeedDeps = {
   rooms: () => ReadonlyMap<number, FeedRoom>
 }
 
-/** Ids are given before they are committed, so that one may appear after a higher one, or never. */
+/**
+ * How long to wait for a missing id. Ids are allocated before commit, so one may appear after a higher one,
+ * or never.
+ */
 const missingForMs = 60_000
-/** How many ids before the last one are looked at for such, at the beginning and later. */
+/** How many of the latest ids are scanned for gaps, at the start and on later reads. */
 const windows = { first: 1000, later: 10_000 } as const
 const retryMs = 1000
 
 /**
- * Reads the log as it grows, for all rooms at once: whatever becomes visible there is told to its room once. While a look
- * is under way the next ones gather, so that a thousand notifications are a few queries.
+ * Tails the log for all rooms, and delivers each new line to its room once. Requests that arrive during a
+ * read are coalesced, so a thousand notifications cost a few queries.
  */
 export class Feed {
   readonly #deps: FeedDeps
   readonly #outage: Outage
   #seen = 0
-  /** Ids up to `seen` that nobody could see yet, and since when. */
+  /** Ids up to `seen` that are not visible yet, each with the time when the gap was found. */
   readonly #missing = new Map<number, number>()
   #running: Promise<void> = Promise.resolve()
   #next: Promise<void> | null = null
@@ -47,40 +50,40 @@ export class Feed {
     this.#outage = new Outage({ ...deps, door: 'chat' })
   }
 
-  /** Everything in the log up to this id has been told to rooms that are open, but for what is missing. */
+  /** All lines up to this id, except the missing ones, have been delivered to the open rooms. */
   get seen(): number {
     return this.#seen
   }
 
-  /** Whether the last look failed; where nobody is in a room none is taken. */
+  /** Whether the last read failed. The log is not read while no room is open. */
   get failing(): boolean {
     return this.#outage.failures > 0 && this.#deps.rooms().size > 0
   }
 
-  /** The ids above `after` and up to `upTo` that are yet to be told, should they appear. */
+  /** The missing ids above `after` and up to `upTo`. They are delivered if they appear. */
   missing(after: number, upTo: number): number[] {
     return Array.from(this.#missing.keys()).filter((id) => id > after && id <= upTo)
   }
 
-  /** To be called before somebody joins who has everything up to the id `after`. */
+  /** Call this before joining a client that has all lines up to the id `after`. */
   async prepare(after: number): Promise<void> {
     if (this.#deps.rooms().size === 0) {
-      // A look that is under way would put things back to where it began.
+      // Wait for any read in progress, which would overwrite the new position.
       const begun = this.#running.then(() => this.#begin())
       this.#running = begun.catch(() => undefined)
       await begun
     }
-    // They may have got from another process what has not been seen here.
+    // The client may have received lines from another process that this one has not read yet.
     if (after > this.#seen || this.missing(0, after).length > 0) await this.look()
   }
 
-  /** Resolves when what was in the log at this moment has been told. Rejects when it could not be read. */
+  /** Resolves when everything now in the log has been delivered. Rejects if the read fails. */
   look(): Promise<void> {
     this.#asked = true
     return this.#schedule()
   }
 
-  /** The line with this id is there, whether it has been told or not; where it is null, nobody knows which. */
+  /** Handles the notification of a line, which may already be delivered. `id` is null if unknown. */
   heard(id: number | null): void {
     if (this.#deps.rooms().size === 0) return
     if (id === null) return this.lookSoon(true)
@@ -89,7 +92,7 @@ export class Feed {
     this.lookSoon()
   }
 
-  /** As `look`, for those who do not wait for it. */
+  /** Schedules a read without waiting for it. `isAsked` forces it even if no new line was notified. */
   lookSoon(isAsked = false): void {
     this.#asked ||= isAsked
     // Each failure has been logged, and is followed by another try.
@@ -108,7 +111,7 @@ export class Feed {
   #schedule(): Promise<void> {
     const run = async (): Promise<void> => {
       this.#next = null
-      // What the last look has brought need not be looked for.
+      // Skip the read if the previous one already covered the notified ids.
       const isNeeded = this.#asked || this.#heard.some((id) => this.#isNews(id))
       this.#asked = false
       this.#heard = []

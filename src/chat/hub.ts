@@ -37,29 +37,29 @@ const maxWaiting = 20_000
 const forgetEveryMs = 3_600_000
 const rememberedMs = rememberedDays * 86_400_000
 
-/** What is written to the log, and by whom, is told on this channel by the id of the line. */
+/** The NOTIFY channel that announces the id of each new line. */
 const channel = 'nodejschat'
 
-/** The chat rooms in which somebody is, in this process. Others may serve the same rooms. */
+/** The chat rooms with clients in this process. Other processes may serve the same rooms. */
 export class ChatHub {
   readonly #deps: ChatHubDeps
   readonly #store: Store
   readonly #rooms = new Map<number, ChatRoom>()
   readonly #pages: PageCache
   readonly #feed: Feed
-  /** Shared by all who read keys, and by all who read the log. */
+  /** One `Retry` is shared by all key lookups, and one by all log reads. */
   readonly #retryKeys: Retry
   readonly #retryReading: Retry
-  /** Those who come: all who ask while one look-up is under way share the next. */
+  /** Clients waiting to join. Those that arrive during a lookup are batched into the next. */
   readonly #joining: Mailbox<ChatClient>
-  /** How many of them are looked up at once. */
+  /** The batch size of those lookups. */
   readonly #portion = new Portion()
   readonly #unsubscribe: () => void
   #timer: NodeJS.Timeout | null = null
   #forgotAt = -Infinity
   #closed = false
 
-  /** Whether the database failed the last look at the log. */
+  /** Whether the last read of the log failed. */
   get databaseFails(): boolean {
     return this.#feed.failing
   }
@@ -130,7 +130,7 @@ export class ChatHub {
         else this.#answer(client, found.get(client.query.key) ?? null)
       }
     } catch (error) {
-      // What cannot be read of one must not keep out the others.
+      // Split the batch: one client's failed lookup must not keep out the others.
       if (isRefused(error) && this.#portion.refused(clients.length)) return 0
       this.#deps.log({ level: 'warn', event: 'entryFailed', error: describeError(error) })
       const code = isRefused(error) ? closeCodes.refused : closeCodes.unavailable
@@ -144,7 +144,7 @@ export class ChatHub {
     const { authThrottle, log } = this.#deps
     const { remote: address, request } = client.socket
     const short = isGuessable(client.query.key)
-    // Whether it was right is not told, either.
+    // During a lockout, do not reveal whether the key was right.
     if (short && authThrottle.lockedMs('sessionKey', address) !== null)
       return client.end(closeCodes.unavailable)
     if (identity) {
@@ -181,7 +181,7 @@ export class ChatHub {
     this.#timer = setTimeout(() => void this.#poll().then(() => this.#schedule()), this.#deps.pollMs)
   }
 
-  /** A notification that was lost is made up for here, and sessions that are gone are found out. */
+  /** Polls for lost notifications and deleted sessions. */
   async #poll(): Promise<void> {
     if (this.#rooms.size === 0) return await this.#forget()
     this.#feed.lookSoon(true)
@@ -191,12 +191,12 @@ export class ChatHub {
       const valid = await this.#retryKeys(() => readSessions(this.#store, Array.from(keys)))
       for (const room of this.#rooms.values()) room.endInvalid(valid, keys)
     } catch {
-      // The look has the same to say, and says it.
+      // The feed hits the same error and logs it.
     }
     await this.#forget()
   }
 
-  /** Once an hour, and at the beginning, whether somebody is here or not. */
+  /** Deletes expired idempotency keys at startup and then hourly, even without clients. */
   async #forget(): Promise<void> {
     const now = this.#deps.clock()
     if (now - this.#forgotAt < forgetEveryMs) return
@@ -211,7 +211,7 @@ export class ChatHub {
       this.#forgotAt = now
       if (refused) this.#deps.log({ ...told, count: refused.count, error: describeError(refused.error) })
     } catch (error) {
-      // As above; it is tried again at the next look, but what is refused in an hour.
+      // An outage is retried at the next poll; a refusal is logged and retried in an hour.
       if (!isRefused(error)) return
       this.#forgotAt = now
       this.#deps.log({ ...told, error: describeError(error) })

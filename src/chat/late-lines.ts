@@ -1,22 +1,22 @@
 /**
- * What somebody gets late who reads the log page by page: ids that nobody could see when a page was read are left out of
- * it, and come once they appear.
+ * Tracks lines that commit late while a client pages through history. Ids that were invisible when a page was
+ * read are excluded from it, and sent when they appear.
  */
 export class LateLines {
-  /** What pages have left out, up to where they go and in the one that is being read. */
+  /** Ids excluded from earlier pages and from the page being read. */
   readonly #hidden = new Set<number>()
-  /** What of these has appeared while the page was being read. */
+  /** Excluded lines that appeared while the current page was being read. */
   readonly #appeared = new Map<number, string>()
 
-  /** Which ids a page after the id `behind` is to leave out, where these are missing. */
+  /** Records the `missing` ids, and returns those that the page after the id `behind` must exclude. */
   hide(missing: readonly number[], behind: number): number[] {
     for (const id of missing) this.#hidden.add(id)
     return Array.from(this.#hidden).filter((id) => id > behind)
   }
 
   /**
-   * A line is new while they have read up to `behind`. Whether they get it now, for their pages have passed it; else it comes
-   * with one of these, or was never hidden from them.
+   * Handles a new line while the client has read up to `behind`. Returns true if it must be sent now because
+   * paging has passed it; otherwise it comes with a page, or was never excluded.
    */
   appeared(id: number, json: string, behind: number): boolean {
     if (!this.#hidden.has(id)) return false
@@ -25,7 +25,7 @@ export class LateLines {
     return false
   }
 
-  /** What belongs behind a page that ends with the id `last`: it appeared after that had been read. */
+  /** Returns the lines that appeared too late for the page ending at the id `last`, to be sent after it. */
   completed(last: number): string[] {
     const late = Array.from(this.#appeared).flatMap(([id, json]) => (id <= last ? [json] : []))
     for (const id of this.#appeared.keys()) this.#hidden.delete(id)

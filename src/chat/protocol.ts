@@ -20,17 +20,17 @@ export const refusals = {
   notText: reject('Only text frames of UTF-8 are understood'),
   tooFast: reject('You are sending too fast', { again: true }),
   busy: reject('The chat is very busy, please try again', { again: true }),
-  /** Where the connection is lost in the middle of a commit, nobody knows what became of it. */
+  /** If the connection is lost during a commit, its outcome is unknown. */
   notStored: reject('The database is not available: the message may not have been stored', { again: true }),
 } as const
 
-/** What one frame of a client asks for. `id`: the client's, under which it wants an answer. */
+/** A parsed client frame. `id` is the client's command id, echoed in the answer. */
 export type Request = Readonly<{ id: string | null; command: Command | Rejection }>
 export type Command = Readonly<{ type: 'say'; message: string } | { type: 'ping' }>
 
 const commandId = /^[\w-]{1,64}$/
 
-/** Understands one frame of a client; `ids`: whether it has asked for ids, and so may give them and ping. */
+/** Parses a client frame. Command ids and pings are only available to clients that asked for `ids`. */
 export function parseRequest(text: string, ids: boolean): Request {
   const json = parseObject(text)
   if (isRejection(json)) return { id: null, command: json }
@@ -42,9 +42,9 @@ export function parseRequest(text: string, ids: boolean): Request {
   return { id, command: isRejection(message) ? message : { type: 'say', message } }
 }
 
-/** What is said, as it is to be stored. */
+/** Validates a message and cleans it for storage. */
 function parseMessage(said: unknown): string | Rejection {
-  // The test client of nodejschat says numbers.
+  // nodejschat's test client sends numbers.
   const message = typeof said === 'number' && Number.isFinite(said) ? String(said) : said
   if (typeof message !== 'string') return reject('Invalid or no message')
   const cleaned = cleanText(message)
@@ -62,14 +62,14 @@ export function authenticatedFrame(who: { user: string; room: number; now: numbe
   return textFrame(JSON.stringify({ authenticated: true, ...(ids && { user, room, now }) }))
 }
 
-/** `id`: that of the line which is refused. */
+/** `id` is the command id of the rejected line. */
 export const errorFrame = ({ text, again }: Rejection, id: string | null): Buffer =>
   textFrame(JSON.stringify({ error: text, ...(id !== null && { id, ...(again && { again }) }) }))
 
-/** The line with this id of the client's is stored. */
+/** Acknowledges that the line with this command id is stored. */
 export const ackFrame = (id: string): Buffer => textFrame(JSON.stringify({ ack: id }))
 
-/** All that was said before has been told; what comes from here on is new. Only for those that ask for ids. */
+/** Marks the end of history. Only sent to clients that asked for ids. */
 export const liveFrame: Buffer = textFrame(JSON.stringify({ live: true }))
 
 /** Answers a ping; `now` is the wall clock's, in milliseconds since 1970. */

@@ -1,13 +1,13 @@
 import * as v from 'valibot'
 import { reject, type Rejection } from '../hub/rejection.ts'
 
-/** What a client asks to be told of what was said before it came; null: not asked for. */
+/** The history that a client requests. A null filter is not applied. */
 export type HistoryQuery = Readonly<{
   /** Lines with a higher id. */
   after: number | null
   /** Lines with a later time, in ISO 8601 and UTC. */
   since: string | null
-  /** So many of them, the last ones. */
+  /** At most this many of the latest lines. */
   limit: number | null
 }>
 
@@ -45,7 +45,7 @@ const Query = v.object({
   ids: v.optional(v.picklist(['0', '1'], 'Invalid ids, 0 or 1 is expected'), '0'),
 })
 
-/** Reads the query of the address by which a client comes. */
+/** Parses the query string of a client's upgrade request. */
 export function parseQuery(query: Record<string, string>): ChatQuery | Rejection {
   const parsed = v.safeParse(Query, query, { abortEarly: true })
   if (!parsed.success) return reject(parsed.issues[0].message)
@@ -57,7 +57,7 @@ export function parseQuery(query: Record<string, string>): ChatQuery | Rejection
 function toUtc(text: string): string | null {
   const [, day, time = '00:00', zone = 'Z'] = isoTime.exec(text) ?? []
   const at = new Date(`${day}T${time}${zone.replace(' ', '+')}`)
-  // A day that its month does not have would be taken for one of the next.
+  // Reject days such as February 30, which would roll over into the next month.
   if (Number.isNaN(at.getTime()) || new Date(`${day}T00:00Z`).toISOString().slice(0, 10) !== day) return null
   const utc = at.toISOString()
   // PostgreSQL has no year 0, and writes those of more than four digits in another way.

@@ -32,9 +32,9 @@ import { appendLines, findStart, readPage, type Store } from './store.ts'
 
 export type ChatRoomDeps = {
   store: Store
-  /** For what this room writes. */
+  /** Retries this room's writes. */
   retry: Retry
-  /** Shared by all who read the log. */
+  /** Retries log reads; shared by all rooms. */
   retryReading: Retry
   clock: () => number
   log: Log
@@ -46,7 +46,7 @@ export type ChatRoomDeps = {
   onIdle: () => void
 }
 
-/** How the log says it. */
+/** The log text for each close code. */
 const dismissals: Readonly<Partial<Record<CloseCode, string>>> = {
   [closeCodes.unknownKey]: 'the session was deleted',
   [closeCodes.refused]: 'the database refuses to read',
@@ -54,7 +54,10 @@ const dismissals: Readonly<Partial<Record<CloseCode, string>>> = {
 
 const maxQueued = 20_000
 
-/** One room in this process, while somebody is here: its two halves, and what both have to do with the world. */
+/**
+ * An open chat room in this process. It connects the owner and listening halves to clients, the store and the
+ * log.
+ */
 export class ChatRoom implements ChatClientRoom, FeedRoom {
   readonly id: number
   readonly #deps: ChatRoomDeps
@@ -124,7 +127,7 @@ export class ChatRoom implements ChatClientRoom, FeedRoom {
   }
 
   say(client: ChatClient, message: string, id: string | null): void {
-    // As if it had come after the end: nobody was told that it was heard.
+    // While draining, drop the line unacknowledged, as if it had arrived after the disconnect.
     if (this.#room.draining || !client.identity) return
     if (this.#room.full) return client.reply(refusals.busy, id)
     this.#room.push({ subscriber: client.socket.id, user: client.identity.user, message, id })
@@ -145,7 +148,7 @@ export class ChatRoom implements ChatClientRoom, FeedRoom {
     this.#replica.onFacts(facts)
   }
 
-  /** Ends the connections of those whose keys are in `asked` but not, as they were, in `found`. */
+  /** Disconnects clients whose key was looked up (`asked`) and is missing or changed in `found`. */
   endInvalid(found: ReadonlyMap<string, Identity>, asked: ReadonlySet<string>): void {
     for (const [subscriber, { identity }] of Array.from(this.#replica.subscribers))
       if (identity && isSessionGone(identity, found, asked))
@@ -153,7 +156,7 @@ export class ChatRoom implements ChatClientRoom, FeedRoom {
     this.#forgetIfIdle()
   }
 
-  /** Takes no more lines, and resolves when all that were said have been stored. */
+  /** Stops accepting lines, and resolves when the queued ones are stored. */
   async drain(): Promise<void> {
     await this.#room.drain()
   }
@@ -215,7 +218,10 @@ export class ChatRoom implements ChatClientRoom, FeedRoom {
     for (const { subscriber, id } of answers) this.#replica.subscribers.get(subscriber)?.acknowledge(id)
   }
 
-  /** What comes after the id `after`: up to about `upTo`, or as far as the log was read if that has been passed already. */
+  /**
+   * Reads a page after the id `after`, up to about `upTo`, or up to the feed's position once `upTo` is
+   * passed.
+   */
   async #read(client: ChatClient, after: number, upTo: number): Promise<Page> {
     const { store, retryReading } = this.#deps
     client.start ??= await retryReading(() => findStart(store, this.id, client.query, upTo))
@@ -253,7 +259,7 @@ export class ChatRoom implements ChatClientRoom, FeedRoom {
     this.#forgetIfIdle()
   }
 
-  /** An error of ours: nothing more is stored here, so that everybody comes back to another room of this number. */
+  /** Closes the room after a bug. Clients reconnect to a fresh instance. */
   #fail(error: unknown): void {
     this.#unexpected('chat room', error)
     this.close(closeCodes.unavailable)

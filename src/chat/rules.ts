@@ -7,34 +7,34 @@ export type Identity = Readonly<{ key: string; user: string; room: number }>
 /** A row of the log; `json` is its frame, the id at its end. */
 export type Line = Readonly<{ id: number; room: number; json: string }>
 
-/** `id`: the client's, by which a line that comes again is known. */
+/** A line to store. `id` is the client's idempotency key. */
 export type Draft = Readonly<{ user: string; message: string; id: string | null }>
 
-/** What is known of a room: how far the log has been told there, but for lines that are missing. */
+/** A room's state: the id up to which the log has been delivered, except for missing lines. */
 export type View = { seen: number }
 
 /** Everyone but those who still lack older lines. */
 export type Audience = 'readers'
 
-/** What has become true of a room's log. */
+/** A change in a room's log. */
 export type Fact =
   /** These lines have become visible, in order of id: older ones may be among them. */
   | Readonly<{ type: 'said'; lines: readonly Line[]; seen: number }>
-  /** What came after the id `after` is more than is told at once, or nobody has looked at it. */
+  /** The lines after the id `after` were too many to broadcast, or were not queried for this room. */
   | Readonly<{ type: 'missed'; after: number; seen: number }>
 
-/** Somebody says something; `subscriber` is the id of their socket. */
+/** A client's line; `subscriber` is the id of their socket. */
 export type Job = Draft & Readonly<{ subscriber: number }>
 
-/** The line with this id of its client's is stored. */
+/** Acknowledges that the line with this command id is stored. */
 export type Answer = Readonly<{ subscriber: number; id: string }>
 
 /** How many lines share a commit at most. */
 const maxAtOnce = 500
 
 /**
- * The rules of a room's owner half: all that is said is written, by every process for itself. What has been written is
- * told once it is seen in the log, wherever it came from.
+ * The rules of a room's owner half. Each process writes its own clients' lines. A line is broadcast once the
+ * feed reads it from the log, whichever process wrote it.
  */
 export const rules: RoomRules<View, Job, readonly Draft[], void, Fact, Answer> = {
   batch: (jobs) => Math.min(jobs.length, maxAtOnce),
@@ -56,8 +56,8 @@ export function apply(view: View, { seen }: Fact): void {
 }
 
 /**
- * Where somebody begins who joins a room that has been told the log up to `seen`: `behind`, after which they lack all; and
- * `upTo`, how far they read it from the database, before the rest comes from memory. `isAtHand`: whether memory has all
+ * Where a joining client starts in a room delivered up to `seen`. They lack everything after `behind`, read
+ * the database up to `upTo`, and get the rest from memory. `isAtHand` says whether memory has every line
  * after an id.
  */
 export function startOf(
@@ -65,7 +65,7 @@ export function startOf(
   seen: number,
   isAtHand: (after: number) => boolean,
 ): { behind: number; upTo: number } {
-  // What has not been there yet will come like everything else.
+  // Lines beyond `seen` will arrive live.
   const behind = Math.min(after ?? 0, seen)
   return { behind, upTo: limit === null && since === null && isAtHand(behind) ? behind : seen }
 }

@@ -4,11 +4,11 @@ import { lockSpace, locks, type Migrations, quoteName, SetupError } from '../db/
 import type { DoorSchema } from '../hub/door.ts'
 import type { ChatConfig } from './flags.ts'
 
-/** The first integer of the locks around new lines of one chat room: the second one is the room. */
+/** The namespace of the per-room write locks. The second integer is the room. */
 const chatLockSpace = lockSpace + 2
 
 const migrations: Migrations = {
-  // Lines of the chat that were stored with an id of their client's, so that one which comes again is known.
+  // The idempotency keys of stored chat lines.
   5: `
   create table plenum.chat_command (
     room integer not null,
@@ -17,8 +17,8 @@ const migrations: Migrations = {
     primary key (room, id)
   );
   create index chat_command_done on plenum.chat_command (done_at)`,
-  // What "new_message" has stored is seen by another statement alone, as each of a function is. Where a chat has that
-  // function from elsewhere, lines that others write to the room in this moment are counted, too.
+  // Rows stored by "new_message" are visible only to a later statement, hence these functions. With a
+  // third-party "new_message", concurrent writers' lines are counted too.
   9: `
   create function plenum.begin_lines(log regclass, room integer) returns bigint language plpgsql volatile as $$
   declare
@@ -48,9 +48,9 @@ const columns: Readonly<Record<'sessions' | 'log', readonly string[]>> = {
 const signature = 'new_message(integer, timestamp with time zone, text, text)'
 
 /**
- * Makes the tables of the chat in `schema` where there are none, under the lock of all migrations. Those of a nodejschat
- * are taken as they are. Returns whether anything was made. Throws `SetupError` where the role may not, or where what is
- * there is neither.
+ * Creates the chat's tables in `schema` if they are missing, under the migration lock. Existing nodejschat
+ * tables are used unchanged. Returns whether anything was created. Throws `SetupError` on missing privileges
+ * or incomplete tables.
  */
 async function migrateChat(sql: Sql, schema: string): Promise<boolean> {
   try {
@@ -183,7 +183,7 @@ async function checkChat(sql: ISql, schema: string): Promise<string[]> {
   return found.indexed ? [] : [`CREATE INDEX CONCURRENTLY ON ${name}.log (room, message_id);`]
 }
 
-/** The tables of the chat: those that a nodejschat has as well, in a schema of their own, and one in ours. */
+/** The chat's schema: the nodejschat-compatible tables in their own schema, and one table in ours. */
 export const chatSchema: DoorSchema<ChatConfig> = {
   migrations,
   make: async (sql, { schema }) =>

@@ -4,17 +4,17 @@ import { quoteName } from '../db/schema.ts'
 import type { HistoryQuery } from './query.ts'
 import type { Draft, Identity, Line } from './rules.ts'
 
-/** The tables of the chat, and the way to them. */
+/** The pool and schema name of the chat's tables. */
 export type Store = Readonly<{ sql: Sql; schema: string }>
 
-/** What is read of a page at most, in lines and about as many bytes. */
+/** Page limits. The byte limit is approximate. */
 const page = { lines: 1000, bytes: 256 * 1024 }
-/** For so long a line that comes again is known. */
+/** How long idempotency keys are kept. */
 export const rememberedDays = 7
-/** So many new lines are told at once; where there are more, everyone reads them at their own pace. */
+/** Maximum new lines per broadcast. Beyond it, clients page through them at their own pace. */
 const maxNews = 1000
 
-/** The rows of these keys that there are. */
+/** Looks up sessions by key. Unknown keys are absent from the result. */
 export async function readSessions(
   { sql, schema }: Store,
   keys: readonly string[],
@@ -69,11 +69,11 @@ export async function appendLines(
     from begun`
 }
 
-/** A line's id as it is stored: one of this speaker's, and short. */
+/** The stored idempotency key: a short hash of the command id and the user. */
 const nameOf = (user: string, id: string): string =>
   createHash('sha256').update(`${id} ${user}`).digest('base64url').slice(0, 22)
 
-/** The last id of the log, and which of the `window` ids before it, above `after`, nobody can see (yet). */
+/** Reads the log's highest id, and the gaps among the last `window` ids above `after`. */
 export async function readTop(
   { sql, schema }: Store,
   after: number,
@@ -91,9 +91,9 @@ export async function readTop(
 }
 
 /**
- * What is new since the id `seen`: the lines of `rooms` above it, those of the ids in `missing` that have appeared in any
- * room, how far the log goes, and which ids up to there are missing. All of it is of one moment. `full`: there is more than
- * is told at once, and no line above `seen` is in it.
+ * Reads, in one snapshot: the lines of `rooms` after the id `seen`, any lines in `missing` that have
+ * appeared, the log's highest id, and the gaps up to it. `full` means that there are more than `maxNews` new
+ * lines, and none of those is returned.
  */
 export async function readNews(
   { sql, schema }: Store,
@@ -127,7 +127,7 @@ export async function readNews(
   }
 }
 
-/** The id after which a reader with this query lacks the lines up to `upTo`. */
+/** Resolves a history query to the id after which reading starts, at most `upTo`. */
 export async function findStart(
   { sql, schema }: Store,
   room: number,
@@ -164,7 +164,7 @@ export async function readPage(
     from found line where bytes_before < ${page.bytes}`
   const { json = null, last = null, lines = 0, found = 0 } = row ?? {}
   const full = lines === page.lines || lines < found
-  // No line feed stands in JSON as it is.
+  // JSON escapes line feeds, so splitting on them is safe.
   return { lines: json?.split('\n') ?? [], last: full ? (last ?? upTo) : upTo, full }
 }
 
@@ -172,6 +172,6 @@ const toJson = (sql: ISql) => sql`
   (select row_to_json(l)::text from (select to_char("time", 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') as "time", "user", message,
     message_id::bigint id) l)`
 
-/** Clients know times in milliseconds. */
+/** Compares at millisecond precision, which is what clients see. */
 const isSince = (sql: ISql, since: string | null) => sql`
   (${since}::text is null or date_trunc('milliseconds', "time") > (${since}::text::timestamptz at time zone 'UTC'))`

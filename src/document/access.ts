@@ -9,14 +9,14 @@ import { findTokens, findUsers } from './store/access.ts'
 export type Access = Readonly<{
   type: 'access'
   document: string
-  /** Null for those who come with a document's own id. */
+  /** Null for clients that present the document's id instead of a token. */
   user: string | null
   permissions: Permissions
-  /** How long it is good for; null is for ever. */
+  /** The remaining lifetime; null if it never expires. */
   leftMs: number | null
 }>
 
-/** Nobody has made such a token, and no such JWT is signed with the key. */
+/** The id is neither a stored token nor a valid JWT. */
 export type Unknown = Readonly<{ type: 'unknown' }>
 
 type Claims = { document: string; user: string; letters: string; leftMs: number; issuedAt: number | null }
@@ -30,7 +30,7 @@ export const permissionsOf = (letters: string): Permissions => ({
   admin: letters.includes('a'),
 })
 
-/** A document's id as PostgreSQL can keep it; null for what it cannot. */
+/** Decodes a document id; null unless it is 1 to 1024 bytes of UTF-8 without NUL. */
 export function documentId(bytes: Buffer): string | null {
   if (bytes.length < 1 || bytes.length > maxIdLength || bytes.includes(0)) return null
   const text = bytes.toString()
@@ -38,8 +38,8 @@ export function documentId(bytes: Buffer): string | null {
 }
 
 /**
- * Finds out what these ids stand for: stored tokens, expired ones among them, then JWTs where there is a key for them, then
- * documents where there is none. In their order; rejects as the database does.
+ * Resolves each id as a stored token (even an expired one), else as a JWT if there is a key, or as a document
+ * id if there is none. Results are in input order. Rejects on database errors.
  */
 export async function resolveAccess(
   sql: ISql,
@@ -59,7 +59,7 @@ export async function resolveAccess(
     const claim = claims[index]
     if (claim) {
       const change = changed.get(claim.user) as { permissions: string; changedAt: number } | undefined
-      // What was changed holds for all that had been issued before; of one that does not say when, nobody knows.
+      // A permission change overrides JWTs issued before it, and those without `iat`.
       const isOutdated = change && wasBefore(claim.issuedAt ?? 0, change.changedAt)
       return accessOf(
         claim.document,
@@ -81,7 +81,7 @@ function accessOf(document: string, user: string, letters: string, leftMs: numbe
   return { type: 'access', document, user, permissions, leftMs }
 }
 
-/** What a JWT says that is signed with the key and good now; null for any other. */
+/** Returns the claims of a valid JWT, or null. */
 async function readJwt(text: string, key: JwtKey | null): Promise<Claims | null> {
   const verified = key && (await verifyJwt(text, key))
   if (!verified) return null

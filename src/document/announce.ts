@@ -16,10 +16,10 @@ import {
 } from './protocol.ts'
 import { apply, type Fact, keyId, type Refusal, type View } from './view.ts'
 
-/** Those to whom the document has been sent. */
+/** Clients that have received the whole document. */
 export type Audience = 'live'
 
-/** Somebody who has the document open, as far as it matters for what they are told. */
+/** A document's subscriber, with the properties that determine its wire format. */
 export type Listener = Listening<Audience, Fault> & {
   readonly version: Version
   readonly maxFrameBytes: number
@@ -29,7 +29,7 @@ type Telling = HubTelling<Audience, Fault, Listener, Buffer>
 
 const audiences = { live: ['live'], reads: [] } as const satisfies Record<string, readonly Audience[]>
 
-/** What is longer goes by itself, and its frames are made while others have their turn. */
+/** Longer messages are sent separately, and framed over several turns of the event loop. */
 const longBytes = 256 * 1024
 
 const noBytes = Buffer.alloc(0)
@@ -37,7 +37,7 @@ const noBytes = Buffer.alloc(0)
 /** An append in both forms of the protocol. */
 type Told = Readonly<Record<Version, Message>>
 
-/** What is long to tell, made ready. */
+/** The precomputed frames of long appends. */
 const prepared = new WeakMap<Fact, Told>()
 
 /** The rules of a document's listening half. */
@@ -54,14 +54,14 @@ export const announcer: ReplicaRules<View, Fact, Audience, Fault, Listener, Buff
   reloaded: () => [],
 }
 
-/** What a fact has a document's listeners told. */
+/** Turns a fact into messages for the document's subscribers. */
 export function tell(view: View, fact: Fact): Telling[] {
   switch (fact.type) {
     case 'appended': {
       const { by, at, data } = fact
       const id = at + data.length
       const told = prepared.get(fact) ?? appendOf(at, data)
-      // Written out: to spread it took as long as all else here.
+      // Destructured because spreading took as long as everything else here.
       const { to, stock, v1, long } = toLive(told[2], told[3])
       const except = { subscriber: by, frame: binaryFrame([appendAnswer('accepted', id)]) }
       if (data.length === 0) return [{ type: 'all', to, stock, v1, long, except }]
@@ -95,8 +95,8 @@ export function tell(view: View, fact: Fact): Telling[] {
 }
 
 /**
- * Makes the frames of long appends for all of `listeners` who are to get them, while others have their turn; null where
- * none is long. `isOpen`: whether anybody is to get them still.
+ * Builds the frames of long appends for all live `listeners`, yielding to the event loop. Returns null if no
+ * append is long. Stops early when `isOpen` returns false.
  */
 export function prepare(
   facts: readonly Fact[],
@@ -133,7 +133,7 @@ const appendOf = (at: number, data: Buffer): Told => ({
   3: new Message(appendHead(3, at), data),
 })
 
-/** `v1Message`: the form of version 3, where that is another. */
+/** `v1Message` is the protocol version 3 form, if it differs. */
 function toLive(message: Message, v1Message = message) {
   const { frame: stock, length } = message
   const v1 = v1Message === message ? stock : v1Message.frame

@@ -1,6 +1,6 @@
 /** A client that holds queued messages. */
 export type Holder = {
-  /** Is to give back what it keeps. */
+  /** Tells the client to release its queued bytes. */
   shed: () => void
 }
 
@@ -22,7 +22,7 @@ export class Budget {
     return this.#bytes
   }
 
-  /** `holder` keeps so many bytes more, or less. */
+  /** Adjusts the holder's usage by `bytes`, which may be negative. */
   change(holder: Holder, bytes: number): void {
     if (bytes === 0) return
     const kept = (this.#kept.get(holder) ?? 0) + bytes
@@ -36,7 +36,7 @@ export class Budget {
     let largest: Holder | null = null
     let max = 0
     for (const [holder, kept] of this.#kept) {
-      // What is under way with the database is given back when that is done.
+      // Skip holders already shed: their in-flight bytes are released when the database write ends.
       if (kept <= max || this.#shed.has(holder)) continue
       max = kept
       largest = holder

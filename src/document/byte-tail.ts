@@ -4,8 +4,8 @@ import type { Recent } from '../hub/tail.ts'
 const maxLength = 512 * 1024
 
 /**
- * The newest bytes of a document, without gaps and bounded. They are in one buffer: thousands of short ones that live for a while
- * would be half of the garbage collector's work.
+ * The newest bytes of a document, contiguous and bounded. They share one buffer, because thousands of small
+ * ones would be half of the garbage collector's work.
  */
 export class ByteTail implements Recent<Buffer> {
   readonly #bytes = new GrowingBuffer(maxLength)
@@ -19,7 +19,7 @@ export class ByteTail implements Recent<Buffer> {
   append(upTo: number, data: Buffer): void {
     this.newest = upTo
     if (this.#bytes.length + data.length > maxLength) {
-      // Half of it goes, so that this is done rarely.
+      // Discard half, so that this copy is rare.
       const kept = this.#bytes.take().subarray(-maxLength / 2)
       if (data.length <= maxLength / 2) this.#bytes.append(kept)
     }

@@ -31,39 +31,41 @@ export type DocumentClientDeps = {
   budget: Budget
   metrics: Metrics
   clock: () => number
-  /** Decides about a client of which it is known who wants to open what; the rest of its init message may be to come. */
+  /**
+   * Authorizes and joins a client once its id is known. The rest of its init message may still be arriving.
+   */
   join: (client: DocumentClient) => void
 }
 
 /** What a client needs of the document that it is in. */
 export type DocumentClientRoom = {
-  /** `cost`: what `client.answered` gives back once it is done. */
+  /** `cost` is the memory charge that `client.answered` releases afterwards. */
   command: (client: DocumentClient, command: Command | TooLong, cost: number) => void
-  /** Ends the connection in order with what is being sent, and tells why unless `fault` is null. */
+  /** Closes the connection after pending output, sending `fault` unless it is null. */
   dismiss: (client: DocumentClient, fault: Fault | null) => void
-  /** The client is in the document no more; `how`, in words for the log. */
+  /** The client has left the document; `how` is the reason for the log. */
   left: (client: DocumentClient, how: string) => void
 }
 
 const initWithinMs = 30_000
-/** A message may take that long; and again as long when so many bytes of it have come within. */
+/** Timeout for receiving a message. It is renewed if at least `minInTime` bytes arrived within it. */
 const messageWithinMs = 60_000
 const minInTime = 1024 * 1024
 const maxUnanswered = 10_000
 const maxEarlyBytes = 1024 * 1024
 const maxTimerMs = 2 ** 31 - 1
-/** What a client may send at once, and a second: bytes, of which each frame has some. The others wait in the network. */
+/** Inbound rate limit in bytes; each frame counts as at least `minFrame`. Over the limit, reading pauses. */
 const burst = 4 * 1024 * 1024
 const perSecond = 4 * 1024 * 1024
 const minFrame = 512
 
-/** What a message that waits costs in memory: its bytes, and the objects around them. */
+/** A queued message's memory cost: its buffer plus object overhead. */
 const costOf = (bytes: Buffer): number => bytes.buffer.byteLength + 512
 
 /** One connection at the document door, from the upgrade to its end. */
 export class DocumentClient implements SocketHandlers, Holder, Listener, Sender {
   readonly socket: Socket
-  /** How far it has the document; null once it hears of all that is new. */
+  /** The offset up to which the client has the document; null once it is live. */
   behind: number | null = null
   audiences: readonly Audience[] = []
   readonly #deps: DocumentClientDeps
@@ -72,13 +74,13 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
   #init: Init | null = null
   #access: Access | null = null
   #room: DocumentClientRoom | null = null
-  /** Cuts the document as it was when the client joined, until it has been sent; and whether any of it has. */
+  /** Fragments the initial document message until it is sent. `#begun` says whether sending has started. */
   #fragmenter: Fragmenter | null = null
   #begun = false
-  /** Whether all of the init message has come, and what is to be done then. */
+  /** Whether the init message is complete, and the callback for when it is. */
   #initIsWhole = false
   #whenWhole: (() => void) | null = null
-  /** What came after init and before the document did; null from then on. */
+  /** Messages received after init but before the client is live; null afterwards. */
   #early: Buffer[] | null = []
   #earlyCost = 0
   #initCost = 0
@@ -89,11 +91,11 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
   /** Timer for the message that is being received. */
   #arriving: NodeJS.Timeout | null = null
   #arrived = 0
-  /** Why nothing more is read. */
+  /** The reasons why reading is paused. */
   readonly #pauses = new Set<'access' | 'pace'>()
   #resting: NodeJS.Timeout | null = null
   #open = true
-  /** How the connection ended by itself. */
+  /** How the socket ended; null until it has. */
   #ending: Ending | null = null
 
   constructor(socket: Socket, deps: DocumentClientDeps) {
@@ -108,7 +110,7 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
     return this.#open
   }
 
-  /** To be asked for after `join` was called. */
+  /** Only available after `join` was called. */
   get init(): Init {
     if (!this.#init) throw new Error('no init message has come yet')
     return this.#init
@@ -130,7 +132,7 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
     return this.version === 3 ? 'v1' : 'stock'
   }
 
-  /** The longest frame that it takes. */
+  /** The largest frame that the client accepts. */
   get maxFrameBytes(): number {
     return this.init.maxFrameBytes
   }
@@ -175,44 +177,44 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
     this.#room?.dismiss(this, null)
   }
 
-  /** Settled before the client joins a room, which is to be done by `whole`: when its init message has come whole. */
+  /** Grants access. `whole`, which joins the room, is called once the init message is complete. */
   grant(access: Access, whole: () => void): void {
     this.#access = access
     if (this.#initIsWhole) whole()
     else this.#whenWhole = whole
     this.#goOn('access')
     const { leftMs } = access
-    // What lasts longer than a timer can is not ended by one.
+    // An expiry beyond the timer's range is not enforced.
     if (leftMs !== null && leftMs <= maxTimerMs)
       this.#expiry = setTimeout(() => this.fail(faults.denied), leftMs)
   }
 
-  /** What the connection may do from now on. Without reading it ends. */
+  /** Updates the permissions. Losing read access ends the connection. */
   permit(permissions: Permissions): void {
     if (!this.#access) return
     this.#access = { ...this.#access, permissions }
     if (!permissions.read) this.fail(faults.denied)
   }
 
-  /** The room that it joins, and how far it has the document; what it sends waits until it is live. */
+  /** Sets the client's room and starting offset. Its commands are queued until it is live. */
   attach(room: DocumentClientRoom, offset: number): void {
     this.#room = room
     this.behind = offset
     this.#fragmenter = new Fragmenter(appendHead(this.version, offset), this.maxFrameBytes)
-    // They may be large, and have been used.
+    // Release the id and data, which may be large and are no longer needed.
     const none = Buffer.alloc(0)
     this.#init = { ...this.init, id: none, data: none }
   }
 
-  /** In the room: the document is sent next. */
+  /** Nothing to do: the document is sent next. */
   joined(): void {}
 
-  /** Sends a part of the document as it was when the client joined, which is one message. */
+  /** Sends the next part of the initial document message. */
   send(data: Buffer): void {
     const frames = this.#fragmenter?.push(data)
     if (!frames) return
     this.#begun = true
-    // Should the client be dismissed now, it is to hear why behind all of this part.
+    // Allow this backlog, so that an error message can still follow the part.
     this.socket.allowBacklog(frames.length)
     this.socket.write([frames])
   }
@@ -227,7 +229,7 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
     if (frames.length > 0) this.socket.write(frames)
   }
 
-  /** The document has been sent: commands are taken, those that waited first. */
+  /** The document has been sent: start processing commands, beginning with the queued ones. */
   live(): void {
     const early = this.#early ?? []
     this.#early = null
@@ -245,7 +247,7 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
     this.#deps.budget.change(this, -cost)
   }
 
-  /** More waits than the server can keep, and nobody keeps more of it. */
+  /** The memory budget is exceeded, and this client holds the most. */
   shed(): void {
     this.fail(fault('the server is too busy'))
   }
@@ -259,14 +261,14 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
     this.close()
   }
 
-  /** It is in the document no more. */
+  /** Called when the room removes the client. */
   end(fault: Fault | null): void {
     if (fault) this.#say(fault)
     this.#room?.left(this, fault?.text ?? this.#ending ?? 'dismissed')
     this.close()
   }
 
-  /** Ends the connection without a word: clients come back. */
+  /** Closes the connection without an error message, so the client reconnects. */
   close(): void {
     this.#close()
     this.socket.end(null)
@@ -326,14 +328,14 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
       this.fail(fault('too much is unanswered'))
   }
 
-  /** Counts what the message under way takes. */
+  /** Charges the incomplete message's memory to the budget. */
   #hold(): void {
     const held = this.#reassembler.heldBytes - this.#arrivingBytes
     this.#arrivingBytes = this.#reassembler.heldBytes
     this.#deps.budget.change(this, held)
   }
 
-  /** A message under way has to go on. */
+  /** Enforces progress on an incomplete message. */
   #await(bytes: number): void {
     this.#arrived += bytes
     if (this.#arriving || !this.#open) return
@@ -368,7 +370,7 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
     if (this.#pauses.delete(why) && this.#pauses.size === 0 && this.#open) this.socket.resume()
   }
 
-  /** A message that has begun is ended before: the client could not see anything else. */
+  /** Sends a fault, after finishing any partly sent message: the client cannot parse it otherwise. */
   #say(fault: Fault): void {
     if (this.#begun) this.finish(Buffer.alloc(0), [])
     this.socket.write([binaryFrame([errorMessage(fault)])])

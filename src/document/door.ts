@@ -18,7 +18,7 @@ const heldByClients = new Budget(maxHeldBytes)
 
 type Hub = DoorHub<DocumentStats> & { readonly documents: DocumentHub }
 
-/** Documents that several draw or write on, for Zwibbler clients. */
+/** Collaborative documents for Zwibbler clients. */
 export const documentDoor = {
   name: 'document',
   title: 'the documents',
@@ -62,7 +62,7 @@ export const documentDoor = {
         hub: () => hub()?.documents ?? null,
       }),
     )
-    // Which sketch is behind the # of its address.
+    // The URL fragment selects the sketch.
     app.get('/document/demo', edge.page('sketch'))
     return app
   },

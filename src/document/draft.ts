@@ -6,7 +6,7 @@ import { addTo, type Fact, keyId, sizeOf, type View } from './view.ts'
 /** What a connection may do with its document. */
 export type Permissions = Readonly<{ read: boolean; write: boolean; admin: boolean }>
 
-/** `left`: what may be added until the quota is full (`Quota`). */
+/** `left` is the remaining quota in bytes (`Quota`). */
 export type Limits = Readonly<{ maxSize: number; left: number }>
 
 const maxKeys = 10_000
@@ -15,18 +15,18 @@ const adminPrefix = 'admin:'
 
 export type AppendOutcome = 'accepted' | 'refused' | 'notPermitted' | 'tooLong' | 'full'
 
-/** `owner`: the subscriber with whom it ends, null where it is stored. */
+/** `owner` is the subscriber whose disconnect removes the key; null for a persistent key. */
 type DecidedKey = Key & Readonly<{ owner: number | null }>
 
-/** A view and what is decided but not stored yet. Later decisions build upon earlier ones. */
+/** A view plus its uncommitted changes. Later decisions build on earlier ones. */
 export class Draft {
-  /** What is true once it is stored, in the order of the decisions. */
+  /** The facts to publish after the commit, in decision order. */
   readonly facts: Fact[] = []
   readonly #view: View
   readonly #limits: Limits
-  /** Null: it is gone. */
+  /** Changed keys; null marks a removal. */
   readonly #changed = new Map<string, DecidedKey | null>()
-  /** Which keys a subscriber has set, and may have no more. */
+  /** The keys that each subscriber set in this draft. They may have changed owner since. */
   readonly #setBy = new Map<number, Set<string>>()
   #length: number
   #keys: number
@@ -45,7 +45,7 @@ export class Draft {
     return this.#length
   }
 
-  /** How much more the document counts for the quota with what is decided; less than 0 where keys got shorter. */
+  /** The draft's change in quota usage; negative if keys got shorter. */
   get quotaBytes(): number {
     return this.#quotaBytes
   }
@@ -54,7 +54,7 @@ export class Draft {
     if (offset !== this.#length) return 'refused'
     if (!write) return 'notPermitted'
     if (offset + data.length > this.#limits.maxSize) return 'tooLong'
-    // All that is appended in one write is one row.
+    // All appends of one write share one row.
     const isFirst = this.#length === this.#view.length
     const counts = data.length + (isFirst && data.length > 0 ? rowCosts.part : 0)
     if (this.#quotaBytes + counts > this.#limits.left) return 'full'
@@ -94,7 +94,7 @@ export class Draft {
     return 'set'
   }
 
-  /** Takes away keys of a subscriber that has gone, so many at a time; returns how many, and whether there are more. */
+  /** Removes up to `max` keys of a departed subscriber. Returns the count, and whether more remain. */
   leave(by: number, max = Infinity): { count: number; more: boolean } {
     const keys: Pick<Key, 'name' | 'version'>[] = []
     const more = this.#takeAway(by, max, keys)

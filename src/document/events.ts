@@ -34,7 +34,7 @@ export const documentEvents = {
 export type DocumentEntry = EntryOf<typeof documentEvents>
 export type Log = LogOf<DocumentEntry | ServerEntry>
 
-/** What can be guessed at this door, by the name that the log has for it. */
+/** This door's guessable secrets, as named in the log. */
 export type Secret = 'password' | 'token'
 
 /** How many documents are open, how many commands wait, and how many bytes of clients' messages. */

@@ -22,9 +22,9 @@ const forms = [
 ]
 
 /**
- * Reads a moment as the standard formatters of the common languages write it: `Fri, 01 Jan 2100 00:00:00 GMT` (RFC 1123)
- * with any offset, also by the usual names of zones; PHP's DATE_ constants; Python's email.utils. Null: it is none of
- * these, or no moment of any calendar or clock. The day of the week is not compared.
+ * Parses a date as common formatters write it: `Fri, 01 Jan 2100 00:00:00 GMT` (RFC 1123) with any offset or
+ * a common zone name, PHP's DATE_ constants, and Python's email.utils. Returns null for other formats and
+ * impossible dates. The weekday is not checked.
  */
 export function readExpiration(text: string): Date | null {
   const found = forms.map((form) => form.exec(text)?.groups).find((groups) => groups !== undefined)
@@ -36,21 +36,21 @@ export function readExpiration(text: string): Date | null {
   const east = offsetMinutes(found)
   if (east === null || hour > 23 || minute > 59 || second > 59) return null
   const local = new Date(Date.UTC(year, month - 1, day, hour, minute, second))
-  // Beyond a month's end it would be another one's day.
+  // Reject days that roll over into the next month.
   if (local.getUTCFullYear() !== year || local.getUTCMonth() !== month - 1 || local.getUTCDate() !== day)
     return null
   const moment = new Date(local.getTime() - east * 60_000)
   return moment.getUTCFullYear() >= 1900 && moment.getUTCFullYear() <= 9999 ? moment : null
 }
 
-/** Two digits are of 1950 to 2049 (RFC 5322, section 4.3). */
+/** Two-digit years mean 1950 to 2049 (RFC 5322, section 4.3). */
 function fullYear(digits: string): number {
   const year = Number(digits)
   if (digits.length !== 2) return year
   return year < 50 ? 2000 + year : 1900 + year
 }
 
-/** East of UTC; null where there is no such offset. */
+/** The offset in minutes east of UTC; null if it is invalid. */
 function offsetMinutes(found: Record<string, string | undefined>): number | null {
   const { zone, sign, offsetHours = '', offsetMinutes = '' } = found
   if (zone !== undefined) {

@@ -15,9 +15,9 @@ import { type AllowedOrigins, parseOrigins } from '../edge/origin.ts'
 
 export type DocumentConfig = Readonly<{
   origins: AllowedOrigins
-  /** What applications show at the management; null where nobody may. */
+  /** The credentials for the management API; null disables it. */
   credentials: Readonly<{ user: string; password: string }> | null
-  /** What JWTs are signed with; null where none are taken. */
+  /** The JWT signing key; null if JWTs are not accepted. */
   jwtKey: Buffer | null
   expirationMs: number | null
   webhook: string | null
@@ -47,7 +47,7 @@ const flags = {
     parse: (text) => withReason(() => parseOrigins(text)),
   }),
   'document-user': flag({
-    // What has a colon may be a name with its password.
+    // An invalid value could be "name:password", so it must not be echoed.
     secret: true,
     value: 'NAME',
     default: '',

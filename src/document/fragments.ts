@@ -1,17 +1,17 @@
-/** How messages come in several frames, and go in several: Zwibbler's continuations, and parts of frames. */
+/** Reassembly and fragmentation of messages: Zwibbler's continuation frames, and partly received frames. */
 import { headerOf, writeBinaryHeader } from '../edge/frame.ts'
 import { GrowingBuffer } from '../edge/growing.ts'
 import { type Fault, fault, maxLengthOf, type TooLong, types } from './protocol.ts'
 
-/** What one frame brings: a whole message, nothing yet, or that its message is not understood. */
+/** The result of one frame: a complete message, nothing yet, or an error. */
 export type Joined = { type: 'message'; bytes: Buffer } | { type: 'incomplete' } | TooLong | Fault
 
 const noBytes = Buffer.alloc(0)
 const frameHead = 2
 
 /**
- * Joins the frames of one client, and the parts of a frame, into messages of at most `limit` bytes. What is longer is not
- * kept, and told of when its end has come.
+ * Reassembles one client's frames and partial frames into messages of at most `limit` bytes. A longer message
+ * is discarded, and reported when it ends.
  */
 export class Reassembler {
   readonly #limit: number
@@ -27,22 +27,22 @@ export class Reassembler {
     this.#held = new GrowingBuffer(limit)
   }
 
-  /** The memory that a message takes that is not complete yet. */
+  /** The memory held by the incomplete message. */
   get heldBytes(): number {
     return this.#held.capacity
   }
 
-  /** What there is of that message. */
+  /** The bytes of the incomplete message so far. */
   get begun(): Buffer {
     return this.#held.view
   }
 
-  /** Keeps nothing of a message that is not complete. */
+  /** Discards the incomplete message's bytes. */
   clear(): void {
     this.#held.clear()
   }
 
-  /** Takes a part of a frame of which more is to come. */
+  /** Adds a non-final chunk of a frame. */
   part(data: Buffer): Fault | null {
     let rest = data
     if (this.#head.length < frameHead) {
@@ -63,7 +63,7 @@ export class Reassembler {
     return null
   }
 
-  /** Takes a frame, or what is left of the one of which there were parts. */
+  /** Adds a whole frame, or a frame's final chunk. */
   push(frame: Buffer): Joined {
     const [kind, more] = frame
     const isAlone = this.#kind === null && this.#head.length === 0
@@ -97,7 +97,10 @@ export function frameMessage(head: Buffer, data: Buffer, maxFrameBytes: number):
   return new Fragmenter(head, maxFrameBytes).end(data)
 }
 
-/** Cuts a message of which more is yet to come into websocket frames; the last of them is held until that is known. */
+/**
+ * Splits a streamed message into websocket frames. It holds one frame back until it knows whether that is the
+ * last.
+ */
 export class Fragmenter {
   readonly #maxFrameBytes: number
   #head: Buffer
@@ -109,17 +112,17 @@ export class Fragmenter {
     this.#maxFrameBytes = maxFrameBytes
   }
 
-  /** The frames that are whole with `data`, and not the last. */
+  /** Adds `data` and returns the completed non-final frames. */
   push(data: Buffer): Buffer {
     return this.#cut(data, false)
   }
 
-  /** The frames that are left with `data`, the last of the message among them. */
+  /** Adds the last `data` and returns all remaining frames. */
   end(data: Buffer): Buffer {
     return this.#cut(data, true)
   }
 
-  /** In one piece of memory: a message may have thousands of frames. */
+  /** Builds the frames in one buffer, because a message may have thousands. */
   #cut(data: Buffer, isLast: boolean): Buffer {
     const total = this.#rest.length + data.length
     const parts: { head: Buffer; from: number; to: number; more: 0 | 1 }[] = []
@@ -145,14 +148,14 @@ export class Fragmenter {
       at += this.#copy(data, frames, at, from, to)
     }
     this.#head = head
-    // A copy: what is held must not hold a page.
+    // Copy the remainder, so that it does not keep a whole page alive.
     const rest = Buffer.allocUnsafeSlow(total - from)
     this.#copy(data, rest, 0, from, total)
     this.#rest = rest
     return frames
   }
 
-  /** Copies a part of what was held and `data`, taken as one. */
+  /** Copies a range of the concatenation of `#rest` and `data`. */
   #copy(data: Buffer, target: Buffer, at: number, from: number, to: number): number {
     const held = this.#rest.length
     if (from < held) this.#rest.copy(target, at, from, Math.min(to, held))

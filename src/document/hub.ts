@@ -31,13 +31,13 @@ export type DocumentHubDeps = {
   metrics: Metrics
   budget: Budget
   authThrottle: AuthThrottle<Secret>
-  /** What JWTs are signed with; with it nothing else than tokens and these are taken. */
+  /** The JWT signing key. If it is set, only tokens and JWTs are accepted. */
   jwtKey: JwtKey | null
   maxMessage: number
   maxSize: number
-  /** What documents have in all that were made without a credential. */
+  /** Limit of the total size of anonymously created documents, in bytes. */
   maxTotal: number
-  /** How long a document is kept that nobody uses; null is for ever. */
+  /** How long an unused document is kept; null means forever. */
   expirationMs: number | null
   webhook: WebhookOptions | null
   /** A write was refused because another process serves the documents. */
@@ -58,16 +58,16 @@ export class DocumentHub {
   readonly #store: Store
   readonly #rooms = new Map<string, DocumentRoom>()
   readonly #pages = new PageCache(null)
-  /** All whose init message has come, until their connections end. */
+  /** All connected clients that have sent an init message. */
   readonly #clients = new Set<DocumentClient>()
   /** Joins and changes of access rights share one queue, so that they are ordered. */
   readonly #queue: Mailbox<QueuedJob>
-  /** What cannot be read of one must not keep out the others. */
+  /** Splits refused batches, so that one client's failed lookup does not keep out the others. */
   readonly #portion = new Portion()
   readonly #webhook: Webhook | null
   /** Retries work that belongs to no document: tokens, users and background tasks. */
   readonly #retry: Retry
-  /** Shared by all who read documents. */
+  /** Retries reads; shared by all documents. */
   readonly #retryReading: Retry
   readonly #quota: Quota
   readonly #retention: Retention
@@ -100,7 +100,7 @@ export class DocumentHub {
     })
   }
 
-  /** For a client whose init message has come. */
+  /** Queues the join of a client that has sent its init message. */
   join(client: DocumentClient): void {
     if (this.#closed || this.#queue.full) return client.close()
     this.#clients.add(client)
@@ -118,7 +118,7 @@ export class DocumentHub {
     return { rooms: this.#rooms.size, queued }
   }
 
-  /** False where there is one of this id. */
+  /** Returns false if the document already exists. */
   async createDocument(id: string, contents: Buffer): Promise<boolean> {
     return await this.#guarded(() =>
       this.#room(id).make(() => createDocument(this.#store, id, contents, null)),
@@ -151,7 +151,7 @@ export class DocumentHub {
     return { length, pages: pages() }
   }
 
-  /** False where the token is known, or the document that is to be made with it is there. */
+  /** Returns false if the token, or the document to be created with it, already exists. */
   async addToken(draft: TokenDraft): Promise<boolean> {
     const add = (): Promise<boolean> => addToken(this.#store, draft)
     return await this.#guarded(
@@ -159,7 +159,7 @@ export class DocumentHub {
     )
   }
 
-  /** Changes what the user may do by tokens and JWTs, on connections that there are too. */
+  /** Changes the permissions of a user's tokens and JWTs, including on open connections. */
   async updateUser(user: string, letters: string): Promise<void> {
     await this.#guarded(
       () =>
@@ -212,7 +212,7 @@ export class DocumentHub {
     return await this.#resolve(this.#portion.of(clients))
   }
 
-  /** Returns of how many it is known what becomes of them. */
+  /** Resolves the clients' access. Returns how many were handled: 0 to retry with a smaller batch. */
   async #resolve(clients: readonly DocumentClient[]): Promise<number> {
     const { sql, jwtKey, log } = this.#deps
     try {
@@ -240,7 +240,7 @@ export class DocumentHub {
     const { authThrottle, log } = this.#deps
     const { remote: address, request } = client.socket
     const short = isGuessable(client.init.id)
-    // It comes back, and has not heard whether it was right.
+    // During a lockout, close without revealing whether the token was right. The client reconnects.
     if (short && authThrottle.lockedMs('token', address) !== null) return client.close()
     if (access.type === 'access') {
       if (short && access.user !== null) authThrottle.proven('token', address)
@@ -249,7 +249,7 @@ export class DocumentHub {
     const fault = access.type === 'fault' ? access : faults.denied
     log({ level: 'info', event: 'documentRefused', document: '', address, request, reason: fault.text })
     const tell = (): void => client.fail(fault)
-    // One that is known is not guessed at: it has expired, for example.
+    // A known token, such as an expired one, does not count as a guess.
     if (access.type === 'fault') return tell()
     if (!short) return authThrottle.refuse(address, tell, () => client.close())
     authThrottle.failed('token', address)

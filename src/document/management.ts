@@ -16,7 +16,7 @@ import type { DocumentHub } from './hub.ts'
 
 export type ManagementDeps = {
   hub: () => DocumentHub | null
-  /** Null where nobody may. */
+  /** Null disables the management API. */
   credentials: Readonly<{ user: string; password: string }> | null
   maxMessage: number
   maxSize: number
@@ -26,7 +26,7 @@ export type ManagementDeps = {
   callerOf: (context: Context) => Caller
 }
 
-/** What is asked for has failed: the answer has this status, and its reason in a header. */
+/** A failed request. The response has this status, and the reason in a header. */
 class Refusal extends Error {
   readonly status: 400 | 401 | 404 | 409 | 413 | 429 | 500 | 503
 
@@ -39,7 +39,10 @@ class Refusal extends Error {
 type Call = { hub: DocumentHub; form: Form; deps: ManagementDeps }
 type Method = { required: readonly string[]; run: (call: Call, c: Context) => Promise<Response> }
 
-/** Beside the contents of a document, and in all for those who have not shown who they are. */
+/**
+ * The body size allowed in addition to a document's contents, and the whole limit for unauthenticated
+ * requests.
+ */
 const otherBytes = 64 * 1024
 const maxNameLength = 1024
 
@@ -100,7 +103,7 @@ const methods: Readonly<Record<string, Method>> = {
         user: readText(form, 'userID'),
         permissions: readText(form, 'permissions'),
         expiresAt,
-        // What a form sends of a field that nobody filled in.
+        // Forms send an empty value for a field left blank.
         contents: contents?.length === 0 ? null : contents,
       })
       if (!isNew) throw new Refusal(409, 'Token or document already exists')
@@ -144,7 +147,7 @@ export async function manage(c: Context, deps: ManagementDeps): Promise<Response
     if (error instanceof Refusal) return refuse(c, error)
     if (error instanceof TooManyFields) return refuse(c, new Refusal(400, 'Too many fields'))
     logFailed(c, deps, error)
-    // For what was sent, or for what has become of the tables; neither is better a moment later.
+    // The cause is the input (400) or the schema (500). Retrying helps with neither.
     if (isRefused(error))
       return refuse(c, new Refusal(isSchemaFault(error) ? 500 : 400, explainRefusal(error)))
     return refuse(c, new Refusal(500, 'The database does not answer'))
@@ -164,8 +167,8 @@ const refuse = (c: Context, { status, message }: Refusal): Response =>
   c.body(null, status, { status: message })
 
 /**
- * Whether the request has the credentials. Where none are configured, or given, nothing is guessed at. Throws 429 where
- * they are not looked at because too many wrong ones have come from there.
+ * Whether the request has valid credentials. Absent or unconfigured credentials do not count as a guess.
+ * Throws 429 while the address is locked out.
  */
 function authenticate(c: Context, { credentials, authThrottle, callerOf }: ManagementDeps): boolean {
   const given = /^basic\s+([a-z0-9+/=]+)\s*$/i.exec(c.req.header('authorization') ?? '')?.[1]
@@ -196,7 +199,7 @@ async function readBody(
   const { socket } = (c.env as HttpBindings).incoming
   let renewedAt = 0
   if (Number(c.req.header('content-length') ?? 0) > limit) return null
-  // Each chunk costs as much as many bytes, and thousands of a byte may come at once.
+  // Each chunk has a high fixed cost, and an attacker could send thousands of one-byte chunks.
   if (!isKnown && c.req.header('transfer-encoding') !== undefined) return null
   const body = new GrowingBuffer(limit)
   const reader = c.req.raw.body?.getReader()

@@ -5,14 +5,14 @@ import { minFrameBytes } from './protocol.ts'
 
 const sliceBytes = 512 * 1024
 
-/** A message for many: its frames are made once for each maximum of theirs, however many they are. */
+/** A broadcast message. Its frames are built once per frame size limit, however many recipients there are. */
 export class Message {
   readonly #head: Buffer
   readonly #data: Buffer
-  /** By the maximum. */
+  /** Keyed by frame size limit. */
   #frames: Map<number, Buffer> | null = null
 
-  /** `head` has the type, MORE and what else stands before the data. */
+  /** `head` holds the type, the MORE flag and the other fields before the data. */
   constructor(head: Buffer, data: Buffer) {
     this.#head = head
     this.#data = data
@@ -28,7 +28,7 @@ export class Message {
     return (maxFrameBytes) => this.framesFor(maxFrameBytes)
   }
 
-  /** For a client that takes no longer frames. */
+  /** The frames for a client with this frame size limit. */
   framesFor(maxFrameBytes: number): Buffer {
     const known = this.#frames?.get(this.#form(maxFrameBytes))
     if (known) return known
@@ -68,7 +68,7 @@ export class Message {
     this.#frames.set(this.#form(maxFrameBytes), frames)
   }
 
-  /** Where it is one frame it is the same for all. */
+  /** The cache key. All limits that fit the message in one frame share an entry. */
   #form(maxFrameBytes: number): number {
     return Math.min(maxFrameBytes, this.length)
   }

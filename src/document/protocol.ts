@@ -17,7 +17,7 @@ export const types = {
   more: 0xff,
 } as const
 
-/** Either form is taken from everyone. */
+/** Both append forms are accepted from clients of either version. */
 export const appendTypes: ReadonlySet<number> = new Set([types.append2, types.append3])
 
 /** What a client is told before its connection ends, or when something cannot be done. */
@@ -30,7 +30,7 @@ export const faults = {
   exists: { type: 'fault', code: 2, text: 'already exists' },
   offset: { type: 'fault', code: 3, text: 'invalid offset' },
   denied: { type: 'fault', code: 4, text: 'access denied' },
-  /** The database does not give it, or does not take it, for good. */
+  /** The database permanently refuses to read or write the document. */
   unreadable: fault('The database refuses this document: please tell the organisers'),
 } as const satisfies Record<string, Fault>
 
@@ -44,7 +44,7 @@ export type Init = Readonly<{
   maxFrameBytes: number
   mode: Mode
   offset: number
-  /** A document's id, or what stands for one. */
+  /** A document id, token or JWT. */
   id: Buffer
   data: Buffer
 }>
@@ -65,23 +65,23 @@ export type Command = Append | SetKey | Broadcast
 
 export type Key = Readonly<{ name: Buffer; value: Buffer; version: number }>
 
-/** What the reference sends to clients that say nothing of it. */
+/** The reference server's frame size for clients that specify none. */
 const defaultFrameBytes = 102_400
 /**
- * Frames are cut anew for each of these, so that there are few: a client gets the longest that is not longer than what it
- * asks for. The shortest is for all who ask for less. Longer ones are asked for by nobody.
+ * The supported frame size limits. They are few, because frames are built for each. A client gets the largest
+ * that fits its request, or else the smallest.
  */
 const maxFrameClasses = [262_144, defaultFrameBytes, 65_536, 16_384, 4096] as const
-/** What every client takes as one frame. */
+/** The frame size that every client must accept. */
 export const minFrameBytes = 4096
-/** Broadcasts are for pointers and the like: what is told to everyone and kept nowhere. */
+/** Limit of a broadcast, which carries transient data such as pointer positions. */
 const maxBroadcast = 64 * 1024
 const maxIdLengths = { 2: 255, 3: 1024 } as const
 
 /** A message of the type `kind` that was longer than `limit`. */
 export type TooLong = Readonly<{ type: 'tooLong'; kind: number; limit: number }>
 
-/** What is told of a message that has more than `limit` bytes; its connection may go on. */
+/** The error for a message over `limit` bytes. The connection may stay open. */
 export const tooLongFault = (limit: number): Fault =>
   fault(`a message of more than ${limit} bytes is not taken`)
 
@@ -89,7 +89,7 @@ const tooShort = fault('the message is shorter than its fields')
 
 const broadcastHead = 6
 
-/** How long a message of the type may be, where none may be longer than `limit`. */
+/** The size limit for a message type, given the overall `limit`. */
 export const maxLengthOf = (kind: number, limit: number): number =>
   kind === types.broadcast ? Math.min(broadcastHead + maxBroadcast, limit) : limit
 
@@ -98,7 +98,7 @@ const classOf = (maxFrameBytes: number): number =>
     ? defaultFrameBytes
     : (maxFrameClasses.find((max) => max <= maxFrameBytes) ?? minFrameBytes)
 
-/** Understands the beginning of a client's first message, up to its id; null where more of it has to come. */
+/** Parses a client's first message up to its id. Returns null if more bytes are needed. */
 export function parseInitHead(bytes: Buffer): (Omit<Init, 'data'> & { length: number }) | Fault | null {
   const [kind] = bytes
   if (kind === undefined) return null
@@ -124,7 +124,7 @@ export function parseInitHead(bytes: Buffer): (Omit<Init, 'data'> & { length: nu
   }
 }
 
-/** Understands a client's first message. */
+/** Parses a client's first message. */
 export function parseInit(bytes: Buffer): Init | Fault {
   const head = parseInitHead(bytes)
   if (head === null) return tooShort
@@ -133,7 +133,7 @@ export function parseInit(bytes: Buffer): Init | Fault {
   return { ...init, data: bytes.subarray(length) }
 }
 
-/** Understands any later message. Both forms of append are taken from everyone. */
+/** Parses any later message. Both append forms are accepted from all clients. */
 export function parseCommand(bytes: Buffer): Command | Fault {
   switch (bytes[0]) {
     case types.append2:
@@ -143,7 +143,7 @@ export function parseCommand(bytes: Buffer): Command | Fault {
       if (bytes.length < 14) return tooShort
       return { type: 'append', offset: readOffset(bytes, 6), data: bytes.subarray(14) }
     case types.broadcast:
-      // The stated length is not looked at: clients that state a wrong one are heard by others.
+      // The length field is ignored, so broadcasts with a wrong one are still relayed.
       return bytes.length < 6 ? tooShort : { type: 'broadcast', data: bytes.subarray(6) }
     case types.setKey:
       return parseSetKey(bytes)
@@ -174,16 +174,16 @@ function parseSetKey(bytes: Buffer): SetKey | Fault {
 
 const modeOf = (byte: number): Mode => (byte === 1 ? 'open' : byte === 2 ? 'create' : 'openOrCreate')
 
-/** No document is so long that it matters what a number beyond the safe ones is. */
+/** Offsets beyond the safe integers become Infinity: no document is that long. */
 function readOffset(bytes: Buffer, at: number): number {
   const offset = bytes.readBigUInt64BE(at)
   return offset > Number.MAX_SAFE_INTEGER ? Infinity : Number(offset)
 }
 
-/** Zeros, from the pool: a short buffer of its own takes the garbage collector more than all that is done with it. */
+/** A zeroed buffer from Node's pool. An unpooled small buffer costs more to collect than to use. */
 const zeros = (length: number): Buffer => Buffer.allocUnsafe(length).fill(0)
 
-/** What stands before the data of an append, in the form of the version. */
+/** The header of an append in the given protocol version. */
 export function appendHead(version: Version, offset: number): Buffer {
   const head = zeros(version === 2 ? 10 : 14)
   head[0] = version === 2 ? types.append2 : types.append3
@@ -191,7 +191,7 @@ export function appendHead(version: Version, offset: number): Buffer {
   return head
 }
 
-/** What stands before the data of a broadcast. */
+/** The header of a broadcast. */
 export function broadcastHeadOf(data: Buffer): Buffer {
   const head = zeros(broadcastHead)
   head[0] = types.broadcast
@@ -223,7 +223,7 @@ export function setKeyAnswer(done: boolean, request: number): Buffer {
 export const encodedLength = ({ name, value }: Pick<Key, 'name' | 'value'>): number =>
   12 + name.length + value.length
 
-/** Keys as a message has them, one behind the other, in memory of their own. */
+/** Encodes keys in wire format, concatenated in an unpooled buffer. */
 export function encodeKeys(keys: readonly Key[]): Buffer {
   const size = keys.reduce((sum, key) => sum + encodedLength(key), 0)
   const bytes = Buffer.allocUnsafeSlow(size)
@@ -238,5 +238,5 @@ export function encodeKeys(keys: readonly Key[]): Buffer {
   return bytes
 }
 
-/** What stands before the keys that a message tells of. */
+/** The header of a keys message. */
 export const keysHead = Buffer.from([types.keys, 0])

@@ -1,18 +1,18 @@
-/** What is counted beyond the bytes that clients send: rows of the database that are nearly empty are not free. */
+/** The quota overhead per database row, in bytes: even a nearly empty row takes space. */
 export const rowCosts = { document: 1024, part: 128, key: 128 } as const
 
-/** What a document of so many bytes counts when it is made. */
+/** The quota cost of a new document of `length` bytes. */
 export const costOf = (length: number): number =>
   rowCosts.document + (length > 0 ? rowCosts.part + length : 0)
 
 /**
- * Bounds what the documents take up in all that were made without a credential. The one process that serves documents
- * counts: bytes are taken before they are written, so that writes under way at the same time cannot pass the limit together.
+ * Limits the total size of anonymously created documents. The single process that serves documents keeps the
+ * count. Bytes are reserved before writing, so that concurrent writes cannot exceed the limit together.
  */
 export class Quota {
   readonly #limit: number
   #used = 0
-  /** Taken, and not known yet to be stored or not. */
+  /** Bytes reserved for writes in flight. */
   #underWay = 0
   /** Changes since the last `recount` began. */
   #since = 0
@@ -26,12 +26,15 @@ export class Quota {
     return Math.max(0, this.#limit - this.#used)
   }
 
-  /** Whether what became of something is not known, so that more may be counted than there is. */
+  /** Whether some outcome is unknown, so that the count may be too high. */
   get doubtful(): boolean {
     return this.#doubtful
   }
 
-  /** Takes so many bytes for a write, which may also need fewer than before; false, and nothing is taken, where they are too many. */
+  /**
+   * Reserves `bytes` for a write; zero or less always succeeds. Returns false, reserving nothing, if they do
+   * not fit.
+   */
   take(bytes: number): boolean {
     if (bytes <= 0) return true
     if (bytes > this.left) return false
@@ -40,24 +43,24 @@ export class Quota {
     return true
   }
 
-  /** That write is done, has changed nothing, or nobody knows. */
+  /** Settles a reservation with the write's outcome. */
   settle(bytes: number, how: 'stored' | 'notStored' | 'unknown'): void {
     if (bytes > 0) this.#underWay -= bytes
     if (bytes > 0 && how === 'notStored') this.#change(-bytes)
-    // What a write frees is free once it is stored.
+    // Freed bytes are credited only after the commit.
     if (bytes < 0 && how === 'stored') this.#change(bytes)
     if (how === 'unknown') this.#doubtful = true
   }
 
-  /** Documents that had so many are gone; null: nobody knows. */
+  /** Credits the bytes of deleted documents; null if the amount is unknown. */
   gone(bytes: number | null): void {
     if (bytes === null) this.#doubtful = true
     else this.#change(-bytes)
   }
 
   /**
-   * Counts anew by what `read` sums up. What is being written meanwhile may be in the sum or not and is counted beside it:
-   * too much rather than too little, and then it is still in doubt. Rejects as `read` does.
+   * Resets the count to the sum from `read`. Concurrent writes may or may not be in that sum, so they are
+   * added on top and the count stays doubtful. Rejects if `read` does.
    */
   async recount(read: () => Promise<number>): Promise<void> {
     const before = Math.max(0, this.#underWay)

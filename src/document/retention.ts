@@ -21,7 +21,7 @@ type Deps = {
   clock: () => number
   log: Log
   quota: Quota
-  /** How long a document is kept that nobody uses (milliseconds); null is for ever. */
+  /** How long an unused document is kept, in milliseconds; null means forever. */
   expirationMs: number | null
   /** The documents that have a room here; `number` is null where nobody has it open. */
   used: () => readonly Readonly<{ id: string; number: string | null }>[]
@@ -31,20 +31,22 @@ type Deps = {
 
 const maxPurgeMs = 60_000
 const minPurgeMs = 1000
-/** For so long an expired token is known as one, and not taken for a document's id. */
+/** How long an expired token is kept, so that it is not mistaken for a document id. */
 const tokensKnownDays = 366
-/** So many at once: a deletion is not to hold up others for long. */
+/** The batch size of deletions, so that they do not block others for long. */
 const maxPurged = 1000
-/** For so long it is not tried again to delete what the database refuses to. */
+/** How long a row is skipped after the database refused to delete it. */
 const skippedForMs = 3_600_000
 const retryMs = 1000
 
 /** A document's number, not a token's hash. */
 const isNumber = (name: string): boolean => /^\d{1,19}$/.test(name)
 
-/** How long documents and tokens are kept: notes which are used, deletes those that have expired, and counts what there is. */
+/**
+ * Manages the lifetime of documents and tokens: records use, deletes expired ones, and recounts the quota.
+ */
 export class Retention {
-  /** Resolves when what there is has been counted for the quota, or cannot be. */
+  /** Resolves when the initial quota count has finished or been given up. */
   readonly counted: Promise<void>
   readonly #deps: Deps
   readonly #unpurged: Seldom
@@ -62,7 +64,7 @@ export class Retention {
     this.#schedule()
   }
 
-  /** Notes that the documents with these numbers are used, as far as the database takes it. Never rejects. */
+  /** Updates these documents' access times, on a best-effort basis. Never rejects. */
   async touch(numbers: readonly string[]): Promise<void> {
     await this.#touch(numbers).catch((error: unknown) => this.#notTouched(error))
   }
@@ -72,7 +74,7 @@ export class Retention {
     if (this.#timer) clearTimeout(this.#timer)
   }
 
-  /** Rejects where the database fails, but not for what it refuses. */
+  /** Rejects if the database is unavailable. Refused rows are only logged. */
   async #touch(numbers: readonly string[]): Promise<void> {
     const { store, retry } = this.#deps
     const touch = (part: readonly string[]): Promise<void> => retry(() => touchDocuments(store, part))
@@ -86,7 +88,7 @@ export class Retention {
       this.#deps.log({ level: 'warn', event: 'documentUseRefused', count, error: describeError(error) })
   }
 
-  /** Nobody comes in before it is done. */
+  /** The initial quota count. Joins wait for it. */
   async #count(): Promise<void> {
     const { quota, onFailed } = this.#deps
     while (!this.#closed) {
@@ -124,7 +126,7 @@ export class Retention {
       if (documents + tokens > 0) log({ level: 'info', event: 'documentsPurged', documents, tokens })
       if (quota.doubtful) await this.#recount()
     } catch (error) {
-      // Nobody knows what it has done.
+      // It is unknown how much the purge deleted.
       quota.gone(null)
       onFailed(error)
       log({ level: 'warn', event: 'documentPurgeFailed', error: describeError(error) })
@@ -160,7 +162,10 @@ export class Retention {
     return documents
   }
 
-  /** Deletes by `remove` what `find` gives, until that is little. What the database refuses to delete holds up nothing else. */
+  /**
+   * Deletes batches from `find` with `remove` until a batch is not full. Rows that the database refuses are
+   * skipped.
+   */
   async #purgeWith(
     find: () => Promise<string[]>,
     remove: (names: readonly string[]) => Promise<void>,
@@ -182,7 +187,7 @@ export class Retention {
     }
   }
 
-  /** What the database has refused to delete within the last hour: it is not tried again before. */
+  /** The rows that the database refused to delete. The set is cleared hourly, so that they are retried. */
   #skipped(): Set<string> {
     const now = this.#deps.clock()
     if (now - this.#skippedSince >= skippedForMs) {

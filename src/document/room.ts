@@ -33,9 +33,9 @@ import { type Fact, isAboutKeys, type View } from './view.ts'
 
 export type DocumentRoomDeps = {
   store: Store
-  /** For what this document's connections and its management do. */
+  /** Retries this document's transactions, from clients and the management API. */
   retry: Retry
-  /** Shared by all who read documents. */
+  /** Retries reads; shared by all documents. */
   retryReading: Retry
   clock: () => number
   log: Log
@@ -45,7 +45,7 @@ export type DocumentRoomDeps = {
   maxTotal: number
   /** Shared by all documents. */
   pages: PageCache
-  /** Somebody has come to, or the last one has gone from, the document with this number. */
+  /** Called when the document gains its first client or loses its last. */
   onUse: (number: string, used: boolean) => void
   /** A write or a read failed, or was refused. */
   onFailed: (error: unknown) => void
@@ -61,8 +61,8 @@ const pageBytes = 1024 * 1024
 let lastInstance = 0
 
 /**
- * One document in this process, while somebody has it open: its two halves, and what both have to do with the world. Where
- * it is not known what became of a write all connections end, and clients come back and say how far they are.
+ * An open document in this process. It connects the owner and listening halves to clients, the store and the
+ * log. If a write's outcome is unknown, all connections close, and clients reconnect with their offsets.
  */
 export class DocumentRoom implements DocumentClientRoom {
   readonly id: string
@@ -121,12 +121,12 @@ export class DocumentRoom implements DocumentClientRoom {
     return this.#replica.subscribers.size > 0 ? (this.#replica.view?.number ?? null) : null
   }
 
-  /** `client.init` and what it grants are known. */
+  /** Joins a client whose init message and access are known. */
   join(client: DocumentClient): void {
     this.#room.alone(() => this.#join(client)).catch(() => client.close())
   }
 
-  /** Makes the document by `make`, in order with all else; resolves to what that says. */
+  /** Runs `make`, which creates the document, in queue order and returns its result. */
   async make(make: () => Promise<boolean>): Promise<boolean> {
     return await this.#room.alone(() => this.#deps.retry(make))
   }
@@ -157,12 +157,12 @@ export class DocumentRoom implements DocumentClientRoom {
     this.#room.push({ type: 'leave', subscriber: client.socket.id })
   }
 
-  /** Takes nothing more, and resolves when all that was taken has been stored and sent. */
+  /** Stops accepting commands, and resolves when the queued ones are stored and sent. */
   async drain(): Promise<void> {
     await this.#room.drain()
   }
 
-  /** Ends all connections without a word: their clients come back. */
+  /** Closes all connections without an error message, so the clients reconnect. */
   close(): void {
     if (this.#closed) return
     this.#closed = true
@@ -189,7 +189,7 @@ export class DocumentRoom implements DocumentClientRoom {
         this.#refused(jobs, error)
         drop(jobs)
       },
-      // By this room's policy it is closed instead.
+      // This room's failure policy closes it instead.
       unavailable: () => undefined,
       dropped: drop,
       committed: (milliseconds, { appends, data }) =>
@@ -266,14 +266,14 @@ export class DocumentRoom implements DocumentClientRoom {
   }
 
   /**
-   * The document's bytes from `from` on, as many as a page has. Rejects with what the database says, and with `Conflict` or
-   * `BytesMissing` where the document is not what it was.
+   * Reads up to one page from offset `from`. Rejects with a database error, or with `Conflict` or
+   * `BytesMissing` if the stored document does not match the view.
    */
   async #read(from: number): Promise<Page> {
     const { view } = this.#replica
     if (!view) throw new Error('the document is not open')
     const begin = from - (from % pageBytes)
-    // What the database has beyond is about to be told by itself.
+    // Stored bytes beyond the view's length are about to be broadcast anyway.
     const end = Math.min(begin + pageBytes, view.length)
     const key = `${this.#instance} ${view.number} ${begin} ${end}`
     const page = await this.#deps.pages.get(key, async () => ({
@@ -285,7 +285,7 @@ export class DocumentRoom implements DocumentClientRoom {
     return { ...page, frame: page.frame.subarray(from - begin) }
   }
 
-  /** It is tried again, unless the database refuses to give the bytes. */
+  /** A failed read is retried, unless the database refused it. */
   #readFailed(client: DocumentClient, error: unknown): void {
     this.#deps.onFailed(error)
     if (!this.#readsFail) this.#logRead(error)
@@ -303,7 +303,7 @@ export class DocumentRoom implements DocumentClientRoom {
     client.socket.destroy()
   }
 
-  /** The last of the document as it is now, and its keys. */
+  /** Sends the rest of the document, then its keys. */
   #finish(client: DocumentClient, parts: readonly Buffer[]): void {
     const { view } = this.#replica
     if (!view) throw new Error('the document is not open')
@@ -333,7 +333,7 @@ export class DocumentRoom implements DocumentClientRoom {
     this.#room.publish(refusedBy(jobs, fault(explainRefusal(error)), length))
   }
 
-  /** The stored document is not what it was: it is gone, or somebody else has written to it. */
+  /** Handles a stored document that was deleted or written to by somebody else. */
   #invalidateView(error: Conflict): void {
     if (this.#closed) return
     this.#deps.log({ level: 'warn', event: 'documentDistrusted', reason: error.message })
@@ -374,5 +374,5 @@ export class DocumentRoom implements DocumentClientRoom {
 /** A document's name in the log. It is a hash, because the id may be enough to open the document. */
 const shortName = (id: string): string => createHash('sha256').update(id).digest('base64url').slice(0, 12)
 
-/** What they read for whom the database does not open or make a document, for good. */
+/** The error for a client when the database permanently refuses to open or create the document. */
 export const refusedOpening = (error: unknown): Fault => fault(explainRefusal(error, faults.unreadable.text))

@@ -5,7 +5,7 @@ import { isUpgrade } from '../edge/websocket.ts'
 import { manage, type ManagementDeps } from './management.ts'
 import { DocumentClient, type DocumentClientDeps } from './client.ts'
 
-/** Where the documents are, for clients and for applications. */
+/** The path of both the websocket and the management API. */
 export const documentPath = '/socket'
 
 export type DocumentRouteDeps = UpgradeDeps &
@@ -55,8 +55,7 @@ export function documentRoutes(deps: DocumentRouteDeps): Hono {
 }
 
 /**
- * For pages that ask by themselves. A page of any origin may where that is allowed, but not with what its browser knows of
- * the reader: browsers refuse that for `*`.
+ * CORS middleware. If any origin is allowed it answers `*`, with which browsers refuse credentialed requests.
  */
 function allowOrigins({ origins }: DocumentRouteDeps): MiddlewareHandler {
   return async function allowOrigin(c, next) {

@@ -1,4 +1,4 @@
-/** What a document is asked to do, and what is decided about it: pure, nothing is stored or sent here. */
+/** A document's jobs and the decisions about them. Pure functions: nothing is stored or sent here. */
 import type { Decision } from '../hub/room-rules.ts'
 import { Draft, type Permissions } from './draft.ts'
 import {
@@ -12,11 +12,11 @@ import {
 } from './protocol.ts'
 import type { Fact, Refusal, View } from './view.ts'
 
-/** Somebody in the document, as their commands need them. */
+/** The client that sent a command. */
 export type Sender = {
-  /** What they may do at the time. */
+  /** The client's current permissions. */
   readonly permissions: Permissions
-  /** A command that costs so much is done or dropped. */
+  /** Releases the memory cost of a finished or dropped command. */
   answered: (cost: number) => void
 }
 
@@ -34,22 +34,22 @@ export type LeaveJob = Readonly<{ type: 'leave'; subscriber: number }>
 
 export type Job = CommandJob | LeaveJob
 
-/** What is to become durable, all of it or nothing: `data` behind the document's end, and keys. */
+/** One atomic write: `data` to append, and keys to store. */
 export type Write = Readonly<{
   appends: number
   data: Buffer
   keys: readonly Key[]
-  /** How much more the document counts for the quota, if it does. */
+  /** The change in quota usage, if the document counts toward the quota. */
   quotaBytes: number
 }>
 
 export type Answer =
-  /** What waited for the command is given back. */
+  /** The command's memory cost can be released. */
   | Readonly<{ type: 'answered'; job: CommandJob }>
   /** There are more keys to be taken away. */
   | Readonly<{ type: 'leaving'; subscriber: number }>
 
-/** What the rules take from the settings, and `left`, what may be added until the quota is full. */
+/** The configured limits, and the remaining quota (`left`). */
 export type Limits = Readonly<{ maxSize: number; maxTotal: number; left: number }>
 
 export type DocumentDecision = Decision<Write, Fact, Answer>
@@ -62,7 +62,7 @@ const maxCostAtOnce = 1024 * 1024
 /** How many jobs at the front can share a commit. */
 export const batch = (jobs: readonly Job[]): number => Math.min(jobs.length, maxAtOnce)
 
-/** Decides about jobs that share a commit, or about as many of the first ones as may for what they cost. */
+/** Decides the jobs of one commit, stopping early once their cost exceeds the batch limit. */
 export function decide(view: View, run: readonly Job[], limits: Limits): DocumentDecision {
   const draft = new Draft(view, limits)
   const answers: Answer[] = []

@@ -2,8 +2,8 @@ import type { Migrations } from '../db/schema.ts'
 import type { DoorSchema } from '../hub/door.ts'
 
 const migrations: Migrations = {
-  // What is stored of a document goes by its number, so that one which was deleted and made again is another. Its bytes are
-  // kept as they came: compressed ones could not be read from the middle.
+  // Rows refer to a document by number, so a deleted and recreated id is a different document. Bytes are
+  // stored uncompressed, to allow range reads.
   4: `
   create table plenum.document (
     number bigint generated always as identity primary key,
@@ -46,7 +46,7 @@ const migrations: Migrations = {
     failures integer not null default 0
   );
   create index document_session_due on plenum.document_session (due_at)`,
-  // What a document counts of those that nobody with a credential has made; null: somebody with one has.
+  // The quota usage of an anonymously created document; null if it was created with credentials.
   6: `alter table plenum.document add column quota_bytes bigint`,
 }
 

@@ -1,25 +1,28 @@
-/** A document as far as decisions need it, what can become of it, and how it changes by that. */
+/** A document's in-memory view, its facts, and how they change the view. */
 import { encodedLength, encodeKeys, type Fault, type Key } from './protocol.ts'
 
-/** A key as it is, with the bytes by which it is told; `owner` is the subscriber with whom it ends, null where it is stored. */
+/**
+ * A key with its wire encoding. `owner` is the subscriber whose disconnect removes it; null for a persistent
+ * key.
+ */
 export type HeldKey = Key & Readonly<{ encoded: Buffer; owner: number | null }>
 
-/** Keys by the text of their names' bytes. */
+/** A document's state. `keys` is indexed by `keyId`. */
 export type View = {
-  /** By which the database knows it. */
+  /** The document's primary key in the database. */
   readonly number: string
   /** Whether its bytes count for the quota. */
   readonly counted: boolean
   length: number
   keyBytes: number
   readonly keys: Map<string, HeldKey>
-  /** Which keys end with a subscriber. */
+  /** The keys tied to each subscriber's connection. */
   readonly owned: Map<number, Set<string>>
 }
 
-/** What somebody is told of a command that was not done. */
+/** The response to a rejected command. */
 export type Refusal = Readonly<{
-  /** Null where the answer says all. */
+  /** Null if the answer alone is enough. */
   fault: Fault | null
   answer:
     | Readonly<{ type: 'append'; result: 'refused' | 'notPermitted'; length: number }>
@@ -27,21 +30,21 @@ export type Refusal = Readonly<{
     | null
 }>
 
-/** What has become true of a document; all is plain data but bytes, which are buffers. Subscribers go by their ids. */
+/** A change to a document, as plain data and buffers. Subscribers are identified by id. */
 export type Fact =
   | Readonly<{ type: 'appended'; by: number; at: number; data: Buffer }>
   /** `request`: the id to answer, null if no answer is wanted. `stored`: the key outlives its setter's connection. */
   | Readonly<{ type: 'keySet'; by: number; request: number | null; key: Key; stored: boolean }>
-  /** These are gone; their versions are those that others hear of, with an empty value. */
+  /** Removed keys. Clients receive them with these versions and an empty value. */
   | Readonly<{ type: 'keysRemoved'; keys: readonly Pick<Key, 'name' | 'version'>[] }>
   | Readonly<{ type: 'broadcast'; by: number; data: Buffer }>
   | Readonly<{ type: 'refused'; to: number; refusal: Refusal }>
   | Readonly<{ type: 'deleted' }>
 
-/** Whether a key is another one, or gone. */
+/** Whether the fact sets or removes keys. */
 export const isAboutKeys = ({ type }: Fact): boolean => type === 'keySet' || type === 'keysRemoved'
 
-/** A document that is opened. */
+/** Builds the view of a loaded document. */
 export function viewOf({
   number,
   counted,
@@ -91,7 +94,7 @@ function change(view: View, id: string, key: HeldKey | null): void {
   if (key.owner !== null) addTo(owned, key.owner, id)
 }
 
-/** What it has are parts of the bytes by which it is told. */
+/** Builds a key whose name and value are slices of its wire encoding. */
 function heldKey(
   encoded: Buffer,
   { name: { length }, version }: Pick<Key, 'name' | 'version'>,
@@ -106,10 +109,10 @@ function heldKey(
   }
 }
 
-/** What a key counts for among the bytes of a document's keys. */
+/** A key's size for the per-document key limit. */
 export const sizeOf = ({ name, value }: Pick<Key, 'name' | 'value'>): number => name.length + value.length
 
-/** Names may be any bytes. */
+/** A map key for a name. latin1 preserves arbitrary bytes. */
 export const keyId = (name: Buffer): string => name.toString('latin1')
 
 /** Adds a key to those of a subscriber. */

@@ -27,7 +27,7 @@ type WebhookDeps = {
   onFailed: (error: unknown) => void
 }
 
-/** A call of which the database refuses to take note, and when that is next tried; `Infinity` is never. */
+/** A call whose result the database refused to store. `at` is the next attempt; `Infinity` means never. */
 type Unsettled = { session: IdleSession; retryMs: number | null; tries: number; at: number }
 
 const lookEveryMs = 1000
@@ -35,18 +35,18 @@ const answerWithinMs = 10_000
 const retriesMs = [10_000, 60_000, 600_000]
 const maxAtOnce = 20
 const maxQueued = 100_000
-/** Where the database takes no note of so many calls, there are no more. */
+/** With this many unstored results, no more calls are made. */
 const maxUnsettled = 10_000
 
 /**
- * Tells the application which documents nobody uses any more. What is to be told are rows in the database, so that it
- * outlives this process: one that is killed leaves behind which documents were being used.
+ * Notifies the application of idle documents. Pending notifications and documents in use are kept in the
+ * database, so that they survive a crash.
  */
 export class Webhook {
   readonly #options: WebhookOptions
   readonly #deps: WebhookDeps
   readonly #uses: Mailbox<{ number: string; used: boolean }>
-  /** By the document's number. What stands here is called no more, until somebody has used it. */
+  /** Keyed by document number. These documents get no further call until they are used again. */
   readonly #unsettled = new Map<string, Unsettled>()
   readonly #refusals: Seldom
   #timer: NodeJS.Timeout | null = null
@@ -66,7 +66,7 @@ export class Webhook {
     this.#schedule()
   }
 
-  /** Somebody has come to a document, or the last one has gone. */
+  /** Records that a document gained its first client or lost its last. */
   use(number: string, used: boolean): void {
     this.#unsettled.delete(number)
     this.#uses.push({ number, used })
@@ -102,8 +102,8 @@ export class Webhook {
   }
 
   /**
-   * Before anything else is written: what was being used when the last process ended is not used now. Done once, also where
-   * two ask for it at the same time: the second time would take away what has been used since.
+   * Ends the sessions left by the previous process, before any other write. It runs only once, even for
+   * concurrent callers: a second run would end new sessions.
    */
   #begin(): Promise<void> {
     this.#begun ??= this.#endUsed().catch((error: unknown) => {
@@ -158,8 +158,8 @@ export class Webhook {
   }
 
   /**
-   * Takes note of a call. Where the database refuses that, the note is tried again as often as a call, and the call is not: it
-   * would be made each second. Then it is given up.
+   * Stores a call's result. If the database refuses, the write is retried on the calls' schedule and then
+   * given up. The call itself is suppressed, or it would repeat every second.
    */
   async #settle({ session, retryMs, tries }: Unsettled): Promise<void> {
     const { store, retry, clock } = this.#deps
@@ -182,7 +182,7 @@ export class Webhook {
       this.#deps.log({ level: 'warn', event: 'webhookNotStored', count, error: describeError(error) })
   }
 
-  /** Null where it was taken, else why not, in words. */
+  /** Calls the webhook. Returns null on success, otherwise the reason. */
   async #post(documentID: string): Promise<string | null> {
     const { url, user, password } = this.#options
     const credentials = Buffer.from(`${user}:${password}`).toString('base64')

@@ -8,13 +8,13 @@ export type TokenDraft = Readonly<{
   user: string
   permissions: string
   expiresAt: Date
-  /** What the document is made with; null: the document may be there. */
+  /** The contents of a document to create; null creates none. */
   contents: Buffer | null
 }>
 
 /**
- * Stores a token, and makes its document where contents are given: both or nothing. False where the token is known and
- * has not expired, or the document that is to be made is there.
+ * Stores a token and, if contents are given, creates its document, atomically. Returns false if the token
+ * exists and has not expired, or if the document to create exists.
  */
 export async function addToken({ sql, epoch }: Store, draft: TokenDraft): Promise<boolean> {
   const { document, user, permissions, contents } = draft
@@ -46,10 +46,10 @@ export async function addToken({ sql, epoch }: Store, draft: TokenDraft): Promis
   return made
 }
 
-/** Ends a transaction that is to change nothing. */
+/** Thrown to roll back the transaction. */
 class NothingAdded extends Error {}
 
-/** Changes what a user may do, by all of their tokens and by the JWTs that they have got so far. */
+/** Changes the permissions of all of a user's tokens, and of JWTs issued so far. */
 export async function updateUser({ sql, epoch }: Store, user: string, permissions: string): Promise<void> {
   await sql`
     with fenced as materialized (select plenum.fence(${epoch}::bigint) ok),
@@ -72,7 +72,7 @@ export type StoredToken = {
   leftMs: number
 }
 
-/** The tokens among these that are known, expired ones too. */
+/** Looks up tokens by hash, including expired ones. */
 export async function findTokens(sql: ISql, hashes: readonly string[]): Promise<Map<string, StoredToken>> {
   const rows = await sql<StoredToken[]>`
     select hash, document, user_id as user, permissions,
@@ -83,7 +83,7 @@ export async function findTokens(sql: ISql, hashes: readonly string[]): Promise<
 
 export type ChangedUser = { id: string; permissions: string; changedAt: number }
 
-/** What was changed of these users' permissions, and when (seconds since 1970). */
+/** These users' permission overrides, each with its time in Unix seconds. */
 export async function findUsers(sql: ISql, ids: readonly string[]): Promise<Map<string, ChangedUser>> {
   const rows = await sql<ChangedUser[]>`
     select id, permissions, extract(epoch from changed_at)::float8 as "changedAt"
@@ -91,7 +91,7 @@ export async function findUsers(sql: ISql, ids: readonly string[]): Promise<Map<
   return new Map(rows.map((row) => [row.id, row]))
 }
 
-/** The hashes of tokens that expired so long ago, without those in `skipped`. */
+/** The hashes of tokens that expired more than `olderThanDays` ago, except those in `skipped`. */
 export async function findExpiredTokens(
   sql: ISql,
   olderThanDays: number,
@@ -105,7 +105,7 @@ export async function findExpiredTokens(
   return rows.map(({ hash }) => hash)
 }
 
-/** Deletes those of these tokens that have expired still: all or none. Returns how many. */
+/** Atomically deletes those of these tokens that are still expired. Returns the count. */
 export async function purgeTokens({ sql, epoch }: Store, hashes: readonly string[]): Promise<number> {
   const [row] = await sql<{ tokens: number }[]>`
     with fenced as materialized (select plenum.fence(${epoch}::bigint) ok),

@@ -17,7 +17,7 @@ import {
 type Deps = {
   store: Store
   id: string
-  /** For what goes alone; `retryReading` is shared by all who read documents. */
+  /** Retries loading, creating and deleting. `retryReading` is shared by all documents. */
   retry: Retry
   retryReading: Retry
   quota: Quota
@@ -29,7 +29,10 @@ export class DocumentGone extends Conflict {}
 /** The database holds fewer bytes of a document than its recorded length; reconnecting would not help. */
 export class BytesMissing extends Error {}
 
-/** The tables of one document, as its room uses them. What it writes it takes from the quota, where the document counts. */
+/**
+ * One document's store, as used by its room. Writes to an anonymously created document are charged to the
+ * quota.
+ */
 export class DocumentStore implements RoomStore<View, Write, null> {
   readonly #deps: Deps
 
@@ -48,14 +51,14 @@ export class DocumentStore implements RoomStore<View, Write, null> {
     const { number, length, counted } = view
     const write = (): Promise<boolean> =>
       retry(() => writeDocument(store, number, { length, data, keys, quotaBytes }))
-    // It fits: since it was decided nothing else has run.
+    // This cannot fail: nothing else has run since the decision checked the quota.
     if (counted) quota.take(quotaBytes)
     const isDone = await (counted ? this.#settled(quotaBytes, write) : write())
     if (!isDone) throw conflictOf(await this.#find().catch(() => undefined))
     return null
   }
 
-  /** Makes the document; false where it is there, `full` where there is no room for it. `counted`: its bytes count. */
+  /** Creates the document. Returns false if it exists, or `full` if it is `counted` and exceeds the quota. */
   async create(data: Buffer, counted: boolean): Promise<boolean | 'full'> {
     const { store, id, retry, quota } = this.#deps
     const bytes = counted ? costOf(data.length) : null
@@ -65,7 +68,7 @@ export class DocumentStore implements RoomStore<View, Write, null> {
     return await this.#settled(bytes, create)
   }
 
-  /** Deletes the document; it need not be there. */
+  /** Deletes the document if it exists. */
   async delete(): Promise<void> {
     const { store, id, retry, quota } = this.#deps
     try {
@@ -91,7 +94,9 @@ export class DocumentStore implements RoomStore<View, Write, null> {
     return await retryReading(() => findDocument(store.sql, id))
   }
 
-  /** Settles what was taken from the quota by what becomes of `write`, which says whether it has stored anything. */
+  /**
+   * Runs `write`, which returns whether it stored anything, and settles the quota reservation accordingly.
+   */
   async #settled(bytes: number, write: () => Promise<boolean>): Promise<boolean> {
     const { quota } = this.#deps
     try {
@@ -105,6 +110,6 @@ export class DocumentStore implements RoomStore<View, Write, null> {
   }
 }
 
-/** `found`: what there is now of a document that is not what it was; undefined where nobody knows. */
+/** `found` is the document's current row: null if it was deleted, undefined if the lookup failed. */
 const conflictOf = (found: object | null | undefined): Conflict =>
   found === null ? new DocumentGone('it is gone') : new Conflict('it has changed')

@@ -4,15 +4,15 @@ import type { Key } from '../protocol.ts'
 /** The documents' tables; writes name the lease's epoch, so that they fail once another process has taken over. */
 export type Store = Readonly<{ sql: Sql; epoch: string }>
 
-/** A document as it is stored, but for its bytes. `counted`: its bytes count for the quota. */
+/** A stored document without its bytes. `counted` says whether it counts toward the quota. */
 export type StoredDocument = { number: string; length: number; counted: boolean; keys: Key[] }
 
 const hex = (bytes: Buffer): string => bytes.toString('hex')
 
-/** Bytes are stored in parts of at most this length: as a parameter each is a text twice as long, made in one go. */
+/** Maximum size of a stored part. Each is encoded synchronously into a text parameter of twice that size. */
 const partBytes = 1024 * 1024
 
-/** Makes a document, which counts so much for the quota, or null, not at all; false where there is one of this id. */
+/** Creates a document; null `quotaBytes` exempts it from the quota. Returns false if the id exists. */
 export async function createDocument(
   { sql, epoch }: Store,
   id: string,
@@ -44,14 +44,14 @@ export async function createWithin(
     select number::text from made
     where plenum.require_rows('plenum.document_part', (select count(*) from part), ${Number(data.length > 0)})`
   if (row) await writeParts(sql, row.number, 0, data)
-  // There is one, or nothing has been made.
+  // Nothing was inserted: check that the document exists, rather than that a trigger dropped the row.
   else
     await sql`
       select plenum.require_rows('plenum.document', count(*), 1) from plenum.document where id = ${id}`
   return row !== undefined
 }
 
-/** Stores what comes behind the first part of `data`, which begins at `at`. */
+/** Stores all parts of `data` except the first. `data` starts at offset `at`. */
 async function writeParts(sql: ISql, number: string, at: number, data: Buffer): Promise<void> {
   for (let from = partBytes; from < data.length; from += partBytes)
     await sql`
@@ -61,7 +61,7 @@ async function writeParts(sql: ISql, number: string, at: number, data: Buffer): 
       select plenum.require_rows('plenum.document_part', count(*), 1) from part`
 }
 
-/** Reads a document that is opened, which is an access; null where there is none. */
+/** Loads a document and updates its access time; null if it does not exist. */
 export async function openDocument({ sql, epoch }: Store, id: string): Promise<StoredDocument | null> {
   const [row] = await sql<
     { number: string; length: string; counted: boolean }[] | { number: null; length: null; counted: null }[]
@@ -99,8 +99,8 @@ export async function findDocument(
 type Change = { length: number; data: Buffer; keys: readonly Key[]; quotaBytes: number }
 
 /**
- * Stores what was accepted, in one commit: bytes at the document's end, where `length` is that, and keys. False: the
- * document is not there any more, or is not as long as that. `quotaBytes`: how much more it counts, if it does.
+ * Appends bytes at offset `length` and stores keys, in one commit. Returns false if the document is gone or
+ * has a different length. `quotaBytes` is the change in its quota usage.
  */
 export async function writeDocument({ sql, epoch }: Store, number: string, change: Change): Promise<boolean> {
   if (change.data.length <= partBytes) return await writeWithin(sql, epoch, number, change)
@@ -111,7 +111,8 @@ async function writeWithin(sql: ISql, epoch: string, number: string, change: Cha
   const { length, data, keys } = change
   const isStored = await (keys.length === 0 ? writeBytes : writeBoth)(sql, epoch, number, change)
   if (isStored) await writeParts(sql, number, length, data)
-  // It has changed or is gone, or its row was left as it is.
+  // Nothing was updated: check that the document changed or is gone, rather than that a trigger skipped the
+  // row.
   else
     await sql`
       select plenum.require_rows('plenum.document', 0, count(*)) from plenum.document
@@ -120,8 +121,8 @@ async function writeWithin(sql: ISql, epoch: string, number: string, change: Cha
 }
 
 /**
- * Nearly every change is of bytes alone: the tables of keys would have to be planned and begun all the same. What this has in common with
- * `writeBoth` is written out, as each part that is put into a statement costs postgres.js another query object.
+ * Fast path for the usual write without keys, which avoids planning and opening the key table. It duplicates
+ * SQL from `writeBoth`, because each shared fragment costs postgres.js another query object.
  */
 async function writeBytes(
   sql: ISql,
@@ -141,7 +142,7 @@ async function writeBytes(
   return row !== undefined
 }
 
-/** Keys, and bytes if there are any. */
+/** Writes keys, and bytes if there are any. */
 async function writeBoth(
   sql: ISql,
   epoch: string,
@@ -181,7 +182,7 @@ export async function readBytes(sql: ISql, number: string, from: number, to: num
   return row?.data ?? Buffer.alloc(0)
 }
 
-/** What the documents count in all for the quota. */
+/** The total quota usage of all documents. */
 export async function countQuota(sql: ISql): Promise<number> {
   const [row] = await sql<
     { bytes: string }[]
@@ -189,7 +190,7 @@ export async function countQuota(sql: ISql): Promise<number> {
   return Number(row?.bytes ?? 0)
 }
 
-/** Deletes a document with all that belongs to it; it need not be there. Returns what it counted for the quota. */
+/** Deletes a document and its dependent rows, if it exists. Returns the quota bytes freed. */
 export async function deleteDocument({ sql, epoch }: Store, id: string): Promise<number> {
   const [row] = await sql<{ freed: string | null }[]>`
     with fenced as materialized (select plenum.fence(${epoch}::bigint) ok),
@@ -203,7 +204,7 @@ export async function deleteDocument({ sql, epoch }: Store, id: string): Promise
   return Number(row?.freed ?? 0)
 }
 
-/** These documents are being used. */
+/** Updates these documents' access times. */
 export async function touchDocuments({ sql, epoch }: Store, numbers: readonly string[]): Promise<void> {
   await sql`
     with fenced as materialized (select plenum.fence(${epoch}::bigint) ok),
@@ -214,13 +215,13 @@ export async function touchDocuments({ sql, epoch }: Store, numbers: readonly st
     from plenum.document where number = any(${numbers as string[]}::bigint[])`
 }
 
-/** What is to be deleted once it is old: how old, and which it is not to be, by number or id or hash. */
+/** The idle time after which documents expire, and the ids of those in use, which are exempt. */
 type Expiry = Readonly<{ olderThanMs: number; used: readonly string[] }>
 
 const isExpired = (sql: ISql, { olderThanMs, used }: Expiry) => sql`
   accessed_at < now() - ${olderThanMs} * interval '1 ms' and id <> all(${used as string[]}::text[])`
 
-/** The numbers of documents that nobody has used for so long, the oldest first, without those in `skipped`. */
+/** The numbers of expired documents, oldest first, except those in `skipped`. */
 export async function findExpiredDocuments(
   sql: ISql,
   expiry: Expiry,
@@ -234,7 +235,10 @@ export async function findExpiredDocuments(
   return rows.map(({ number }) => number)
 }
 
-/** Deletes those of these documents that have expired still: all or none. Returns how many, and what they counted. */
+/**
+ * Atomically deletes those of these documents that are still expired. Returns the count and the quota bytes
+ * freed.
+ */
 export async function purgeDocuments(
   { sql, epoch }: Store,
   numbers: readonly string[],

@@ -1,12 +1,12 @@
 import type { ISql } from 'postgres'
 import type { Store } from './documents.ts'
 
-/** A document whose application is to hear that nobody uses it. */
+/** An idle document with a pending webhook call. */
 export type IdleSession = { number: string; id: string; failures: number; dueAt: string }
 
 const idleMs = 10_000
 
-/** Remembers which documents are being used, and since when the others are not. */
+/** Marks documents as in use, or as idle with a webhook call scheduled. */
 export async function writeSessions(
   { sql, epoch }: Store,
   { used, idle }: { used: readonly string[]; idle: readonly string[] },
@@ -23,14 +23,14 @@ export async function writeSessions(
     from plenum.document where number = any(${[...used, ...idle]}::bigint[])`
 }
 
-/** The numbers of documents that are being used, as far as is stored. */
+/** The numbers of the documents stored as in use. */
 export async function findUsedSessions(sql: ISql): Promise<string[]> {
   const rows = await sql<{ number: string }[]>`
     select document::text as number from plenum.document_session where due_at is null`
   return rows.map(({ number }) => number)
 }
 
-/** All who used these documents when the last process ended have lost their connections. */
+/** Marks as idle the documents that were in use when the previous process ended. */
 export async function endSessions({ sql, epoch }: Store, numbers: readonly string[]): Promise<void> {
   await sql`
     with fenced as materialized (select plenum.fence(${epoch}::bigint) ok),
@@ -42,7 +42,7 @@ export async function endSessions({ sql, epoch }: Store, numbers: readonly strin
     from plenum.document_session where document = any(${numbers as string[]}::bigint[]) and due_at is null`
 }
 
-/** The documents whose application is to be called now, without those in `skipped`. */
+/** The documents whose webhook call is due, except those in `skipped`. */
 export async function findIdleSessions(
   sql: ISql,
   skipped: readonly string[],
@@ -55,8 +55,8 @@ export async function findIdleSessions(
 }
 
 /**
- * Takes note of what became of a call, unless the document has been used since. `retryMs` null: there is no other. The time
- * goes as text: of a time the driver would drop the microseconds.
+ * Stores a call's result, unless the document has been used since. Null `retryMs` means no retry. The time is
+ * passed as text because the driver would drop its microseconds.
  */
 export async function finishSession(
   { sql, epoch }: Store,

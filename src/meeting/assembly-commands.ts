@@ -19,7 +19,7 @@ const failed = (text: string): Outcome => ({ text, ok: false })
 
 type Asked = { meeting: number; from: string | null }
 
-/** Rules by the name of a preset, or from a file; in words what is wrong with them. */
+/** Loads rules from a preset or a file. Returns an error message on failure. */
 async function rulesFrom(from: string): Promise<Rules | string> {
   const preset = new Map(Object.entries(presets)).get(from)
   if (preset) return preset
@@ -53,7 +53,7 @@ async function runRules(sql: Sql, { meeting, from }: Asked): Promise<Outcome> {
   let isStored: boolean
   try {
     isStored = await sql.begin(async (tx) => {
-      // Better now than in front of everybody.
+      // Check now that the roll can be computed, rather than fail when the meeting opens.
       await tx`select from plenum.entitled(${meeting}::bigint)`
       return await storeRules(tx, meeting, rules, operator)
     })
@@ -138,5 +138,5 @@ const mandateCommand: DoorCommand<Given> = {
   run: runMandate,
 }
 
-/** What an operator can do for an assembly. */
+/** The operator's commands for assemblies. */
 export const assemblyCommands: readonly DoorCommand[] = [rulesCommand, mandateCommand]

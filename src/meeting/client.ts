@@ -125,7 +125,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     this.#onDecided = callback
   }
 
-  /** From here on commands go to the room, those that waited first. */
+  /** Starts forwarding commands to the room, beginning with the queued ones. */
   joined(arrival: string): void {
     const early = this.#early ?? []
     this.#room?.joined(this, arrival)

@@ -101,7 +101,7 @@ function parseMember(command: string, [first = '', ...others]: readonly string[]
   return { meeting, member }
 }
 
-/** 0 for what is no id. */
+/** Returns 0 for an invalid id. */
 function parseId(text: string): number {
   const id = /^\d{1,16}$/.test(text) ? Number(text) : 0
   return id <= maxId ? id : 0
@@ -116,7 +116,7 @@ const onMember = (name: keyof typeof acts, help: string, manual: string): DoorCo
   run: (sql, named) => toMember(sql, named, acts[name]),
 })
 
-/** What an operator can see and do of meetings. */
+/** The operator's commands for meetings. */
 export const meetingCommands: readonly DoorCommand[] = [
   {
     name: 'meetings',

@@ -13,16 +13,22 @@ import type { Crowd } from './rules/crowd.ts'
 import type { Fact } from './rules/facts.ts'
 import type { Attendee, Meeting } from './rules/view.ts'
 
-/** Why the database has refused something on the node that owns the meeting, in the words for members. */
+/** A database refusal on the meeting's owner node. The message is meant for members. */
 export class RefusedElsewhere extends Error {}
 
-/** What the database lacks for a roll is for the chair to pass on. */
+/**
+ * The client's text for a database refusal. Errors about the roll are shown verbatim, for the chair to pass
+ * on.
+ */
 export const explain = (error: unknown): string =>
   error instanceof RefusedElsewhere || (error instanceof Error && codeOf(error) === rollState)
     ? error.message
     : explainRefusal(error)
 
-/** What of a view the nodes need that listen, not what decisions alone are made on. Times are from now. */
+/**
+ * The part of a view that followers need, without the state used only for decisions. Times are relative to
+ * now.
+ */
 type Packed = Pick<Meeting, 'id' | 'name' | 'state' | 'result' | 'lastLine'> & {
   attendees: (Omit<Attendee, 'presence'> & { subscriber: number | null; awayMs: number })[]
   banned: number[]
@@ -93,7 +99,7 @@ function unpack({ attendees, banned, crowd, poll, assembly, ...rest }: Packed, n
   return view
 }
 
-/** How what belongs to a meeting crosses to other nodes. */
+/** Serializes a meeting's jobs, answers and view for other nodes. */
 export const meetingCrossing: Crossing<Meeting, Job, Fact, Answer> = {
   isForOwner: ({ type }) => type === 'site',
   job: (job) => job,
@@ -112,7 +118,7 @@ export const meetingCrossing: Crossing<Meeting, Job, Fact, Answer> = {
   refusal: (explained) => new RefusedElsewhere(explained),
 }
 
-/** Somebody who is connected here, and of whom the owner of the meeting does not know it. */
+/** The join job for an attendee who is connected here without the meeting's owner knowing. */
 export function joinAgain(meeting: Meeting, attendee: Attendee, subscriber: number): JoinJob {
   const { id, name, color, admin, proxyName, key, remote } = attendee
   return {

@@ -1,4 +1,4 @@
-/** What a connection that ends for good is told (meeting door spec, Who may enter; the stock page shows the text). */
+/** The messages for a permanent disconnect (meeting door spec, Who may enter). The stock page shows them. */
 export const disconnects = {
   notAllowed: 'You are not allowed to enter this meeting',
   finished: 'This meeting is already finished and can no longer be joined.',
@@ -18,13 +18,13 @@ export const kickedForGood = 'kicked without return' as const
 /** Why a connection ends for good. */
 export type DisconnectWord = DisconnectText | typeof kickedForGood
 
-/** What is told of it, to old clients too. */
+/** The text sent for a disconnect reason, in both formats. */
 export const toldText = (word: DisconnectWord): DisconnectText =>
   word === kickedForGood ? disconnects.kicked : word
 
 /**
- * How connections that speak `plenum.v1` end (docs/protocol.md, Close codes): up to 4499 they come back. 1012 is that of
- * RFC 6455's registry for a restart.
+ * Close codes for `plenum.v1` (docs/protocol.md, Close codes). Clients reconnect after codes up to 4499. 1012
+ * is the registered code for a service restart.
  */
 export const closeCodes = { stopping: 1012, forNow: 4000, notLookedUp: 4001 } as const
 

@@ -64,15 +64,14 @@ export const meetingDoor = {
       return meetings ? (meeting: number, job: CastJob | OpenJob) => meetings.cast(meeting, job) : null
     }
     app.route('/', ballotRoutes({ ...documents, cast }))
-    // One document for everyone: whose key the address holds is found out when its websocket joins, so that nothing is
-    // looked up here and no address tells more than another.
-    // (With a slash behind it, that is how the record's page leads back without having the key in it.)
+    // Everybody gets the same page. The key is only checked when the websocket joins, so this needs no lookup
+    // and reveals nothing. (The trailing slash lets the record's page link back without containing the key.)
     app.on('GET', [address, `${address}/`], edge.page('meeting'))
     const hall = edge.page('hall')
     app.get(`${address}/hall`, hall)
-    // Without the key it is what the browser shows of the same page, to all who see the screen. With a word where others
-    // have a key it is no path of its own: Hono would take a slower router for all requests. So it is with what the page loads
-    // once it needs it.
+    // The hall page also has a URL without the key, safe to show on a projector. It and the lazily loaded
+    // parts share a wildcard route: a literal segment in the key's position would make Hono use a slower
+    // router for all requests.
     app.get('/meeting/:meeting{[0-9]+}/*', async (c, next) => {
       const [, file = ''] = /^\/meeting\/[0-9]+\/([^/]+)$/.exec(c.req.path) ?? []
       return file === 'hall' ? await hall(c) : (edge.part(c, file) ?? (await next()))

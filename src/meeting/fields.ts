@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { cleanText, isAtMost } from '../hub/text.ts'
 
-// What the fields of many commands have in common. `invalid`: the refusal of what is none.
+// Field validators shared by many commands. `invalid` is the rejection text for an invalid value.
 
 /** The id of a member, a poll or an item. */
 export const idField = (invalid: string) => v.pipe(v.number(invalid), v.safeInteger(invalid))

@@ -6,9 +6,9 @@ export type MeetingConfig = Readonly<{
   closeAfterMs: number
   /** How long before a meeting's time its members may join; null is at any time. */
   joinWindowMs: number | null
-  /** Where members reach the pages, without a slash at its end; null where that is not known. */
+  /** The pages' public base URL, without a trailing slash; null if unknown. */
   publicUrl: string | null
-  /** With more people than that a meeting is a crowd. */
+  /** The attendee count above which a meeting is a crowd. */
   crowd: number
   /** The key that signs minutes; null if they are not signed. */
   signer: Signer | null

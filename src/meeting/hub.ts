@@ -55,7 +55,7 @@ export type MeetingOverview = {
   away: number
   pollUnderWay: boolean
   queuedCommands: number
-  /** The ids of those who were removed without return, as `plenum unban` takes them. */
+  /** The ids of banned members, as `plenum unban` takes them. */
   banned: number[]
 }
 
@@ -89,7 +89,7 @@ export class MeetingHub {
     deps.nodes?.serve('meeting', (name) => {
       if (!this.#closed) this.#room(Number(name.slice(name.indexOf('.') + 1)))
     })
-    // Its first look opens the rooms of the meetings that were under way when the last process ended.
+    // The first poll reopens the meetings that were in progress when the previous process ended.
     this.#poller = new Poller({
       ...deps,
       retry: deps.retrier(),
@@ -106,17 +106,17 @@ export class MeetingHub {
     return this.#poller.ready
   }
 
-  /** Whether the database failed the last look at the site. */
+  /** Whether the last poll of the site's tables failed. */
   get databaseFails(): boolean {
     return this.#poller.failing
   }
 
-  /** Has a connection join a meeting, or tells it why not. */
+  /** Queues a join request. A refused client is told why. */
   join(request: JoinRequest): void {
     this.#joins.ask(request)
   }
 
-  /** Has ballots put into the urn of a meeting, or opens it. */
+  /** Casts ballots into a meeting's ballot box (the urn), or opens it. */
   cast(meeting: number, job: CastJob | OpenJob): void {
     if (!this.#closed) this.#room(meeting).cast(job)
   }
@@ -179,7 +179,7 @@ export class MeetingHub {
     return { meetings, people, queuedCommands }
   }
 
-  /** Does and sends what is under way, then closes. */
+  /** Finishes in-flight work, then closes. */
   async drain(): Promise<void> {
     this.#joins.close()
     await Promise.all(Array.from(this.#rooms.values(), (room) => room.drain()))

@@ -13,14 +13,14 @@ import { type Credential, refusal, screenRefusal } from './rules/attendance.ts'
 import type { Meeting } from './rules/view.ts'
 import { findCredentials } from './store/credentials.ts'
 
-/** Somebody who asks to join; `first`: the highest id of a line that they have. */
+/** A request to join. `first` is the highest line id that the client already has. */
 export type JoinRequest = { client: Client; meeting: number; key: string; first: number }
 
 const maxGatherMs = 500
 const lookUpEveryMs = 20
-/** So many requests within `lookUpEveryMs` are a storm. */
+/** This many requests within `lookUpEveryMs` count as a join storm. */
 const minStorm = 5
-/** So many requests wait for no further ones: they are all greeted in one turn of the event loop. */
+/** Batching stops at this many requests, because all are greeted in one turn of the event loop. */
 const maxGathered = 250
 
 type JoinQueueDeps = {
@@ -36,12 +36,12 @@ type JoinQueueDeps = {
 }
 
 /**
- * Looks up who wants to join: all who ask while one look-up is under way, or within 20 ms, share the next. Those who may
- * not are told so here, and leave nothing behind.
+ * Looks up the credentials of joining clients in batches: requests during a lookup, or within 20 ms of it,
+ * share the next. Refused clients are answered here and never reach a room.
  */
 export class JoinQueue {
   readonly #deps: JoinQueueDeps
-  /** Meetings that some are just joining, and those who are next there. */
+  /** Meetings with a join batch in progress, each with its next batch. */
   readonly #busy = new Map<number, Joining[]>()
   #waiting: JoinRequest[] = []
   readonly #portion = new Portion()
@@ -58,7 +58,7 @@ export class JoinQueue {
     if (!this.#looking) void this.#lookUp()
   }
 
-  /** Ends the connections of those who still wait: their pages come back. */
+  /** Disconnects the waiting clients. Their pages reconnect. */
   close(): void {
     this.#closed = true
     for (const { client } of this.#waiting.splice(0)) client.close()
@@ -97,7 +97,7 @@ export class JoinQueue {
           else this.#join(meeting, those)
         }
       } catch (error) {
-        // What cannot be read of one must not keep out the others.
+        // Split the batch: one client's failed lookup must not keep out the others.
         if (isRefused(error) && this.#portion.refused(requests.length)) {
           this.#waiting.unshift(...requests)
           continue
@@ -142,7 +142,7 @@ export class JoinQueue {
     this.#deps.join(meeting, joining)
   }
 
-  /** Null: they have been told why not, or are gone. */
+  /** Authorizes a request. Returns null if the client was refused or has disconnected. */
   #judge({ client, meeting, first }: JoinRequest, credential: Credential | null): Joining | null {
     if (!client.open) return null
     if (this.#closed) {

@@ -5,7 +5,7 @@ import { withoutDirections } from '../hub/text.ts'
 import { setAllowRejoin, storeBan } from './store/commit.ts'
 import { stateOf } from './store/states.ts'
 
-/** By whom a member is banned from the command line: no member has this id. */
+/** The actor id of bans from the command line. No member has this id. */
 const operatorId = 0
 
 /** A member of a meeting, by their id or by their name. */
@@ -19,7 +19,7 @@ export type Candidate = {
   present: boolean
 }
 
-/** What an operator is told of one meeting; `people` are those who are in it. */
+/** A meeting as listed for the operator; `people` are its attendees. */
 export type ListedMeeting = {
   id: number
   name: string
@@ -100,7 +100,7 @@ function wordsOf(name: string): string[] {
     .filter((word) => word !== '')
 }
 
-/** Lifts the ban of a member who was kicked without return. False if there was no such ban. */
+/** Lifts a member's ban. Returns false if they were not banned. */
 export async function deleteBan(sql: Sql, meeting: number, member: MemberId): Promise<boolean> {
   return await sql.begin(async (tx) => {
     const { count } = await tx`
@@ -117,8 +117,8 @@ export async function deleteBan(sql: Sql, meeting: number, member: MemberId): Pr
 }
 
 /**
- * Kicks a member without return. The process that serves the meeting sees the ban when it next looks at the site (see
- * `followSite`), and ends their connection. False where they were banned already.
+ * Bans a member. The serving process disconnects them at its next poll (see `followSite`). Returns false if
+ * they were already banned.
  */
 export async function insertOperatorsBan(sql: Sql, meeting: number, member: MemberId): Promise<boolean> {
   return await sql.begin(async (tx) => {

@@ -20,10 +20,10 @@ import type { Committed } from './store/meeting-store.ts'
 
 type MeetingReplica = Replica<Meeting, Fact, Audience, DisconnectWord, Client>
 
-/** After a takeover other nodes have to say who is with them, however short the grace time is. */
+/** Minimum grace period in a cluster: after a takeover, other nodes need time to report their clients. */
 export const minGraceMs = 5000
 
-/** The name of a meeting among all rooms of all doors. */
+/** A meeting's room name, unique across all doors. */
 export const nameOf = (meeting: number): string => `meeting.${meeting}`
 
 type OwnerHalfOptions = Pick<
@@ -35,12 +35,12 @@ type OwnerHalfOptions = Pick<
     nodes: Nodes | null
     timing: Timing
     replica: MeetingReplica
-    /** Nobody here needs the meeting any more, which another node has. */
+    /** Called when this node no longer needs a meeting that another node serves. */
     forget: () => void
     unreachable: () => void
   }
 
-/** The owner half of a meeting: here, or wherever the nodes have it. */
+/** Opens a meeting's owner half: a local room, or a shared one in a cluster. */
 export function openOwnerHalf(options: OwnerHalfOptions): OwnerHalf<Job> & { readonly isOwner?: boolean } {
   const { meeting, nodes, replica, timing } = options
   const open = (others: Partial<SharedHooks<Meeting, Job, Fact, Answer>>, isStale: boolean) => {
@@ -92,7 +92,7 @@ function ownerRules(timing: Timing): RoomRules<Meeting, Job, Write, Committed, F
   }
 }
 
-/** Says that connections of that node have ended: those of which `isGone` says so. */
+/** Returns 'ended' jobs for the node's connections that match `isGone`. */
 function lost(view: Meeting, node: number, isGone: (subscriber: number) => boolean): Job[] {
   return Array.from(view.attendees.values()).flatMap((attendee): Job[] => {
     const subscriber = subscriberOf(attendee)
@@ -134,7 +134,10 @@ export function connected(
   ])
 }
 
-/** The connections of a meeting's attendees that other nodes have, as far as these are heard: of others nobody will say that they are lost. */
+/**
+ * The attendees' connections on other responsive nodes. Unresponsive nodes are left out, because nobody would
+ * report their connections as lost.
+ */
 export function elsewhere(
   view: Meeting | null,
   nodes: Pick<Nodes, 'number' | 'isHeard'>,

@@ -16,7 +16,7 @@ import { readSite, type SiteLook, type Watched, type Zone } from './store/site.t
 
 const maxBackoffMs = 5000
 const forgetEveryMs = 3_600_000
-/** How often it is said at most that meetings are not followed. */
+/** Minimum interval between `notFollowed` log entries. */
 const unfollowedEveryMs = 60_000
 
 type PollerDeps = {
@@ -28,14 +28,14 @@ type PollerDeps = {
   pollMs: number
   nodes: Nodes | null
   rooms: () => ReadonlyMap<number, MeetingRoom>
-  /** Gives a meeting that has none its room. */
+  /** Returns a meeting's room, opening it if necessary. */
   open: (meeting: number) => MeetingRoom
   onZone: (zone: Zone) => void
 }
 
 /**
- * Reads every `pollMs` what pgeu-system may have changed, and hands it to the rooms (meeting door spec, The poller).
- * Meetings that go on by themselves and have no room get one.
+ * Polls every `pollMs` for pgeu-system's changes and passes them to the rooms (meeting door spec, The
+ * poller). It also opens rooms for active meetings that have none.
  */
 export class Poller {
   readonly #deps: PollerDeps
@@ -45,7 +45,7 @@ export class Poller {
   #forgotAt = -Infinity
   #closed = false
 
-  /** Resolves when the first look is done, whatever it brought. */
+  /** Resolves after the first poll, even if that failed. */
   readonly ready: Promise<void>
 
   constructor(deps: PollerDeps) {
@@ -56,7 +56,7 @@ export class Poller {
     void this.ready.then(() => this.#goOn())
   }
 
-  /** Whether the last look failed. */
+  /** Whether the last poll failed. */
   get failing(): boolean {
     return this.#outage.failures > 0
   }
@@ -108,7 +108,7 @@ export class Poller {
     }
   }
 
-  /** In one query, unless the database refuses to say what has changed of one of them: the others are followed all the same. */
+  /** Reads the changes of all watched meetings, normally in one query. */
   async #read(watched: readonly Watched[]): Promise<SiteLook> {
     const { sql, retry, nodes, rooms } = this.#deps
     const known = { meetings: Array.from(rooms().keys()), node: nodes?.number ?? null }
@@ -116,14 +116,16 @@ export class Poller {
     const look = async (part: readonly Watched[]): Promise<void> => {
       looks.push(await retry(() => readSite(sql, part, known)))
     }
-    // What cannot be read of one meeting must not keep the others from being followed.
+    // Split a refused query, so that one unreadable meeting does not block the others.
     await doInPortions(watched, look, ({ id }, error) => this.#notFollowed(id, error))
     // Even without a result for any room, ask which other meetings are in progress.
     if (looks.length === 0) await look([])
     return { ...(looks.at(-1) as SiteLook), reports: looks.flatMap(({ reports }) => reports) }
   }
 
-  /** Screens show a meeting by the key of somebody who need not attend it, so that its row is none of those read above. */
+  /**
+   * Rechecks the screens' keys. Their holders need not be attendees, so the main poll does not cover them.
+   */
   async #followScreens(): Promise<void> {
     const { sql, retry, rooms } = this.#deps
     const screens = Array.from(rooms(), ([meeting, room]) =>
@@ -142,7 +144,7 @@ export class Poller {
       this.#deps.log({ level: 'warn', event: 'notFollowed', meeting, count, error: describeError(error) })
   }
 
-  /** Once an hour, and at the beginning: of meetings too that nobody reads any more. */
+  /** Deletes expired idempotency keys at startup and then hourly, including those of inactive meetings. */
   async #forget(): Promise<void> {
     const { sql, retry, clock, log } = this.#deps
     if (clock() - this.#forgotAt < forgetEveryMs) return
@@ -152,7 +154,7 @@ export class Poller {
       const refused = await forgetCommands(sql, { table: 'plenum.command', rememberedMs, retry, isClosed })
       if (refused) log({ ...told, count: refused.count, error: describeError(refused.error) })
     } catch (error) {
-      // The database answers, and meetings are followed all the same.
+      // A refusal is not an outage, so it is only logged.
       if (!isRefused(error)) throw error
       log({ ...told, error: describeError(error) })
     }

@@ -230,10 +230,10 @@ export function removeUserFrame(one: Person): BothFormats {
   const both = eventFrame('removeuser', person(one))
   return { stock: both, v1: both }
 }
-/** `id`: that of the command which is answered. */
+/** `id` is the id of the rejected command. */
 export const errorFrame = ({ text, again }: Rejection, id: string | null): Buffer =>
   textFrame(JSON.stringify({ type: 'error', msg: text, ...(id !== null && { id, ...(again && { again }) }) }))
-/** `now` is the wall clock's, in milliseconds. */
+/** `now` is wall-clock time in milliseconds. */
 export const ackFrame = (id: string, now: number): Buffer => eventFrame('ack', { id, now })
 
 /** A line of the record as the data of a `message`, or one of those of `messages`. */
@@ -253,7 +253,7 @@ export function usersFrame(people: readonly Represented[]): BothFormats {
 /** The number of attendees, for clients without the full list: screens, and members of a crowd. */
 export const hereFrame = ({ attendees }: Meeting): Buffer => eventFrame('here', { count: attendees.size })
 
-/** Those who have a key for a meeting and are not in it. `people`: the first of them by name. */
+/** Key holders who are not in the meeting. `people` lists the first of them by name. */
 export type Absent = { count: number; people: { id: number; name: string }[] }
 
 /** The attendees that match a search. `count`: how many match; `people`: some of them by name. */

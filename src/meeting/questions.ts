@@ -19,25 +19,25 @@ import type { Meeting } from './rules/view.ts'
 type People = {
   absent: () => Promise<Absent>
   present: (search: string, skip: number) => Promise<Present>
-  /** The database does not know what it is asked, which is nothing that who asks could mend. */
+  /** Reports a schema or privilege error, which the client cannot fix. */
   failed: (error: unknown) => void
 }
 
 const maxSearches = 50
 
-/** Answers what clients of `plenum.v1` ask about people, which changes nothing. */
+/** Answers the read-only queries of `plenum.v1` clients about people. */
 export class Questions {
   readonly #people: People
-  /** All who ask while the database is being asked share the answer. */
+  /** The query in flight, shared by concurrent requests. */
   #absent: Promise<Absent> | null = null
-  /** Each reads the whole list. */
+  /** Searches run one at a time, because each scans the whole list. */
   readonly #searches = pLimit(1)
 
   constructor(people: People) {
     this.#people = people
   }
 
-  /** Never rejects. `id`: that of the question. */
+  /** Answers the query whose command id is `id`. Never rejects. */
   async answer(
     client: Client,
     meeting: Meeting | null,

@@ -45,7 +45,9 @@ const flags: { readonly [Name in keyof Asked]: OwnFlag<Asked[Name]> } = {
   json: { ...onOff, help: 'prints all of it as one JSON object at the end' },
 }
 
-/** `plenum rehearse`: an evening is played on this machine, with a database of its own, and nothing is left of it. */
+/**
+ * `plenum rehearse`: simulates a meeting on this machine with a temporary database, and cleans up afterwards.
+ */
 export const rehearseCommand: StagedCommand<Asked> = {
   name: 'rehearse',
   args: '',
@@ -53,6 +55,6 @@ export const rehearseCommand: StagedCommand<Asked> = {
   manual:
     'Plays an evening with members that it makes up: they enter, talk and vote, the server is killed and comes back, and the record is compared with what was sent. It has the settings of the service, but a database of its own, which it removes at the end; that of the site is only read. A line is printed for each step, then figures; it ends with 0 if all was well, else with 1. It has these flags besides.',
   flags,
-  // What plays the members is for those alone who ask for it.
+  // Load the simulation only when it is used.
   run: async (stage, asked) => await (await import('./rehearsal/rehearse.ts')).rehearse(stage, asked),
 }

@@ -35,13 +35,13 @@ import { readPage } from './store/page.ts'
 import { readAbsent, readPresent } from './store/people.ts'
 import type { SiteReport, Zone } from './store/site.ts'
 
-/** Somebody who may join, as far as the database knows, and their connection. `first`: the highest id that they have. */
+/** An authorized client about to join. `first` is the highest line id that it already has. */
 export type Joining = { client: Client; credential: Credential; first: number }
 
 export type MeetingRoomDeps = Timing &
   Pick<MeetingConfig, 'crowd' | 'signer'> &
   Pick<StoreDeps, 'sql' | 'retry' | 'epoch' | 'clock' | 'together'> & {
-    /** Shared by all who read the record. */
+    /** Retries reads of the record; shared by all rooms. */
     retryReading: Retry
     /** The nodes that serve meetings together; null where this process serves all of them. */
     nodes: Nodes | null
@@ -56,7 +56,7 @@ export type MeetingRoomDeps = Timing &
     onFenced: () => void
     /** Nobody is here and nothing is under way: the room may be forgotten. */
     onIdle: () => void
-    /** The room has ended by an error of ours; its connections are gone. */
+    /** The room has closed because of a bug, and its connections are gone. */
     onFailed: () => void
   }
 
@@ -64,7 +64,7 @@ const maxQueued = 20_000
 
 const isEntry = (job: Job): job is JoinJob | ScreenJob => job.type === 'join' || job.type === 'screen'
 
-/** One meeting in this process: its owner half, its listening half, and what both have to do with the world. */
+/** One meeting in this process. It connects the owner and listening halves to clients, store and log. */
 export class MeetingRoom implements ClientRoom {
   readonly id: number
   readonly #deps: MeetingRoomDeps
@@ -119,12 +119,12 @@ export class MeetingRoom implements ClientRoom {
     })
   }
 
-  /** Whether it is decided here what happens in the meeting. */
+  /** Whether this node owns the meeting. */
   get isOwner(): boolean {
     return this.#room.isOwner ?? true
   }
 
-  /** What is known of the meeting; null before it has been loaded. */
+  /** The meeting's view; null until it is loaded. */
   get view(): Meeting | null {
     return this.#replica.view
   }
@@ -134,12 +134,12 @@ export class MeetingRoom implements ClientRoom {
     return this.#room.queued
   }
 
-  /** Grows with every change of what the site could change too. */
+  /** Increases with every change to state that the site can also change. */
   get revision(): number {
     return this.view?.revision ?? 0
   }
 
-  /** The fingerprint of what was last followed of the site; '' when more has changed since than that says. */
+  /** The fingerprint of the last applied site state; '' if the view has changed since. */
   get siteFingerprint(): string {
     return this.view ? siteFingerprint(this.view) : ''
   }
@@ -167,7 +167,7 @@ export class MeetingRoom implements ClientRoom {
   ended(client: Client, how: Ending): void {
     const { member } = client
     const subscriber = client.socket.id
-    // What the end does may be stored later; that it has come is said now.
+    // Log the disconnect now; its effects may be committed later.
     if (this.#replica.subscribers.has(subscriber)) this.#logEnd(client, how)
     if (client.isScreen) {
       this.#replica.end(subscriber, null)
@@ -177,7 +177,7 @@ export class MeetingRoom implements ClientRoom {
   }
 
   command(client: Client, command: Command | V1Command | Question, id: string | null): void {
-    // As if it had come after the end: nobody was told that it was heard.
+    // While draining, drop the command unacknowledged, as if it had arrived after the disconnect.
     if (this.#room.draining) return
     if (client.isScreen) return client.reply(notPermitted, id)
     if (this.#room.full) return client.reply(busy, id)
@@ -186,7 +186,7 @@ export class MeetingRoom implements ClientRoom {
     this.#room.push({ type: 'command', subscriber: client.socket.id, member: client.member, command, id })
   }
 
-  /** Has ballots put into the urn, whose they are is not known, or has it opened. What is given up is not answered. */
+  /** Casts anonymous ballots into the urn, or opens it. A dropped job gets no answer. */
   cast(job: CastJob | OpenJob): void {
     if (!this.#room.draining && !this.#room.full) this.#room.push(job)
   }
@@ -201,12 +201,12 @@ export class MeetingRoom implements ClientRoom {
     return this.#screens.keys
   }
 
-  /** `credential`: what the database knows of the screen's key by now. */
+  /** Rechecks a screen against its key's current `credential`. */
   followScreen(client: Client, credential: Credential | null): void {
     this.#screens.follow(client, credential, this.view)
   }
 
-  /** Looks at what is due. */
+  /** Queues a check for due work. */
   wake(): void {
     this.#room.wake()
   }
@@ -216,7 +216,7 @@ export class MeetingRoom implements ClientRoom {
     await this.#room.drain()
   }
 
-  /** Ends all connections without a word, some by the close code `code`, and forgets everything. */
+  /** Closes the room and all connections, without a disconnect message. `plenum.v1` clients get `code`. */
   close(code: number): void {
     this.#room.close()
     const { subscribers, waiting } = this.#replica.close()
@@ -227,7 +227,7 @@ export class MeetingRoom implements ClientRoom {
     const { member, ending, socket } = client
     const { remote: address, request } = socket
     this.#deps.log({ level: 'info', event: 'entered', meeting: this.id, member, address, request, arrival })
-    // It has ended while that became durable.
+    // The connection ended while the join was being committed.
     if (ending !== null) this.#logEnd(client, ending)
   }
 
@@ -254,13 +254,13 @@ export class MeetingRoom implements ClientRoom {
         this.#refuseJoins(jobs, disconnects.refused)
         this.#giveUp(jobs, reject(explain(error)))
       },
-      // The page of those who wanted to join comes back by itself and asks again.
+      // Joining clients are disconnected, and their pages retry.
       unavailable: (jobs) => this.#giveUp(jobs, unavailable),
       dropped: (jobs) => {
         for (const job of jobs) if (isEntry(job)) this.#replica.forget(job.subscriber)?.close()
       },
       committed: (milliseconds, write, { lines }) =>
-        // When ballots come is nobody's to know.
+        // The metrics must not reveal when secret ballots arrive.
         write.ballot?.put ||
         metrics.committed(milliseconds, { lines: lines.length, votes: write.votes?.cast.length ?? 0 }),
       published: (facts) => {
@@ -287,7 +287,7 @@ export class MeetingRoom implements ClientRoom {
     }
   }
 
-  /** After the facts: lines come before the word that they are said. */
+  /** Sends answers after the facts, so that a line arrives before its acknowledgement. */
   #answer(answers: readonly Answer[]): void {
     if (answers.some(({ type }) => type === 'done' || type === 'rejected')) this.#replica.flush()
     for (const answer of answers) {
@@ -340,7 +340,7 @@ export class MeetingRoom implements ClientRoom {
     client.disconnect(reason, this.#deps.zone().utcOffset)
   }
 
-  /** Nothing of these was done. */
+  /** Fails jobs that were not done. */
   #giveUp(jobs: readonly Job[], rejection: Rejection): void {
     for (const job of jobs) {
       if (isEntry(job)) this.#replica.forget(job.subscriber)?.close()
@@ -351,7 +351,7 @@ export class MeetingRoom implements ClientRoom {
     }
   }
 
-  /** What comes after the line `after`: up to about `upTo`, or to the newest line if that has been passed already. */
+  /** Reads a page after line `after`, up to about `upTo`, or to the newest line once `upTo` is passed. */
   async #readPage(after: number, upTo: number, isWhole: boolean): Promise<Page> {
     const { sql, pages, retryReading } = this.#deps
     const end = after < upTo ? upTo : (this.view?.lastLine.id ?? upTo)

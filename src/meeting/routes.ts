@@ -8,7 +8,7 @@ export type MeetingRouteDeps = UpgradeDeps &
   ClientDeps & {
     /** The hub, while this process serves the meetings. */
     hub: () => MeetingHub | null
-    /** Where members reach the pages; null where that is not known. */
+    /** The pages' public base URL; null if unknown. */
     publicUrl: string | null
   }
 

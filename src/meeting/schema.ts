@@ -11,7 +11,7 @@ import { minutesTables } from './minutes/schema.ts'
 import { officeTables } from './office/schema.ts'
 import { electionColumns } from './election/schema.ts'
 
-/** The first integer of the locks around the writes of one meeting: the second one is the meeting's id. */
+/** The namespace of the per-meeting write locks. The second integer is the meeting's id. */
 const meetingLockSpace = lockSpace + 1
 
 // The pgeu tables are not referenced: a foreign key would put triggers on tables that belong to the site, and stop it
@@ -118,8 +118,8 @@ const migrations: Migrations = {
       returning known.epoch into reading;
     return reading;
   end $$`,
-  // A row of attendance has the time of the last stay alone, and a poll's electorate is known while it goes on: what the record
-  // says of both is written down when it is so.
+  // An attendance row has only the last stay, and a poll's electorate is known only while it runs. These
+  // columns capture both for the record at the time.
   10: `
   alter table plenum.attendance add column attended_at timestamptz;
   alter table plenum.poll add column present integer;

@@ -7,7 +7,7 @@ import type { Meeting } from './rules/view.ts'
 /** Maximum number of screens per member: one for the hall, and some for other rooms. */
 const maxScreens = 4
 
-/** The screens that show a meeting by the key of somebody, who need not be in it. */
+/** A meeting's screens. Each uses the key of a member, who need not be attending. */
 export class Screens {
   readonly #clients = new Set<Client>()
   readonly #end: (subscriber: number, word: DisconnectWord) => void
@@ -17,12 +17,12 @@ export class Screens {
     this.#end = end
   }
 
-  /** Each with the key that it has. */
+  /** Each screen with its key. */
   get keys(): readonly (readonly [Client, string])[] {
     return Array.from(this.#clients, (client) => [client, client.screenKey] as const)
   }
 
-  /** One more: the oldest of the same member ends where these are too many. */
+  /** Adds a screen. If the member has too many, their oldest is disconnected. */
   begun(client: Client): void {
     const others = Array.from(this.#clients).filter(({ member }) => member === client.member)
     if (others.length >= maxScreens && others[0]) this.#end(others[0].socket.id, disconnects.takenOver)
@@ -33,13 +33,13 @@ export class Screens {
     this.#clients.delete(client)
   }
 
-  /** Ends one that may not show the meeting any more. `credential`: what the database knows of its key by now. */
+  /** Disconnects a screen if its key's current `credential` no longer allows it. */
   follow(client: Client, credential: Credential | null, meeting: Meeting | null): void {
     const refused = screenRefusal(credential, meeting)
     if (refused && this.#clients.has(client)) this.#end(client.socket.id, refused)
   }
 
-  /** Ends those of members who are banned. */
+  /** Disconnects the screens of banned members. */
   banned(members: readonly MemberId[]): void {
     for (const client of Array.from(this.#clients))
       if (members.includes(client.member)) this.#end(client.socket.id, kickedForGood)

@@ -44,7 +44,9 @@ function parse(args: readonly string[]): Input {
   }
 }
 
-/** How the ballot with this code is counted; it may be typed as it is read out. */
+/**
+ * Reports how the ballot with this code was counted. Case, spaces and punctuation in the code are ignored.
+ */
 function findCode({ ballots, list }: Checked, typed: string): { check: 'code'; ok: boolean; text: string } {
   const letters = typed.toUpperCase().replace(/[^A-Z2-7]/g, '')
   const code = `${letters.slice(0, 4)}-${letters.slice(4)}`
@@ -61,7 +63,7 @@ function findCode({ ballots, list }: Checked, typed: string): { check: 'code'; o
   return { check: 'code', ok: true, text: `Ballot ${code} is counted: ${choice}` }
 }
 
-/** What there is to say of a file; null where it has neither ballots nor minutes. */
+/** Checks a file and returns the findings; null if it contains neither ballots nor minutes. */
 async function check(text: string, { code, digest }: Input): Promise<readonly Finding[] | null> {
   const checked = await checkBallots(text)
   if (checked) return [...checked.checks, ...(code === null ? [] : [findCode(checked, code)])]

@@ -1,11 +1,11 @@
 import type { RecordHead } from './record.ts'
 
-/** In code points: with what stands behind it far from the 255 bytes that a file system takes, in any script. */
+/** In code points. It leaves room for the suffix within a file name's 255 bytes, in any script. */
 const maxName = 50
 
 /**
- * What files and printouts of a record begin with: the name of the meeting and its day, as `General assembly 2026-03-14`.
- * No file system objects to it: it has no characters that any of them reserves, and no dot at its ends.
+ * The base name of a record's files and printouts, such as `General assembly 2026-03-14`. It is safe on any
+ * file system: no reserved characters, and no leading or trailing dot.
  */
 export function baseName({ meeting, name, opened, scheduled }: RecordHead): string {
   const allowed = name.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}<>:"/\\|?*]+/gu, ' ').replaceAll(/\s+/gu, ' ')

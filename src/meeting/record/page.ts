@@ -12,17 +12,17 @@ import type { MeetingRecord, Moment, RecordAttendee, RecordHead, RecordLine, Rec
 import { style } from './style.ts'
 import type { Words } from './words.ts'
 
-/** Without it there is no button: it would do nothing. */
+/** The print button stays hidden unless this script runs. */
 export const printScript = `const print = document.getElementById('print')
 print.hidden = false
 print.onclick = () => window.print()`
 
 export const styleFor = (brand: Brand | null): string => style + brandingStyle(brand)
 
-/** Its own style, the few lines that print, and nothing else: nothing from anywhere. */
+/** The page's Content-Security-Policy: only its inline style and the print script. */
 export const recordPolicy = (brand: Brand | null): string => inlinePolicy(styleFor(brand), printScript)
 
-/** A record as an HTML document, in pieces. `brand`: whose meeting it was, where that is known. */
+/** Streams a record as an HTML document, with the association's `brand` if there is one. */
 export async function* recordPage(
   record: MeetingRecord,
   words: Words,
@@ -30,7 +30,7 @@ export async function* recordPage(
 ): AsyncGenerator<string> {
   const { head } = record
   const formats = formatsOf(words)
-  // A browser calls the file that it prints to by the title.
+  // Browsers name a printed PDF after the title.
   yield beginning(words.language, `${baseName(head)} – ${words.record}`, styleFor(brand))
   yield documentHeader(brand, words.record, tools(head, words)).text
   if (head.opened !== null) yield markup`<script>${new Markup(printScript)}</script>\n`.text
@@ -48,7 +48,7 @@ export async function* recordPage(
   yield ending
 }
 
-/** A document that says one thing, in place of a record. */
+/** A notice page, shown instead of a record. */
 export function notice(
   { language }: Words,
   [title, text]: readonly [string, string],
@@ -91,7 +91,7 @@ const downloads = (words: Words): Markup => markup`<nav aria-label="${words.down
 </ul></nav>
 `
 
-/** So many names are more than a screen: then the list scrolls by itself. */
+/** A list with more names than this gets its own scroll area. */
 const longList = 60
 
 async function* attendeeSection(record: MeetingRecord, words: Words): AsyncGenerator<string> {
@@ -125,7 +125,7 @@ async function* pollSection(record: MeetingRecord, words: Words, formats: Format
 function pollFigure(poll: RecordPoll, number: number, words: Words, formats: Formats): Markup {
   const { question, tally, voters, present, by, opened, ended, ending } = poll
   const [before, after] = words.startedBy
-  // Seconds where the two would read alike without.
+  // Show seconds if start and end are in the same minute.
   const [clock, moment] =
     ended !== null && minuteOf(ended) === minuteOf(opened)
       ? [clockOf, formats.exactMoment]
@@ -144,7 +144,7 @@ ${decisionOf(poll, words)}<p class="when">${until === null ? words.from(from) : 
 `
 }
 
-/** How rules have decided a question, as the record's own lines say it. */
+/** The outcome of an assembly's question, worded as in the record's lines. */
 function decisionOf({ decision, answers }: RecordPoll, words: Words): Markup | null {
   if (!decision?.outcome) return null
   const lines = [censusLine(decision.census), ...resultLines(decision, answers, decision.outcome)]
@@ -155,19 +155,19 @@ const answerList = ({ answers }: RecordPoll): Markup => markup`<ul class="answer
 ${answers.map((answer) => markup`<li dir="auto">${answer}</li>\n`)}</ul>
 `
 
-/** The bars are for the eye alone: all that they say is in the cells. */
+/** The bars are decorative: the cells hold the same information. */
 function resultTable(
   { answers, ended, decision, voters }: RecordPoll,
   tally: readonly number[],
   words: Words,
   formats: Formats,
 ): Markup {
-  // A paper of an election may have several names.
+  // An election ballot may mark several names.
   const all = decision?.election
     ? (decision.outcome?.of ?? voters)
     : tally.reduce((sum, votes) => sum + votes, 0)
   const most = Math.max(...tally)
-  // Where rules decide, the most votes may be too few.
+  // Under an assembly's rules a plurality may not be enough, so no answer is highlighted.
   const leads = (votes: number): boolean => !decision && votes > 0 && votes === most
   const leading = ended === null ? null : tally.filter(leads).length > 1 ? words.tied : words.most
   const rows = answers.map((answer, index) => {
@@ -186,7 +186,7 @@ ${rows}</tbody>
 `
 }
 
-/** Its length is an attribute: the policy allows no style of an element's own. */
+/** The width is an SVG attribute, because the Content-Security-Policy forbids style attributes. */
 const bar = (share: number): Markup =>
   markup`<svg viewBox="0 0 1000 1" preserveAspectRatio="none" aria-hidden="true"><rect class="track" width="1000" height="1"/><rect class="bar-of" width="${Math.round(share * 1000)}" height="1"/></svg>`
 
@@ -218,7 +218,7 @@ function lineItem({ id, time, member, text }: RecordLine, words: Words): Markup 
     : markup`<li id="line-${id}" class="system">${at}${systemLine(text, words)}</li>\n`
 }
 
-/** What the system said, for a reader of another language; in the record itself it is English. */
+/** Renders a system line in the reader's language. The stored record is in English. */
 function systemLine(text: string, { language }: Words): Markup {
   const pieces = translate(text, language)
   if (!pieces) return markup`<p dir="ltr" lang="en">${text}</p>`

@@ -30,15 +30,15 @@ const lookUps = 1
 const readings = 1
 
 /**
- * Why nothing is given. `unknown`: the key is none, or what is asked for is not there; `throttled`: too many wrong keys have come from
- * this address; `unreadable`: the database refuses it, and will do so again.
+ * Why a request is denied. `unknown`: the key is invalid or the document does not exist; `throttled`: too
+ * many wrong keys from this address; `unreadable`: the database refuses it permanently.
  */
 export type Denial = 'unavailable' | 'unreadable' | 'unknown' | 'throttled'
 
-/** Digits as a number that SQL's bigint holds: beyond it there is neither a meeting nor a line. */
+/** Parses an id, clamped so that it fits SQL's bigint. No meeting or line has a larger one. */
 export const toId = (digits: string): number => Math.min(Number(digits), Number.MAX_SAFE_INTEGER)
 
-/** Those who have a key to a meeting, and ask for what is kept of it. */
+/** Authenticates requests for a meeting's documents, and limits their database use. */
 export class Readers {
   readonly #deps: ReadersDeps
   readonly #retry: Retry
@@ -50,7 +50,7 @@ export class Readers {
     this.#retry = deps.retrier()
   }
 
-  /** One reading or writing after the other. Not one within another: that would wait for itself. */
+  /** Runs queries one at a time. Nested calls would deadlock. */
   readonly read: Retry = (page) => this.#pages(() => this.#retry(page))
 
   /** Calls `open` for the holder of the key in the request's path; returns its result, or why there is none. */
@@ -84,10 +84,10 @@ export class Readers {
   }
 }
 
-/** For one reader, and not to be kept by anybody between. */
+/** Headers for private responses, which must not be cached. */
 export const readerHeaders = { ...privateHeaders, 'cache-control': 'no-store' }
 
-/** Says in plain text why nothing is given; `unknown`: what is said to have not been found. */
+/** Answers a denial in plain text. `unknown` is the message for 404. */
 export function denyReader(c: Context, denial: Denial, unknown: string): Response {
   switch (denial) {
     case 'unavailable':

@@ -10,14 +10,14 @@ import { stateOf } from '../store/states.ts'
 /** A moment in the zone of the record, in ISO 8601 with its offset: 2026-03-14T19:02:11+01:00. */
 export type Moment = string
 
-/** What is known of a record before it is read. */
+/** A record's metadata. */
 export type RecordHead = {
   meeting: number
   name: string
   state: MeetingState
   timezone: string
   scheduled: Moment
-  /** When this was looked up: what came later is not in it. */
+  /** When this was read. Later lines are not included. */
   asOf: Moment
   /** Null: it has never been opened, so that there is no record. */
   opened: Moment | null
@@ -28,13 +28,13 @@ export type RecordHead = {
   lines: number
   /** How many members have said something in it. */
   speakers: number
-  /** How many members were in the meeting while the record went on; 0 where nobody wrote that down. */
+  /** How many members attended during the record; 0 if attendance was not stored. */
   present: number
-  /** How many of them by a proxy. */
+  /** How many of them attended through a proxy. */
   byProxy: number
 }
 
-/** Somebody who was in the meeting while the record went on. */
+/** A member who attended during the record. */
 export type RecordAttendee = {
   id: number
   /** Null where there is no such member any more. */
@@ -46,7 +46,7 @@ export type RecordAttendee = {
 export type RecordLine = {
   id: number
   time: Moment
-  /** Null: the system says it. */
+  /** Null for system lines. */
   member: { id: number; name: string } | null
   text: string
 }
@@ -59,21 +59,25 @@ export type RecordPoll = {
   tally: number[] | null
   /** How many members have voted. */
   voters: number
-  /** How many could have: they were in the meeting when it ended, or have voted. Null where that was not written down. */
+  /**
+   * How many could have voted: those present at its end, and those who voted. Null if that was not stored.
+   */
   present: number | null
   /** `name` is null where there is no such member any more. */
   by: { id: number; name: string | null }
   opened: Moment
-  /** When its time is, or would have been, up. */
+  /** The poll's deadline, even if it ended earlier. */
   closes: Moment
   /** Both null while it is under way. */
   ended: Moment | null
   ending: PollEnding | null
-  /** Where rules decide it; its `outcome` is null while it is under way, and where it was aborted. */
+  /**
+   * Set if the assembly's rules decide the poll. Its `outcome` is null while it runs, or if it was aborted.
+   */
   decision?: Omit<QuestionResult, 'repeats'>
 }
 
-/** The permanent record of a meeting, to be read in pages while it is given out. */
+/** A meeting's permanent record, read page by page while it is streamed. */
 export type MeetingRecord = {
   head: RecordHead
   /** In the order of their names. */
@@ -82,7 +86,7 @@ export type MeetingRecord = {
   lines: () => AsyncGenerator<RecordLine[]>
 }
 
-/** As many as a page holds; of lines about so many bytes. */
+/** Page size limits. `bytes` applies to lines, and is approximate. */
 const page = { lines: 500, bytes: 64 * 1024, polls: 50, attendees: 500 }
 
 /**
@@ -133,7 +137,7 @@ export async function openRecord(sql: Sql, read: Retry, meeting: number): Promis
 export const moment = (sql: ISql, name: string): PendingQuery<Row[]> =>
   sql`to_char(${sql(name)}, 'YYYY-MM-DD"T"HH24:MI:SSTZH:TZM')`
 
-/** The times besides `head` are as the database writes them, to the microsecond. */
+/** `from`, `to` and `finished` are database timestamps as text, with microseconds. */
 async function readHead(
   sql: Sql,
   meeting: number,
@@ -272,7 +276,7 @@ async function readLines(
 type Decision = Exclude<RecordPoll['decision'], undefined>
 type StoredDecision = Omit<Decision, 'election'> & { election: Election | null }
 
-/** One that elects nobody has no `election`. */
+/** Omits `election` if the question is not an election. */
 const decisionFrom = ({ election, ...decision }: StoredDecision): Decision => ({
   ...decision,
   ...(election && { election }),
@@ -309,7 +313,7 @@ async function readPolls(sql: Sql, meeting: number, after: number): Promise<Reco
   }))
 }
 
-/** The sums that may be told: none where there is no result, and none of a vote under way that is not open to all. */
+/** The tally that may be published: null for an aborted poll, and for a running hidden or secret one. */
 function toldTally(
   { ended, ending }: Pick<RecordPoll, 'ended' | 'ending'>,
   decision: Pick<Decision, 'mode' | 'outcome'> | null,

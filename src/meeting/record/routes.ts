@@ -18,13 +18,15 @@ import type { Credential } from '../rules/attendance.ts'
 
 export type RecordRouteDeps = { sql: Sql; connectionLimits: ConnectionLimits; readers: Readers }
 
-/** What is given out of a meeting, in pieces. */
+/** An opened document, ready to stream. */
 type Opened = { head: RecordHead; write: (words: Words, brand: Brand | null) => AsyncGenerator<string> }
 
 /** A document about a meeting, at an address of its own. */
 export type DocumentForm = Readonly<{
   path: string
-  /** How its name ends, after that of the meeting and the day; null for a page, which is shown and not saved. */
+  /**
+   * The file name's suffix, after the meeting's name and date; null for a page, which is displayed instead.
+   */
   file: string | null
   type: string
   /** The Content-Security-Policy of a page. */
@@ -98,7 +100,7 @@ type Giving = Readonly<{
   connectionLimits: ConnectionLimits
 }>
 
-/** Gives out what was found, as fast as it is taken. */
+/** Streams the document as fast as the client reads it. */
 function give(c: Context, { head, write }: Opened, giving: Giving): Response {
   const { words, brand, policy, file, type, fail, connectionLimits } = giving
   const { socket, httpVersion } = (c.env as HttpBindings).incoming
@@ -120,7 +122,7 @@ function give(c: Context, { head, write }: Opened, giving: Giving): Response {
   })
 }
 
-/** A record is for one reader, and another one the next minute. */
+/** Records are private and can change, so they are not cached. */
 const fileHeaders = { ...readerHeaders, vary: 'accept-language' }
 
 const pageHeaders = ({ language }: Words, policy: string): Record<string, string> => ({

@@ -3,8 +3,8 @@
 type Translated = Readonly<{ de: string; fr: string; sv: string }>
 
 /**
- * What the system says in a record, in English, and for readers of other languages. `{}` stands for what others have put into it, `#`
- * for a number, and `[]` for one of the phrases: a translation has the same in the same order.
+ * Translations of system lines, keyed by the English text. `{}` stands for user-supplied text, `#` for a
+ * number, and `[]` for a phrase. A translation must have the same placeholders in the same order.
  */
 export type Translations = Readonly<Record<string, Translated>>
 
@@ -14,7 +14,7 @@ type Translate = (text: string, language: string) => string[] | null
 const isTranslated = (language: string): language is keyof Translated =>
   language === 'de' || language === 'fr' || language === 'sv'
 
-/** How a line is found: by how it begins and ends, and by what stands between the values that others have put into it. */
+/** Matches a line by its start, its end, and the literal text between its user-supplied values. */
 type Pattern = { line: string; begins: RegExp; between: string[]; ends: RegExp | null }
 
 function patternOf(line: string, phrases: readonly string[]): Pattern {
@@ -33,14 +33,17 @@ function patternOf(line: string, phrases: readonly string[]): Pattern {
   }
 }
 
-/** What says most comes first: `{} voted {}` is also found in `{} voted for {}: {}`, and in what was asked. */
+/**
+ * Sorts the most specific patterns first: `{} voted {}` also matches `{} voted for {}: {}`, and some poll
+ * questions.
+ */
 const bySpecificity = (one: Pattern, other: Pattern): number =>
   Number(one.line.startsWith('{}')) - Number(other.line.startsWith('{}')) ||
   other.line.length - one.line.length
 
 /**
- * The values between these pieces of text, none of them empty, with each piece as early as it can stand; null where the pieces
- * do not stand there so. The time grows with the length of the text, and not faster: its length is the members' to choose.
+ * Splits the text into non-empty values at the earliest occurrence of each piece; null if it does not match.
+ * This must run in linear time, because members control the text.
  */
 function valuesBetween(text: string, pieces: readonly string[]): string[] | null {
   const values: string[] = []
@@ -54,7 +57,7 @@ function valuesBetween(text: string, pieces: readonly string[]): string[] | null
   return from < text.length ? [...values, text.slice(from)] : null
 }
 
-/** Whether the pieces could stand later too, so that the values would be others. */
+/** Whether the pieces also match at later positions, which would give different values. */
 function isAmbiguous(text: string, pieces: readonly string[], values: readonly string[]): boolean {
   let to = text.length
   for (const [index, piece] of Array.from(pieces.entries()).reverse()) {
@@ -66,8 +69,8 @@ function isAmbiguous(text: string, pieces: readonly string[], values: readonly s
 }
 
 /**
- * Which of the known lines the text is, and what was put into it. Null where it is none of them, and where it could be
- * divided in several ways (a member may be called `Ada voted No`): such a line is better left as it is.
+ * Matches the text to a known line and extracts its values. Returns null if it is unknown or ambiguous (a
+ * member may be called `Ada voted No`); it is then left untranslated.
  */
 function findLine(text: string, patterns: readonly Pattern[]): Found | null {
   for (const { line, begins, between, ends } of patterns) {
@@ -87,8 +90,8 @@ function findLine(text: string, patterns: readonly Pattern[]): Found | null {
 }
 
 /**
- * Says what the system said to a reader of another language: in pieces, every second of which is what others have put into it.
- * It gives null for what is to be shown as it is, which is in English: for those who read that, and where the line is not known.
+ * Builds a translator for system lines. It returns alternating pieces of translated and user-supplied text,
+ * or null to show the English original: for English readers and unknown lines.
  */
 export function translator(lines: Translations, phrases: Translations = {}): Translate {
   const patterns = Object.keys(lines)
@@ -105,7 +108,7 @@ export function translator(lines: Translations, phrases: Translations = {}): Tra
       const value = values[index] ?? ''
       if (marks[index] === '{}') pieces.push(value, next)
       else {
-        // Else it is no part of one, but how an item is counted.
+        // Only percentages get a decimal comma. Other dots belong to agenda item numbers.
         const number = /^\s?%/.test(next) ? value.replace('.', ',') : value
         const said = marks[index] === '#' ? number : phrases[value]?.[language]
         pieces.push(`${pieces.pop()}${said}${next}`)

@@ -1,6 +1,6 @@
 import type { MeetingRecord } from './record.ts'
 
-/** So that programs take it for UTF-8. */
+/** Makes spreadsheet programs read the file as UTF-8. */
 export const byteOrderMark = '\uFEFF'
 
 /** The lines of a record as CSV (docs/record.md), in pieces. */
@@ -42,7 +42,7 @@ export async function* pollTable({ polls }: MeetingRecord): AsyncGenerator<strin
       .join('')
 }
 
-/** As spreadsheet programs understand it: the offset would make it a text. */
+/** Formats a time for spreadsheets, which would treat one with an offset as text. */
 export const plainTime = (moment: string): string => moment.slice(0, 19).replace('T', ' ')
 
 export const row = (...cells: (string | number)[]): string => `${cells.map(cell).join()}\r\n`
@@ -53,10 +53,9 @@ function cell(value: string | number): string {
 }
 
 /**
- * What a spreadsheet program would take for a formula gets an apostrophe before it: at the beginning, and where a cell or
- * row would begin for a program that takes the file's commas for text and separates by semicolons or tabs, as they do in
- * many countries. A space or a quote before it makes no difference everywhere, more of them do. The four escapes are =, +, -
- * and @ in their wide forms.
+ * Prevents CSV formula injection with an apostrophe: at the start, and after semicolons, tabs and line
+ * breaks, where spreadsheets in many locales start a new cell. Up to three spaces or quotes before the
+ * formula are skipped, as some programs ignore them. The four escapes are the full-width =, +, - and @.
  */
 function guarded(text: string): string {
   return text.replace(/(^|[;\t\r\n])(?=[\s"']{0,3}[=+\-@\uff1d\uff0b\uff0d\uff20]|(?<=^)[\t\r\n])/g, "$1'")

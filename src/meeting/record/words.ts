@@ -19,16 +19,16 @@ export type Words = {
   neverOpened: string
   presentTitle: string
   members: (count: string, one: boolean) => string
-  /** How many of the members were there by a proxy. */
+  /** How many of the members attended through a proxy. */
   byProxy: (count: string) => string
-  /** What stands before the name of a proxy. */
+  /** The text before a proxy's name. */
   proxy: string
   pollsTitle: string
   poll: (number: string) => string
   answer: string
   votes: string
   share: string
-  /** What is said of the answer, or of the several, with the most votes. */
+  /** The labels for the leading answer, and for tied leading answers. */
   most: string
   tied: string
   /** `present`: how many could have voted; null where that is not known. */
@@ -38,7 +38,7 @@ export type Words = {
   someone: string
   from: (opened: string) => string
   fromTo: (opened: string, ended: string) => string
-  /** `hidden`: under way too, but nobody is told how it stands. */
+  /** `hidden` is a running poll whose tally is not shown. */
   endings: Record<PollEnding | 'underWay' | 'hidden', string>
   proceedings: string
   downloads: string
@@ -299,6 +299,6 @@ const swedish: Words = {
 
 const words = { en: english, de: german, fr: french, sv: swedish }
 
-/** The words that an Accept-Language prefers of those that there are; English where it has none. */
+/** The page's words in the language that Accept-Language prefers; English by default. */
 export const chooseWords = (accepted: string): Words =>
   words[preferredLanguage(accepted, ['en', 'de', 'fr', 'sv'])]

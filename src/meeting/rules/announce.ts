@@ -118,7 +118,7 @@ function tellPresence<One extends Person & { admin: boolean }>(
   ]
 }
 
-/** What a meeting tells its listeners, and by which rules its view changes. */
+/** The rules of a meeting's listening half: how facts change the view, and what clients are sent. */
 export function announcer(server: Server): ReplicaRules<Meeting, Fact, Audience, DisconnectWord, Member> {
   return {
     apply,
@@ -347,7 +347,7 @@ function greeter(
   }
 }
 
-/** What a screen is told first. */
+/** The initial frames for a screen. */
 export function greetScreen(
   server: Server,
   meeting: Meeting,

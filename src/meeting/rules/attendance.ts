@@ -3,15 +3,15 @@ import { type DisconnectWord, disconnects } from '../disconnects.ts'
 import { type Change, change, type Fact, type Joined, type LineDraft, systemLine } from './facts.ts'
 import { type Attendee, type Meeting, type MeetingState, type Person, subscriberOf } from './view.ts'
 
-/** What the database knows of somebody who wants to join. */
+/** The database's data about a member who wants to join. */
 export type Credential = Person & {
   meeting: number
-  /** A hash of it; null where another node does not know it any more. */
+  /** The key's hash; null if it is unknown after a takeover by another node. */
   key: string | null
   admin: boolean
   proxyName: string | null
   allowRejoin: boolean
-  /** Whether they are in the meeting, here or away, by what is stored. */
+  /** Whether they are stored as attending, connected or away. */
   attends: boolean
   banned: boolean
   state: MeetingState
@@ -19,7 +19,7 @@ export type Credential = Person & {
   startsInMs: number
 }
 
-/** A connection by which somebody comes. `first`: the highest id of a line that its page has; 0 for a page that is new. */
+/** A joining connection. `first` is the highest line id that its page has; 0 for a fresh page. */
 export type Coming = Readonly<{ subscriber: number; first: number }>
 
 /**
@@ -54,8 +54,8 @@ export function refusal(
 }
 
 /**
- * Why a screen may not show the meeting by the key of somebody, or null if it may. Nobody attends by it, so that neither the
- * opening nor the time keeps it out: it may have lost its connection, or be set up before.
+ * Why a screen may not use this key, or null if it may. A screen is not an attendee, so the late-join rule
+ * and the join window do not apply: it may be reconnecting, or be set up early.
  */
 export function screenRefusal(
   credential: Pick<Credential, 'id' | 'banned' | 'state'> | null,
@@ -68,7 +68,7 @@ export function screenRefusal(
 /** Somebody who may join, and their connection. */
 export type Joining = Coming & { credential: Credential; remote: string }
 
-/** What it does that these join. They are different members. */
+/** The change for these joins, which must be of distinct members. */
 export function join(meeting: Meeting, joining: readonly Joining[]): Change {
   const lines: LineDraft[] = []
   const attend: number[] = []
@@ -77,7 +77,7 @@ export function join(meeting: Meeting, joining: readonly Joining[]): Change {
     const { id, name, color, admin, proxyName, key, allowRejoin } = credential
     const before = meeting.attendees.get(id)
     const known = before ? subscriberOf(before) : null
-    // By the same connection they are only asked for again: another node has taken over the meeting.
+    // The same connection joins again when another node has taken over the meeting.
     const arrival: Joined['arrival'] = before
       ? known === subscriber || isBack(before, { subscriber, first })
         ? 'returned'
@@ -90,7 +90,7 @@ export function join(meeting: Meeting, joining: readonly Joining[]): Change {
     const proxy = proxyName ? ` (through proxy ${proxyName})` : ''
     const verb = arrival === 'joined' ? 'joined' : 're-joined'
     if (arrival !== 'returned') lines.push(systemLine(`Member ${name} ${verb} the meeting${proxy}`))
-    // One who was away has all of it written already, unless the site took back their leave to return.
+    // A returning member's attendance is already stored, unless the site has cleared their allowrejoin.
     if (arrival !== 'returned' || !allowRejoin) attend.push(id)
   }
   return change({ lines, attend }, { type: 'joined', people })
@@ -99,7 +99,7 @@ export function join(meeting: Meeting, joining: readonly Joining[]): Change {
 /** A connection that has ended, and how. */
 export type Ended = { attendee: Attendee; how: 'left' | 'lost' }
 
-/** What ends of connections do: a departure, or the beginning of the grace time. */
+/** The change for ended connections: each member departs, or their grace period starts. */
 export function endConnections(ended: readonly Ended[], graceMs: number): Change {
   const leavesAtOnce = ({ how }: Ended): boolean => how === 'left' || graceMs === 0
   const away = ended.filter((one) => !leavesAtOnce(one)).map(({ attendee }) => attendee)
@@ -119,10 +119,10 @@ export function endConnections(ended: readonly Ended[], graceMs: number): Change
 
 export const leftLine = ({ name }: Person): LineDraft => systemLine(`Member ${name} left the meeting`)
 
-/** Somebody who is in the meeting no more, and by which word their connection ends. */
+/** A departing attendee, and the disconnect message that they get. */
 export type Departing = { attendee: Attendee; told: DisconnectWord | null; lost: boolean }
 
-/** What it does that these depart, with the lines that the record has of it. */
+/** The change for these departures, with their lines for the record. */
 export function depart(departing: readonly Departing[], lines: LineDraft[]): Change {
   const people = departing.map(({ attendee, told, lost }) => ({
     member: attendee.id,
@@ -135,8 +135,8 @@ export function depart(departing: readonly Departing[], lines: LineDraft[]): Cha
 }
 
 /**
- * What remains true where the database refuses to store the facts of what has happened already: those who have departed
- * are away, and their departure is due.
+ * The fallback facts if the database refuses the write: departed members become away, with their departure
+ * due at once.
  */
 export function regardless(facts: readonly Fact[]): Fact[] {
   return facts.map((fact) =>

@@ -8,11 +8,14 @@ import type { Meeting } from './view.ts'
  * a scan after each commit would cost time in proportion to the attendees.
  */
 export type Awaited = {
-  /** Attendees who are away, in the order in which their time is up. */
+  /** Attendees who are away, ordered by the end of their grace period. */
   away: Set<MemberId>
-  /** None of them has time for longer. */
+  /** An upper bound of their grace deadlines. */
   until: Millis
-  /** Attendees who have not voted in the poll under way; where rules decide it, all who could. */
+  /**
+   * Attendees who have not voted in the running poll. For an assembly's question, all eligible voters who
+   * have not.
+   */
   voters: Set<MemberId>
 }
 
@@ -25,7 +28,7 @@ export function withAwaited(view: Omit<Meeting, 'awaited'>): Meeting {
   return Object.assign(view, { awaited: awaitedIn(view) })
 }
 
-/** Looks at everybody. */
+/** Computes `Awaited` from scratch. */
 export function awaitedIn({ attendees, poll }: Pick<Meeting, 'attendees' | 'poll'>): Awaited {
   const away = Array.from(attendees.values())
     .flatMap(({ id, presence }) => (presence.type === 'away' ? [{ id, until: presence.until }] : []))
@@ -37,7 +40,7 @@ export function awaitedIn({ attendees, poll }: Pick<Meeting, 'attendees' | 'poll
   }
 }
 
-/** Looks at these members, who have come, gone or voted. */
+/** Updates `awaited` for members who have joined, left or voted. */
 export function lookAt(meeting: Meeting, members: readonly MemberId[]): void {
   const { attendees, poll, awaited } = meeting
   let isInOrder = true
@@ -53,7 +56,7 @@ export function lookAt(meeting: Meeting, members: readonly MemberId[]): void {
     if (attendee && poll && isMissing(poll, id)) awaited.voters.add(id)
     else awaited.voters.delete(id)
   }
-  // All have the same time to come back, but for those whose departure the database has refused.
-  // Whose vote is missing in a question by rules does not follow from the attendees alone.
+  // Deadlines are normally added in order; a refused departure is the exception, and needs a re-sort. Keep
+  // `voters`: for an assembly's question it cannot be derived from the attendees alone.
   if (!isInOrder) meeting.awaited = { ...awaitedIn(meeting), voters: awaited.voters }
 }

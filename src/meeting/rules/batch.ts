@@ -83,7 +83,7 @@ export type Answer =
 
 export type MeetingDecision = Decision<Write, Fact, Answer>
 
-/** What the rules take from the settings. */
+/** The settings that the rules depend on. */
 export type Timing = { graceMs: number; closeAfterMs: number; joinWindowMs: number | null }
 
 /**

@@ -46,7 +46,7 @@ export type Command =
   | { type: 'abortPoll' }
   | { type: 'kick'; target: { member: MemberId; canRejoin: boolean } | Rejection }
 
-/** What clients of `plenum.v1` may ask for besides. */
+/** The additional commands of `plenum.v1`. */
 export type V1Command =
   | { type: 'assembly'; command: AssemblyCommand }
   | { type: 'ballot'; command: BallotCommand }
@@ -58,7 +58,9 @@ const closed = reject('This meeting is closed')
 const noPoll = reject('There is no active poll')
 const tieFirst = reject('The tie has to be decided first')
 
-/** Which commands are an admin's. The one place where a role is checked. */
+/**
+ * Checks the attendee's permission for a command. This is the only place where commands' roles are checked.
+ */
 export function authorise(
   attendee: Attendee,
   command: Command | V1Command,
@@ -73,7 +75,7 @@ export function authorise(
       return attendee.admin || command.command.type === 'delegate' ? null : notPermitted
     case 'ballot': {
       const { type } = command.command
-      // A chair is no teller by that.
+      // Being a chair does not make somebody a teller.
       if (type === 'sealUrn') return isOfficer('teller') ? null : notPermitted
       return attendee.admin || type === 'drawPaper' || type === 'countersign' ? null : notPermitted
     }
@@ -94,21 +96,21 @@ export function authorise(
   }
 }
 
-/** `change`, and that it does `commands`. */
+/** Adds the idempotency keys of `commands` to a change. */
 export function remember({ write, facts }: Change, commands: IdempotencyKey[]): Change {
   if (commands.length === 0) return { write, facts }
   return { write: { ...write, done: commands }, facts: [...facts, { type: 'commandsDone', commands }] }
 }
 
-/** What a run of lines does: they are said in their order. */
+/** The change for a batch of lines, in order. */
 export function say(meeting: Meeting, lines: { by: MemberId; text: string }[]): Change | Rejection {
   if (meeting.state === 'closed') return closed
   return change({ lines: lines.map(({ by, text }) => ({ sender: by, text })) })
 }
 
 /**
- * What a run of votes does. It ends early, before the vote that follows the last one missing (that one ends the poll)
- * and before a member's second vote. `answers` holds for each vote that was taken its rejection, or null.
+ * Decides a batch of votes. It stops after the last missing vote, which ends the poll, and before a member's
+ * second vote. `answers` has a rejection or null for each vote consumed.
  */
 export function vote(
   meeting: Meeting,
@@ -140,10 +142,10 @@ export function vote(
   return { answers, change: change(write, { type: 'voted', votes: cast }) }
 }
 
-/** Whether nobody is told who votes what while it goes on. */
+/** Whether individual votes are hidden while the poll runs. */
 const isSecretive = (poll: Poll | null): boolean => (poll?.assembly?.mode ?? 'named') !== 'named'
 
-/** What any other command does. `by` is an attendee whose right has been checked. */
+/** Decides any command except lines and votes. `by` must already be authorized. */
 export function decide(
   meeting: Meeting,
   by: Attendee,
@@ -190,7 +192,7 @@ function finish(meeting: Meeting): Change | Rejection {
   const { state, poll, assembly } = meeting
   if (state === 'finished') return reject('Meeting is already finished')
   if (state === 'pending') return reject('Meeting is not open')
-  // It could end in a tie, which would then be decided behind the end of the permanent record.
+  // It could end in a tie, which would then be decided after the end of the permanent record.
   if (poll?.assembly) return reject('The question under way has to be ended first')
   if (isTieOpen(meeting)) return tieFirst
   const { write, facts } = both(
@@ -207,7 +209,7 @@ function finish(meeting: Meeting): Change | Rejection {
   }
 }
 
-/** The fact that the poll is open has the id that the commit gives. */
+/** The `pollOpened` fact is added after the commit, which assigns the poll's id. */
 function openPoll(
   meeting: Meeting,
   by: Attendee,
@@ -240,8 +242,8 @@ function openPoll(
 }
 
 /**
- * What ends a poll; `assembly`: where rules may decide it. A sealed urn is closed first, and the vote is void where no key has opened it
- * by the end of that.
+ * Ends a poll; `assembly` is set if the meeting has rules. A sealed urn is first closed to await a teller's
+ * key. If none opens it in time, the vote is void.
  */
 export function endPoll(poll: Poll, ending: PollEnding, assembly?: Assembly): Change {
   const closed = ending === 'aborted' ? null : lockUrn(poll)
@@ -252,7 +254,9 @@ export function endPoll(poll: Poll, ending: PollEnding, assembly?: Assembly): Ch
   return both(change({ lines: [lost] }), countPoll(poll, 'aborted'))
 }
 
-/** Ends a secret vote whose urn a teller's key has opened; null where it does not wait for that. */
+/**
+ * Ends a secret vote whose urn a teller's key has opened. Returns null if the vote was not waiting for that.
+ */
 export function countUrn(meeting: Meeting, asked: number, opened: Opened): Change | null {
   const found = readUrn(meeting, asked, opened)
   if (!found) return null
@@ -290,7 +294,7 @@ function extendPoll({ poll }: Meeting, minutes: number | Rejection, now: Millis)
   )
 }
 
-/** `by` is a name, or what stands for one. */
+/** `by` is a name, or a description such as "the operator". */
 export const kickLine = (name: string, by: string): LineDraft =>
   systemLine(`User ${name} has been disconnected by ${by}`)
 

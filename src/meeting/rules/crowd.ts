@@ -3,25 +3,25 @@ import type { MessageData } from './facts.ts'
 import type { Attendee, Meeting } from './view.ts'
 
 /**
- * What is known of the size of a meeting. In a crowd the arrival, departure and vote of each member are told to admins alone, for
- * else the work would grow with the square of its size (docs/protocol.md, Crowds).
+ * The state for large meetings. In a crowd, only admins are sent each member's arrival, departure and vote;
+ * otherwise the work would be quadratic in its size (docs/protocol.md, Crowds).
  */
 export type Crowd = {
-  /** With more people than that a meeting is a crowd, until the last of them has gone. */
+  /** Above this many attendees a meeting becomes a crowd, and stays one until it is empty. */
   readonly limit: number
   isOne: boolean
   /** The speakers. `count`: `said` at their last line; `shownAt`: the id of the line with which they were shown to all. */
   speakers: Map<MemberId, { count: number; shownAt: number }>
   /** How many lines members have said. */
   said: number
-  /** How many people members were told of: about as many as there are. */
+  /** The attendee count last sent to members, which is approximate. */
   told: number
 }
 
 const systemSender = -1
-/** So many of those who spoke last are in the list that members get. */
+/** The number of recent speakers in the list that members get. */
 const maxSpeakers = 100
-/** Members hear of another size when it has changed by this part. */
+/** Members are sent a new count when it has changed by this fraction. */
 const worthTelling = 0.01
 
 export const crowdOf = (limit: number): Crowd => ({
@@ -32,14 +32,14 @@ export const crowdOf = (limit: number): Crowd => ({
   told: 0,
 })
 
-/** Has `crowd` follow how many are in the meeting. */
+/** Updates `crowd` from the attendee count. */
 export function countCrowd({ crowd, attendees: { size } }: Pick<Meeting, 'attendees' | 'crowd'>): void {
   if (size > crowd.limit) crowd.isOne = true
   if (size === 0) crowd.isOne = false
   if (crowd.isOne && Math.abs(size - crowd.told) >= crowd.told * worthTelling) crowd.told = size
 }
 
-/** Has `crowd` follow who speaks. */
+/** Updates the crowd's speakers from new lines. */
 export function hearSpeakers({ crowd }: Meeting, lines: readonly MessageData[]): void {
   for (const { from, id } of lines) {
     if (from === systemSender) continue
@@ -55,7 +55,7 @@ export function hearSpeakers({ crowd }: Meeting, lines: readonly MessageData[]):
   }
 }
 
-/** Whether a member is told of each other one who comes, goes or votes. */
+/** Whether this member is sent every arrival, departure and vote. */
 export const hearsOfEach = (meeting: Meeting | null, member: MemberId): boolean =>
   !meeting?.crowd.isOne || meeting.attendees.get(member)?.admin === true
 
@@ -73,7 +73,7 @@ export function shownIn({ attendees, crowd }: Meeting): Attendee[] {
   return [...new Set([...admins, ...speakers])]
 }
 
-/** A line of the system about one member who came, went or voted; as PostgreSQL reads it too. */
+/** Matches system lines about one member's arrival, departure or vote. PostgreSQL uses this regex too. */
 export const aboutOne =
   '^Member .* (re-)?joined the meeting|^Member .* left the meeting$|' +
   // Questions, answers and points of order may have any words in them.
@@ -84,9 +84,12 @@ const isAboutOne = new RegExp(aboutOne)
 export const isForAdmins = ({ from, message }: Pick<MessageData, 'from' | 'message'>): boolean =>
   from === systemSender && isAboutOne.test(message)
 
-/** An encoded line that in a crowd is for admins alone ends with a space: JSON allows one there, and to look for it takes no time. */
+/**
+ * Marks an encoded line as admin-only in a crowd, with a trailing space. That is valid JSON, and cheap to
+ * test.
+ */
 export const markForAdmins = (line: string): string => `${line} `
 
-/** Those of encoded lines that somebody is told; `hearsOfEach` as that function has it. */
+/** Filters encoded lines for a recipient, given their result of `hearsOfEach`. */
 export const linesFor = (hearsOfEach: boolean, lines: readonly string[]): readonly string[] =>
   hearsOfEach ? lines : lines.filter((line) => !line.endsWith(' '))

@@ -17,8 +17,9 @@ const closing = 'closing'
 const ofAssembly = 'the assembly'
 
 /**
- * What is due by itself, without anyone's command: to be done, and asked again, until there is nothing. `names` says of what
- * `change` is made; nothing of it is in `postponed`, and no more departures at once than are a portion.
+ * The next automatic change that is due, or null. Call it repeatedly until it returns null. `names`
+ * identifies the tasks in `change`. Tasks in `postponed` are skipped, and `portion` limits the departures per
+ * batch.
  */
 export function due(
   meeting: Meeting,
@@ -50,7 +51,7 @@ export function due(
     // The site has ended the meeting, and did not know of the poll.
     const isSealed = poll.assembly?.secret?.phase === 'closed'
     if (state !== 'open' && !isSealed) return { names, change: endPoll(poll, 'finished', assembly) }
-    // With nobody left there is nobody who has voted: a lost network must not end a poll. Its time does.
+    // An empty meeting does not mean that everybody has voted: a network outage must not end a poll early.
     const secret = poll.assembly?.secret
     if (secret ? isFull(secret) : awaited.voters.size === 0 && isAnyVoterHere(meeting))
       return { names, change: endPoll(poll, 'voted', assembly) }
@@ -77,8 +78,8 @@ function* absences(
 }
 
 /**
- * When a finished meeting without anyone in it is to be closed: at once, but for those who were lost, whom a fault of the
- * network or of ours may have kept away. Null for others.
+ * When to close a finished, empty meeting: at once, or `closeAfterMs` after the last lost connection, since
+ * an outage may have kept those members away. Null for other meetings.
  */
 function closingTime({ state, attendees, departed }: Meeting, closeAfterMs: number): Millis | null {
   if (state !== 'finished' || attendees.size > 0) return null
@@ -88,7 +89,7 @@ function closingTime({ state, attendees, departed }: Meeting, closeAfterMs: numb
   return time
 }
 
-/** When `due` is next to be asked, or null. */
+/** When to call `due` next, or null. */
 export function nextDue(meeting: Meeting, postponed: Postponed, closeAfterMs: number): Millis | null {
   const { poll } = meeting
   const times = [...postponed.values()]

@@ -24,11 +24,11 @@ export type MessageData = {
 /** 'joined' and 'rejoined' were not in the list; 'returned' was away, 'tookOver' was connected elsewhere. */
 export type Arrival = 'joined' | 'rejoined' | 'returned' | 'tookOver'
 
-/** Somebody who joins by the connection `subscriber`; `previous` is the one that it takes the place of. */
+/** A member joining on the connection `subscriber`, which replaces `previous`. */
 export type Joined = Person & {
   admin: boolean
   proxyName: string | null
-  /** A hash of it, if it is known. */
+  /** The key's hash, if known. */
   key: string | null
   remote: string
   subscriber: number
@@ -36,13 +36,13 @@ export type Joined = Person & {
   arrival: Arrival
 }
 
-/** A command that a member has given an `id`, to send it again without its being done again. */
+/** Identifies a member's command, so that resending it does not run it twice. */
 export type IdempotencyKey = { member: MemberId; id: string }
 
-/** Somebody whose connection `subscriber` is in the meeting no more; null where they had none. */
+/** A member whose connection has left the meeting. `subscriber` is null if they had none. */
 type Gone = { member: MemberId; subscriber: number | null; told: DisconnectWord | null }
 
-/** An attendee as the site has them now. */
+/** An attendee's current data from the site. */
 type Changed = {
   member: MemberId
   name: string
@@ -51,7 +51,7 @@ type Changed = {
   isRenamed: boolean
 }
 
-/** `assembly`: where rules decide it. */
+/** `assembly` is set if the assembly's rules decide the poll. */
 type OpenedPoll = {
   id: number
   question: string
@@ -64,13 +64,13 @@ type OpenedPoll = {
 export type CastVote = { member: MemberId; answer: Choice; by?: MemberId }
 
 /**
- * What has become of a meeting: plain data, true once its write is durable. Durations are milliseconds from the moment
- * that the fact is applied.
+ * A change to a meeting: plain data, true once its write is durable. Durations are milliseconds from when the
+ * fact is applied.
  */
 export type Fact =
   | { type: 'joined'; people: Joined[] }
   | { type: 'away'; people: Gone[]; forMs: number }
-  /** `lost`: they were given up, and had not left by themselves or been sent away. */
+  /** `lost` means that their connection was lost, rather than that they left or were removed. */
   | { type: 'departed'; people: (Gone & { lost: boolean })[] }
   | { type: 'banned'; members: MemberId[] }
   | { type: 'unbanned'; members: MemberId[] }
@@ -79,23 +79,23 @@ export type Fact =
   | { type: 'attendeesChanged'; people: Changed[] }
   | { type: 'pollOpened'; poll: OpenedPoll }
   | { type: 'voted'; votes: CastVote[] }
-  /** `outcome`: where rules have decided it. */
+  /** `outcome` is set if the assembly's rules decided the poll. */
   | { type: 'pollEnded'; ending: PollEnding; outcome?: Outcome }
   | { type: 'assembly'; fact: AssemblyFact }
   | PartFact
   | { type: 'commandsDone'; commands: IdempotencyKey[] }
-  /** The site has been followed up to here. */
+  /** The site's state with this fingerprint has been applied. */
   | { type: 'followed'; fingerprint: string }
   | { type: 'vanished' }
-  /** `time`: that of the newest line as the database writes it. */
+  /** `time` is the newest line's timestamp, as database text. */
   | { type: 'said'; lines: MessageData[]; time: string }
 
-/** A line for the record; `sender` is null for what the system says. */
+/** A line for the record; `sender` is null for system lines. */
 export type LineDraft = { sender: MemberId | null; text: string }
 
 export const systemLine = (text: string): LineDraft => ({ sender: null, text })
 
-/** What is to become durable, all of it or nothing. */
+/** The contents of one atomic commit. */
 export type Write = {
   lines: LineDraft[]
   state?: { from: MeetingState; to: MeetingState }
@@ -103,22 +103,22 @@ export type Write = {
   depart?: MemberId[]
   ban?: { member: MemberId; by: MemberId }
   openPoll?: Omit<PollDraft, 'assembly'> & { by: MemberId; assembly?: Put }
-  /** `isSecret`: it has an urn. */
+  /** `isSecret` is set for a secret vote, which has an urn. */
   endPoll?: { id: number; ending: PollEnding; outcome?: Outcome; isSecret?: boolean }
   votes?: { poll: number; cast: CastVote[] }
   assembly?: AssemblyWrite
   ballot?: BallotWrite
   parts?: PartWrites
-  /** The commands with an id that this does. */
+  /** The idempotency keys of the commands in this write. */
   done?: IdempotencyKey[]
 }
 
-/** What is to be written, and what is true then: part of a decision. */
+/** Part of a decision: a write, and the facts that hold once it is committed. */
 export type Change = { write: Write; facts: Fact[] }
 
 export const change = (write: Write, ...facts: Fact[]): Change => ({ write, facts })
 
-/** Both in one commit, of which only the lines may be of the same kind. */
+/** Merges two changes into one commit. Their writes must not overlap, except in `lines`. */
 export const both = (one: Change, other: Change): Change => ({
   write: { ...one.write, ...other.write, lines: [...one.write.lines, ...other.write.lines] },
   facts: [...one.facts, ...other.facts],

@@ -10,8 +10,8 @@ export const marks = {
  */
 export function isReserved(text: string): boolean {
   const bare = withoutInvisible(text)
-  // What is normalized to a mark has no more letters than it. Normalizing costs the square of the length of a run of
-  // accents: seconds for a long message of nothing else.
+  // A longer text cannot normalize to a mark. Skip it: normalizing is quadratic in a run of accents, and
+  // could take seconds.
   if (bare.length > maxMarkLength) return false
   return reserved.has(withoutInvisible(bare.normalize('NFKC')).toLowerCase())
 }
@@ -21,5 +21,5 @@ function withoutInvisible(text: string): string {
 }
 
 const reserved = new Set(Object.values(marks).map((mark) => withoutInvisible(mark).toLowerCase()))
-/** In UTF-16 units, of which a letter of another alphabet's variant may take two. */
+/** In UTF-16 units: a Unicode variant of a letter may take two. */
 const maxMarkLength = 2 * Math.max(...Array.from(reserved, ({ length }) => length))

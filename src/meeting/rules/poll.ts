@@ -12,25 +12,28 @@ export type PollDraft = {
   question: string
   answers: string[]
   minutes: number
-  /** Where rules are to decide it. */
+  /** Set if the assembly's rules will decide the poll. */
   assembly?: QuestionDraft
 }
 
-/** A poll under way. `votes` holds one answer (an index into `answers`) a member, and of an election their marks. */
+/** A running poll. `votes` holds each member's index into `answers`, or their marks in an election. */
 export type Poll = {
   id: number
   question: string
   answers: string[]
   votes: Map<MemberId, Choice>
   endsAt: Millis
-  /** Where rules decide it. */
+  /** Set if the assembly's rules decide the poll. */
   assembly?: Question
 }
 
 /** Why a poll ended; `ended`: a chair has ended it before its time. */
 export type PollEnding = 'voted' | 'time' | 'ended' | 'finished' | 'aborted'
 
-/** How a poll ended; an aborted one has no `tally`. The rest is known where rules have decided it. */
+/**
+ * A poll's result; an aborted one has no `tally`. The other fields are set if the assembly's rules decided
+ * it.
+ */
 export type PollResult = {
   id: number
   question: string
@@ -54,14 +57,17 @@ export type Vote = {
 /** The time for which the question of a poll that ended may not be asked again: votes name only the question. */
 export const sameQuestionMs = 10_000
 
-/** White space folded and trimmed, for the stock page sends back what the browser rendered; and without what turns text. */
+/**
+ * Collapses and trims whitespace, because the stock page sends back the rendered text. Also removes
+ * bidirectional controls.
+ */
 export function foldText(text: string): string {
   return withoutDirections(text).replace(/\s+/g, ' ').trim()
 }
 
 /**
- * Says what a vote does: a rejection, null where it changes nothing, or the answer and the line of the record. `principal`: the
- * name of whose vote it is, where somebody else casts it. `refusal`: why they may not.
+ * Decides a vote: a rejection, null if nothing changes, or the answer and its line for the record. For a
+ * proxy vote, `principal` is the represented member's name. `refusal` checks eligibility.
  */
 export function castVote(
   poll: Poll | null,
@@ -93,7 +99,7 @@ export function castVote(
   return { answer: vote.answer, line }
 }
 
-/** What has been chosen, in the words of the record, or why it cannot be. */
+/** The choice as text for the record, or a rejection if it is invalid. */
 function textOf({ answers, assembly }: Poll, choice: Choice | null): string | Rejection {
   const election = assembly?.election
   const refused = election ? marksRefusal(election, answers.length, choice) : null
@@ -102,13 +108,13 @@ function textOf({ answers, assembly }: Poll, choice: Choice | null): string | Re
   return (isVote ? choiceText(answers, choice, election) : undefined) ?? reject('Invalid vote')
 }
 
-/** What has been voted so far, as far as it can be read; null is a blank paper of a secret vote. */
+/** The readable choices cast so far. Null is a blank ballot in a secret vote. */
 export const choicesIn = ({ votes, assembly }: Pick<Poll, 'votes' | 'assembly'>): (Choice | null)[] =>
   assembly?.secret
     ? Array.from(assembly.secret.urn.values()).flatMap(({ choice }) => (choice === 'unread' ? [] : [choice]))
     : Array.from(votes.values())
 
-/** Votes for each answer, as long as the poll has answers. */
+/** The number of votes for each of the poll's answers. */
 export function tally(poll: Poll): number[] {
   const cast = choicesIn(poll)
   if (poll.assembly?.election) return countMarks(poll.answers.length, cast).yes
@@ -117,7 +123,7 @@ export function tally(poll: Poll): number[] {
   return counts
 }
 
-/** `outcome`: where rules have decided it. */
+/** `outcome` is given if the assembly's rules decided the poll. */
 export function resultOf(poll: Poll, ending: PollEnding, outcome?: Outcome): PollResult {
   const { id, question, answers, assembly } = poll
   const result = { id, question, answers, tally: ending === 'aborted' ? null : tally(poll), ending }

@@ -2,7 +2,7 @@ import type { Millis } from '../../hub/telling.ts'
 import type { WallAt } from '../assembly/part.ts'
 import type { welcomeFrame } from '../protocol.ts'
 
-/** What the first frame of a client says of the server, and the clock of the wall, in milliseconds. */
+/** The server details for the welcome frame, and the wall clock in milliseconds. */
 export type Server = Omit<Parameters<typeof welcomeFrame>[2], 'now'> & { wallClock: () => number }
 
 /** `zone` may change while the server runs. */
@@ -21,7 +21,7 @@ export const serverOf = ({
   },
 })
 
-/** Gives the wall's clock at moments of the steady one. */
+/** Returns a function that converts monotonic time to wall-clock time. */
 export function wallFrom({ wallClock }: Server, now: Millis): WallAt {
   const wall = wallClock()
   return (at = now) => wall + Math.round(at - now)

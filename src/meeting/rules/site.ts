@@ -6,15 +6,15 @@ import { kickLine } from './commands.ts'
 import { both, type Change, change, type Fact } from './facts.ts'
 import type { Attendee, Meeting, MeetingState } from './view.ts'
 
-/** What the tables of the site say of a meeting: null when its row is gone or no longer a web meeting's. */
+/** A meeting's state in the site's tables; null if it was deleted or is no longer a web meeting. */
 export type SiteState = {
   name: string
   state: MeetingState
   admins: ReadonlySet<MemberId>
   banned: ReadonlySet<MemberId>
-  /** The key rows of those who attend. */
+  /** The attendees' key rows. */
   keys: ReadonlyMap<MemberId, { key: string; name: string; allowRejoin: boolean; proxyName: string | null }>
-  /** What the operator may have changed of it; none where the meeting has no rules. */
+  /** The assembly data that the operator can change; absent if the meeting has no rules. */
   assembly?: SiteAssembly
 } | null
 
@@ -22,8 +22,8 @@ export type SiteState = {
 const operator = 'the operator'
 
 /**
- * What brings the view in line with the site's tables (meeting door spec, The poller); null when it is. `site` is what
- * they said after the view was at revision `asOf`: what has changed here since then is left as it is.
+ * The change that syncs the view with the site's tables (meeting door spec, The poller), or null if none is
+ * needed. `site` was read after revision `asOf`, so newer local changes are kept.
  */
 export function followSite(meeting: Meeting, site: SiteState, asOf: number): Change | null {
   if (!site) return change({ lines: [], depart: [...meeting.attendees.keys()] }, { type: 'vanished' })

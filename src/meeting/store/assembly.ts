@@ -13,7 +13,7 @@ import { secretFrom, storedSecret, type StoredSecret } from './ballot.ts'
 
 const json = (value: unknown): string => JSON.stringify(value)
 
-/** Writes what an assembly has decided. Gives back who may vote where that was to be read. */
+/** Writes an assembly's changes. Returns the voting roll if the write asks for it. */
 export async function writeAssembly(
   tx: TransactionSql,
   meeting: number,
@@ -77,7 +77,7 @@ async function requireOne(tx: ISql, table: string, { count }: { count: number })
   if (count < 1) await tx`select plenum.require_rows(${table}::text, 0, 1)`
 }
 
-/** Stores the rules of a meeting. False where its roll is fixed, so that they hold. */
+/** Stores a meeting's rules. Returns false if its roll is fixed, which freezes them. */
 export async function storeRules(tx: ISql, meeting: number, rules: unknown, by: MemberId): Promise<boolean> {
   const { count } = await tx`
     insert into plenum.assembly as known (meeting_id, rules, changed_by)
@@ -132,7 +132,7 @@ async function insertElectors(tx: ISql, poll: number, electors: readonly Elector
     select plenum.require_rows('plenum.elector', count(*), ${electors.length}::bigint) from stored`
 }
 
-/** What a poll has besides that rules will decide. */
+/** Stores the extra data of a poll that the assembly's rules decide. */
 export async function writeQuestion(tx: ISql, poll: number, { terms, electors }: Put): Promise<void> {
   const {
     number,
@@ -168,7 +168,7 @@ async function extendPoll(tx: ISql, poll: number, minutes: number): Promise<void
   if (count === 0) throw new Conflict('the poll was ended elsewhere')
 }
 
-/** Reads who may vote by what the site says now; `isFixed`: once, and for good. */
+/** Reads the voting roll from the site's current data. With `isFixed`, also stores it permanently. */
 async function takeRoll(tx: ISql, meeting: number, isFixed: boolean): Promise<PackedRoll> {
   if (isFixed) {
     await tx`
@@ -207,7 +207,10 @@ export async function writeStays(
       on conflict do nothing`
 }
 
-/** What is stored of an assembly, as JSON; null where the meeting `m` is none. `mandates`: those that it is to have. */
+/**
+ * SQL for the assembly of meeting `m` as JSON; null if it has no rules. `mandates` selects the mandates to
+ * include.
+ */
 export const storedAssembly = (
   sql: ISql,
   mandates: PendingQuery<Row[]> = mandatesWhere(sql, sql`(d.ended_at is null) <> d.unsaid`),
@@ -222,7 +225,7 @@ export const storedAssembly = (
     'parts', ${storedParts(sql)})
   from plenum.assembly y where y.meeting_id = m.id)`
 
-/** The mandates of the meeting `m` that hold, as JSON: the oldest first. */
+/** SQL for the active mandates of meeting `m` as JSON, oldest first. */
 export const validMandates = (sql: ISql): PendingQuery<Row[]> => mandatesWhere(sql, sql`d.ended_at is null`)
 
 const mandatesWhere = (sql: ISql, condition: PendingQuery<Row[]>): PendingQuery<Row[]> => sql`coalesce((
@@ -232,14 +235,14 @@ const mandatesWhere = (sql: ISql, condition: PendingQuery<Row[]>): PendingQuery<
     join membership_member h on h.user_id = d.holder_id
   where d.meeting_id = m.id and ${condition}), '[]')`
 
-/** What is known of an assembly; null where the meeting has no rules. */
+/** Reads an assembly; null if the meeting has no rules. */
 export async function readAssembly(sql: ISql, meeting: number): Promise<StoredAssembly | null> {
   const [row] = await sql<{ assembly: StoredAssembly | null }[]>`
     select ${storedAssembly(sql, validMandates(sql))} assembly from membership_meeting m where m.id = ${meeting}`
   return row?.assembly ? assemblyFrom(row.assembly) : null
 }
 
-/** What a poll `o` has besides where rules decide it, as JSON: what is fixed. */
+/** SQL for the terms and outcome of the assembly question `o`, as JSON. */
 export const storedTerms = (sql: ISql): PendingQuery<Row[]> => sql`
   json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode, 'roles', o.roles, 'majority', o.majority,
     'repeats', o.repeats, 'census', o.census, 'outcome', o.outcome, 'item', o.item_id, 'election', o.election, 'seal', o.seal, 'signers', o.signers,
@@ -261,7 +264,7 @@ export type StoredQuestion = {
   secret: StoredSecret | null
 }
 
-/** `item`: null where it is on none; `election`: where it is none; `seal`, `signers`: where its urn has none. */
+/** A question's terms as stored: the optional fields are null rather than absent. */
 export type StoredTerms = Omit<QuestionResult, 'item' | 'election' | 'seal' | 'signers'> & {
   signers: QuestionResult['signers'] | null
   item: number | null
@@ -282,7 +285,7 @@ export const questionFrom = ({ terms, secret, ...people }: StoredQuestion): Pack
   return { ...fixed, ...people, ...(secret && { secret: secretFrom(secret) }) }
 }
 
-/** Names as the system says them. */
+/** Removes bidirectional controls from the names. */
 export const mandateFrom = (mandate: Mandate): Mandate => ({
   ...mandate,
   principalName: withoutDirections(mandate.principalName),

@@ -29,7 +29,7 @@ export async function insertBallotKeys(tx: ISql, poll: number, keys: BallotKeys)
     values (${poll}, ${keys.publicKey}, ${keys.privateKey}, ${keys.stampPublic}, ${keys.stampPrivate})`
 }
 
-/** Writes what was decided of a secret vote, but for its papers. */
+/** Writes a secret vote's changes, except newly drawn papers. */
 export async function writeBallot(tx: TransactionSql, write: BallotWrite): Promise<void> {
   const { poll, urnMinutes, put = [], teller, countersigned, keyMinutes, opened } = write
   if (urnMinutes !== undefined)
@@ -61,7 +61,7 @@ export async function writeBallot(tx: TransactionSql, write: BallotWrite): Promi
       select plenum.require_rows('plenum.urn', count(*), ${put.length}::bigint) from stored`
 }
 
-/** Adds what the teller at this place has signed. */
+/** Stores the countersignatures of the teller at index `place`. */
 async function updatePapers(
   tx: TransactionSql,
   poll: number,
@@ -76,7 +76,7 @@ async function updatePapers(
     select plenum.require_rows('plenum.paper', count(*), ${papers.length}::bigint) from stored`
 }
 
-/** What signs the papers of a vote. */
+/** Loads the key that signs a vote's papers. */
 export async function readSigner(sql: ISql, poll: number): Promise<PaperSigner> {
   const [row] = await sql<{ key: Buffer }[]>`
     select private_key key from plenum.ballot_key where poll_id = ${poll} and private_key is not null`
@@ -84,7 +84,7 @@ export async function readSigner(sql: ISql, poll: number): Promise<PaperSigner> 
   return openSigner(row.key)
 }
 
-/** For so long papers are signed before something else has its turn. */
+/** How long to sign papers before yielding to the event loop. */
 const sliceMs = 10
 
 export async function signPapers(signer: PaperSigner, papers: readonly BlindedPaper[]): Promise<Buffer[]> {
@@ -102,7 +102,10 @@ export async function signPapers(signer: PaperSigner, papers: readonly BlindedPa
   return signed
 }
 
-/** Stores papers behind the `fence`, all in one statement: everybody wants theirs at the same moment, and lines wait for them. */
+/**
+ * Stores papers in one fenced statement: everybody draws theirs at the same time, and lines queue behind
+ * them.
+ */
 export async function insertPapers(
   sql: ISql,
   fence: PendingQuery<Row[]>,
@@ -158,12 +161,15 @@ export async function closeUrn(
   await tx`update plenum.ballot_key set private_key = null, stamp_private = null where poll_id = ${poll}`
 }
 
-/** An older transaction may still see what was deleted, as a backup does for hours; autovacuum leaves small tables alone. */
+/**
+ * Delays between vacuum attempts. An old transaction, such as a backup, can keep deleted rows alive for
+ * hours, and autovacuum skips small tables.
+ */
 const sweptAfterSeconds = [0, 1, 5, 30, 300, 3600, 36_000]
 
 /**
- * Has PostgreSQL forget in which order ballots came, and by which keys: it keeps what was deleted until somebody sweeps it up. Where
- * there are ballots of another vote, that one's end does it.
+ * Vacuums away the deleted rows, which would reveal the ballots' arrival order and the private keys. If
+ * another vote has ballots in the urn, the end of that vote finishes the job.
  */
 export async function sweepUrn(sql: Sql): Promise<void> {
   for (const seconds of sweptAfterSeconds) {
@@ -179,7 +185,7 @@ export async function sweepUrn(sql: Sql): Promise<void> {
   }
 }
 
-/** What is stored of the secret vote `o`, as JSON; null where its votes are not secret. */
+/** SQL for the secret vote `o` as JSON; null if the poll is not secret. */
 export const storedSecret = (sql: ISql): PendingQuery<Row[]> => sql`
   (select json_build_object('phase', case when o.urn_opened_at is null then 'papers' when o.urn_closed_at is null then 'urn' else 'closed' end,
       'minutes', round(extract(epoch from o.closes_at - coalesce(o.urn_opened_at, o.opened_at + interval '1 hour')) / 60),
@@ -227,7 +233,7 @@ export const secretFrom = ({
   })),
 })
 
-/** Which settings of PostgreSQL keep when somebody casts a ballot; null where none does (docs/secret.md). */
+/** A warning about PostgreSQL settings that record when ballots are cast, or null (docs/secret.md). */
 export async function ballotExposure(sql: ISql): Promise<string | null> {
   const [row] = await sql<{ names: string[] | null }[]>`
     select array_agg(name || ' = ' || setting order by name) names from pg_settings

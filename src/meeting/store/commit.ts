@@ -212,7 +212,7 @@ async function insertBan(
   await allSettled([storeBan(tx, meeting, member, by), setAllowRejoin(tx, meeting, [member], false)])
 }
 
-/** Bans a member; false where somebody else has done so. To be called in a transaction. */
+/** Bans a member; returns false if they are already banned. Call it in a transaction. */
 export async function storeBan(tx: ISql, meeting: number, member: MemberId, by: MemberId): Promise<boolean> {
   const { count } = await tx`
     insert into plenum.ban (meeting_id, member_id, banned_by) values (${meeting}, ${member}, ${by})

@@ -8,8 +8,8 @@ import { stateOf } from './states.ts'
 const colorOf = (keyId: number): string => String(keyId % 10)
 
 /**
- * Finds what the database knows of those who want to join, all of them in one query. The answer has one entry for
- * each request, in their order; null for an unknown key, an unknown meeting and a meeting that is not on the web.
+ * Looks up credentials in one query. The result has one entry per request, in order: null for an unknown key
+ * or meeting, or one that is not a web meeting.
  */
 export async function findCredentials(
   sql: ISql,

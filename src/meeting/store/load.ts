@@ -16,22 +16,25 @@ import {
 import { stateOf } from './states.ts'
 
 /**
- * What a write must name: the lease's epoch, and the generation of the view that it was decided on. `server`: which start of a
- * database server it was read from.
+ * A write's fencing token: the lease's epoch, the generation of the view that it was decided on, and the
+ * start time of the database server that the view was read from.
  */
 export type Fence = Readonly<{ epoch: string; meeting: number; generation: string; server: string }>
 
-/** A server that was started since, a standby for example, may lack what was committed last, and what the view has of it. */
+/**
+ * SQL for the database server's start time. A restarted server or promoted standby may lack commits that the
+ * view has.
+ */
 export const serverStart = (sql: ISql): PendingQuery<Row[]> =>
   sql`extract(epoch from pg_postmaster_start_time())::text`
 
-/** Which node has the room of this name; null where one process serves all. */
+/** A room and the node that owns it. Only used in a cluster. */
 export type Owner = Readonly<{ room: string; node: number }>
 
 /**
- * To be called before a meeting is read: waits for its writes that are under way, on connections that are lost too, and
- * makes those fail that have not got so far. Returns what later writes must name. Fails (`movedState`) where `owner` does not
- * own the room any more.
+ * Starts a new generation before a meeting is loaded. It waits for writes in progress, even on lost
+ * connections, and makes older writes that arrive later fail. Returns the fence for new writes. Fails with
+ * `movedState` if `owner` no longer owns the room.
  */
 export async function beginReading(
   sql: ISql,
@@ -67,7 +70,7 @@ type MeetingRow = {
   assembly: StoredAssembly | null
 }
 
-/** Reads one meeting; null where there is none on the web of that id. */
+/** Reads one meeting; null if there is no web meeting with that id. */
 export async function readMeeting(sql: ISql, meeting: number): Promise<StoredMeeting | null> {
   const [row] = await sql<MeetingRow[]>`
     select m.name, m.state, l.id last_id, l.t::text last_time,
@@ -146,7 +149,7 @@ const lastPollFrom = ({
   tally: terms?.outcome?.tally ?? poll.tally,
 })
 
-/** As it would be put today. */
+/** Normalizes a stored poll's texts like those of a new poll. */
 const folded = <Asked extends { question: string; answers: string[] }>(poll: Asked): Asked => ({
   ...poll,
   question: foldText(poll.question),

@@ -14,7 +14,7 @@ import { publishedKeys, readSigner, signPapers, sweepUrn } from './ballot.ts'
 import { commit, type StoredLine, type Together } from './commit.ts'
 import { beginReading, type Fence, type Owner, readMeeting } from './load.ts'
 
-/** What only a commit knows. `endsInMs`: milliseconds from when it is known. */
+/** The values that a commit produces. `endsInMs` is relative to when it returned. */
 export type Committed = {
   lines: StoredLine[]
   poll: { id: number; endsInMs: number } | null
@@ -42,13 +42,13 @@ const spareKeys = new SpareKeys()
 export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
   readonly #deps: StoreDeps
   readonly #here: () => ReadonlyMap<MemberId, number>
-  /** What belongs to the view, and is named by what is written on its ground. */
+  /** The current view's fence, which every write decided on that view must present. */
   #fence: Fence | null = null
 
-  /** Whether the last commit has failed: for what it needs or has, other meetings are not to fail with it again. */
+  /** Set after a failed commit: the next one is not batched, so that it cannot fail other meetings again. */
   #goesAlone = false
 
-  /** What signs the papers of the vote under way, once somebody has asked for one. */
+  /** The signer of the running vote's papers, loaded on first use. */
   #signer: { poll: number; signer: PaperSigner } | null = null
 
   /** `here` returns the currently connected members, each with their subscriber id. */
@@ -57,7 +57,7 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
     this.#here = here
   }
 
-  /** Which loading of the meeting the view is of; null before the first. */
+  /** The view's generation, which increases with each load; null before the first. */
   get generation(): string | null {
     return this.#fence?.generation ?? null
   }

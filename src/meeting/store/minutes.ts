@@ -22,7 +22,7 @@ type PeopleRow = Pick<
   | 'mandates'
 >
 
-/** The name of a member as on the day, or as the site has it now; none where there is no such member any more. */
+/** SQL for a member's name: from the roll, else from the site, else '' for a deleted member. */
 const nameOf = (sql: ISql, member: PendingQuery<Row[]>): PendingQuery<Row[]> => sql`
   coalesce((select r.name from plenum.roll r where r.meeting_id = y.meeting_id and r.member_id = ${member}),
     (select p.fullname from membership_member p where p.user_id = ${member}), '')`
@@ -111,7 +111,7 @@ async function readPolls(sql: Sql, read: Retry, { head, polls }: MeetingRecord):
   return whole
 }
 
-/** What is true of an assembly by its tables; null where the meeting has no rules, or was never opened. */
+/** Reads the data for an assembly's minutes; null if the meeting has no rules or was never opened. */
 export async function readFacts(sql: Sql, read: Retry, record: MeetingRecord): Promise<MinutesFacts | null> {
   const { meeting: id, name, scheduled, timezone, opened, finished } = record.head
   if (opened === null) return null
@@ -179,8 +179,8 @@ const readNotes = (sql: ISql, meeting: number, version: number): PendingQuery<No
   where meeting_id = ${meeting} and version = ${version} order by id`
 
 /**
- * Minutes as they stand: what was signed once the meeting is finished, and until then what the tables say. Null where there are none:
- * the meeting has no rules, or was never opened.
+ * The current minutes: the stored version once the meeting is finished, and until then a draft from the
+ * tables. Null if the meeting has no rules or was never opened.
  */
 export async function openMinutes(
   sql: Sql,
@@ -194,7 +194,7 @@ export async function openMinutes(
   const find = async (): Promise<Minutes | null> => {
     const [newest] = await read(() => readNewest(sql, meeting))
     const facts = newest && (JSON.parse(newest.text) as MinutesFacts)
-    // The server may be in another zone by now.
+    // Compare instants, not strings: the server's time zone may have changed.
     if (!facts || !isSameTime(facts.finished, finished)) return null
     const { text, version, key, signature } = newest
     const notes = await read(() => readNotes(sql, meeting, version))
@@ -203,7 +203,7 @@ export async function openMinutes(
   if (final) {
     const known = await find()
     if (known) return known
-    // The server has ended before it had written them.
+    // The server stopped before writing the minutes, so write them now.
     if (await sealRecord(sql, read, meeting, true)) await writeMinutes(sql, read, meeting, signer)
     const written = await find()
     if (written) return written
@@ -222,7 +222,10 @@ type Added = Readonly<{
 /** Notes are limited because each signature covers all earlier ones, and opening the minutes reads them all. */
 export const maxNotes = 500
 
-/** Adds a note to the newest minutes of a meeting, signed with those before it. False where there are none yet, or too many notes. */
+/**
+ * Adds a note to a meeting's newest minutes, with a signature chained to the earlier notes. Returns false if
+ * there are no minutes yet, or too many notes.
+ */
 export const addNote = (
   sql: Sql,
   retry: Retry,
@@ -231,7 +234,7 @@ export const addNote = (
 ): Promise<boolean> =>
   retry(() =>
     sql.begin(async (tx) => {
-      // One note after the other: each names the one before it.
+      // The row lock serializes notes, because each refers to the previous one.
       const [newest] = await tx<{ version: number; facts: string; now: string }[]>`
         select version, facts, ${moment(tx, 'n.t')} now from plenum.minutes, (select now() t) n
         where meeting_id = ${meeting} order by version desc limit 1 for update of minutes`

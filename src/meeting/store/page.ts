@@ -5,9 +5,9 @@ import { directionMarks } from '../../hub/text.ts'
 const page = { lines: 500, bytes: 64 * 1024 }
 
 /**
- * Reads a part of a meeting's record: lines with ids above `after` and up to `upTo`, in order of id, as many as a page
- * holds. `json` is the data of a `message` frame of each with commas between them; `last` is the highest id that need not be looked for
- * again; `full` says that there may be more. Lines of the system that `without` (a regular expression) fits are left out.
+ * Reads a page of a meeting's record: lines with ids above `after` and up to `upTo`, in id order. `json` is
+ * their comma-separated `message` data, `last` the highest id covered, and `full` says that there may be
+ * more. System lines that match the regex `without` are omitted.
  */
 export async function readPage(
   sql: ISql,

@@ -7,7 +7,7 @@ import { officeStore } from '../office/store.ts'
 
 /** The tables of one part of an assembly. */
 export type PartStore<Name extends PartName> = {
-  /** What is stored of it as JSON, of the meeting `m`. */
+  /** SQL for this part's stored data for meeting `m`, as JSON. */
   stored: (sql: ISql) => PendingQuery<Row[]>
   write: (tx: TransactionSql, meeting: number, write: PartTypes[Name]['write']) => Promise<void>
 }
@@ -20,7 +20,7 @@ const stores: { readonly [Name in PartName]: PartStore<Name> } = {
 }
 const names = Object.keys(stores) as PartName[]
 
-/** All of that, as JSON. */
+/** SQL for all parts of meeting `m`, as one JSON object. */
 export const storedParts = (sql: ISql): PendingQuery<Row[]> => {
   const fields = names.map((name) => sql`${name}::text, ${stores[name].stored(sql)}`)
   return sql`json_build_object(${fields.reduce((all, one) => sql`${all}, ${one}`)})`

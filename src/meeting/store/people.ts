@@ -2,7 +2,7 @@ import type { ISql } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Absent, Present } from '../protocol.ts'
 
-/** So many are named at once: nobody reads more, or waits for a list of thousands. */
+/** Maximum number of names per answer. */
 const max = 100
 
 /** Reads a meeting's absent members, except banned ones. */
@@ -21,7 +21,7 @@ export async function readAbsent(sql: ISql, meeting: number): Promise<Absent> {
   }
 }
 
-/** Reads who is in a meeting and has `search` in their name, by name and without the first `skip` of them. */
+/** Reads the attendees whose name contains `search`, ordered by name, from offset `skip`. */
 export async function readPresent(
   sql: ISql,
   meeting: number,

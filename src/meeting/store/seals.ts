@@ -5,16 +5,16 @@ import { addLine, beginChain, type ChainLine } from '../minutes/chain.ts'
 import { marks } from '../rules/marks.ts'
 import { codeOf } from './states.ts'
 
-/** So many lines are read and hashed at once, which takes about a millisecond. */
+/** Lines read and hashed per batch, which takes about a millisecond. */
 const slice = 200
 
-/** A place in the record, which is in order of time, and of ids where that is the same. */
+/** A position in the record, which is ordered by time and then by id. */
 type Place = Pick<ChainLine, 'id' | 't'>
 
-/** What the record was like up to the line `id`. `hash`: in hex; `isChanged`: what was sealed is not there any more as it was. */
+/** The record's hex digest up to line `id`. `isChanged` means that the sealed lines no longer match it. */
 export type Seal = Place & Readonly<{ hash: string; isChanged: boolean }>
 
-/** `seal`: that of the whole record; `changed`: lines of older ones that were found not to hold any more. */
+/** `seal` covers the whole record. `changed` lists the line ids of older seals just found not to match. */
 export type Sealed = Readonly<{ seal: Seal; changed: readonly number[] }>
 
 const microseconds = (sql: ISql, name: string): PendingQuery<Row[]> =>
@@ -41,7 +41,7 @@ const findEnds = (sql: ISql, meeting: number): PendingQuery<Place[]> => sql<Plac
   select id, ${microseconds(sql, 't')} t from opening
   union all select id, ${microseconds(sql, 't')} from ending`
 
-/** Lines of the record behind `after` and up to `upTo`, as many as are taken at once. */
+/** Reads one batch of lines after `after` and up to `upTo`. */
 export const readChain = (
   sql: ISql,
   meeting: number,
@@ -53,7 +53,7 @@ export const readChain = (
     and (l.t, id) <= (${timeOf(sql, upTo.t)}, ${upTo.id}::bigint)
   order by l.t, id limit ${slice}`
 
-/** All lines from the one that opened the record, a slice at a time. */
+/** Yields all lines in a range, one batch at a time. */
 export async function* chainFrom(
   sql: Sql,
   read: Retry,
@@ -70,16 +70,16 @@ export async function* chainFrom(
   }
 }
 
-/** The place before this one, whatever stands there. */
+/** The position just before this one, for use as an exclusive lower bound. */
 export const before = ({ id, t }: Place): Place => ({ id: id - 1, t })
 
 const isBehind = (one: Place, other: Place): boolean =>
   one.t > other.t || (one.t === other.t && one.id > other.id)
 
 /**
- * Seals a meeting's record up to its last line, in slices, so that nobody waits for it; null where there is none. `isWhole`: the
- * older seals are compared with what is there now. Each goes on from the one before it as that was: so it is known where something
- * was changed.
+ * Seals a meeting's record up to its last line, in batches that do not block other work; null if there is no
+ * record. `isWhole` also verifies the older seals. Each is checked from the previous seal's stored hash,
+ * which locates any change.
  */
 export async function sealRecord(
   sql: Sql,
@@ -113,7 +113,7 @@ export async function sealRecord(
       update plenum.seal set changed_at = now()
       where meeting_id = ${meeting} and line_id = any(${changed}::bigint[]) and changed_at is null`,
     )
-  // The first one is of the opening alone: by it the record is known to begin there.
+  // The first seal covers only the opening line, and marks where the record begins.
   for (const next of seals.length === 0 ? [opening, last] : [last]) {
     if (!next || !isBehind(next, place)) continue
     hash = await hashOf(hash, place, next)

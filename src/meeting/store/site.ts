@@ -9,32 +9,35 @@ import { mandateFrom, validMandates } from './assembly.ts'
 import { hashOfKey } from './keys.ts'
 import { codeOf, stateOf } from './states.ts'
 
-/** The meetings that go on by themselves: someone attends, a poll is under way, or the end is yet to be closed. */
+/**
+ * SQL condition for active meetings: somebody attends, a poll is running, or it is finished but not yet
+ * closed.
+ */
 const isLive = (sql: ISql): PendingQuery<Row[]> => sql`
   m.meetingtype = 1 and (m.state = ${codeOf('finished')}
     or exists (select from plenum.attendance t where t.meeting_id = m.id and t.left_at is null)
     or exists (select from plenum.poll o where o.meeting_id = m.id and o.ended_at is null))`
 
-/** That no other node has it. */
+/** SQL condition that no other live node owns meeting `m`. */
 const isFree = (sql: ISql, node: number | null): PendingQuery<Row[]> =>
   node === null
     ? sql``
     : sql`and not exists (select from plenum.room r
         where r.name = 'meeting.' || m.id and r.node <> ${node} and plenum.node_lives(r.node))`
 
-/** That of the times in the record. `utcOffset`: how far it is ahead of UTC now, in seconds. */
+/** The record's time zone. `utcOffset` is its current offset east of UTC, in seconds. */
 export type Zone = { timezone: string; utcOffset: number }
 
 /**
- * What changed on the site of one meeting since `fingerprint` was taken; `site` is undefined where nothing did, null
- * where there is no such meeting on the web (any more).
+ * One meeting's state on the site, with its fingerprint. `site` is undefined if nothing changed, and null if
+ * there is no such web meeting.
  */
 export type SiteReport = { id: number; fingerprint: string; site: SiteState | undefined }
 
-/** A meeting, and the fingerprint of what was last seen of it, '' for nothing. */
+/** A meeting to poll, with its last known fingerprint or ''. */
 export type Watched = Readonly<{ id: number; fingerprint: string }>
 
-/** What a look at the site says. `live`: other meetings that go on by themselves. */
+/** The result of polling the site. `live` lists active meetings that have no room yet. */
 export type SiteLook = { reports: SiteReport[]; live: number[]; zone: Zone }
 
 type SiteRow = {
@@ -55,8 +58,8 @@ type SiteRow = {
 }
 
 /**
- * Reads, in one query, what the site may have changed: of each meeting in `watched`, and which meetings go on by themselves
- * but for those that are known, here or by another node than `node`. Also says in which zone the times are that members read, and how far it is ahead of UTC, in seconds.
+ * Reads, in one query: the changes to each meeting in `watched`, the active meetings that are neither known
+ * here nor owned by another node, and the session's time zone.
  */
 export async function readSite(
   sql: ISql,
@@ -74,14 +77,14 @@ export async function readSite(
   return { reports: rows.flatMap(reportsOf), live, zone: { timezone, utcOffset } }
 }
 
-/** Where nobody is in, as at the start, the database need not plan how it would find out what is new. */
+/** An empty result for when no meeting is watched, which saves planning the full query. */
 const noNews = (sql: ISql): PendingQuery<Row[]> =>
   sql`select null::bigint id, '' known, '' fingerprint, null::json details where false`
 
-/** What there is to say of these, with its fingerprint; the details only where that is another one. */
+/** SQL for each watched meeting's fingerprint, with details only if that has changed. */
 function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
   const ids = watched.map(({ id }) => id)
-  // By `limit 1` the details of no other meeting are looked at, whatever the plan.
+  // `limit 1` keeps the planner from computing the details of other meetings.
   return sql`
     select w.id, w.known, f.fingerprint, case when f.fingerprint <> w.known then d.details end details
     from unnest(${ids}::bigint[], ${watched.map(({ fingerprint }) => fingerprint)}::text[]) w(id, known)
@@ -104,7 +107,7 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
     cross join lateral (select coalesce(md5(d.details::text), 'gone') fingerprint) f`
 }
 
-/** None for the row that says what is true of all. */
+/** Returns nothing for the row without a meeting, which carries only the global fields. */
 function reportsOf({ id, known, fingerprint, details }: SiteRow): SiteReport[] {
   if (id === null) return []
   if (fingerprint === known) return [{ id, fingerprint, site: undefined }]

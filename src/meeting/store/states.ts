@@ -2,10 +2,10 @@ import type { MeetingState } from '../rules/view.ts'
 
 const states: readonly MeetingState[] = ['pending', 'open', 'finished', 'closed']
 
-/** The state that a code of the site means. */
+/** Converts the site's numeric code to a state. */
 export function stateOf(code: number): MeetingState {
   return states[code] ?? 'closed'
 }
 
-/** The code of the site for a state. */
+/** Converts a state to the site's numeric code. */
 export const codeOf = (state: MeetingState): number => states.indexOf(state)

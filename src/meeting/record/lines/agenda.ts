@@ -1,6 +1,6 @@
 import type { Translations } from '../system-lines.ts'
 
-/** What the system says of the agenda, and of offices. */
+/** System lines about the agenda and offices. */
 export const agendaLines: Translations = {
   'Item #: {}': { de: 'Punkt #: {}', fr: 'Point # : {}', sv: 'Punkt #: {}' },
   'Item # is closed': { de: 'Punkt # ist beendet', fr: 'Le point # est clos', sv: 'Punkt # är avslutad' },

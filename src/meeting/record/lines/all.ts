@@ -5,7 +5,7 @@ import { electionLines, electionPhrases } from './election.ts'
 import { floorLines } from './floor.ts'
 import { meetingLines } from './meeting.ts'
 
-/** All that the system says in a record; the meeting page has only what it needs. */
+/** All system lines. The meeting page bundles only those that it needs. */
 export const allLines = {
   ...meetingLines,
   ...assemblyLines,

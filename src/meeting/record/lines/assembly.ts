@@ -1,6 +1,6 @@
 import type { Translations } from '../system-lines.ts'
 
-/** What the system says of quorum, questions and proxies. */
+/** System lines about quorum, questions and proxies. */
 export const assemblyLines: Translations = {
   'Members on the roll: #': {
     de: 'Stimmberechtigte Mitglieder: #',
@@ -276,7 +276,7 @@ export const assemblyLines: Translations = {
   },
 }
 
-/** What rules say a part of, and how much of it. */
+/** Phrases for a required majority: the comparison, and the base that it applies to. */
 export const assemblyPhrases: Translations = {
   'more than': { de: 'mehr als', fr: 'plus de', sv: 'mer än' },
   'at least': { de: 'mindestens', fr: 'au moins', sv: 'minst' },

@@ -1,6 +1,6 @@
 import type { Translations } from '../system-lines.ts'
 
-/** What the system says of elections. */
+/** System lines about elections. */
 export const electionLines: Translations = {
   'Votes against {}: {}': { de: 'Stimmen gegen {}: {}', fr: 'Voix contre {} : {}', sv: 'Röster mot {}: {}' },
   'Blank papers: {}': {
@@ -60,7 +60,7 @@ export const electionLines: Translations = {
   },
 }
 
-/** How a paper is marked, and of which papers a part is needed. */
+/** Phrases for voting methods, and for the base of an election's majority. */
 export const electionPhrases: Translations = {
   'the papers with a name': {
     de: 'Stimmzettel mit Namen',

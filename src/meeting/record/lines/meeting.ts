@@ -1,6 +1,6 @@
 import type { Translations } from '../system-lines.ts'
 
-/** What the system says in any meeting. */
+/** System lines common to all meetings. */
 export const meetingLines: Translations = {
   'This meeting is now open': {
     de: 'Die Versammlung ist eröffnet',

@@ -2,21 +2,21 @@ import { importKey, type JwtKey, verifyJwt } from '../edge/jwt.ts'
 import { isRejection } from '../hub/rejection.ts'
 import { matches, parseGrant, type Pattern } from './pattern.ts'
 
-/** What somebody may do at this door. */
+/** A client's permissions at this door. */
 export type Rights = Readonly<{
-  /** Null is every topic. */
+  /** Null allows every topic. */
   read: readonly Pattern[] | null
   publish: readonly Pattern[]
-  /** How long that holds, in milliseconds; null is for ever. */
+  /** The remaining lifetime in milliseconds; null if the rights never expire. */
   leftMs: number | null
 }>
 
 export type AccessOptions = Readonly<{
-  /** What JWTs are signed with; null where none are asked for. */
+  /** The JWT signing key; null if JWTs are not used. */
   jwtKey: Buffer | null
-  /** What is read without a JWT, where there is a key. */
+  /** The topics readable without a JWT when there is a key. */
   open: readonly Pattern[]
-  /** What anybody may publish at most. */
+  /** The upper bound of what any client may publish to. */
   publishable: readonly Pattern[]
 }>
 
@@ -40,7 +40,7 @@ export class Access {
     return new Access(options, options.jwtKey && (await importKey(options.jwtKey)))
   }
 
-  /** Whether a JWT gives more than one has without it. */
+  /** Whether a JWT can grant additional rights. */
   get wantsToken(): boolean {
     return this.#key !== null
   }
@@ -62,7 +62,7 @@ export class Access {
     return { read: [...open, ...read], publish: written, leftMs: verified.leftMs }
   }
 
-  /** Whether these rights allow to publish to `topic`, and -topic-publish does. */
+  /** Whether both these rights and -topic-publish allow publishing to `topic`. */
   mayPublish({ publish }: Pick<Rights, 'publish'>, topic: string): boolean {
     const allows = (patterns: readonly Pattern[]): boolean =>
       patterns.some((pattern) => matches(pattern, topic))
@@ -70,7 +70,7 @@ export class Access {
   }
 }
 
-/** The patterns of a claim: none where it is missing; null where it is something else than a list of them. */
+/** Parses a claim's patterns. A missing claim grants none; a malformed one returns null. */
 function readGrants(claim: unknown): Pattern[] | null {
   if (claim === undefined) return []
   if (!Array.isArray(claim) || claim.length > maxGrants) return null

@@ -2,26 +2,26 @@ import { PatternIndex } from './index.ts'
 import type { Message } from './message.ts'
 import type { Pattern } from './pattern.ts'
 
-/** All who want the same patterns. They get the same messages, in the same bytes. */
+/** The subscribers with the same set of patterns. They share the same encoded messages. */
 export type Audience<Member> = {
   readonly patterns: readonly Pattern[]
   readonly key: string
   readonly members: Set<Member>
-  /** What is to be told to all of them next. */
+  /** The messages queued for the next broadcast. */
   waiting: Message[]
-  /** How many have entered and not left; some of them may be no members yet. */
+  /** The reference count. It includes subscribers that are not in `members` yet. */
   uses: number
-  /** The last search that has found it: several of its patterns may match. */
+  /** The id of the last search that matched it, to avoid duplicates when several patterns match. */
   search: number
 }
 
-/** A pattern that somebody wants, and those sets of patterns in which it is. */
+/** A subscribed pattern, and the audiences that contain it. */
 type Wanted<Member> = { readonly id: number; readonly by: Set<Audience<Member>> }
 
-/** So that the index takes some 100 MB at most, whatever clients ask for. */
+/** Limits the index to about 100 MB, whatever clients subscribe to. */
 const maxPlaces = 400_000
 
-/** The audiences of all readers, and which of them a topic is for. */
+/** All audiences, indexed for matching by topic. */
 export class Audiences<Member> {
   readonly #index = new PatternIndex<Wanted<Member>>()
   readonly #byKey = new Map<string, Audience<Member>>()
@@ -33,20 +33,20 @@ export class Audiences<Member> {
     return this.#byKey.size
   }
 
-  /** How many different patterns are wanted. */
+  /** The number of distinct subscribed patterns. */
   get patterns(): number {
     return this.#patterns
   }
 
-  /** Whether there is room for a pattern: always for one that somebody wants already. */
+  /** Whether the index has room for a pattern. It always does for one that is already subscribed. */
   hasRoomFor(pattern: Pattern): boolean {
     return this.#index.places < maxPlaces || this.#index.get(pattern) !== undefined
   }
 
-  /** The audience of these patterns, no two of which are the same. `leave` is to be called as often as this. */
+  /** Returns the audience for these distinct patterns. Each call needs a matching `leave`. */
   join(patterns: readonly Pattern[]): Audience<Member> {
     const wanted = patterns.map((pattern) => this.#want(pattern))
-    // Ids are short, where patterns may have 50 KB.
+    // The key uses ids because the patterns may total 50 KB.
     const key = wanted
       .map(({ id }) => id)
       .sort((a, b) => a - b)
@@ -74,7 +74,7 @@ export class Audiences<Member> {
     }
   }
 
-  /** Calls `found` once with each audience that a topic is for. */
+  /** Calls `found` once for each audience that matches the topic. */
   match(topic: string, found: (audience: Audience<Member>) => void): void {
     const search = ++this.#search
     this.#index.match(topic, ({ by }) => {

@@ -24,7 +24,7 @@ import { NotPublished } from './source.ts'
 export type TopicClientDeps = {
   topics: Topics
   access: Access
-  /** Patterns of Moksha's clients are whole topics. */
+  /** Whether Moksha clients' patterns match whole topics instead of prefixes. */
   strict: boolean
   version: string
   node: string
@@ -34,32 +34,32 @@ export type TopicClientDeps = {
   metrics: Metrics
 }
 
-/** A page asks for all that it wants at once. */
+/** The burst is large because a page sends all its subscriptions at once. */
 const burst = 200
 /** Rate limit of replays, which are costly. The burst is for a reconnecting client, which asks for all at once. */
 const resuming = { burst: 20, perSecond: 1 }
-/** What the bus has not confirmed yet. */
+/** Limit of a client's publications that the bus has not confirmed yet. */
 const maxPublishing = 20
 const tooFast = reject('You are sending too fast', { again: true })
 const notText = reject('Only text frames of UTF-8 are understood')
-/** For the metrics, which do not repeat what clients have said. */
+/** A fixed metric label, because the rejection texts quote client input. */
 const refusedCommand = 'Topic command refused'
 
-/** One websocket that reads topics: of Moksha's clients, or of `plenum.v1`. */
+/** One websocket subscriber, speaking Moksha's protocol or `plenum.v1`. */
 export class TopicClient implements SocketHandlers {
   readonly #socket: Socket
   readonly #deps: TopicClientDeps
   readonly #reader: Reader
   #rights: Rights
   #expiry: NodeJS.Timeout | null = null
-  /** From the first command on: some never say anything. */
+  /** Created with the first command: some clients never send one. */
   #rate: RateLimit | null = null
   #resumes: RateLimit | null = null
   #publishing = 0
-  /** What came while a token is looked at; null while none is. */
+  /** Commands queued while a token is being verified; null at other times. */
   #waiting: (() => void)[] | null = null
 
-  /** `rights`: of the token that the request for the websocket had, or of none. */
+  /** `rights` come from the upgrade request's token, or are the anonymous ones. */
   constructor(socket: Socket, rights: Rights, deps: TopicClientDeps) {
     this.#socket = socket
     this.#deps = deps
@@ -152,7 +152,7 @@ export class TopicClient implements SocketHandlers {
       this.#end(closeCodes.token)
   }
 
-  /** What is wrong is told by itself; the command is refused where nothing was right in it. */
+  /** Sends an error for each refused pattern. The command itself fails only if no pattern was accepted. */
   #answer(refused: readonly Rejection[], isNothing: boolean, id: string | null, more: object): void {
     const [first, ...others] = refused
     if (first) this.#refuse(first, isNothing ? id : null)
@@ -182,14 +182,14 @@ export class TopicClient implements SocketHandlers {
     }
   }
 
-  /** Goes on with the rights of this token, which its bearer had not shown before. */
+  /** Verifies a new token and switches to its rights. */
   async #show(token: string, id: string | null): Promise<void> {
     this.#waiting = []
-    // But for what has come already nothing more is read.
+    // Pause reading. Frames already received are queued.
     this.#socket.pause()
     const rights = await this.#deps.access.rightsOf(token).catch(() => null)
     const waiting = this.#waiting
-    // It has ended.
+    // The connection ended meanwhile.
     if (!waiting) return
     this.#waiting = null
     if (!rights) return this.#end(closeCodes.token)

@@ -1,20 +1,23 @@
-/** Whose positions these are: one process's, or a stream's of the broker, which are the same on every node. */
+/** The scope of positions: one process, or a broker's stream, whose positions are the same on every node. */
 export type Origin = Readonly<{ type: 'process' | 'stream'; tag: string }>
 
-/** How far somebody has read. `at` and `key`: when that message came, and what it is called, for other processes to find it. */
+/**
+ * A reader's position. `at` and `key` are that message's arrival time and id, by which other processes find
+ * it.
+ */
 export type Cursor = Readonly<{ origin: Origin; position: number; at: number; key: string }>
 
-/** Positions are below 2^53: those of Redis, which counts by the time, have 16 digits. */
+/** Positions are below 2^53. Those from Redis are based on time and have 16 digits. */
 const ofStream = /^s\.([\w-]{1,64})\.(\d{1,16})$/
 const ofProcess = /^n\.([\w-]{1,64})\.(\d{1,16})-([\da-z]{1,10})\.([\w.-]{0,100})$/
 
-/** Its text has at most 200 characters of `A-Z a-z 0-9 . _ -`. */
+/** Serializes a cursor to at most 200 characters of `A-Z a-z 0-9 . _ -`. */
 export function cursorText({ origin, position, at, key }: Cursor): string {
   if (origin.type === 'stream') return `s.${origin.tag}.${position}`
   return `n.${origin.tag}.${position}-${at.toString(36)}.${key}`
 }
 
-/** Null where a text is none of ours. */
+/** Returns null for a malformed cursor. */
 export function parseCursor(text: string): Cursor | null {
   const [, stream, sequence] = ofStream.exec(text) ?? []
   if (stream !== undefined)
@@ -24,5 +27,5 @@ export function parseCursor(text: string): Cursor | null {
   return { origin: { type: 'process', tag }, position: Number(position), at: Number.parseInt(at, 36), key }
 }
 
-/** Whether two count in the same way. */
+/** Whether positions from the two origins are comparable. */
 export const isSameOrigin = (a: Origin, b: Origin): boolean => a.type === b.type && a.tag === b.tag

@@ -6,18 +6,18 @@ import { Slices } from './slices.ts'
 export type DeliveryDeps = {
   /** The cursor of a reader that has read up to this message. */
   cursorAt: (message: Message) => string
-  /** Writes so many messages to a reader, in one go. */
+  /** Writes the frames of `count` messages to a reader in one write. */
   write: (reader: Reader, frames: Buffer, count: number) => void
-  /** Whether a reader has so much unread, or is to get so many bytes at once, that it has to read them from the ring. */
+  /** Whether the reader's backlog, or this batch, is so large that it must catch up from the ring instead. */
   isBehind: (reader: Reader, bytes: number) => boolean
-  /** Such a reader has been taken out of its audience, and lacks what came after `upTo`. */
+  /** Called for a reader that was removed from live delivery, and lacks the messages after its `upTo`. */
   fallBehind: (reader: Reader) => void
-  /** All that was there has been handed over, in so many milliseconds. */
+  /** Called when a flush has finished, with its duration. */
   flushed: (milliseconds: number, deliveries: number) => void
   onError: (error: unknown) => void
 }
 
-/** What an audience gets together: messages in their order, and their bytes by the form of wire. */
+/** One batch for an audience: its messages in order, and their frames per wire format. */
 type Share = {
   messages: readonly Message[]
   first: number
@@ -27,17 +27,17 @@ type Share = {
 }
 
 const sliceMs = 8
-/** A write takes some 9 µs: the clock is looked at only now and then. */
+/** Writes between clock checks. A write takes about 9 microseconds. */
 const writesAtOnce = 16
 
 /**
- * Brings messages to audiences. What has come since the last flush leaves in one write a reader, of bytes that are made once an
- * audience; while a flush goes on, over several turns of the event loop perhaps, the next one gathers.
+ * Broadcasts messages to audiences. Each batch is encoded once per audience and sent in one write per reader.
+ * A flush may span several turns of the event loop; new messages are batched meanwhile.
  */
 export class Delivery {
   readonly #deps: DeliveryDeps
   readonly #slices: Slices
-  /** Those for whom something waits. */
+  /** The audiences with queued messages. */
   #waiting: Audience<Reader>[] = []
   #current: { audience: Audience<Reader>; share: Share } | null = null
   #flushing = false
@@ -48,7 +48,7 @@ export class Delivery {
     this.#slices = new Slices(sliceMs, deps.onError)
   }
 
-  /** What waits to be handed over, in bytes of memory. */
+  /** The memory used by queued messages, in bytes. */
   get waitingBytes(): number {
     return this.#bytes
   }
@@ -61,7 +61,7 @@ export class Delivery {
     this.#slices.add(this.#flush())
   }
 
-  /** Writes what waits for a reader at once: it is about to get something else, or to go elsewhere. */
+  /** Flushes one reader's queued messages now, before it gets another frame or changes audience. */
   settle(reader: Reader): void {
     const { audience } = reader
     if (!audience?.members.has(reader)) return
@@ -88,7 +88,7 @@ export class Delivery {
     this.#deps.flushed(performance.now() - begun, deliveries)
   }
 
-  /** Gives an audience what waits for it. Returns how many messages its readers got, all together. */
+  /** Sends an audience its queued messages. Returns the total number of deliveries. */
   *#tell(audience: Audience<Reader>): Generator<undefined, number> {
     const messages = audience.waiting
     audience.waiting = []
@@ -105,7 +105,10 @@ export class Delivery {
     return deliveries
   }
 
-  /** Returns how many messages it got. It has some of them already if it has come while they waited. */
+  /**
+   * Sends a batch to a reader and returns the count, skipping messages that it has or that predate its
+   * subscription.
+   */
   #give(reader: Reader, share: Share): number {
     const { upTo, wire, audience } = reader
     if (upTo >= share.last) return 0

@@ -13,7 +13,7 @@ import { answer, countRefusal, tokenOf, type TopicRouteDeps } from './requests.t
 import type { TopicService } from './service.ts'
 
 const path = '/topics/events'
-/** What a browser waits before it comes back, in milliseconds: drawn, so that not all do at once. */
+/** Ranges of the browser's reconnect delay in milliseconds. It is random, to spread reconnects. */
 const defaultRetry = [2000, 8000] as const
 const refusedRetry = [5000, 15_000] as const
 
@@ -21,8 +21,8 @@ const retryLine = ([min, max]: readonly [number, number]): string =>
   `retry: ${Math.round(min + Math.random() * (max - min))}\n\n`
 
 /**
- * `GET /topics/events`: server-sent events. A browser gives up for ever at any status but 200, so that only what will never be
- * otherwise gets another one.
+ * `GET /topics/events`: server-sent events. Browsers never retry after a status other than 200, so only
+ * permanent errors get one.
  */
 export function eventRoutes(deps: TopicRouteDeps): Hono {
   const { connectionLimits, callerOf, service } = deps
@@ -80,7 +80,7 @@ function begin(
   const expiry = atExpiry(rights.leftMs, () => stream.end())
   stream.write([Buffer.from(retryLine(defaultRetry)), sourceFrame('sse', topics.source)])
   topics.join(reader)
-  // What a browser sends that comes back by itself is newer than what its page once gave.
+  // On an automatic reconnect, Last-Event-ID is newer than the page's original `after`.
   const after = c.req.header('last-event-id') || c.req.query('after') || null
   topics.subscribe(reader, patterns, after, ({ patterns, replay }) => {
     // A new reader gets a cursor to resume from, even before the first message.
@@ -94,7 +94,7 @@ function begin(
   return RESPONSE_ALREADY_SENT
 }
 
-/** What is asked for, or why that is nothing. */
+/** Returns the requested patterns, or an error message. */
 function readPatterns(c: Context): Pattern[] | string {
   const topics = c.req.queries('topic') ?? []
   const prefixes = c.req.queries('prefix') ?? []
@@ -112,7 +112,7 @@ const preflight = {
   'access-control-max-age': '86400',
 }
 
-/** Lets pages read that may (CORS). Nothing of what a browser knows of its reader is used here. */
+/** The CORS headers for allowed origins. Cookies and other browser credentials are not used. */
 function allowOrigin(c: Context, { config: { origins } }: TopicRouteDeps): Record<string, string> {
   if (origins.type === 'any') return { 'access-control-allow-origin': '*' }
   const origin = c.req.header('origin')

@@ -25,27 +25,27 @@ import type { SourceOptions } from './source.ts'
 import { parseSourceUrl, type SourceUrl } from './sources/open.ts'
 
 export type TopicConfig = Readonly<{
-  /** The message bus, and what it is shown. */
+  /** The message bus's URL; `files` holds its certificates and credentials. */
   source: SourceUrl
   files: Pick<SourceOptions, 'ca' | 'certificate' | 'key' | 'credentials'>
-  /** Where this door is served alone; null where it has no listener of its own. */
+  /** The address of this door's own listener, or null. */
   listen: ListenAddress | null
   origins: AllowedOrigins
-  /** What JWTs are signed with; null where everybody may read everything. */
+  /** The JWT signing key; null if everybody may read everything. */
   jwtKey: Buffer | null
-  /** What is read without a token where there is a key. */
+  /** The topics readable without a token when there is a key. */
   open: readonly Pattern[]
-  /** What anybody may publish at most. */
+  /** The upper bound of what any client may publish to. */
   publishable: readonly Pattern[]
-  /** Whether patterns of the old wire are whole topics. */
+  /** Whether Moksha clients' patterns match whole topics instead of prefixes. */
   strict: boolean
   /** Keys that are taken out of each body. */
   strip: readonly string[]
-  /** `text`: bodies need not be JSON, and are told as strings. */
+  /** With `text`, bodies need not be JSON and are delivered as strings. */
   body: 'json' | 'text'
   /** Checks that a message has an authorized signature; null if all messages are trusted. */
   verify: Verifier | null
-  /** How many messages are kept of a topic, and how many bytes in all. */
+  /** Retention limits: messages per topic, and total bytes. */
   keep: number
   memoryBytes: number
   maxBodyBytes: number

@@ -1,12 +1,12 @@
 import { reject, type Rejection } from '../hub/rejection.ts'
 import { contains, narrow, type Pattern, patternKey, patternText } from './pattern.ts'
 
-/** A pattern that a reader gets. */
+/** A pattern granted to a reader. */
 export type Grant = {
-  /** What it has asked for, which may be wider. */
+  /** The requested pattern, which may be wider. */
   readonly requested: Pattern
   readonly pattern: Pattern
-  /** It has got, or will have, all that came after this position. */
+  /** The reader has received, or will receive, all matches after this position. */
   readonly since: number
 }
 
@@ -18,8 +18,8 @@ const tooMany = (name: string): Rejection =>
 type Granted = Readonly<{ grants: readonly Grant[]; refused: readonly Rejection[] }>
 
 /**
- * What a reader that has `held` gets when it asks for `requests` besides. `allowed`: what it may read, null is everything. `hasRoomFor`:
- * whether one pattern more can be looked for.
+ * Adds `requests` to the grants in `held`, narrowed to `allowed` (null allows everything). `hasRoomFor` says
+ * whether the index can take a pattern.
  */
 export function grant(
   held: readonly Grant[],
@@ -54,7 +54,9 @@ export function grant(
   return { grants: Array.from(grants.values()), refused }
 }
 
-/** What is left of `held` when a reader may read `allowed` from now on, and what it gets besides of what it once asked for. */
+/**
+ * Recomputes the grants from their original requests after `allowed` has changed. They may shrink or grow.
+ */
 export function grantAnew(
   held: readonly Grant[],
   allowed: readonly Pattern[] | null,
@@ -64,7 +66,8 @@ export function grantAnew(
   const grants: Grant[] = []
   for (const requested of requests.values())
     for (const pattern of allowed ? narrow(requested, allowed) : [requested]) {
-      // Each is compared with all that was held: a token may have a thousand for each wish.
+      // Stop at the limit: each pattern is compared with all held ones, and a token may allow a thousand per
+      // request.
       if (grants.length === maxPatterns) return grants
       const had = held.filter((grant) => contains(grant.pattern, pattern)).map(({ since }) => since)
       grants.push({ requested, pattern, since: Math.min(now, ...had) })
@@ -72,13 +75,13 @@ export function grantAnew(
   return grants
 }
 
-/** What is left when a reader wants some patterns no more. */
+/** The grants that remain after unsubscribing from `requests`. */
 export function revoke(held: readonly Grant[], requests: readonly Pattern[]): readonly Grant[] {
   const gone = new Set(requests.map(patternKey))
   return held.filter(({ requested }) => !gone.has(patternKey(requested)))
 }
 
-/** The patterns, each once. */
+/** The grants' distinct patterns. */
 export const patternsOf = (grants: readonly Grant[]): readonly Pattern[] =>
   grants.length < 2
     ? grants.map(({ pattern }) => pattern)

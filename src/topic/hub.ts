@@ -18,13 +18,13 @@ import { Timeline } from './timeline.ts'
 export type TopicHubDeps = {
   source: Source
   bodies: BodyOptions
-  /** So many messages of each topic stay, whatever others have. */
+  /** Messages retained per topic, however busy other topics are. */
   keep: number
-  /** For all messages that are kept. */
+  /** The memory limit for all retained messages. */
   maxBytes: number
-  /** Tells this process from all others, before and beside it. */
+  /** This process's unique id, across nodes and restarts. */
   process: string
-  /** So long after something was written to them last readers get a tick, in milliseconds. */
+  /** The idle time after which a reader gets a tick, in milliseconds. */
   tickMs: Readonly<Record<Exclude<Wire, 'old'>, number>>
   clock: () => number
   log: Log
@@ -33,20 +33,20 @@ export type TopicHubDeps = {
 
 const sweepMs = 1000
 const drainEveryMs = 20
-/** What is written and unread in all. */
+/** The budget for unsent bytes across all readers. */
 const maxUnsent = 256 * 1024 * 1024
 /** Limit of one reader's unsent bytes, and of one write to it: above 1 MiB its connection would be cut. */
 const maxUnsentOfOne = 512 * 1024
 const minUnsentOfOne = 32 * 1024
-/** Past so much that waits to be handed over the bus is not read. */
+/** Above this many queued bytes, reading from the bus is paused. */
 const maxWaiting = 16 * 1024 * 1024
-/** What a reader may ask for while it catches up. */
+/** Limit of commands queued while a reader catches up. */
 const maxCommands = 1000
 
-/** What a reader lacks that wants no more than before, and was told of no loss. */
+/** The recovery of a reader that simply fell behind: no new patterns, and no announced gap. */
 const allThatComes = { until: 0, fresh: [], old: [], lost: 0 }
 
-/** Brings the messages of a bus to those who want them. */
+/** Delivers a bus's messages to subscribers. */
 export class TopicHub implements Topics {
   readonly #deps: TopicHubDeps
   readonly #readers = new Set<Reader>()
@@ -102,7 +102,7 @@ export class TopicHub implements Topics {
     deps.source.start(this.#intake)
   }
 
-  /** How much of one reader may be unread before it gets nothing more for now. */
+  /** The backlog in bytes above which a reader is removed from live delivery. */
   get #maxUnsent(): number {
     return Math.min(maxUnsentOfOne, Math.max(minUnsentOfOne, maxUnsent / this.#readers.size))
   }
@@ -195,7 +195,7 @@ export class TopicHub implements Topics {
     }
   }
 
-  /** Ends all connections within so many milliseconds, each when it has got what has come. */
+  /** Flushes and closes all connections, spread over `spreadMs`. */
   async drain(spreadMs: number): Promise<void> {
     const readers = Array.from(this.#readers)
     const portion = Math.ceil((readers.length * drainEveryMs) / Math.max(drainEveryMs, spreadMs))
@@ -216,7 +216,7 @@ export class TopicHub implements Topics {
     await this.#deps.source.stop()
   }
 
-  /** Returns whether anybody wants it, and then whether it can be told. */
+  /** Queues a message. Returns null if nobody subscribes to it, otherwise whether its body is valid. */
   #received(message: Message): boolean | null {
     const audiences: Audience<Reader>[] = []
     this.#audiences.match(message.topic, (audience) => audiences.push(audience))
@@ -227,7 +227,7 @@ export class TopicHub implements Topics {
     return true
   }
 
-  /** Where the bus is faster than this process, it has to wait. */
+  /** Applies backpressure: pauses the bus while too much is queued. */
   #regulate(): void {
     const { waitingBytes } = this.#delivery
     const isPaused = waitingBytes > (this.#isPaused ? maxWaiting / 2 : maxWaiting)
@@ -237,13 +237,16 @@ export class TopicHub implements Topics {
     else this.#deps.source.resume()
   }
 
-  /** Whether a reader can get something else now; if not, `command` is done when it has caught up. */
+  /**
+   * Whether the reader is live, so that its subscriptions can change. If not, `command` is queued until it
+   * is.
+   */
   #isCaughtUp(reader: Reader, command: () => void): boolean {
     if (!reader.open) return false
     this.#delivery.settle(reader)
     const { recovery } = reader
     if (!recovery) {
-      // It has all of it that it wants.
+      // After the flush, the reader has every matching message so far.
       reader.upTo = Math.max(reader.upTo, this.#timeline.position)
       return true
     }
@@ -263,7 +266,7 @@ export class TopicHub implements Topics {
     return grant(reader.grants, requests, { allowed: reader.allowed, since, hasRoomFor })
   }
 
-  /** It gets this from now on. */
+  /** Replaces the reader's grants and moves it to the matching audience. */
   #become(reader: Reader, grants: readonly Grant[]): void {
     const { audience: old } = reader
     const patterns = patternsOf(grants)
@@ -274,7 +277,7 @@ export class TopicHub implements Topics {
     if (!reader.recovery) reader.audience?.members.add(reader)
   }
 
-  /** Finds out what a reader lacks, when it is its turn: to look through all that there is takes time. */
+  /** Schedules a resume from a cursor. It is time-sliced, because searching the ring is slow. */
   #resume(
     reader: Reader,
     requests: readonly Pattern[],
@@ -298,7 +301,7 @@ export class TopicHub implements Topics {
       patternsOf(grants.filter(({ requested }) => asked.has(requested)))
     const wanted = matcherOf(freshOf(this.#grant(reader, requests, reader.upTo).grants))
     const { from, replay } = yield* this.#timeline.place(after, wanted)
-    // Meanwhile it may have left, or shown another token.
+    // The reader may have left or changed its token meanwhile.
     if (!reader.open) return
     const { upTo, grants: old } = reader
     const { grants, refused } = this.#grant(reader, requests, from ?? upTo)
@@ -341,7 +344,7 @@ export class TopicHub implements Topics {
     this.#recoveries.add(this.#tell())
   }
 
-  /** Tells readers of the source, and those to whom nothing was said for a while how far they are. */
+  /** Sends source state changes to readers, and a tick with the cursor to idle ones. */
   *#tell(): Generator<undefined> {
     const { clock, tickMs } = this.#deps
     for (const reader of this.#readers) {
@@ -350,7 +353,7 @@ export class TopicHub implements Topics {
       const isDue = clock() - reader.writtenAt >= tickMs[wire]
       if (!isDue && reader.sourceChange === this.#intake.change) continue
       this.#delivery.settle(reader)
-      // It is behind after all, and a tick would say that it has what it lacks.
+      // The flush found the reader behind: a tick would move its cursor past messages that it lacks.
       if (reader.recovery) continue
       this.#write(reader, isDue ? [tickFrame(wire, this.#timeline.cursor)] : [], 0)
       yield

@@ -1,12 +1,12 @@
 import type { Pattern } from './pattern.ts'
 
-/** A place in the tree. `values`: what belongs to the patterns that are at their end here, by what may follow. */
+/** A node of the radix tree. `values` holds the values of the patterns that end here, by their `end`. */
 type Place<Value> = {
-  /** The text between the place above and this one; '' where a word `*` is between them. */
+  /** The label of the edge from the parent; '' for a `*` edge. */
   text: string
-  /** By the first character of their texts. */
+  /** The children, by the first character of their label. */
   below: Map<number, Place<Value>> | null
-  /** Behind any one word. */
+  /** The child for `*`, which matches any one word. */
   star: Place<Value> | null
   values: { [End in Pattern['end']]?: Value } | null
 }
@@ -14,14 +14,14 @@ type Place<Value> = {
 const dot = 0x2e
 
 /**
- * Finds by a topic what belongs to the patterns that match it. All patterns stand in one tree by their text, in which what several
- * begin with stands once: a search costs what the topic is long, and what it finds, however many patterns there are.
+ * A radix tree from patterns to values, searched by topic. A search's cost depends on the topic's length and
+ * the matches, not on the number of patterns.
  */
 export class PatternIndex<Value> {
   readonly #root: Place<Value> = placeOf('')
   #places = 1
 
-  /** What is to be kept in memory for all patterns grows with this: at most two a pattern, and two more for each `*` in it. */
+  /** The node count, a measure of memory use: at most two per pattern, plus two per `*`. */
   get places(): number {
     return this.#places
   }
@@ -63,7 +63,7 @@ export class PatternIndex<Value> {
     search(this.#root, topic, 0, found)
   }
 
-  /** The place with which `text` goes on, cut where that says something else from some character on. */
+  /** Returns the child on the path of `text`, creating it or splitting an edge if necessary. */
   #below(place: Place<Value>, text: string): Place<Value> {
     place.below ??= new Map()
     const first = text.charCodeAt(0)
@@ -88,7 +88,7 @@ export class PatternIndex<Value> {
     return placeOf(text)
   }
 
-  /** Deletes what is below `place` by the rest of a pattern's text, and the places that are for nothing then. */
+  /** Deletes the pattern whose remaining text is `text`, and prunes empty nodes. */
   #delete(place: Place<Value>, text: string, end: Pattern['end']): void {
     if (text === '') {
       delete place.values?.[end]
@@ -115,7 +115,7 @@ export class PatternIndex<Value> {
     } else this.#join(next)
   }
 
-  /** What stands alone below a place that is nothing by itself becomes one with it. */
+  /** Merges a node without values with its only child. */
   #join(place: Place<Value>): void {
     if (place.values || place.star || place.below?.size !== 1) return
     const [only] = place.below.values()
@@ -128,7 +128,7 @@ export class PatternIndex<Value> {
   }
 }
 
-/** Tells by a topic whether one of the patterns matches. */
+/** Returns a predicate for whether a topic matches any of the patterns. */
 export function matcherOf(patterns: readonly Pattern[]): (topic: string) => boolean {
   const index = new PatternIndex<true>()
   for (const pattern of patterns) index.set(pattern, true)
@@ -145,14 +145,14 @@ const placeOf = <Value>(text: string): Place<Value> => ({ text, below: null, sta
 
 const isEmpty = <Value>({ below, star, values }: Place<Value>): boolean => !below && !star && !values
 
-/** `at`: how much of the topic has led to this place. */
+/** `at` is the number of the topic's characters consumed so far. */
 function search<Value>(place: Place<Value>, topic: string, at: number, found: (value: Value) => void): void {
   const { values, star, below } = place
   const isWhole = at === topic.length
   if (values) {
     if (values.prefix !== undefined) found(values.prefix)
     if (isWhole && values.exact !== undefined) found(values.exact)
-    // Only the patterns # and > are at their end before the first character.
+    // Only the bare patterns # and > end at offset 0.
     const goesOn = !isWhole && (at === 0 || topic.charCodeAt(at) === dot)
     if ((isWhole || goesOn) && values.any !== undefined) found(values.any)
     if (goesOn && values.some !== undefined) found(values.some)

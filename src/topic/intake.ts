@@ -9,16 +9,16 @@ export type IntakeDeps = {
   timeline: Timeline
   clock: () => number
   log: Log
-  /** A message has been taken up. Returns whether its body was found to be good, or null where nobody wants it. */
+  /** Called for each new message. Returns whether its body is valid, or null if nobody subscribes to it. */
   received: (message: Message) => boolean | null
 }
 
-/** Why a message of the bus is told to nobody. */
+/** Why a bus message is dropped. */
 type Fault = SourceFault | 'topic' | 'body' | 'signature'
 
 const logEveryMs = 60_000
 
-/** What the bus brings: it is checked, counted and put into its place. */
+/** Validates and counts incoming bus messages, and appends them to the timeline. */
 export class Intake implements SourceHandlers {
   readonly #deps: IntakeDeps
   readonly #dropped: ReadonlyMap<Fault, Seldom>
@@ -42,7 +42,7 @@ export class Intake implements SourceHandlers {
     return { messages: { ...this.#messages }, gaps: this.#gaps }
   }
 
-  /** Grows with whatever readers are to hear of the source. */
+  /** A counter of the source state changes that readers must be sent. */
   get change(): number {
     return this.#change
   }
@@ -53,7 +53,7 @@ export class Intake implements SourceHandlers {
     return change < this.#lastGap ? { state, gap: true } : { state }
   }
 
-  /** In milliseconds; 0 while it is up. */
+  /** How long the source has been down, in milliseconds; 0 while it is up. */
   get downMs(): number {
     return this.#downSince === null ? 0 : this.#deps.clock() - this.#downSince
   }
@@ -105,7 +105,7 @@ export class Intake implements SourceHandlers {
     this.#deps.log({ level: 'warn', event: 'topicGap' })
   }
 
-  /** Null is what came before, and is counted already. */
+  /** Null is a duplicate, which was already counted. */
   #take(message: Message | null): void {
     if (!message) return
     const isGood = this.#deps.received(message)
@@ -114,7 +114,10 @@ export class Intake implements SourceHandlers {
   }
 }
 
-/** The memory of all bodies: a copy, one behind the other, where they are small parts of what they came in. */
+/**
+ * Copies a batch's bodies into one buffer if they are small slices of a larger one, which they would keep
+ * alive.
+ */
 function keepTogether(batch: readonly SourceMessage[]): { copy: Buffer | null; chunk: Chunk } {
   let bytes = 0
   let largest = 0

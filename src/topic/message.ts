@@ -4,40 +4,43 @@ import { textFrameAround } from '../edge/frame.ts'
 import type { Wire } from './reader.ts'
 import type { Verifier } from './signature.ts'
 
-/** Memory that several messages share: how much of it there is, and how much of that is kept. */
+/** A buffer shared by several messages: its size, and the bytes still in use. */
 export type Chunk = { readonly bytes: number; kept: number }
 
-/** A message of the bus. Its body is looked at when somebody wants it first. */
+/** A bus message. Its body is parsed lazily, when first needed. */
 export type Message = {
   /** Positions ascend, possibly with gaps. For a stream that the broker keeps, this is the position in that stream. */
   readonly position: number
   readonly topic: string
-  /** As it came, then as it is told: JSON. */
+  /** The raw body, replaced by the JSON to deliver once it is parsed. */
   body: Buffer
-  /** What it came with, in the same memory. */
+  /** The shared buffer that holds the body. */
   chunk: Chunk
   state: 'unread' | 'json' | 'bad' | 'forged'
-  /** Names it on every node: as its publisher or the broker does, or else as what it is. Null until that is asked for. */
+  /**
+   * Identifies the message on every node: the publisher's or broker's id, else a content hash. Null until
+   * computed.
+   */
   key: string | null
-  /** When it came, in milliseconds since 1970; never before the one that came before it. */
+  /** The arrival time in Unix milliseconds, never earlier than the previous message's. */
   readonly at: number
-  /** What it takes in memory, about. */
+  /** The approximate memory size. */
   readonly bytes: number
-  /** Whether the ring has let go of it. */
+  /** Whether the ring has evicted it. */
   dropped: boolean
-  /** How many audiences are to get it just now. */
+  /** The number of audiences that have it queued. */
   uses: number
-  /** Kept for these. */
+  /** Its encoded frames, cached while it is queued. */
   frames: { [wire in Wire]?: Buffer } | null
 }
 
-/** How bodies are told. */
+/** How bodies are prepared for delivery. */
 export type BodyOptions = Readonly<{
-  /** `text`: each body is told as a string, whatever it is. */
+  /** With `text`, every body is delivered as a string. */
   body: 'json' | 'text'
-  /** These keys of the object that a body is are left out. */
+  /** Top-level keys to remove from each body. */
   strip: readonly string[]
-  /** Says whether somebody has signed a message who may; without it all are believed. */
+  /** Checks for an authorized signature. Without it, all messages are trusted. */
   verify?: Verifier | null
 }>
 
@@ -55,7 +58,7 @@ export function readTopic(topic: string | Buffer): string | null {
   return /[\u0000-\u001f\u007f-\u009f]/.test(text) ? null : text
 }
 
-/** Makes a message's body what is told, once; returns whether it is JSON, and genuine. */
+/** Prepares a message's body for delivery, once. Returns whether it is valid and authentic. */
 export function readBody(message: Message, options: BodyOptions): boolean {
   if (message.state === 'unread')
     message.state = isUtf8(message.body) ? readText(message, message.body.toString(), options) : 'bad'
@@ -71,14 +74,14 @@ function readText(message: Message, text: string, { body, strip, verify }: BodyO
     message.key = object.msg_id
   const isStripped = strip.some((key) => Object.hasOwn(object, key))
   if (!isStripped && body === 'json') return 'json'
-  // It is named by what it was.
+  // Compute the key before changing the body.
   keyOf(message)
   const told = isStripped ? withoutKeys(text, strip) : text
   message.body = Buffer.from(body === 'text' ? JSON.stringify(told) : told)
   return 'json'
 }
 
-/** Undefined where it is none. */
+/** Returns undefined for invalid JSON. */
 function parseJson(text: string): unknown {
   try {
     return JSON.parse(text)
@@ -98,19 +101,19 @@ export function keyOf(message: Message): string {
   return message.key
 }
 
-/** Whether a key may say what a message is, and not which: the same may have been said again. */
+/** Whether a key may be a content hash, which identical messages share. */
 export const isDigest = (key: string): boolean => key.length === digestLength
 
-/** Whether a publisher's name of a message can be a part of a cursor. */
+/** Whether a publisher's message id is safe to use in a cursor. */
 export const isKey = (text: string): boolean => text.length <= maxKey && /^[\w.-]+$/.test(text)
 
-/** A message in one of the forms, made once for all who get it at about the same time. `cursor` is of the message. */
+/** A message's frame in one wire format, cached for other recipients. `cursor` gives the message's cursor. */
 export function messageFrame(message: Message, wire: Wire, cursor: (message: Message) => string): Buffer {
   message.frames ??= {}
   return (message.frames[wire] ??= encode(message, wire, cursor))
 }
 
-/** The frames of messages, one behind the other. Only of what is on its way to somebody they are kept. */
+/** Concatenates the messages' frames. They stay cached only for messages that are still queued. */
 export function joinFrames(
   messages: readonly Message[],
   wire: Wire,
@@ -134,7 +137,7 @@ function encode(message: Message, wire: Wire, cursor: (message: Message) => stri
         '}',
       )
     case 'sse': {
-      // Between two values JSON may have line breaks, and an event's line ends with any.
+      // JSON may contain line breaks as whitespace, and each would end the event's data line.
       const hasLines = body.includes(10) || body.includes(13)
       const lines = hasLines ? Buffer.from(body.toString().replace(/\r\n?|\n/g, '\ndata: ')) : body
       const head = Buffer.from(`id: ${cursor(message)}\ndata: {"topic":${topic},"body":`)
@@ -158,7 +161,7 @@ export function withoutKeys(json: string, keys: readonly string[]): string {
   return `{${kept.join(',')}}`
 }
 
-/** Where the member of an object ends that begins at `at`: at its comma, or at the object's end. */
+/** Finds the comma or closing brace that ends the object member starting at `at`. */
 function memberEnd(json: string, at: number): number {
   const signs = /"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{},]/g
   signs.lastIndex = at

@@ -1,15 +1,17 @@
-/** So long somebody waits at least, and at most: some browsers give up after 20 s, and come back at once. */
+/** The minimum and maximum delay. Some browsers time out after 20 s and reconnect at once. */
 const [minMs, maxMs] = [5000, 20_000]
-/** So many are answered in a second, as far as that leaves. */
+/** The target rate of answers, within those bounds. */
 const answersPerSecond = 40
 
-/** How long one more waits where so many wait already: what all of them ask for together is bounded. */
+/**
+ * The delay for a new client while `waiting` others wait. It grows with them, to bound the total retry rate.
+ */
 export const patienceMs = (waiting: number): number =>
   Math.min(maxMs, Math.max(minMs, (waiting / answersPerSecond) * 1000))
 
 /**
- * Has refused clients wait for their answer: known ones ask again for ever, at once. As many wait as `max` says; of one more
- * the oldest is answered.
+ * Delays the answers to refused clients (a tarpit), because known clients retry at once and forever. If more
+ * than `max` are waiting, the oldest is answered.
  */
 export class Patience {
   readonly #max: () => number
@@ -20,7 +22,7 @@ export class Patience {
     this.#max = max
   }
 
-  /** Resolves when a client that is refused now is to be told; `gone` calls back when it no longer waits. */
+  /** Resolves when the refusal should be sent. `gone` registers a callback for the client's disconnect. */
   async wait(gone: (callback: () => void) => void): Promise<void> {
     await new Promise<void>((resolve) => {
       const answer = (): void => {

@@ -1,15 +1,18 @@
 import { reject, type Rejection } from '../hub/rejection.ts'
 
 /**
- * Which topics somebody wants, or may have. A topic is words between dots. In `text` a word `*` stands for any one word, and no other
- * star occurs. `end` says what may follow: nothing, any text, any number of words (also none), or at least one word.
+ * A set of topics to subscribe to or allow. A topic is dot-separated words. In `text`, `*` occurs only as a
+ * whole word and matches any one word. `end` says what may follow: nothing, any text, zero or more words, or
+ * one or more words.
  */
 export type Pattern = Readonly<{ text: string; end: 'exact' | 'prefix' | 'any' | 'some' }>
 
 export const maxPatternBytes = 512
 export const maxWords = 32
 
-/** Understands a pattern of `plenum.v1`: `*` is one word, `#` at the end any number, `>` at the end one or more. */
+/**
+ * Parses a `plenum.v1` pattern: `*` is one word, a final `#` is zero or more, and a final `>` one or more.
+ */
 export function parsePattern(text: string): Pattern | Rejection {
   const words = text.split('.')
   const tooLong = lengthFault(text, words.length)
@@ -26,7 +29,7 @@ export function parsePattern(text: string): Pattern | Rejection {
   return { text: words.join('.'), end }
 }
 
-/** Understands the plain beginning of topics. */
+/** Parses a literal topic prefix. */
 export function parsePrefix(text: string): Pattern | Rejection {
   const tooLong = lengthFault(text, text.split('.').length)
   if (tooLong) return tooLong
@@ -34,16 +37,16 @@ export function parsePrefix(text: string): Pattern | Rejection {
   return { text, end: 'prefix' }
 }
 
-/** Understands either of them, as tokens and flags have it: a prefix stands behind `prefix:`. */
+/** Parses a pattern from a token or flag, where prefixes are written `prefix:TEXT`. */
 export function parseGrant(text: string): Pattern | Rejection {
   const sign = 'prefix:'
   return text.startsWith(sign) ? parsePrefix(text.slice(sign.length)) : parsePattern(text)
 }
 
 /**
- * Understands a pattern of Moksha's clients, of which every text is one: null only where it is too long. Stars at its end say
- * nothing, for it is the beginning of topics; one that is a word before that is one word, and any other is left out.
- * `strict` (`zmq_strict`): it is a whole topic, without its stars.
+ * Parses a Moksha client's pattern; returns null only if it is too long. It is a prefix, so trailing stars
+ * are redundant. An earlier `*` as a whole word matches one word, and other stars are removed. With `strict`
+ * (`zmq_strict`), it is an exact topic with all stars removed.
  */
 export function parseOldPattern(text: string, strict: boolean): Pattern | null {
   if (lengthFault(text, text.split('.').length)) return null
@@ -56,17 +59,17 @@ export function parseOldPattern(text: string, strict: boolean): Pattern | null {
   return { text: words.join('.'), end }
 }
 
-/** As its clients write it: those of the end `prefix` go into `prefixes`. */
+/** Formats a pattern as clients write it. A prefix has no marker, because it is listed under `prefixes`. */
 export function patternText({ text, end }: Pattern): string {
   if (end === 'exact' || end === 'prefix') return text
   const sign = end === 'any' ? '#' : '>'
   return text === '' ? sign : `${text}.${sign}`
 }
 
-/** Tells patterns apart. */
+/** A unique map key for a pattern. */
 export const patternKey = ({ text, end }: Pattern): string => `${end} ${text}`
 
-/** Whether a topic is one of those. */
+/** Whether the pattern matches a topic. */
 export function matches({ text, end }: Pattern, topic: string): boolean {
   if (end === 'prefix') return topic.startsWith(text)
   if (end === 'exact' && !text.includes('*')) return topic === text
@@ -84,14 +87,14 @@ export function contains(outer: Pattern, inner: Pattern): boolean {
   const given = wordsOf(inner)
   const counts = { outer: countOf(outer), inner: countOf(inner) }
   if (counts.inner.min < counts.outer.min || counts.inner.max > counts.outer.max) return false
-  // The last word of a prefix goes on.
+  // A prefix's last word may be incomplete.
   const whole = inner.end === 'prefix' ? given.length - 1 : given.length
   return wanted.every((word, at) => word === '*' || (at < whole && word === given[at]))
 }
 
 /**
- * What of a pattern is allowed: itself where it is inside of one of `allowed`, else those of them that are inside of it. Nothing
- * is left of one that only crosses them.
+ * Restricts a pattern to `allowed`: the pattern itself if one of them contains it, else those that it
+ * contains. Partial overlaps yield nothing.
  */
 export function narrow(pattern: Pattern, allowed: readonly Pattern[]): readonly Pattern[] {
   if (allowed.some((outer) => contains(outer, pattern))) return [pattern]
@@ -101,14 +104,14 @@ export function narrow(pattern: Pattern, allowed: readonly Pattern[]): readonly 
 const wordsOf = ({ text, end }: Pattern): readonly string[] =>
   text === '' && (end === 'any' || end === 'some') ? [] : text.split('.')
 
-/** How many words its topics have. No topic has none. */
+/** The range of word counts of matching topics. Every topic has at least one word. */
 function countOf(pattern: Pattern): { min: number; max: number } {
   const { length } = wordsOf(pattern)
   const min = Math.max(1, pattern.end === 'some' ? length + 1 : length)
   return { min, max: pattern.end === 'exact' ? length : Infinity }
 }
 
-/** The text with which all of its topics begin, and no longer one. */
+/** The longest literal prefix of all matching topics. */
 function beginningOf({ text, end }: Pattern): string {
   const star = text.indexOf('*')
   if (star !== -1) return text.slice(0, star)

@@ -10,13 +10,13 @@ import type { SourceState, Subscribed, Wire } from './reader.ts'
 /** The subprotocol of the v1 format (docs/topic.md). */
 export const subprotocol = 'plenum.v1'
 
-/** How their connections end: after 4520 they need another token, after the others they come back. */
+/** Close codes of the v1 format. After 4520 a client needs a new token; after the others it reconnects. */
 export const closeCodes = { stopping: 1012, expired: 4003, token: 4520 } as const
 
-/** What is to be told on the bus; `body` is JSON. */
+/** A message to publish; `body` is JSON. */
 export type Publication = Readonly<{ topic: string; body: string }>
 
-/** `refused`: what of the patterns is none. */
+/** `refused` has a rejection for each invalid pattern. */
 type Patterns = Readonly<{ patterns: readonly Pattern[]; refused: readonly Rejection[] }>
 
 export type Command =
@@ -25,14 +25,14 @@ export type Command =
   | (Readonly<{ type: 'publish' }> & Publication)
   | Readonly<{ type: 'token'; token: string }>
 
-/** What one frame asks for, or why it asks for nothing. `id`: the client's, under which it wants an answer. */
+/** A parsed frame: a command or a rejection. `id` is the client's command id, echoed in the answer. */
 export type Request = Readonly<{ id: string | null; command: Command | Rejection }>
 
 const Texts = (name: string) =>
   v.optional(
     v.pipe(
       v.array(v.unknown(), `Invalid ${name}`),
-      // First: thousands of them would each be looked at.
+      // Check the length first, to avoid validating thousands of entries.
       v.maxLength(maxPatterns, `Too many ${name}, at most ${maxPatterns}`),
       v.array(v.string(`Invalid ${name}`)),
     ),
@@ -47,7 +47,7 @@ const Subscription = v.object({
 
 const Id = v.optional(v.nullable(v.pipe(v.string(), v.regex(/^[\w-]{1,64}$/))), null)
 
-/** Understands one text frame of a client of `plenum.v1`. */
+/** Parses one text frame from a `plenum.v1` client. */
 export function parseRequest(text: string): Request {
   const json = parseObject(text)
   if (isRejection(json)) return { id: null, command: json }
@@ -80,7 +80,7 @@ function parseCommand(json: Readonly<Record<string, unknown>>): Command | Reject
   }
 }
 
-/** Understands what is to be published: `topic`, without wildcards, and `body`, which is any JSON. */
+/** Parses a publication: a `topic` without wildcards, and any JSON as `body`. */
 export function parsePublication(json: Readonly<Record<string, unknown>>): Publication | Rejection {
   const { topic, body } = json
   if (typeof topic !== 'string' || readTopic(topic) === null) return reject('Invalid or no topic')
@@ -89,7 +89,7 @@ export function parsePublication(json: Readonly<Record<string, unknown>>): Publi
   return body === undefined ? reject('No body') : { topic, body: JSON.stringify(body) }
 }
 
-/** What a client of Moksha asks for; null where that is nothing. Patterns are understood as `parseOldPattern` says. */
+/** Parses a Moksha client's frame; null if it is invalid. See `parseOldPattern` for its patterns. */
 export function parseOldRequest(text: string, strict: boolean): Command | null {
   const json = parseObject(text)
   if (isRejection(json)) return null
@@ -109,17 +109,17 @@ const oldCommands: ReadonlyMap<unknown, 'subscribe' | 'unsubscribe'> = new Map([
 
 export type Welcome = Readonly<{
   version: string
-  /** The wall clock's, in milliseconds since 1970. */
+  /** Wall-clock time in Unix milliseconds. */
   now: number
-  /** Which process this is. */
+  /** This process's id. */
   node: string
-  /** Where it begins, for `after` on another connection. */
+  /** The current position, usable as `after` on a later connection. */
   cursor: string
-  /** How often something is heard of a quiet connection, in milliseconds. */
+  /** The interval of ticks on an idle connection, in milliseconds. */
   ping: number
   limits: Readonly<{ patterns: number; burst: number; perSecond: number }>
   source: SourceState['state']
-  /** Whether a token gives more. */
+  /** Whether a token can grant additional rights. */
   token: boolean
 }>
 
@@ -127,27 +127,27 @@ const dataFrame = (type: string, data: object): Buffer => textFrame(JSON.stringi
 
 export const welcomeFrame = (welcome: Welcome): Buffer => dataFrame('welcome', welcome)
 
-/** The command with this id is done. `more` has what is in force then. */
+/** Acknowledges a command. `more` has extra fields, such as the active subscriptions. */
 export const ackFrame = (id: string, now: number, more: object = {}): Buffer =>
   dataFrame('ack', { id, now, ...more })
 
-/** What a client gets, as it would ask for it. */
+/** The active subscriptions, in the form of a subscribe command. */
 export const inForce = (patterns: Subscribed['patterns']): { topics: string[]; prefixes: string[] } => ({
   topics: patterns.filter(({ end }) => end !== 'prefix').map(patternText),
   prefixes: patterns.filter(({ end }) => end === 'prefix').map(patternText),
 })
 
-/** `id`: that of the command that was not done, or not whole. */
+/** `id` is the id of the failed command. */
 export const errorFrame = ({ text, again }: Rejection, id: string | null): Buffer =>
   textFrame(JSON.stringify({ type: 'error', msg: text, ...(id !== null && { id }), ...(again && { again }) }))
 
-/** Tells how far one has read: a page cannot see whether a quiet connection still stands. */
+/** A heartbeat with the reader's cursor: a page cannot otherwise tell whether an idle connection is alive. */
 export const tickFrame = (wire: Wire, cursor: string): Buffer =>
   wire === 'sse'
     ? Buffer.from(`event: tick\nid: ${cursor}\ndata: {"cursor":"${cursor}"}\n\n`)
     : textFrame(JSON.stringify({ type: 'tick', cursor }))
 
-/** Tells whether the bus is there, and whether something may be missing. */
+/** Reports whether the bus is connected, and whether messages may have been lost. */
 export const sourceFrame = (wire: Wire, source: SourceState): Buffer =>
   wire === 'sse'
     ? Buffer.from(`event: source\ndata: ${JSON.stringify(source)}\n\n`)

@@ -14,7 +14,9 @@ const maxBytes = 64 * 1024
 /** The context of an authorized publish request. */
 type Known = { Variables: { serving: TopicService; rights: Rights } }
 
-/** `POST /topics/publish`, by which applications tell something on the bus: `{"topic", "body"}`. It always takes a token. */
+/**
+ * `POST /topics/publish`: applications publish `{"topic", "body"}` to the bus. It always requires a token.
+ */
 export function publishRoutes({ service }: TopicRouteDeps): Hono<Known> {
   const app = new Hono<Known>()
   app.post(

@@ -6,13 +6,13 @@ const string = /"[^"\\]*(?:\\.[^"\\]*)*"/y
 const word = /[^[\]{},:" \t\r\n]+/y
 
 /**
- * Writes a JSON text again as Python does with `sort_keys=True, separators=(',', ':')`, which is what fedmsg signs: keys in
- * order, no spaces, all but ASCII escaped. Numbers stay as they are written: their text is signed, and Python writes another
- * one than JavaScript.
+ * Reserializes JSON as Python does with `sort_keys=True, separators=(',', ':')`, which is what fedmsg signs:
+ * sorted keys, no spaces, non-ASCII escaped. Numbers keep their text, because Python and JavaScript format
+ * them differently.
  *
- * @param json text that `JSON.parse` takes
- * @param omitted keys of the whole object that are left out
- * @returns null where a key is there twice, which every reader would understand in its own way, or where it is too deep
+ * @param json valid JSON
+ * @param omitted top-level keys to leave out
+ * @returns null for duplicate keys, on which parsers disagree, or for excessive nesting
  */
 export function pythonJson(json: string, omitted: readonly string[] = []): string | null {
   const rewriter = new Rewriter(json)
@@ -27,7 +27,7 @@ class Rewriter {
     this.#json = json
   }
 
-  /** `token`: its first one. */
+  /** Rewrites the value that starts with `token`. */
   value(token: string, depth: number, omitted: readonly string[] = []): string | null {
     if (depth > maxDepth) return null
     if (token === '{') return this.#object(depth, omitted)
@@ -91,7 +91,7 @@ function pythonString(token: string): string {
   )
 }
 
-/** Python's order of strings. JavaScript's own goes by halves of characters. */
+/** Compares by code points, like Python. JavaScript compares UTF-16 code units. */
 function byCodePoints(one: string, other: string): number {
   let at = 0
   while (at < one.length && one[at] === other[at]) at++

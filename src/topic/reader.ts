@@ -4,7 +4,7 @@ import type { Audience } from './audience.ts'
 import type { Grant } from './grants.ts'
 import type { Pattern } from './pattern.ts'
 
-/** The forms in which messages are told: that of Moksha's clients, `plenum.v1`, and server-sent events. */
+/** The wire formats: Moksha's, `plenum.v1`, and server-sent events. */
 export type Wire = 'old' | 'v1' | 'sse'
 
 /** Where a reader's bytes go: the `Socket` of a websocket, or a response that has the same methods. */
@@ -14,33 +14,34 @@ export type Outlet = Pick<
 >
 
 /**
- * How much of what came after a cursor is told: `live`, there was no cursor; `exact`, all of it, once; `overlap`, all of it, and
- * perhaps something from shortly before it again; `gap`, something is lost for good, and what is left is told.
+ * How completely the messages after a cursor are replayed. `live`: there was no cursor. `exact`: all, once
+ * each. `overlap`: all, perhaps with duplicates from just before it. `gap`: some are lost, and the rest is
+ * sent.
  */
 export type Replay = 'live' | 'exact' | 'overlap' | 'gap'
 
-/** What became of a subscription. Those of its patterns that were refused change nothing for the others. */
+/** The result of a subscribe command. Refused patterns do not affect the others. */
 export type Subscribed = Readonly<{
-  /** All that the reader gets from now on, narrowed to what it may have. */
+  /** All of the reader's active patterns, narrowed to its permissions. */
   patterns: readonly Pattern[]
   refused: readonly Rejection[]
   replay: Replay
 }>
 
-/** The bus as readers hear of it. `gap`: messages may be missing for good. */
+/** The bus's state as reported to readers. `gap` means that messages may have been lost. */
 export type SourceState = Readonly<{ state: 'up' | 'down'; gap?: true }>
 
-/** How a reader catches up. */
+/** The state of a reader that is catching up. */
 export type Recovery = {
-  /** Up to this position it lacks only what it has asked for last; `old` is what it had got before that. */
+  /** Up to this position the reader lacks only the `fresh` patterns; `old` holds its earlier grants. */
   until: number
   fresh: readonly Pattern[]
   old: readonly Grant[]
-  /** What it lacks up to this position is lost, and it was told so. */
+  /** Losses up to this position have already been reported to the reader. */
   lost: number
-  /** When it was last given something, as `writtenAt`. */
+  /** When the recovery last made progress, on the clock of `writtenAt`. */
   movedAt: number
-  /** What else it has asked for, to be done when it has caught up. */
+  /** Commands queued until the reader has caught up. */
   readonly waiting: (() => void)[]
 }
 
@@ -54,15 +55,15 @@ export class Reader {
   /** What it may read; null is everything. `permit` of the hub changes it. */
   allowed: readonly Pattern[] | null
   grants: readonly Grant[] = []
-  /** Those who get the same; null as long as it wants nothing. */
+  /** The readers with the same patterns; null without subscriptions. */
   audience: Audience<Reader> | null = null
-  /** All that it wants has been written to it up to this position. */
+  /** All matching messages up to this position have been written. */
   upTo = 0
   /** Set while it is behind the others, and reads from the ring. */
   recovery: Recovery | null = null
-  /** Which change of the source it was told of last. */
+  /** The number of the last source state change sent to it. */
   sourceChange = 0
-  /** When something was written to it last, in milliseconds of a clock that never goes back. */
+  /** The time of the last write, in monotonic milliseconds. */
   writtenAt = 0
   open = true
 
@@ -75,13 +76,14 @@ export class Reader {
 
 /** The hub's interface for the code that accepts connections. */
 export interface Topics {
-  /** It hears of the source from now on, and gets ticks, but no messages yet. */
+  /** Registers a reader. It gets source states and ticks, but no messages until it subscribes. */
   join(reader: Reader): void
   /** The connection has ended. */
   leave(reader: Reader): void
   /**
-   * It gets messages by these patterns too. `after`: the cursor of the last message that it has, of any node; null is from now
-   * on. `answer` is called right before the first message by them is written, perhaps at once; never for a reader that has left.
+   * Adds subscriptions. `after` is the cursor of the reader's last message, from any node; null starts from
+   * now. `answer` is called, possibly synchronously, before their first message is written, and never after
+   * the reader has left.
    */
   subscribe(
     reader: Reader,
@@ -89,9 +91,9 @@ export interface Topics {
     after: string | null,
     answer: (subscribed: Subscribed) => void,
   ): void
-  /** `answer` gets what is left; only that is told after it. */
+  /** Removes subscriptions. `answer` gets the remaining patterns; only those are delivered afterwards. */
   unsubscribe(reader: Reader, patterns: readonly Pattern[], answer: (left: readonly Pattern[]) => void): void
-  /** It may read these from now on, and gets no more of what they lack; of what it asked for all that they have. */
+  /** Changes what the reader may read, and reapplies its requests. Returns the active patterns. */
   permit(reader: Reader, allowed: readonly Pattern[] | null): readonly Pattern[]
   /** Resolves when the broker has it; rejects with `NotPublished`. `body` is JSON. */
   publish(topic: string, body: string): Promise<void>
@@ -103,9 +105,9 @@ export interface Topics {
   stats(): TopicStats
 }
 
-/** What has been counted since the start, and what there is. */
+/** Counters since the start, and current gauges. */
 export type TopicStats = Readonly<{
-  /** Messages of the bus by what became of them. */
+  /** Bus messages by outcome. */
   messages: Readonly<Record<'matched' | 'unwanted' | 'bad' | 'large', number>>
   deliveries: Readonly<Record<Wire, number>>
   readers: Readonly<Record<Wire, number>>

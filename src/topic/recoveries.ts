@@ -12,22 +12,22 @@ export type RecoveryDeps = {
   cursorAt: (message: Message) => string
   write: (reader: Reader, frames: Buffer, count: number) => void
   clock: () => number
-  /** It has all that there is, and gets what comes from now on with the others. */
+  /** The reader has caught up and returns to live delivery. */
   caughtUp: (reader: Reader) => void
-  /** What it was promised is gone, or it reads nothing: it has to come back. */
+  /** The reader has stalled, or its messages were evicted. It must reconnect. */
   tooSlow: (reader: Reader) => void
   onError: (error: unknown) => void
 }
 
 const sliceMs = 4
-/** What a reader is given at once, and how many messages are looked at for it. */
+/** The limits of one step: bytes sent, and messages scanned. */
 const step = { maxBytes: 256 * 1024, maxLooked: 500 }
-/** Some 16 MB. */
+/** About 16 MB. */
 const maxPages = 64
-/** For so long a reader may read nothing of what it was given. */
+/** How long a recovering reader may make no progress. */
 const patienceMs = 60_000
 
-/** Has readers catch up from the ring, each as fast as it reads, and all of them in a part of the time that there is. */
+/** Replays messages from the ring to lagging readers, each at its own pace, within a shared time slice. */
 export class Recoveries {
   readonly #deps: RecoveryDeps
   readonly #slices: Slices
@@ -38,19 +38,19 @@ export class Recoveries {
     this.#slices = new Slices(sliceMs, deps.onError)
   }
 
-  /** Does something else when it is its turn, a step at a time. */
+  /** Schedules other incremental work in the same time slice. */
   add(work: Iterator<unknown>): void {
     this.#slices.add(work)
   }
 
-  /** Brings a reader that lacks what came after its `upTo`. */
+  /** Starts replaying the messages after the reader's `upTo`. */
   begin(reader: Reader, recovery: Omit<Recovery, 'movedAt' | 'waiting'>): void {
     const { waiting = [] } = reader.recovery ?? {}
     reader.recovery = { ...recovery, movedAt: this.#deps.clock(), waiting }
     this.#slices.add(this.#follow(reader))
   }
 
-  /** Ends those that read nothing. */
+  /** Disconnects stalled readers. */
   sweep(readers: Iterable<Reader>): void {
     const oldest = this.#deps.clock() - patienceMs
     for (const reader of readers)
@@ -71,7 +71,7 @@ export class Recoveries {
       }
       if (part.audience !== reader.audience || reader.upTo >= part.end) part = partOf(reader)
       const isThere = yield* this.#isThere(reader, part)
-      // Meanwhile it may have left, or get something else.
+      // The reader may have left or changed its subscriptions meanwhile.
       if (!reader.open || part.audience !== reader.audience) continue
       if (!isThere) return tooSlow(reader)
       if (this.#give(reader, part)) return caughtUp(reader)
@@ -79,12 +79,12 @@ export class Recoveries {
     }
   }
 
-  /** Whether the ring still has what the reader was told that it gets. */
+  /** Whether the ring still has every message promised to the reader. */
   *#isThere({ upTo, recovery }: Reader, { wants }: Part): Generator<undefined, boolean> {
     return !(yield* this.#deps.ring.isLacking(Math.max(upTo, recovery?.lost ?? 0), wants))
   }
 
-  /** Gives a reader what comes next. Returns whether nothing is left. */
+  /** Sends a reader its next page. Returns whether it has caught up. */
   #give(reader: Reader, part: Part): boolean {
     const { ring, write, clock } = this.#deps
     if (!reader.recovery) return false
@@ -95,14 +95,14 @@ export class Recoveries {
     return part.end === Infinity && upTo >= (ring.newest?.position ?? 0)
   }
 
-  /** Those who come back together have missed the same. */
+  /** Pages are cached, because readers that reconnect together need the same ones. */
   #page(reader: Reader, part: Part): Page {
     if (part.end < Infinity) return this.#read(reader, part)
     const key = `${reader.wire} ${part.audience?.key} ${reader.upTo}`
     const known = this.#pages.get(key)
     if (known) return known
     const page = this.#read(reader, part)
-    // Where there is nothing yet there will be something.
+    // Do not cache a page without progress: more messages will arrive.
     if (page.upTo > reader.upTo) this.#pages.set(key, page)
     return page
   }
@@ -118,10 +118,13 @@ export class Recoveries {
   }
 }
 
-/** A part of what has come, as one form of wire has it. */
+/** A range of messages, encoded in one wire format. */
 type Page = Readonly<{ frames: Buffer; count: number; upTo: number }>
 
-/** What a reader is to be given up to some position. `hadAfter`: from where on it has got a topic before; Infinity for never. */
+/**
+ * One phase of a recovery, up to position `end`. `hadAfter` gives the position after which the reader already
+ * received a topic, or Infinity.
+ */
 type Part = {
   audience: Reader['audience']
   wants: Wants
@@ -140,7 +143,7 @@ function partOf({ audience, recovery, upTo }: Reader): Part {
   }
 }
 
-/** Tells from where on a reader with these grants has got a topic. Thousands of messages are asked about in one go. */
+/** Builds `hadAfter` for these grants. It uses an index, because it is called for thousands of messages. */
 function beginningsOf(grants: readonly Grant[]): (topic: string) => number {
   const index = new PatternIndex<number>()
   for (const { pattern, since } of grants) index.set(pattern, Math.min(since, index.get(pattern) ?? Infinity))

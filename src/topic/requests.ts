@@ -4,7 +4,7 @@ import type { PlainEdge } from '../hub/door.ts'
 import type { TopicConfig } from './flags.ts'
 import type { TopicService } from './service.ts'
 
-/** What the routes of this door have. */
+/** The dependencies of this door's routes. */
 export type TopicRouteDeps = PlainEdge &
   Readonly<{
     config: TopicConfig
@@ -20,7 +20,7 @@ export function tokenOf(c: Context): string | null {
   return bearerOf(c) ?? c.req.query('token') ?? null
 }
 
-/** Answers a program. */
+/** Sends a plain-text response. */
 export const answer = (c: Context, status: 200 | 400 | 401 | 403 | 413 | 503, words: string): Response =>
   c.text(`${words}\n`, status)
 

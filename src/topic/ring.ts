@@ -1,24 +1,24 @@
 import type { Message } from './message.ts'
 
 /**
- * What is kept of a topic: `kept` from the index `begin` on. To take the first one out of a long array moves all others, so that this is
- * done for many at once.
+ * A topic's retained messages are `kept` from index `begin`. Shifting a long array is slow, so evicted
+ * entries are removed in bulk.
  */
 type History = { kept: Message[]; begin: number; lost: number }
 
 const sizeOf = ({ kept, begin }: History): number => kept.length - begin
 
-/** Whether a topic is one of those that somebody wants. */
+/** A topic filter. */
 export type Wants = (topic: string) => boolean
 
-/** Sorting out what is dropped is worth a look at all that is kept when so much of it is. */
+/** The array's dead prefix is cut off only once it is longer than this. */
 const minDropped = 1000
-/** So much of the memory may be taken by what was let go. */
+/** The share of memory that evicted messages may occupy before compaction. */
 const droppedShare = 0.2
-/** A step of looking for what is missing: there may be as many topics as messages. */
+/** Topics checked for losses per step: there may be as many topics as messages. */
 const topicsAtOnce = 500
 
-/** Stands where a message was. */
+/** A tombstone for an evicted message. */
 const gone: Message = {
   position: 0,
   topic: '',
@@ -34,31 +34,31 @@ const gone: Message = {
 }
 
 /**
- * The newest messages, up to so many bytes. Topics of which there are many give theirs first, so that the few of others stay. It
- * knows of each topic what was let go, and so whether what it has is complete.
+ * The newest messages, up to a byte limit. Busy topics are evicted first, so that quiet ones keep their
+ * messages. Evictions are tracked per topic, to tell whether a replay is complete.
  */
 export class Ring {
   readonly #keep: number
   readonly #maxBytes: number
   readonly #topics = new Map<string, History>()
-  /** By their positions; dropped ones stay for a while. */
+  /** Ordered by position. Evicted messages stay until compaction. */
   #messages: Message[] = []
-  /** Index before which there is nothing any more. */
+  /** The index of the oldest retained message. */
   #oldest = 0
-  /** Index from which on everything is there; before it each topic has what it may keep. */
+  /** From this index on, nothing has been evicted. Before it, topics are trimmed to `keep`. */
   #recent = 0
   #dropped = 0
   #droppedBytes = 0
   /** Total size of the messages, including dropped ones. */
   #bytes = 0
-  /** The highest position of what was let go of topics of which nothing is left. */
+  /** The highest evicted position among topics with no messages left. */
   #forgotten = 0
-  /** The highest position of what was let go at all. */
+  /** The highest evicted position overall. */
   #lost = 0
-  /** How many look through the topics just now, in steps. */
+  /** The number of `isLacking` scans in progress. */
   #lookers = 0
 
-  /** `keep`: so many messages of a topic stay, whatever others have, as long as all of these have room. */
+  /** Each topic retains `keep` messages regardless of other topics, as long as they all fit in `maxBytes`. */
   constructor(keep: number, maxBytes: number) {
     this.#keep = keep
     this.#maxBytes = maxBytes
@@ -68,7 +68,7 @@ export class Ring {
     return this.#messages.length - this.#oldest - this.#dropped
   }
 
-  /** In memory, about. */
+  /** The approximate memory size. */
   get bytes(): number {
     return this.#bytes
   }
@@ -77,7 +77,7 @@ export class Ring {
     return this.#oldest < this.#messages.length ? (this.#messages.at(-1) ?? null) : null
   }
 
-  /** Takes up a message whose position is above all others. */
+  /** Appends a message, whose position must be the highest so far. */
   append(message: Message): void {
     const known = this.#topics.get(message.topic)
     const history = known ?? { kept: [], begin: 0, lost: 0 }
@@ -91,7 +91,7 @@ export class Ring {
     this.#tidy()
   }
 
-  /** Forgets everything. Nothing is complete that begins before `position`. */
+  /** Clears the ring. Replays from before `position` count as incomplete. */
   restart(position: number): void {
     this.#messages = []
     this.#topics.clear()
@@ -99,13 +99,13 @@ export class Ring {
     this.#forgotten = this.#lost = position
   }
 
-  /** Finds out, in steps, whether something may be missing after `position` of the topics that are wanted. */
+  /** Checks incrementally whether any wanted topic may have lost messages after `position`. */
   *isLacking(position: number, wants: Wants): Generator<undefined, boolean> {
     if (position >= this.#lost) return false
     let looked = 0
     this.#lookers++
     try {
-      // What loses something between two steps is looked at once more: it goes to the end.
+      // A topic that loses a message between steps moves to the map's end, so it is visited again.
       for (const [topic, { lost }] of this.#topics) {
         if (lost > position && wants(topic)) return true
         if (++looked % topicsAtOnce === 0) yield
@@ -117,8 +117,8 @@ export class Ring {
   }
 
   /**
-   * The messages after `position`, up to `end`, by topics that are wanted, up to the first with which they have `maxBytes` or more, of
-   * `maxLooked` that are looked at. `upTo`: the position of the last that was looked at. `isAll`: nothing is left before `end`.
+   * Reads the wanted messages after `position` and up to `end`. It stops once it has `maxBytes` or has
+   * scanned `maxLooked`. `upTo` is the last position scanned; `isAll` says that none remain up to `end`.
    */
   read(
     position: number,
@@ -140,9 +140,9 @@ export class Ring {
     return { messages, upTo, isAll: upTo >= (this.newest?.position ?? 0) }
   }
 
-  /** Those that came near `at` (milliseconds since 1970), at most `count` before and as many after that: the nearest first. */
+  /** Yields up to `count` messages on each side of the time `at` (Unix milliseconds), working outwards. */
   *around(at: number, count: number): Generator<Message> {
-    // Between two of them it may be tidied up, into another list.
+    // Compaction may replace the array between yields.
     const messages = this.#messages
     let after = this.#index((message) => message.at >= at)
     let before = after - 1
@@ -152,7 +152,7 @@ export class Ring {
     }
   }
 
-  /** The position before which all came before `at`. */
+  /** The position of the last message that arrived before `at`, or 0. */
   before(at: number): number {
     return this.#messages[this.#index((message) => message.at >= at) - 1]?.position ?? 0
   }
@@ -173,9 +173,9 @@ export class Ring {
     return low
   }
 
-  /** Lets go of messages until the rest is small enough, and sorts out what was let go when that is worth it. */
+  /** Evicts messages until the rest fits, and compacts when that is worthwhile. */
   #tidy(): void {
-    // First what topics have beyond what they may keep, the oldest of it first.
+    // First evict from topics with more than `keep` messages, oldest first.
     for (; this.#isTooLarge && this.#recent < this.#messages.length; this.#recent++)
       this.#drop(this.#messages[this.#recent] as Message, this.#keep)
     // Then the oldest of all.
@@ -213,7 +213,7 @@ export class Ring {
     this.#dropped = this.#droppedBytes = 0
   }
 
-  /** Lets go of a message where its topic has more than `keep`, of which it is the oldest. */
+  /** Evicts a topic's oldest message if the topic has more than `keep`. */
   #drop({ topic, dropped }: Message, keep: number): void {
     const history = dropped ? undefined : this.#topics.get(topic)
     if (history && sizeOf(history) > keep) this.#dropOldest(topic, history)
@@ -235,7 +235,7 @@ export class Ring {
     this.#lost = Math.max(this.#lost, message.position)
     const isLeft = sizeOf(history) > 0
     if (!isLeft) this.#forgotten = Math.max(this.#forgotten, message.position)
-    // To change the order costs more than all else here: nobody else asks for it.
+    // Reordering the map costs more than everything else here, so do it only during a scan.
     if (!isLeft || this.#lookers > 0) this.#topics.delete(topic)
     if (isLeft && this.#lookers > 0) this.#topics.set(topic, history)
   }
@@ -243,7 +243,7 @@ export class Ring {
 
 const isKept = ({ dropped }: Message): boolean => !dropped
 
-/** Gives a message a body of its own where most of what it came with is gone: that would be kept alive by it. */
+/** Copies a body out of a mostly evicted shared buffer, so that the buffer can be freed. */
 function keepAlone(message: Message): void {
   const { body, chunk } = message
   if (chunk.kept * 2 >= chunk.bytes) return

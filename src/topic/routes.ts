@@ -31,7 +31,7 @@ export function topicRoutes(deps: TopicRouteDeps, { alone }: { alone: boolean })
     // The status is written out because the adapter fails to answer HEAD without it.
     return service()?.isWell && !isFull ? c.text('ok\n', 200) : c.text('not now\n', 503)
   })
-  // Its filter and its token are behind the # of its address.
+  // The page takes its filter and token from the URL fragment.
   app.get('/topics', page('topics'))
   return app
 }
@@ -70,7 +70,7 @@ function websocketRoute(deps: TopicRouteDeps): Handlers {
     async function authorize(c, next) {
       const found = (await service()?.access.rightsOf(tokenOf(c))) ?? null
       const isV1 = c.req.header('sec-websocket-protocol') === subprotocol
-      // Clients of the v1 format are told by a close code, and may still show a token.
+      // v1 clients are refused with a close code instead, or may send a token later.
       if (!isV1 && (found === null || found.read?.length === 0)) {
         countRefusal(deps, 'token')
         await waits(c, deps, patience)
@@ -83,7 +83,7 @@ function websocketRoute(deps: TopicRouteDeps): Handlers {
   ]
 }
 
-/** What connections are made with: the same object for all of a service, of which there may be ten thousand. */
+/** Builds the clients' dependencies once per service, because ten thousand connections may share them. */
 function sharedDeps(deps: TopicRouteDeps): (serving: TopicService) => TopicClientDeps {
   const { config, version, pingMs, ratePerSecond, clock, metrics } = deps
   const known = new WeakMap<TopicService, TopicClientDeps>()
@@ -116,7 +116,7 @@ function reasonOf(status: number | undefined, c: Context, deps: TopicRouteDeps):
   return deps.connectionLimits.refusal(deps.callerOf(c).address) === null ? 'closed' : 'full'
 }
 
-/** The connection is owed an answer, and is not cut for its silence. */
+/** Delays a refusal, exempting the connection from the request timeout. */
 async function waits(c: Context, { connectionLimits }: TopicRouteDeps, patience: Patience): Promise<void> {
   const { socket } = (c.env as HttpBindings).incoming
   connectionLimits.requested(socket, () => 'owed')

@@ -8,24 +8,24 @@ import { TopicHub } from './hub.ts'
 import type { TopicStats } from './reader.ts'
 import { describeSource, openSource } from './sources/open.ts'
 
-/** Load balancers ask this often, and then send nobody more. */
+/** Time for load balancers to see the failing health check and stop sending clients. */
 const forewarnMs = 2000
-/** Within so long all connections end: the other nodes are not to be met by all at once. */
+/** Disconnects are spread over this time, so that clients do not hit the other nodes all at once. */
 const spreadMs = 3500
-/** So long the bus may be away before others are the better ones to ask. */
+/** How long the bus may be down before the health check fails. */
 const maxDownMs = 30_000
 /** How long after the start clients are held off if they may need messages that the bus has yet to deliver. */
 const startMs = 5000
-/** At most so long nothing is heard of server-sent events; -ping may ask for less, where a proxy is less patient. */
+/** Maximum tick interval for server-sent events. -ping can lower it for proxies with shorter timeouts. */
 const maxEventTickMs = 20_000
 /** Estimated size of a message, used to decide how much of a stream to read at the start. */
 const defaultBytes = 4096
 
-/** The topics of one bus, and who may read and publish them: what the door has while it is served. */
+/** The running topic door: one bus's topics and their access control. */
 export class TopicService implements DoorHub<TopicStats> {
   readonly topics: TopicHub
   readonly access: Access
-  /** Tells this process from others, to clients. */
+  /** This process's id, as shown to clients. */
   readonly process: string
   readonly #node: PlainNode
   readonly #place: string
@@ -71,12 +71,12 @@ export class TopicService implements DoorHub<TopicStats> {
     return new TopicService(topics, access, process, node, describeSource(config.source))
   }
 
-  /** Whether the bus may still bring what came before this process was there. */
+  /** Whether the bus may still deliver messages from before this process started. */
   get isStarting(): boolean {
     return this.#wasNeverUp && this.#node.clock() - this.#begun < startMs
   }
 
-  /** Whether load balancers should send somebody here. */
+  /** Whether load balancers should send clients here. */
   get isWell(): boolean {
     return !this.#isLeaving && !this.#wasNeverUp && this.topics.downMs <= maxDownMs
   }

@@ -2,7 +2,7 @@ import { type KeyObject, verify, X509Certificate } from 'node:crypto'
 import { LRUCache } from 'lru-cache'
 import { pythonJson } from './python-json.ts'
 
-/** Says whether a message is what somebody has signed who may. `object` is what `text` says. */
+/** Whether a message has a valid signature from an authorized publisher. `object` is the parsed `text`. */
 export type Verifier = (topic: string, text: string, object: object) => boolean
 
 type Signer = Readonly<{ key: KeyObject; from: number; to: number }>
@@ -12,12 +12,13 @@ const maxCertificate = 16 * 1024
 const notSigned = ['signature', 'certificate']
 
 /**
- * Verifies messages of fedmsg: `signature` is RSA-SHA1 (PKCS #1 v1.5) over the message without it and `certificate`, as Python
- * writes that. The certificate has to be valid now, and signed by one of `authorities`.
+ * Verifies fedmsg messages. `signature` is RSA-SHA1 (PKCS #1 v1.5) over Python's serialization of the message
+ * without `signature` and `certificate`. The certificate must be currently valid and issued by one of
+ * `authorities`.
  *
  * @param authorities certificates in PEM
- * @param now milliseconds since 1970
- * @throws Error where there is none
+ * @param now returns Unix milliseconds
+ * @throws Error if `authorities` contains no certificate
  */
 export function fedmsgVerifier(authorities: string, now: () => number): Verifier {
   const pems = authorities.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g)
@@ -32,7 +33,7 @@ export function fedmsgVerifier(authorities: string, now: () => number): Verifier
   return (topic, text, object) => {
     const { topic: signedTopic, signature, certificate } = object as Record<string, unknown>
     if (typeof signature !== 'string' || typeof certificate !== 'string') return false
-    // Else somebody could send it again as another one.
+    // Otherwise a signed message could be replayed under another topic.
     if (signedTopic !== topic || certificate.length > maxCertificate) return false
     const signer = signerOf(certificate)
     if (signer === 'nobody' || now() < signer.from || now() > signer.to) return false
@@ -52,7 +53,7 @@ function readSigner(certificate: string, issuers: readonly X509Certificate[]): S
     if (!isSigned || key.asymmetricKeyType !== 'rsa') return 'nobody'
     return { key, from: Date.parse(read.validFrom), to: Date.parse(read.validTo) }
   } catch {
-    // It is no certificate, or has a key that is unknown here.
+    // The certificate is malformed, or has an unsupported key type.
     return 'nobody'
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Does long work in short parts: for so many milliseconds in a turn of the event loop, then others have theirs. Several works take
- * turns, a step each.
+ * A cooperative scheduler: it runs tasks round-robin, one step each, for up to `ms` per turn of the event
+ * loop.
  */
 export class Slices {
   readonly #ms: number
@@ -13,7 +13,7 @@ export class Slices {
     this.#onError = onError
   }
 
-  /** Each value of `work` is a step of it. It begins in the next turn. */
+  /** Adds a task, which starts asynchronously. Each iteration is one step. */
   add(work: Iterator<unknown>): void {
     this.#works.push(work)
     this.#scheduled ??= setImmediate(() => this.#run())
@@ -26,7 +26,7 @@ export class Slices {
 
   #run(): void {
     const end = performance.now() + this.#ms
-    // Those that are not through go to the end of the list, which is cut at the front only once.
+    // Unfinished tasks are appended again. The front of the list is removed in one splice.
     let taken = 0
     for (; taken < this.#works.length && performance.now() < end; taken++) {
       const work = this.#works[taken] as Iterator<unknown>

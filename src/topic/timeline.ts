@@ -4,39 +4,42 @@ import type { Replay } from './reader.ts'
 import { Ring, type Wants } from './ring.ts'
 import type { SourceMessage, SourceStream } from './source.ts'
 
-/** Where a reader begins: after `from`, or with what comes from now on where that is null. */
+/** Where a reader starts: after position `from`, or with new messages if that is null. */
 export type Beginning = Readonly<{ from: number | null; replay: Exclude<Replay, 'live'> }>
 
 export type TimelineOptions = BodyOptions & {
-  /** Messages a topic. */
+  /** Messages retained per topic. */
   keep: number
   maxBytes: number
-  /** Tells this process from all others, before and beside it. */
+  /** This process's unique id, across nodes and restarts. */
   process: string
   /** Milliseconds since 1970. */
   now: () => number
 }
 
-/** Two nodes may have heard two publishers in different order, but not that much. */
+/**
+ * The replay overlap between nodes. It covers their receiving different publishers' messages in different
+ * orders.
+ */
 const overlapMs = 2000
-/** So many messages before and after its time are looked at for one that another node had: their clocks differ. */
+/** Messages searched on each side of another node's cursor time, because clocks differ. */
 const searched = 2000
-/** A step of that: each is parsed, and named by what it is. */
+/** Messages per step of that search; each must be parsed and hashed. */
 const searchedAtOnce = 50
-/** What is kept of a message besides its text, in bytes, about. */
+/** The approximate memory overhead per message, in bytes. */
 const overhead = 300
 
-/** What has come from the bus, in its order, and how far back that is complete. */
+/** The bus's messages in order, and how far back they are complete. */
 export class Timeline {
   readonly ring: Ring
   readonly #options: TimelineOptions
   #origin: Origin
   #position = 0
-  /** Where the origin's own positions begin here: what came before it has lower ones, so that none is that of two messages. */
+  /** The offset added to the origin's positions, which keeps positions unique when the origin changes. */
   #base = 0
   /** Something may be missing up to this position, and up to this time. */
   #gap: { position: number; at: number }
-  /** Something is missing from the newest message of a stream on, up to the next one. */
+  /** A stream has a gap between the newest message and the next one to arrive. */
   #lacksNext = false
   #cursor: { position: number; text: string } | null = null
 
@@ -52,7 +55,7 @@ export class Timeline {
     return this.#position
   }
 
-  /** Says whose positions follow. Returns whether all that was known is of no use any more: it is another stream. */
+  /** Sets the origin of future positions. Returns true if a change of origin discarded retained messages. */
   begin(stream: SourceStream | null): boolean {
     const origin: Origin = stream
       ? { type: 'stream', tag: stream.tag }
@@ -69,12 +72,12 @@ export class Timeline {
   /** Messages may be missing up to here. */
   gap(): void {
     this.#cursor = null
-    // In a stream nobody but the broker gives positions.
+    // Only the broker assigns a stream's positions, so a gap cannot take one.
     if (this.#origin.type === 'stream') this.#lacksNext = true
     else this.#gap = { position: ++this.#position, at: this.#options.now() }
   }
 
-  /** Takes up what the bus has brought; null for what of a stream has come before. */
+  /** Appends a bus message. Returns null for a stream message that was already received. */
   append(
     topic: string,
     body: Buffer,
@@ -120,14 +123,14 @@ export class Timeline {
   }
 
   /**
-   * Finds out, in steps, where a reader begins that has read up to the cursor `after`, and whether all is there that it wants of the
-   * rest.
+   * Incrementally resolves the cursor `after` to a start position, and checks whether the wanted messages
+   * since then are complete.
    */
   *place(after: string, wants: Wants): Generator<undefined, Beginning> {
     const cursor = parseCursor(after)
     if (cursor && isSameOrigin(cursor.origin, this.#origin)) {
       const from = this.#base + cursor.position
-      // Another node may have read more of a stream; nobody has read more of this process than there is.
+      // A stream cursor may be ahead of this node, but a valid cursor of this process cannot be.
       if (cursor.origin.type === 'stream' || from <= this.#position)
         return { from, replay: (yield* this.#isComplete(from, wants)) ? 'exact' : 'gap' }
     } else if (cursor?.origin.type === 'process' && this.#origin.type === 'process') {
@@ -148,8 +151,8 @@ export class Timeline {
   }
 
   /**
-   * The message that another process has named. What is named by what it is may have been said several times: it has to have come at
-   * about that time, and the first of them leaves nothing out.
+   * Finds the message in another process's cursor. A content hash may match several, so this takes the
+   * earliest near the cursor's time, which skips nothing.
    */
   *#find({ at, key }: Cursor): Generator<undefined, Message | null> {
     let found: Message | null = null
@@ -171,7 +174,7 @@ export class Timeline {
     const isNamed = message && origin.type === 'process'
     return {
       origin,
-      // What came before this origin has none of its positions.
+      // Messages from an earlier origin map to position 0.
       position: Math.max(0, (message?.position ?? 0) - this.#base),
       at: message?.at ?? 0,
       key: isNamed ? keyOf(message) : '',

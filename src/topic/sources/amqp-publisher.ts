@@ -2,12 +2,12 @@ import { randomUUID } from 'node:crypto'
 import type { ChannelModel, ConfirmChannel } from 'amqplib'
 import { NotPublished } from '../source.ts'
 
-/** Publishes on a channel of its own, which is there from the first message on. */
+/** Publishes on a dedicated confirm channel, opened on first use. */
 export class AmqpPublisher {
   readonly #connection: ChannelModel
   readonly #exchange: string
   #channel: Promise<ConfirmChannel> | null = null
-  /** Why the broker has closed the channel last: no message is told it. */
+  /** Why the broker last closed the channel. Publish callbacks are not given the reason. */
   #refusal: string | null = null
 
   constructor(connection: ChannelModel, exchange: string) {

@@ -3,15 +3,17 @@ import type { Channel, ConsumeMessage } from 'amqplib'
 import type { Link, LinkHandlers } from './kept-source.ts'
 import type { SourceUrl } from '../../edge/bus-url.ts'
 
-/** Gets each message, with its place in a stream. */
+/** Receives each message, with its sequence number if it is from a stream. */
 export type Take = (message: ConsumeMessage, sequence: number | null) => void
-/** What a way of reading adds to a connection. */
+/** The part of a `Link` that differs between queues and streams. */
 export type Reading = Pick<Link, 'stream' | 'continues'>
 
-/** How many messages wait for us at the broker. Beyond it the oldest are gone. */
+/** The length limit of our queue. Beyond it, the broker drops the oldest messages. */
 const maxLength = 100_000
 const lookMs = 1000
-/** How many have to wait for a look to find what was gone before it: no second brings or takes so many. */
+/**
+ * A queue this long may have overflowed since the last check. The length never changes this much in a second.
+ */
 const suspicious = maxLength / 2
 
 /** Binds a queue of this connection to the exchange, and consumes it. */

@@ -4,7 +4,7 @@ import type { SourceStream } from '../source.ts'
 import type { Reading, Take } from './amqp-queue.ts'
 import type { LinkHandlers } from './kept-source.ts'
 
-/** Reads a stream of RabbitMQ, each connection from where the one before it was. */
+/** Reads a RabbitMQ stream, resuming at the last offset after each reconnect. */
 export class StreamReader {
   readonly #name: string
   readonly #virtualHost: string
@@ -12,7 +12,7 @@ export class StreamReader {
   #stream: SourceStream | null = null
   /** The offset of the last message that came; null before the first. */
   #last: number | null = null
-  /** How often the stream was found to be another one than before. */
+  /** How often the stream was found to have been recreated. */
   #renewals = 0
 
   constructor(name: string, virtualHost: string, retained: number) {
@@ -34,7 +34,7 @@ export class StreamReader {
     this.#stream = stream
     const continues = this.#last !== null
     const consume = (from: number) => this.#consume(channel, from, handlers, take)
-    // The last one is asked for once more: if it comes, nothing behind it is gone.
+    // Request the last message again: if it arrives, nothing after it was evicted.
     if (this.#last !== null) await consume(this.#last)
     else
       await this.#findEnd(connection, handlers, (end) => {
@@ -43,7 +43,10 @@ export class StreamReader {
     return { stream, continues }
   }
 
-  /** `found` gets the offset of a message near the end as soon as there is any: RabbitMQ does not say how many there are. */
+  /**
+   * Calls `found` with an offset near the stream's end once it has a message. RabbitMQ does not report the
+   * length.
+   */
   async #findEnd(
     connection: ChannelModel,
     handlers: LinkHandlers,
@@ -78,14 +81,17 @@ export class StreamReader {
           handlers.gap()
         isFirst = false
         this.#last = offset
-        // The first one has the offset 0.
+        // Offsets start at 0, and sequence numbers at 1.
         if (!isRepeated) take(message, offset + 1)
       },
       { arguments: { 'x-stream-offset': from } },
     )
   }
 
-  /** Its places are those of other messages from now on: it gets another tag, so that readers are told of a gap. */
+  /**
+   * Handles a deleted or recreated stream. Its offsets are reused, so it gets a new tag and readers see a
+   * gap.
+   */
   #renewed(handlers: LinkHandlers): void {
     if (handlers.over.aborted) return
     this.#renewals++

@@ -8,11 +8,11 @@ import { fedmsgEnvelope } from './fedmsg.ts'
 import { KeptSource, type Link, type LinkHandlers } from './kept-source.ts'
 import type { Endpoint, SourceUrl } from '../../edge/bus-url.ts'
 
-/** How many messages the broker sends ahead of what is acknowledged. They wait here, however long they are. */
+/** Limit of unacknowledged messages. They are buffered here, whatever their size. */
 const prefetch = 250
-/** Above what brokers split messages into, and far below what would hurt. */
+/** Larger than the frames that brokers use, but small enough to be harmless. */
 const maxFrameSize = 1024 * 1024
-/** How long nothing may come while the connection is being opened. */
+/** The inactivity timeout while connecting. */
 const silentMs = 10_000
 
 /**
@@ -27,7 +27,7 @@ export function openAmqp(url: SourceUrl, options: SourceOptions): Source {
   const read = async (connection: ChannelModel, handlers: LinkHandlers): Promise<Link> => {
     const channel = await connection.createChannel()
     channel.on('error', ({ message }) => handlers.lost(message))
-    // Without it nothing is read any more.
+    // The connection is useless without this channel.
     channel.on('close', () => void connection.close().catch(() => undefined))
     await channel.prefetch(prefetch)
     const publisher = new AmqpPublisher(connection, exchange)
@@ -95,7 +95,7 @@ async function open(
   }
 }
 
-/** All that was told up to `message` is taken. */
+/** Acknowledges all messages up to `message`. */
 function acknowledge(channel: Channel, message: ConsumeMessage): void {
   try {
     channel.ack(message, true)
@@ -114,11 +114,11 @@ function messageMaker(): (message: ConsumeMessage, sequence: number | null) => S
   }
 }
 
-/** In words, as far as the broker's own are none. `credentials`: what we sign in with. */
+/** Rewords the broker's cryptic errors. `credentials` describes what we authenticated with. */
 function reasonOf(error: unknown, credentials: string): string {
   const text = describeError(error)
   if (/ACCESS.REFUSED/.test(text)) return `the message bus refuses ${credentials}`
-  // So it answers who asks for a virtual host.
+  // This is the broker's response to an unknown or forbidden virtual host.
   if (text.includes('ConnectionClose')) return 'the message bus has no such virtual host, or not for us'
   return /with message "(.*)"/.exec(text)?.[1] ?? text
 }

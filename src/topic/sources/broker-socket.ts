@@ -4,11 +4,11 @@ import type { SourceOptions } from '../source.ts'
 import type { Endpoint } from '../../edge/bus-url.ts'
 
 export type SocketHandlers = Readonly<{
-  /** Throws where it cannot be understood: that ends the connection. */
+  /** Throws on malformed data, which closes the connection. */
   data(chunk: Buffer): void
-  /** Called once, for a reason in words. */
+  /** Called once, with a readable reason. */
   ended(reason: string): void
-  /** Asks for a sign of life. */
+  /** Sends the protocol's ping. */
   ping(): void
 }>
 

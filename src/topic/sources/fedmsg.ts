@@ -1,10 +1,10 @@
 import type { MessageProperties } from 'amqplib'
 
 /**
- * Makes the envelope that fedmsg's clients know of a message of fedora-messaging, as Fedora's own bridge did. Its time and its
- * year are those of `sent-at`, so that every node says the same. A body that is no JSON stays as it is: readers never see it.
+ * Wraps a fedora-messaging message in the envelope that fedmsg clients expect, as Fedora's bridge did. The
+ * timestamp and year come from `sent-at`, so that all nodes agree. A non-JSON body is returned unchanged.
  *
- * @param count how many messages this process has had, with this one
+ * @param count the number of messages that this process has wrapped, including this one
  */
 export function fedmsgEnvelope(
   topic: string,
@@ -23,7 +23,7 @@ export function fedmsgEnvelope(
     topic,
   })
   try {
-    // Else a body could bring keys of the envelope.
+    // Validate the body, or it could inject keys into the envelope.
     JSON.parse(body.toString())
   } catch {
     return body

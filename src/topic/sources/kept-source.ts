@@ -13,31 +13,33 @@ import {
 } from '../source.ts'
 import type { Endpoint, SourceUrl } from '../../edge/bus-url.ts'
 
-/** What a connection tells, from before it is handed over until it is lost. */
+/** A connection's callbacks. They may be called before dialing has finished. */
 export type LinkHandlers = Readonly<{
   message(message: SourceMessage): void
-  /** There was one that cannot be told. */
+  /** A message was unusable and has been dropped. */
   dropped(fault: SourceFault): void
   /** Messages may be missing for good, from here on. */
   gap(): void
-  /** It has ended, or is of no use any more, for a reason in words. */
+  /** The connection has ended or become unusable. */
   lost(reason: string): void
-  /** Aborted when nothing more is taken of it: it was lost, or took too long to stand. What comes then has to be read again. */
+  /**
+   * Aborted when the connection is lost or dialing fails. Later messages are ignored and must be read again.
+   */
   over: AbortSignal
 }>
 
-/** One connection that stands, and reads. */
+/** An established connection that is consuming messages. */
 export type Link = Readonly<{
-  /** Where the broker retains. */
+  /** Set if the broker retains messages. */
   stream: SourceStream | null
-  /** Whether it reads on where the one before it was lost, so that nothing is missing. */
+  /** Whether it resumes without a gap where the previous connection stopped. */
   continues: boolean
-  /** What it has told so far is handed on. */
+  /** Called once the messages so far have been passed to the hub, so that they can be acknowledged. */
   taken?: () => void
   /** A few messages may still come. */
   pause?: () => void
   resume?: () => void
-  /** Rejects with `NotPublished`, or with any other error where nobody knows whether the broker has it. */
+  /** Rejects with `NotPublished`, or with another error if the outcome is unknown. */
   publish(topic: string, body: Buffer): Promise<void>
   close(): Promise<void>
 }>
@@ -51,7 +53,10 @@ const closeMs = 1000
 /** A connection that is dropped sooner than this counts as a failed attempt. */
 const provenMs = 5000
 
-/** A source of one connection, which is made again for ever, to one endpoint after the other. Each bus has its `Dial`. */
+/**
+ * A source with one connection, which reconnects forever and rotates through the endpoints. Each bus supplies
+ * a `Dial`.
+ */
 export class KeptSource implements Source {
   readonly #url: SourceUrl
   readonly #maxBodyBytes: number
@@ -60,7 +65,7 @@ export class KeptSource implements Source {
   readonly #end = new AbortController()
   #handlers: SourceHandlers | null = null
   #link: Link | null = null
-  /** What came and is not handed on yet. Between two batches is a gap. */
+  /** Received messages not yet passed to the hub. Each boundary between batches marks a gap. */
   #inbox: SourceMessage[][] = [[]]
   #isFlushing = false
   #isDialling = false
@@ -141,7 +146,7 @@ export class KeptSource implements Source {
       told = reason
       failures = stoodMs !== null && stoodMs > provenMs ? 1 : failures + 1
       await wait(backoffMs(failures), undefined, { signal: this.#end.signal }).catch(() => undefined)
-      // What was paused has to go on from here.
+      // Do not reconnect while paused.
       await this.#pause
     }
   }
@@ -194,7 +199,7 @@ export class KeptSource implements Source {
     const reason = await ended
     this.#flush()
     this.#link = null
-    // What cannot be read may stand all the same.
+    // An unusable connection may still be open.
     void discard(link)
     return { reason: this.#worded(reason), stoodMs: performance.now() - begun }
   }
@@ -214,7 +219,7 @@ export class KeptSource implements Source {
     this.#flushSoon()
   }
 
-  /** What one read has brought is handed on together. */
+  /** Defers the flush, so that one read's messages form one batch. */
   #flushSoon(): void {
     if (!this.#isFlushing) setImmediate(() => this.#flush())
     this.#isFlushing = true
@@ -249,7 +254,7 @@ async function discard(link: Link): Promise<void> {
   try {
     await link.close()
   } catch {
-    // It has ended by itself.
+    // It was already closed.
   }
 }
 

@@ -37,7 +37,7 @@ class LocalSource implements Source {
     this.#flush()
   }
 
-  /** Nothing is kept for readers who cannot follow: the publisher waits instead. */
+  /** Rejects while paused instead of buffering, so the publisher must retry. */
   async publish(topic: string, body: Buffer): Promise<void> {
     if (!this.#handlers) throw new NotPublished('the bus is closed', true)
     if (this.#isPaused) throw new NotPublished('readers cannot follow', true)

@@ -14,12 +14,12 @@ export const kind = {
 /** `kind` without its flags. The body is null where it was longer than allowed: then it was skipped. */
 export type Packet = Readonly<{ kind: number; flags: number; body: Buffer | null }>
 
-/** Makes packets of what comes, however it is cut. */
+/** Parses packets from a byte stream with arbitrary chunk boundaries. */
 export class PacketReader {
   readonly #maxBytes: number
   #parts: Buffer[] = []
   #length = 0
-  /** Fewer bytes than these are no packet. */
+  /** The bytes needed before parsing is tried again. */
   #needed = 2
   #skipped = 0
 
@@ -27,7 +27,7 @@ export class PacketReader {
     this.#maxBytes = maxBytes
   }
 
-  /** @throws Error where it is no MQTT */
+  /** @throws Error if the data is not MQTT */
   read(chunk: Buffer): Packet[] {
     const skipped = Math.min(this.#skipped, chunk.length)
     this.#skipped -= skipped
@@ -47,7 +47,10 @@ export class PacketReader {
     return packets
   }
 
-  /** The packet that begins at `at`, if it is all there, and where it ends; that is beyond `data` where it is skipped. */
+  /**
+   * Parses the packet at `at`, or returns null if it is incomplete. For a skipped packet, `end` may lie
+   * beyond `data`.
+   */
   #next(data: Buffer, at: number): { packet: Packet; end: number } | null {
     let length = 0
     let body = at + 1
@@ -73,7 +76,7 @@ export class PacketReader {
   }
 }
 
-/** A packet of these parts; texts get their length before them. */
+/** Encodes a packet. String parts are prefixed with their length. */
 export function packet(first: number, ...parts: (string | Buffer)[]): Buffer {
   const body = Buffer.concat(parts.map((part) => (typeof part === 'string' ? text(part) : part)))
   const length: number[] = []
@@ -87,9 +90,9 @@ export function twoBytes(number: number): Buffer {
 }
 
 /**
- * What a packet of the kind `publish` brings; `id` is null where it has not to be acknowledged.
+ * Parses a PUBLISH packet. `id` is null if it needs no acknowledgement.
  *
- * @throws Error where it is shorter than it says
+ * @throws Error if it is truncated
  */
 export function readPublish(
   flags: number,
@@ -105,7 +108,7 @@ export function readPublish(
   }
 }
 
-/** Which question an answer belongs to; 0 where it says none. */
+/** The packet identifier of a response; 0 if it has none. */
 export function questionOf({ kind: of, body }: Packet): number {
   return of === kind.connectAck || !body || body.length < 2 ? 0 : body.readUInt16BE(0)
 }

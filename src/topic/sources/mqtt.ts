@@ -5,12 +5,12 @@ import { KeptSource, type Link, type LinkHandlers } from './kept-source.ts'
 import { kind, packet, type Packet, PacketReader, questionOf, readPublish, twoBytes } from './mqtt-packets.ts'
 import type { Endpoint, SourceUrl } from '../../edge/bus-url.ts'
 
-/** Topic and headers besides the body. */
+/** The allowance for topic and headers, in bytes. */
 const aroundBody = 66_000
 
 /**
- * `mqtt:` and `mqtts:`: subscribes to a filter, at most once (QoS 0), and publishes at least once (QoS 1). Topics keep their
- * `/`. What the broker drops because we are too slow it tells nobody.
+ * `mqtt:` and `mqtts:`: subscribes to a filter at QoS 0 and publishes at QoS 1. Topics keep their `/`. If we
+ * are too slow, the broker drops messages silently.
  */
 export function openMqtt(url: SourceUrl, options: SourceOptions): Source {
   return new KeptSource(url, options, async (endpoint, handlers) => {
@@ -57,7 +57,7 @@ class MqttConnection {
     return {
       stream: null,
       continues: false,
-      // The broker would drop what we do not read, and not say so.
+      // Unsubscribe, because the broker would silently drop what we do not read.
       pause: () => void this.#ask(kind.unsubscribe, this.#filter).catch(() => undefined),
       resume: () => {
         this.#handlers.gap()
@@ -112,7 +112,7 @@ class MqttConnection {
     await answer
   }
 
-  /** Sends a question that begins with its number, and resolves with the answer. */
+  /** Sends a request with a new packet identifier, and resolves with its acknowledgement. */
   #ask(
     what: typeof kind.subscribe | typeof kind.unsubscribe,
     ...parts: (string | Buffer)[]
@@ -144,7 +144,7 @@ class MqttConnection {
       this.#waiting.delete(name)
       return
     }
-    // Kept from before we came, and told once more to each who comes.
+    // Ignore retained messages, which the broker repeats on every subscription.
     if (flags & 0x01) return
     if (!body) return this.#handlers.dropped('large')
     const { topic, payload, id } = readPublish(flags, body)

@@ -13,9 +13,9 @@ import { NotPublished, type SourceStream } from '../source.ts'
 import type { LinkHandlers } from './kept-source.ts'
 import { type Reading, refuseOwn, toMessage } from './nats-subject.ts'
 
-/** How many messages are asked for ahead. Where nothing can be handed on they wait here, however long they are. */
+/** The prefetch count. While paused, these messages are buffered here, whatever their size. */
 const ahead = 250
-/** Where more than these have been taken out of a stream, nobody looks which. */
+/** With more deleted messages than this, assume a gap instead of listing them. */
 const maxDeleted = 10_000
 
 async function publish(client: JetStreamClient, topic: string, body: Buffer): Promise<void> {
@@ -31,13 +31,13 @@ async function publish(client: JetStreamClient, topic: string, body: Buffer): Pr
   }
 }
 
-/** Reads a stream of JetStream, each connection from where the one before it was. */
+/** Reads a JetStream stream, resuming at the last sequence number after each reconnect. */
 export class StreamReader {
   readonly #name: string
   readonly #subject: string | undefined
   readonly #retained: number
   #stream: SourceStream | null = null
-  /** The last place that is read, or needs not be. */
+  /** The last sequence number that was read or deliberately skipped. */
   #last = 0
 
   constructor(name: string, subject: string | undefined, retained: number) {
@@ -57,7 +57,7 @@ export class StreamReader {
     if (!isSame) this.#last = Math.max(0, info.state.last_seq - this.#retained)
     this.#stream = { tag }
     const client = jetstream(connection)
-    /** Ends what a paused consumer may still bring. */
+    /** A generation counter, used to ignore late messages from a stopped consumer. */
     let turn = 0
     let stop = (): void => undefined
     const begin = async (): Promise<void> => {
@@ -98,7 +98,7 @@ export class StreamReader {
     }
   }
 
-  /** Whether the stream has let go what is not read yet. */
+  /** Whether the stream may have deleted messages that we have not read. */
   async #isLacking({ streams }: JetStreamManager, { state }: StreamInfo): Promise<boolean> {
     if (state.first_seq > this.#last + 1) return true
     if (!state.num_deleted) return false

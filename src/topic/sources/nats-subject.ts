@@ -4,18 +4,18 @@ import { describeError } from '../../db/pool.ts'
 import { NotPublished, type SourceMessage } from '../source.ts'
 import type { Link, LinkHandlers } from './kept-source.ts'
 
-/** What a way of reading adds to a connection. */
+/** The part of a `Link` that differs between plain subjects and streams. */
 export type Reading = Pick<Link, 'stream' | 'continues' | 'pause' | 'resume' | 'publish'>
 
-/** Subjects of the server's own, by which JetStream is managed for example, and of answers. */
+/** Whether a subject is reserved for the server (such as JetStream's API) or for reply inboxes. */
 const isOwn = (subject: string): boolean => /^(?:\$|_INBOX\.)/.test(subject)
 
-/** @throws NotPublished where a topic is none of people's */
+/** @throws NotPublished if the topic is reserved */
 export function refuseOwn(topic: string): void {
   if (isOwn(topic)) throw new NotPublished('the message bus has such topics for itself', false)
 }
 
-/** Reads what comes on a subject while somebody listens. */
+/** Subscribes to a plain subject, without retention. */
 export async function readSubject(
   connection: NatsConnection,
   subject = '>',
@@ -34,7 +34,7 @@ export async function readSubject(
   return {
     stream: null,
     continues: false,
-    // The server would cut off who does not read.
+    // Unsubscribe, because the server disconnects slow consumers.
     pause: () => subscription.unsubscribe(),
     resume() {
       handlers.gap()
@@ -50,7 +50,7 @@ export function toMessage(message: Msg | JsMsg, sequence: number | null): Source
   return { topic: subject, body, id: headers?.get('Nats-Msg-Id') || null, sequence }
 }
 
-/** The server answers nothing to a message that it takes. What it refuses it says before it answers the ping behind it. */
+/** NATS does not acknowledge a publish, but it reports a refusal before it answers the next ping. */
 function publisher(connection: NatsConnection): Link['publish'] {
   const refused = new Set<string>()
   const listen = async (): Promise<void> => {

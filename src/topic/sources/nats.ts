@@ -6,7 +6,7 @@ import { StreamReader } from './nats-stream.ts'
 import { readSubject } from './nats-subject.ts'
 import type { SourceUrl } from '../../edge/bus-url.ts'
 
-/** `nats:`, and `tls:` where TLS is a must: reads a subject as it comes, or what JetStream retains. */
+/** `nats:`, or `tls:` to require TLS: reads a plain subject or a JetStream stream. */
 export function openNats(url: SourceUrl, options: SourceOptions): Source {
   const { ca, certificate, key, credentials, pingMs } = options
   const subject = url.parameters.get('subject')

@@ -27,7 +27,7 @@ const redis = {
   load: async (): Promise<Opener> => (await import('./redis.ts')).openRedis,
 }
 
-/** Each bus that there is, by the scheme of its URL. Its library is loaded when it is asked for, and not before. */
+/** The supported buses by URL scheme. Each one's library is loaded lazily. */
 const buses = {
   local: {
     defaultPort: null,
@@ -57,7 +57,7 @@ export function parseSourceUrl(text: string): SourceUrl {
   return readSourceUrl(text, buses)
 }
 
-/** The source is still to be started. */
+/** Creates the source for a URL. The caller must start it. */
 export async function openSource(url: SourceUrl, options: SourceOptions): Promise<Source> {
   const open = await buses[url.scheme].load()
   return open(url, options)

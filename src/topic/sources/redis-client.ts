@@ -3,7 +3,7 @@ import type { SourceOptions } from '../source.ts'
 import { openBrokerSocket } from './broker-socket.ts'
 import type { Endpoint, SourceUrl } from '../../edge/bus-url.ts'
 
-/** What Redis answers: texts as bytes. */
+/** A Redis reply, with strings as buffers. */
 export type Reply = Buffer | number | null | readonly Reply[]
 
 export type RedisHandlers = Readonly<{
@@ -19,7 +19,7 @@ export class RedisClient {
   #destroy = (): void => undefined
   #end: string | null = null
 
-  /** @throws Error in words, without the password */
+  /** @throws Error with a readable message, without the password */
   static async open(
     endpoint: Endpoint,
     url: SourceUrl,
@@ -58,7 +58,7 @@ export class RedisClient {
     return client
   }
 
-  /** Rejects where Redis refuses it, in its words, and where the connection ends. */
+  /** Sends a command. Rejects with Redis's error, or if the connection ends. */
   async ask(...parts: (string | Buffer)[]): Promise<Reply> {
     if (this.#end !== null) throw new Error(this.#end)
     const data = [Buffer.from(`*${parts.length}\r\n`)]

@@ -4,14 +4,17 @@ import type { Link, LinkHandlers } from './kept-source.ts'
 import type { RedisClient, Reply } from './redis-client.ts'
 
 const beginning = '0-0'
-/** How many entries are asked for at once. They come together, however long they are. */
+/** Entries per read. They arrive together, whatever their size. */
 const ahead = 100
-/** Redis counts the entries of a millisecond. */
+/** Positions reserved per millisecond: a Redis id is a time plus a counter. */
 const perMillisecond = 2048
 
 type Entry = Readonly<{ id: string; fields: ReadonlyMap<string, Buffer> }>
 
-/** Reads a stream whose entries have the fields `topic` and `body`, each connection from where the one before it was. */
+/**
+ * Reads a stream whose entries have the fields `topic` and `body`, resuming at the last entry after each
+ * reconnect.
+ */
 export class StreamReader {
   readonly #key: string
   readonly #stream: SourceStream
@@ -29,7 +32,7 @@ export class StreamReader {
     this.#retained = retained
     this.#retainedBytes = retainedBytes
     this.#pingMs = pingMs
-    // Entries are named by the time: a stream that is made anew goes on where the old one was.
+    // Ids are based on time, so a recreated stream continues the old one and keeps its tag.
     this.#stream = { tag: createHash('sha256').update(`${database}\n${key}`).digest('hex').slice(0, 12) }
   }
 
@@ -72,12 +75,12 @@ export class StreamReader {
     }
   }
 
-  /** Whether nothing behind the entry is gone: the oldest ones go first. */
+  /** Whether the entry still exists. Trimming removes the oldest first, so all later ones then exist too. */
   async #isThere(client: RedisClient, id: string): Promise<boolean> {
     return id === beginning || listOf(await client.ask('XRANGE', this.#key, id, id)).length > 0
   }
 
-  /** After which entry those begin that are read at the start. */
+  /** Finds the id after which the initial read starts. */
   async #findBeginning(client: RedisClient): Promise<string> {
     let end = '+'
     let [count, bytes] = [0, 0]
@@ -96,8 +99,8 @@ export class StreamReader {
   }
 
   /**
-   * The place of an entry, the same on every node. Where the clock was set back Redis stays in one millisecond, and counts on: the next
-   * one may have begun here already.
+   * Converts an id to a position that is the same on every node. If the clock is set back, Redis keeps
+   * counting within one millisecond and may overflow its range, so positions are forced to increase.
    */
   #place(id: string): number {
     const [milliseconds = 0, count = 0] = id.split('-').map(Number)

@@ -4,7 +4,7 @@ import { RedisClient } from './redis-client.ts'
 import { StreamReader } from './redis-stream.ts'
 import type { SourceUrl } from '../../edge/bus-url.ts'
 
-/** What Redis tells of its keys, and its sentinels each other. */
+/** Whether a channel is reserved for keyspace notifications or Sentinel. */
 const isOwn = (channel: string): boolean => /^__(?:key|sentinel__:)/.test(channel)
 
 /** `redis:` and `rediss:`, which Valkey speaks as well: reads channels by a pattern, or a stream. */
@@ -69,7 +69,7 @@ async function readChannels(
   return {
     stream: null,
     continues: false,
-    // Redis would cut off who does not read.
+    // Unsubscribe, because Redis disconnects slow subscribers.
     pause: () => void client.ask('PUNSUBSCRIBE', pattern).catch(() => undefined),
     resume() {
       handlers.gap()

@@ -5,16 +5,16 @@ import { parseZmqCertificate } from './zmq-certificate.ts'
 import { type CurveKeys, curveClient, curveServer } from './zmtp-curve.ts'
 import { type Credentials, type Mechanism, nullMechanism, plainClient, plainServer } from './zmtp-security.ts'
 
-/** How both sides of connections know each other. */
+/** How the peers authenticate: NULL, PLAIN or CURVE. */
 export type Access = Readonly<
   { type: 'everybody' } | ({ type: 'password' } & Credentials) | ({ type: 'keys' } & CurveKeys)
 >
 
 /**
- * By the user of the URL, or by keys: the other side's certificate is where other buses have an authority's, ours where they
- * have credentials.
+ * Chooses authentication from the URL's user, or from keys: the `ca` option holds the peer's certificate, and
+ * `credentials` holds ours.
  *
- * @throws Error which repeats nothing of it
+ * @throws Error whose message contains no secret
  */
 export function accessOf({ user, password, parameters }: SourceUrl, options: SourceOptions): Access {
   const { ca, credentials, certificate, key } = options
@@ -38,7 +38,10 @@ export function accessOf({ user, password, parameters }: SourceUrl, options: Sou
   return { type: 'keys', own: { publicKey, secretKey }, other }
 }
 
-/** What one side of a new connection does. `server` is who lets the other one in, whichever side has connected. */
+/**
+ * The security mechanism for one side of a connection. `server` is the side that authenticates the other,
+ * whichever one dialed.
+ */
 export function mechanismOf(access: Access, side: 'client' | 'server', metadata: Buffer): Mechanism {
   if (access.type === 'everybody') return nullMechanism(metadata)
   if (access.type === 'password') return (side === 'client' ? plainClient : plainServer)(metadata, access)

@@ -2,10 +2,10 @@ const digits = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-
 const keyBytes = 32
 
 /**
- * Reads a certificate as the tools of ZeroMQ write it (`zmq.auth.create_certificates` of Python, `zcert` of C): lines of
- * `name = "value"`, of which two are keys in Z85 (RFC 32).
+ * Parses a ZeroMQ certificate (from Python's `zmq.auth.create_certificates` or C's `zcert`): `name = "value"`
+ * lines, with the keys in Z85 (RFC 32).
  *
- * @throws Error which repeats nothing of it
+ * @throws Error whose message contains nothing from the file
  */
 export function parseZmqCertificate(text: string): { publicKey: Uint8Array; secretKey: Uint8Array | null } {
   const keyOf = (name: string): Uint8Array | null => {
@@ -18,7 +18,7 @@ export function parseZmqCertificate(text: string): { publicKey: Uint8Array; secr
   return { publicKey, secretKey: keyOf('secret-key') }
 }
 
-/** Five digits to the base of 85 are four bytes. */
+/** Decodes a key. Five base-85 digits make four bytes. */
 function decodeZ85(text: string): Uint8Array {
   const bytes = new Uint8Array(keyBytes)
   const view = new DataView(bytes.buffer)

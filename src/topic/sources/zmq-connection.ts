@@ -3,7 +3,7 @@ import type { SourceFault } from '../source.ts'
 import { ZmtpError } from './zmtp-error.ts'
 import { type ZmtpOptions, ZmtpPeer } from './zmtp.ts'
 
-/** What a connection tells. After `ended` nothing more. */
+/** A connection's callbacks. None is called after `ended`. */
 export type ConnectionHandlers = Readonly<{
   ready(): void
   /** The parts of each message that one read brought. */
@@ -15,7 +15,7 @@ export type ConnectionHandlers = Readonly<{
 
 /** How long a peer may be silent during the handshake. */
 const handshakeMs = 5000
-/** So many ticks of silence are a reason to ping, and to end the connection. */
+/** Ticks of silence before a ping, and before closing the connection. */
 const silentTicks = { ping: 10, end: 30 } as const
 const maxUnsentBytes = 1024 * 1024
 
@@ -25,8 +25,8 @@ export type ConnectionOptions = ZmtpOptions & Readonly<{ pingMs: number; subscri
 export const tickMsOf = (pingMs: number): number => pingMs / silentTicks.ping
 
 /**
- * A TCP connection to a ZeroMQ peer, from before it stands until it has ended. Silence is counted in calls of `tick`: so it
- * does not count while this process is held up.
+ * A TCP connection to a ZeroMQ peer, including the handshake. Silence is counted in calls of `tick`, so time
+ * does not count while this process is blocked.
  */
 export class ZmqConnection {
   readonly #socket: Socket
@@ -36,11 +36,11 @@ export class ZmqConnection {
   #quietTicks = 0
   readonly #handshakeTicks: number
   #isPaused = false
-  /** What the read that is looked at has brought. */
+  /** The messages from the current read. */
   #batch: (readonly Buffer[])[] = []
   readonly #dropped = { large: 0, parts: 0 }
 
-  /** With a subscription it is ready when the other side has heard of it. */
+  /** With a subscription, the connection is ready once the peer has received it. */
   constructor(socket: Socket, options: ConnectionOptions, handlers: ConnectionHandlers) {
     this.#socket = socket
     this.#handshakeTicks = Math.ceil(handshakeMs / tickMsOf(options.pingMs))
@@ -72,14 +72,14 @@ export class ZmqConnection {
     return this.#phase === 'ready'
   }
 
-  /** What waits for the other side to read it. */
+  /** Bytes buffered for the peer. */
   get unsentBytes(): number {
     return this.#socket.writableLength
   }
 
   /**
-   * Sends messages together, once it is ready. Returns whether `pong` will be told of `context` when the other side has read
-   * them: older ones do not say so.
+   * Sends messages in one write; the connection must be ready. Returns whether `pong` will confirm them with
+   * `context`. Older peers do not answer pings.
    */
   send(messages: readonly (readonly Buffer[])[], context: string): boolean {
     for (const parts of messages) this.#peer.send(...parts)
@@ -114,7 +114,7 @@ export class ZmqConnection {
     }
   }
 
-  /** Ends it without a word. */
+  /** Closes the connection without calling `ended`. */
   close(): void {
     this.#phase = 'ended'
     this.#socket.destroy()

@@ -7,30 +7,30 @@ import type { Endpoint } from '../../edge/bus-url.ts'
 import type { ZmqConnection } from './zmq-connection.ts'
 import { ZmtpError, type ZmtpFault } from './zmtp-error.ts'
 
-/** The first retry and the last ones after a connection has ended. */
+/** The bounds of the reconnect backoff. */
 const retryMs = { min: 100, max: 5000 } as const
 /** A peer that refuses us, or speaks another protocol, is retried less often. */
 const minRetryMs: Readonly<Record<ZmtpFault, number>> = { left: 0, broken: 0, refused: 5000, old: 60_000 }
 
 /**
- * Names are looked up by threads of which the process has four, for files as well: hundreds of dead names, each of which may
- * take seconds, would hold up everybody.
+ * Limits concurrent DNS lookups. They share four threads with file I/O, which hundreds of slow, dead names
+ * would block.
  */
 const lookups = pLimit(2)
 
-/** What becomes of a connection. */
+/** A connection's lifecycle callbacks. */
 export type ConnectionEvents = Readonly<{ ready(): void; ended(error: ZmtpError): void }>
 
 export type DialerHandlers = Readonly<{
-  /** Makes a connection of a socket that is about to connect. */
+  /** Wraps a socket that is still connecting. */
   open(socket: Socket, events: ConnectionEvents): ZmqConnection
-  /** `isAgain`: one was lost before, so that something may have been missed. */
+  /** `isAgain` means that this is a reconnect, so messages may have been missed. */
   ready(isAgain: boolean): void
-  /** There will be another attempt. `isNew`: the reason is another one than the last time. */
+  /** Reports a failure, which will be retried. `isNew` means that the reason differs from the last one. */
   failed(failure: Readonly<{ error: ZmtpError; wasReady: boolean; isNew: boolean }>): void
 }>
 
-/** Keeps a connection to one endpoint, for ever. */
+/** Maintains a connection to one endpoint, reconnecting forever. */
 export class Dialer {
   readonly #endpoint: Endpoint
   readonly #handlers: DialerHandlers
@@ -47,7 +47,7 @@ export class Dialer {
     this.#handlers = handlers
   }
 
-  /** For people. */
+  /** The endpoint, formatted for messages. */
   get place(): string {
     return describePlace(this.#endpoint)
   }
@@ -57,7 +57,7 @@ export class Dialer {
     return this.#connection
   }
 
-  /** Whether it has been tried in vain, or a connection has ended. */
+  /** Whether any attempt has failed, or any connection has ended. */
   get hasFailed(): boolean {
     return this.#attempts > 0
   }
@@ -74,7 +74,7 @@ export class Dialer {
         false,
       )
     }
-    // Hundreds at once would hold up others.
+    // Pace the connects: hundreds at once would block the event loop.
     await turn()
     if (this.#isClosed) return
     // Addresses are tried in turn, because one may be dead.
@@ -90,11 +90,11 @@ export class Dialer {
     })
   }
 
-  /** As often as `tickMsOf` says. */
+  /** Call this at the interval given by `tickMsOf`. */
   tick(): void {
     this.#connection?.tick()
     if (!this.#connection?.isReady) return
-    // It has stood for a moment: the next loss is a new one.
+    // The connection has survived until a tick, so reset the backoff.
     this.#retryMs = retryMs.min
     this.#reason = null
   }

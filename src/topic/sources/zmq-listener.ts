@@ -5,22 +5,22 @@ import type { ConnectionEvents } from './zmq-dialer.ts'
 
 const maxGuests = 1000
 const retryMs = 5000
-/** Strangers may try as often as they like. */
+/** Refusals are reported at most this often, because anybody can cause them. */
 const refusalsEveryMs = 60_000
 
 export type ListenerHandlers = Readonly<{
-  /** Makes a connection of a socket that has connected. */
+  /** Wraps an accepted socket. */
   open(socket: Socket, events: ConnectionEvents): ZmqConnection
   listening(): void
-  /** `isAgain`: one was lost before, which may have been the same. */
+  /** `isAgain` means that a peer was lost earlier, and this may be its reconnect. */
   ready(isAgain: boolean): void
   /** Called when a peer is lost. One that closes cleanly has sent everything, and does not count. */
   lost(): void
-  /** Nobody can connect, or these could not. It goes on. */
+  /** Listening failed, or peers were refused. The listener keeps going. */
   failed(reason: string): void
 }>
 
-/** Listens for peers that connect by themselves. */
+/** Accepts incoming peer connections. */
 export class Listener {
   readonly #address: Readonly<{ host: string; port: number }>
   readonly #handlers: ListenerHandlers
@@ -57,7 +57,7 @@ export class Listener {
     this.#server.listen(host === '' ? { port } : { host, port })
   }
 
-  /** As often as `tickMsOf` says. */
+  /** Call this at the interval given by `tickMsOf`. */
   tick(): void {
     for (const guest of this.#guests) guest.tick()
   }

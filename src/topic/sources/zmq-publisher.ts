@@ -2,24 +2,24 @@ import { NotPublished } from '../source.ts'
 import type { Endpoint } from '../../edge/bus-url.ts'
 import { Dialer, type DialerHandlers } from './zmq-dialer.ts'
 
-/** So long a message waits for a connection and for its confirmation. */
+/** A message's timeout, covering both connection and confirmation. */
 const patienceMs = 5000
 /** Limit of queued messages, and of data that the relay has not read yet, in bytes. */
 const maxBytes = 16 * 1024 * 1024
-/** What a message takes beside its parts, or more. */
+/** An upper estimate of a message's memory overhead. */
 const overheadBytes = 500
 
 type Waiting = {
   readonly parts: readonly Buffer[]
-  /** By which ping it was followed; null until it is sent. */
+  /** The number of the ping sent after it; null until it is sent. */
   ping: number | null
   readonly timer: NodeJS.Timeout
   readonly settle: (error: NotPublished | null) => void
 }
 
 /**
- * Publishes to a relay: a socket of ZeroMQ that subscribes, and hands on what it hears. ZeroMQ confirms nothing; but who
- * answers a ping has read what came before it.
+ * Publishes to a relay: a ZeroMQ subscriber that forwards what it receives. ZeroMQ has no acknowledgements,
+ * but a pong proves that the peer has read everything before the ping.
  */
 export class ZmqPublisher {
   readonly #dialer: Dialer
@@ -29,7 +29,7 @@ export class ZmqPublisher {
   #pings = 0
   #isFlushing = false
 
-  /** `trouble` hears of the relay, as `host:port`, and what is wrong with it. */
+  /** `trouble` is called with the relay's `host:port` and the error. */
   constructor(
     relay: Endpoint,
     { open, trouble }: Pick<DialerHandlers, 'open'> & { trouble: (place: string, reason: string) => void },
@@ -94,7 +94,7 @@ export class ZmqPublisher {
     this.#settle(() => true, 'the source is closed')
   }
 
-  /** What came in one turn is sent together, and is confirmed together. */
+  /** Sends one turn's messages as a batch, confirmed by one ping. */
   #flush(): void {
     this.#isFlushing = false
     const { connection } = this.#dialer

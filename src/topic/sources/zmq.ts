@@ -13,10 +13,10 @@ import { metadataOf, type SocketType } from './zmtp.ts'
 const subscribe = 1
 
 /**
- * Subscribes to publishers of ZeroMQ: those of the URL, to which it connects, and those that connect to its `bind`. `prefix`
- * is what their topics have to begin with. It publishes to the relay at `publish`.
+ * Subscribes to ZeroMQ publishers: it dials the URL's hosts and accepts connections at `bind`. `prefix`
+ * filters the topics. It publishes to the relay at `publish`.
  *
- * @throws Error where the URL says what cannot be; the message has no part of it but names of parameters
+ * @throws Error if the URL is invalid; the message quotes only parameter names
  */
 export function openZmq(url: SourceUrl, options: SourceOptions): Source {
   return new ZmqSource(url, options)
@@ -29,7 +29,7 @@ class ZmqSource implements Source {
   readonly #dialers: readonly Dialer[]
   readonly #listener: Listener | null
   readonly #publisher: ZmqPublisher | null
-  /** Only where there is a relay. */
+  /** Defined only if a relay is configured. */
   readonly publish?: (topic: string, body: Buffer) => Promise<void>
   #ticks: NodeJS.Timeout | null = null
   /** Null before the start and after the end. */
@@ -77,7 +77,7 @@ class ZmqSource implements Source {
     for (const connection of this.#all()) connection.resume()
   }
 
-  /** An address that is listened to counts as one. */
+  /** A listening address counts as one connection. */
   connections(): { up: number; wanted: number } {
     let up = this.#listener?.isListening ? 1 : 0
     for (const { connection } of this.#dialers) if (connection?.isReady) up++
@@ -102,7 +102,7 @@ class ZmqSource implements Source {
       open: (socket, events) => this.#subscriber(socket, 'client', events),
       ready: (isAgain) => this.#ready(isAgain),
       failed: ({ error, wasReady, isNew }) => {
-        // Where this was the last one the hub knows that something is missed, until there is one again.
+        // If this was the last connection, `down` is reported instead, and the gap on reconnect.
         if (wasReady && this.connections().up > 0) this.#handlers?.gap()
         // With a single peer, `down` reports it.
         if (isNew && this.connections().wanted > 1) this.#handlers?.trouble(dialer.place, error.message)
@@ -134,7 +134,7 @@ class ZmqSource implements Source {
       open: (socket, events) =>
         this.#open('PUB', socket, 'client', {
           ...events,
-          // What the relay subscribes to.
+          // Ignore the relay's subscription messages.
           messages: () => undefined,
           dropped: () => undefined,
           pong: (context) => publisher.confirmed(context),
@@ -180,7 +180,7 @@ class ZmqSource implements Source {
   }
 
   async #publish(topic: string, body: Buffer): Promise<void> {
-    // What is published comes back by the bus, or not at all.
+    // Our readers get published messages only through the bus, so the subscription must be up.
     if (!this.#publisher || !this.#isUp) throw new NotPublished('the message bus cannot be reached', true)
     await this.#publisher.publish(topic, body)
   }
@@ -192,7 +192,7 @@ class ZmqSource implements Source {
     this.#handlers?.up(null)
   }
 
-  /** At the start it is down once nothing is left that may still answer. */
+  /** Reports `down` if no connection is left. At startup it waits until every endpoint has failed once. */
   #lookWhetherDown(reason: string): void {
     if (this.#isUp === false || this.connections().up > 0) return
     if (this.#isUp === null && !this.#dialers.every(({ hasFailed }) => hasFailed)) return

@@ -15,7 +15,7 @@ const cookieBytes = 96
 /** The sizes of these commands' bodies, after their names. */
 const helloBytes = 194
 const welcomeBytes = 160
-/** In what a client says of itself: its key, and the proof that it has the secret one. */
+/** The end of the client's key and vouch (its proof of the secret key) within INITIATE. */
 const vouchEnd = 128
 const wholeNonceBytes = 24
 /** The size of a message's header: its name, a nonce and the authentication tag. */
@@ -60,7 +60,7 @@ export function curveClient(metadata: Buffer, { own, other }: CurveKeys): Mechan
 
 /** The server side of CurveZMQ, which accepts only the client with the right key. */
 export function curveServer(metadata: Buffer, { own, other }: CurveKeys): Mechanism {
-  // It is to tell a server that forgets what it was asked; this one remembers.
+  // The cookie exists for stateless servers. This one keeps state, so random bytes suffice.
   const cookie = randomBytes(cookieBytes)
   let session: { theirShort: Buffer; short: nacl.BoxKeyPair } | null = null
   let box: CurveBox | null = null
@@ -70,7 +70,7 @@ export function curveServer(metadata: Buffer, { own, other }: CurveKeys): Mechan
     const theirShort = Buffer.from(data.subarray(at, at + keyBytes))
     const nonce = whole('CurveZMQHELLO---', data.subarray(at + keyBytes, at + keyBytes + 8))
     opened(nacl.box.open(data.subarray(at + keyBytes + 8), nonce, theirShort, own.secretKey))
-    // A key takes a millisecond: it is made for those only who know ours.
+    // Generating a key takes a millisecond, so do it only for clients that know our public key.
     const short = nacl.box.keyPair()
     session = { theirShort, short }
     const welcomeNonce = randomBytes(16)
@@ -119,7 +119,7 @@ export function curveServer(metadata: Buffer, { own, other }: CurveKeys): Mechan
 const helloBegin = Buffer.alloc(74)
 helloBegin[0] = 1
 
-/** What both sides have agreed on for one connection. */
+/** One connection's session key and nonces. */
 class CurveBox implements Box {
   readonly #key: Uint8Array
   readonly #nonces: Nonces
@@ -148,13 +148,13 @@ class CurveBox implements Box {
 
   flagsOf(head: Buffer): number {
     this.#checkHead(head)
-    // What one zero is encrypted to is what the first byte was encrypted with. Nobody has proved that it is genuine; but
-    // who can change it can as well cut the connection.
+    // Encrypting a zero gives the keystream for the first byte. The flags are then unauthenticated, but an
+    // attacker who can change them could also cut the connection.
     const mask = nacl.secretbox(new Uint8Array(1), whole(this.#prefixes.in, head.subarray(8, 16)), this.#key)
     return flagsOf((head[messageHeadBytes] as number) ^ (mask[16] as number))
   }
 
-  /** A nonce, and what is sealed with it. */
+  /** Encrypts `content`, and returns the nonce followed by the ciphertext. */
   sealAs(prefix: string, content: Uint8Array): Buffer {
     const nonce = this.#nonces.next()
     return Buffer.concat([nonce, nacl.box.after(content, whole(prefix, nonce), this.#key)])
@@ -174,7 +174,7 @@ class CurveBox implements Box {
   }
 }
 
-/** Numbers that are used once in a connection, from 1 on. */
+/** A connection's nonce counter, starting at 1. */
 class Nonces {
   #last = 0n
 

@@ -1,7 +1,6 @@
 /**
- * `old`: the other side speaks another protocol, as it will tomorrow. `refused`: it does not want us, or we cannot trust it,
- * until somebody changes a setting. `broken`: this connection has ended, and the next one may do better. `left`: the other
- * side has ended it in good order.
+ * `old`: the peer speaks an unsupported protocol. `refused`: authentication or configuration is wrong.
+ * `broken`: the connection failed, and a retry may succeed. `left`: the peer closed it cleanly.
  */
 export type ZmtpFault = 'old' | 'refused' | 'broken' | 'left'
 

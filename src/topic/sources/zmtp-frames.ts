@@ -4,13 +4,13 @@ import { ZmtpError } from './zmtp-error.ts'
 /** The bits of a frame's first byte (RFC 37, framing). */
 export const frameBits = { more: 1, long: 2, command: 4 } as const
 
-/** So much of a frame that is too long is kept all the same: what CURVE says of a message before its content. */
+/** Bytes kept of an oversized frame: CURVE's message header and flags. */
 export const headBytes = 33
 
-/** `isWhole` is false where `body` is only the beginning of one that is too long. */
+/** `isWhole` is false if the frame is oversized and `body` is only its start. */
 export type TakeFrame = (flags: number, body: Buffer, isWhole: boolean) => void
 
-/** Takes the frames of ZMTP 3 out of a stream of bytes, however they are cut into chunks. */
+/** Parses ZMTP 3 frames from a byte stream with arbitrary chunk boundaries. */
 export class FrameReader {
   readonly #maxBytes: number
   readonly #take: TakeFrame
@@ -81,7 +81,7 @@ function lengthOf(bytes: Buffer, at: number, flags: number): number {
   return bytes.readUInt32BE(at + 5)
 }
 
-/** A frame as it is sent. `flags` are `more` or `command`; whether it is a long one is seen by the body. */
+/** Encodes a frame. `flags` may have `more` or `command`; `long` is set from the body's length. */
 export function frameOf(flags: number, body: Uint8Array): Buffer {
   const isLong = body.length > 255
   const start = isLong ? 9 : 2
@@ -98,7 +98,7 @@ export function commandOf(name: string, ...data: readonly Uint8Array[]): Buffer 
   return Buffer.concat([Buffer.from([name.length]), Buffer.from(name, 'latin1'), ...data])
 }
 
-/** @throws ZmtpError where it is no command */
+/** @throws ZmtpError if the command is malformed */
 export function readCommand(body: Buffer): { name: string; data: Buffer } {
   const end = 1 + (body[0] ?? 0)
   if (end === 1 || end > body.length)

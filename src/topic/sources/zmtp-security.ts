@@ -3,19 +3,19 @@ import { printable } from '../../edge/printable.ts'
 import { ZmtpError } from './zmtp-error.ts'
 import { commandOf } from './zmtp-frames.ts'
 
-/** What the handshake goes on with. `metadata`: what the other side says of itself, which ends the handshake. */
+/** The next step of a handshake. `metadata` holds the peer's properties, and completes the handshake. */
 export type Step = Readonly<{
   reply: Buffer | null
   metadata: Buffer | null
-  /** The reply says no: nothing comes after it. */
+  /** Set if the reply is a refusal, which ends the handshake. */
   refusal?: string
 }>
 
 /** Encrypts and decrypts what is sent after the handshake. */
 export type Box = Readonly<{
-  /** `flags` are those of frames. Returns the body of a frame without flags. */
+  /** Encrypts a frame's flags and body. The result is sent in a frame without flags. */
   seal(flags: number, body: Uint8Array): Buffer
-  /** @throws ZmtpError where it was not made by the other side, or comes a second time */
+  /** @throws ZmtpError if the message is forged or replayed */
   open(sealed: Buffer): { flags: number; body: Buffer }
   /** The flags of a frame of which only the beginning was kept. */
   flagsOf(head: Buffer): number
@@ -27,16 +27,16 @@ export interface Mechanism {
   readonly isServer: boolean
   /** The first command; null where the other side begins. */
   begin(): Buffer | null
-  /** @throws ZmtpError where this command is none that can come now, or is not as it should be */
+  /** @throws ZmtpError if the command is unexpected or malformed */
   answer(command: string, data: Buffer): Step
-  /** Null where messages are sent as they are; of use after the handshake only. */
+  /** Null if messages are not encrypted. Valid only after the handshake. */
   readonly box: Box | null
 }
 
-/** Two strings may say who somebody is. */
+/** The credentials of the PLAIN mechanism. */
 export type Credentials = Readonly<{ user: string; password: string }>
 
-/** No authentication (RFC 37): both sides say what they are. */
+/** No authentication (RFC 37): the peers only exchange metadata. */
 export function nullMechanism(metadata: Buffer): Mechanism {
   return {
     name: 'NULL',
@@ -47,7 +47,7 @@ export function nullMechanism(metadata: Buffer): Mechanism {
   }
 }
 
-/** User and password in clear text (RFC 24), given by this side. */
+/** The client side of PLAIN (RFC 24), which sends user and password in clear text. */
 export function plainClient(metadata: Buffer, { user, password }: Credentials): Mechanism {
   return {
     name: 'PLAIN',
@@ -61,7 +61,7 @@ export function plainClient(metadata: Buffer, { user, password }: Credentials): 
   }
 }
 
-/** The same, where the other side has to give them. */
+/** The server side of PLAIN, which checks the peer's credentials. */
 export function plainServer(metadata: Buffer, { user, password }: Credentials): Mechanism {
   const wanted = Buffer.concat([user, password].map(shortText))
   let isKnown = false
@@ -74,7 +74,7 @@ export function plainServer(metadata: Buffer, { user, password }: Credentials): 
       if (command === 'HELLO') {
         isKnown = isSame(data, wanted)
         if (isKnown) return { reply: commandOf('WELCOME'), metadata: null }
-        // As ZeroMQ says it, by the codes of ZAP (RFC 27).
+        // Refuse as ZeroMQ does, with a ZAP status code (RFC 27).
         const reply = commandOf('ERROR', shortText('400'))
         return { reply, metadata: null, refusal: 'a wrong user or password was given' }
       }
@@ -93,7 +93,7 @@ export function unexpected(command: string): never {
   )
 }
 
-/** At most 255 bytes, with their number before them. */
+/** Encodes up to 255 bytes with a length prefix. */
 function shortText(text: string): Buffer {
   const bytes = Buffer.from(text)
   return Buffer.concat([Buffer.from([bytes.length]), bytes])

@@ -4,7 +4,7 @@ import { refusedKey, refusedPassword, ZmtpError } from './zmtp-error.ts'
 import { commandOf, frameBits, frameOf, FrameReader, readCommand } from './zmtp-frames.ts'
 import type { Box, Mechanism } from './zmtp-security.ts'
 
-/** What this side is. A subscriber takes messages of two parts, a publisher subscriptions, which have one. */
+/** Our socket type. SUB receives two-part messages; PUB receives one-part subscriptions. */
 export type SocketType = 'SUB' | 'PUB'
 
 const partners: Readonly<Record<SocketType, readonly string[]>> = {
@@ -12,7 +12,7 @@ const partners: Readonly<Record<SocketType, readonly string[]>> = {
   PUB: ['SUB', 'XSUB'],
 }
 
-/** What the other side makes happen. */
+/** Callbacks for events from the peer. */
 export type ZmtpHandlers = Readonly<{
   /** The handshake is done. */
   ready(): void
@@ -37,8 +37,9 @@ const maxCommandBytes = 64 * 1024
 const maxContextBytes = 16
 
 /**
- * One side of a connection by ZMTP 3 (RFC 23, RFC 37), without a socket: `receive` takes the bytes that come, and `takeOut`
- * gives those that are to be sent, which there may be after each call of another method. It announces version 3.0, for which subscriptions are messages that every ZeroMQ since 4.0 takes.
+ * One side of a ZMTP 3 connection (RFC 23, RFC 37), without I/O: pass incoming bytes to `receive`, and
+ * collect outgoing ones from `takeOut` after every call. It announces version 3.0, whose subscription
+ * messages work with ZeroMQ 4.0 and later.
  */
 export class ZmtpPeer {
   readonly #type: SocketType
@@ -54,7 +55,7 @@ export class ZmtpPeer {
   #parts: Buffer[] = []
   #partCount = 0
   #isTooLarge = false
-  /** What is to be sent. */
+  /** The pending output. */
   #out: Buffer[] = []
 
   constructor({ type, mechanism, maxPartBytes }: ZmtpOptions, handlers: ZmtpHandlers) {
@@ -62,7 +63,7 @@ export class ZmtpPeer {
     this.#mechanism = mechanism
     this.#handlers = handlers
     this.#maxPartBytes = maxPartBytes
-    // What CURVE adds to a part has to fit, too.
+    // Allow for CURVE's overhead per part.
     const maxBytes = Math.max(maxPartBytes + (mechanism.name === 'CURVE' ? 33 : 0), maxCommandBytes)
     this.#frames = new FrameReader(maxBytes, (flags, body, isWhole) => this.#frame(flags, body, isWhole))
   }
@@ -83,7 +84,7 @@ export class ZmtpPeer {
     this.#out.push(greeting)
   }
 
-  /** @throws ZmtpError after which the connection is of no use, once what there is to send has been sent */
+  /** @throws ZmtpError after which the caller should flush the output and close the connection */
   receive(chunk: Buffer): void {
     let rest = chunk
     if (this.#phase === 'greeting') {
@@ -95,7 +96,7 @@ export class ZmtpPeer {
     if (rest.length > 0) this.#frames.read(rest)
   }
 
-  /** Once it is ready. */
+  /** Queues a message. The handshake must be complete. */
   send(...parts: readonly Uint8Array[]): void {
     const last = parts.length - 1
     for (const [n, part] of parts.entries()) this.#push(n < last ? frameBits.more : 0, part)
@@ -103,11 +104,11 @@ export class ZmtpPeer {
 
   /** Asks for a pong with the same context, which has at most 16 characters. */
   ping(context: string): void {
-    // The two bytes say after how long a silence it is to hang up: never.
+    // The two zero bytes are the TTL: the peer should never time us out.
     this.#push(frameBits.command, commandOf('PING', Buffer.alloc(2), Buffer.from(context, 'latin1')))
   }
 
-  /** What is to be sent; empty where there is nothing. */
+  /** Removes and returns the pending output, which may be empty. */
   takeOut(): Buffer {
     const out = this.#out
     if (out.length === 0) return nothing
@@ -115,10 +116,10 @@ export class ZmtpPeer {
     return out.length === 1 ? (out[0] as Buffer) : Buffer.concat(out)
   }
 
-  /** What it means that the other side has closed the connection. */
+  /** The error to report when the peer closes the connection in the current phase. */
   closed(): ZmtpError {
     if (this.#phase === 'ready') return new ZmtpError('left', 'the message bus has closed the connection')
-    // So ZeroMQ says no to a password or a key, where it does not say it in words.
+    // ZeroMQ may reject a password or key by closing without an ERROR command.
     if (this.#phase === 'handshake' && this.#mechanism.name !== 'NULL') return this.#refused('400')
     return new ZmtpError(
       'broken',
@@ -126,7 +127,7 @@ export class ZmtpPeer {
     )
   }
 
-  /** By the codes of ZAP (RFC 27). */
+  /** Converts a ZAP status code (RFC 27) to an error. */
   #refused(reason: string): ZmtpError {
     if (reason !== '400' || this.#mechanism.name === 'NULL')
       return new ZmtpError('refused', `the message bus refuses us: ${printable(reason)}`)
@@ -137,7 +138,7 @@ export class ZmtpPeer {
     this.#out.push(this.#box ? frameOf(0, this.#box.seal(flags, body)) : frameOf(flags, body))
   }
 
-  /** Looks at each byte as soon as it is there: those who speak something else may never send 64. */
+  /** Checks the greeting as it arrives: a peer with another protocol may never send all 64 bytes. */
   #checkGreeting(): void {
     const greeting = this.#greeting
     const [first, last, major] = [greeting[0], greeting[signatureBytes - 1], greeting[signatureBytes]]
@@ -230,7 +231,7 @@ function refusalOf(body: Buffer): string | null {
   return at === null ? null : body.toString('latin1', at + 1, at + 1 + (body[at] ?? 0))
 }
 
-/** What one side says of itself at the end of the handshake. */
+/** The metadata that we send at the end of the handshake. */
 export function metadataOf(type: SocketType): Buffer {
   const [name, value] = ['Socket-Type', type]
   const length = Buffer.alloc(4)
@@ -238,7 +239,7 @@ export function metadataOf(type: SocketType): Buffer {
   return Buffer.concat([Buffer.from([name.length]), Buffer.from(name), length, Buffer.from(value)])
 }
 
-/** `wanted` in small letters. Null where there is no such property. */
+/** Returns a metadata property, or null. `wanted` must be lower case. */
 function readProperty(metadata: Buffer, wanted: string): string | null {
   for (let at = 0; at < metadata.length;) {
     const valueAt = at + 1 + (metadata[at] as number) + 4

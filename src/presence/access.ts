@@ -13,7 +13,7 @@ import type { Key } from './store/store.ts'
 /** The identity and the rights that a credential gives. */
 export type Identity = Key &
   Readonly<{
-    /** Whether the page has proved to be of the application's own origin. */
+    /** Whether the page has proved that it is from the application's own origin. */
     domestic: boolean
     /** The names that they may watch, and link with; a trailing * is a wildcard. */
     watch: readonly string[]
@@ -21,7 +21,7 @@ export type Identity = Key &
     leftMs: number
     /** The session's id; null for a JWT. */
     session: number | null
-    /** When the JWT was issued, in seconds since 1970; 0 where it does not say. */
+    /** When the JWT was issued, in Unix seconds; 0 if unknown. */
     issuedAt: number
   }>
 
@@ -31,7 +31,7 @@ type Options = Pick<PresenceConfig, 'domain' | 'tokenKey' | 'audience' | 'foreig
 const defaultClient = 'default'
 const maxPatterns = 1000
 
-/** Finds out who comes. */
+/** Authenticates clients by JWT or session cookie. */
 export class Access {
   readonly #cutoffs: Batcher<Key, Cutoff[]>
   readonly #sessions: Batcher<string, Session | undefined>
@@ -81,7 +81,7 @@ export class Access {
     if (session?.state !== 'active') return null
     const { id, domain, user, client, domesticHash, leftMs } = session
     const isProven = proof !== null && hashOf(proof) === domesticHash
-    // A wrong proof is no missing one: nobody is taken for less than they say they are.
+    // A wrong proof is always refused, never downgraded to a foreign page.
     if (!isProven && (proof !== null || !this.#options.foreign)) return null
     const rights = this.#rightsOf({})
     return { domain, user, client, domestic: isProven, ...rights, leftMs, session: id, issuedAt: 0 }
@@ -127,7 +127,7 @@ export const isCutOff = ({ domain, user, client, session, issuedAt }: Identity, 
   (cutoff.client === null || cutoff.client === client) &&
   wasBefore(issuedAt, cutoff.at)
 
-/** Null where the claim says nothing; what is no list of names allows nobody. */
+/** Returns null for a missing claim. A malformed one allows nobody. */
 function readPatterns(claim: unknown): string[] | null {
   if (claim === undefined) return null
   if (!Array.isArray(claim) || claim.length > maxPatterns) return []

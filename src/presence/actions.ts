@@ -4,7 +4,7 @@ import type { Command } from './commands.ts'
 import type { Hooks } from './hooks.ts'
 import { isShallow } from './protocol.ts'
 
-/** What the application answers to a page. `events`: JSON texts, for that page alone. */
+/** The application's response to an action. `events` are JSON texts for the requesting page only. */
 export type ActionAnswer = Readonly<{ status: number; content: unknown; events: readonly string[] }>
 
 const methods = new Set(['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'])
@@ -15,7 +15,9 @@ const maxNesting = 64
 
 const failed = (status: number, error: string): ActionAnswer => ({ status, content: { error }, events: [] })
 
-/** Brings what pages ask for to the application, below the address `base`, and its answer back. Never rejects. */
+/**
+ * Proxies a page's action to the application under the URL `base`, and returns the response. Never rejects.
+ */
 export async function act(
   hooks: Hooks,
   base: string | null,
@@ -35,7 +37,7 @@ export async function act(
       who[index] ?? '',
     ]),
   )
-  // With who asks: else somebody could say again for others what one has said.
+  // The signature covers the identity, so that a request cannot be replayed as another user.
   const signed = [method, target.pathname + target.search, ...who, text ?? ''].join('\n')
   try {
     const answer = await hooks.call('actions', target.href, {
@@ -53,13 +55,16 @@ export async function act(
   }
 }
 
-/** Null where `path` is none or leads out of `base`, and where `query` has what `base` says. */
+/**
+ * Builds the action's URL. Returns null if `path` is invalid or escapes `base`, or if `query` overrides a
+ * parameter of `base`.
+ */
 export function addressBelow(
   base: string,
   path: string,
   query: Readonly<Record<string, string>>,
 ): URL | null {
-  // Some servers take what is encoded for a slash, and others leave out what comes behind a semicolon.
+  // Some servers decode encoded slashes, and others strip what follows a semicolon.
   if (!path.startsWith('/') || /[\\?#]|%2f|%5c|%00|(?:\.|%2e){2};/i.test(path)) return null
   const root = new URL(base)
   // If a parameter repeats, some servers take the last value.
@@ -73,7 +78,7 @@ export function addressBelow(
   return target
 }
 
-/** `{events, content}` as submergence has it, or any other JSON or text, which is the content. */
+/** Parses submergence's `{events, content}`. Any other JSON or text is taken as the content. */
 function readAnswer(text: string): Pick<ActionAnswer, 'content' | 'events'> {
   if (text === '') return { content: null, events: [] }
   let json: unknown
@@ -88,7 +93,7 @@ function readAnswer(text: string): Pick<ActionAnswer, 'content' | 'events'> {
   return events === undefined ? { content: json, events: [] } : { content, events: readEvents(events) }
 }
 
-/** The events of a list, as JSON texts; what is none is left out. */
+/** Serializes a list's events to JSON, skipping invalid entries. */
 export function readEvents(events: unknown): string[] {
   if (!Array.isArray(events)) return []
   return events

@@ -4,7 +4,7 @@ import { type Endpoint, Endpoints } from './endpoint.ts'
 import type { Node } from '../hub/door.ts'
 import type { Key } from './store/store.ts'
 
-/** Connections of one person at this process: one page in a loop must not take all that there are. */
+/** Limit of one user's connections to this process, so that a looping page cannot use them all. */
 const maxOfUser = 50
 /**
  * Rate limit of one person's arrivals, if `-rate` is set: each is written and reported to the application. The burst
@@ -13,9 +13,9 @@ const maxOfUser = 50
 const rate = { burst: 100, perSecond: 1 }
 const maxRemembered = 10_000
 
-/** Says who may have one connection more. */
+/** Enforces the per-user connection and arrival limits. */
 export class Arrivals {
-  /** Those that come, from their credential to the welcome. */
+  /** Endpoints that are authenticated but not yet welcomed. */
   readonly coming = new Endpoints()
   readonly #endpoints: Endpoints
   readonly #node: Pick<Node, 'clock' | 'ratePerSecond'>
@@ -26,7 +26,7 @@ export class Arrivals {
     this.#node = node
   }
 
-  /** Why somebody cannot have one now, if that is so. */
+  /** Why this user may not open a connection now, or null. */
   refusal(who: Key): 'crowded' | 'too fast' | null {
     const known = new Set([...this.#endpoints.ofUser(who), ...this.coming.ofUser(who)])
     if (known.size - this.#lost(who).length >= maxOfUser) return 'crowded'
@@ -38,7 +38,7 @@ export class Arrivals {
     return ofUser.pass(clock()) ? null : 'too fast'
   }
 
-  /** Which of somebody's lost connections has to give way to the next, if one has to: the oldest. */
+  /** The user's oldest lost connection, if it must be evicted to make room. */
   surplus(who: Key): Endpoint | null {
     const lost = this.#lost(who)
     return lost.length >= maxOfUser ? (lost[0] ?? null) : null

@@ -8,7 +8,7 @@ import type { Endpoint } from './endpoint.ts'
 import type { Why } from './store/store.ts'
 import type { Watcher } from './watchers.ts'
 
-/** A command of somebody who is in. */
+/** A command from a client that has joined. */
 export type ClientCommand = Exclude<Command, Hello | { type: 'leave' } | { type: 'got' }>
 
 /** What a connection needs of the hub. */
@@ -27,15 +27,15 @@ export type ClientDeps = Readonly<{
 }>
 
 const helloWithinMs = 10_000
-/** What comes before it is known who somebody is: so many commands, of so many characters in all. */
+/** Limits of commands queued during authentication: their number, and their total characters. */
 const maxEarly = 16
 const maxEarlyLength = 256 * 1024
-/** What browsers tell each other to find a way comes in showers, and that they have got something with each event. */
+/** A separate, higher rate limit for WebRTC signals, which come in bursts, and for event acknowledgements. */
 const signals = { burst: 200, perSecond: 50 }
 const changesEveryMs = 100
 const tooFast = reject('You are sending too fast', { again: true })
 
-/** One websocket of somebody who is present, or wants to be. */
+/** One websocket at the presence door. */
 export class Client implements PresenceClient, Watcher {
   readonly socket: Socket
   readonly wire: Wire
@@ -93,7 +93,7 @@ export class Client implements PresenceClient, Watcher {
     this.#close(how)
   }
 
-  /** It is in: `first` is told before anything else, then what came before that is done. */
+  /** Completes the join: sends `first`, then runs the queued commands. */
   welcome(endpoint: Endpoint, first: readonly Telling[]): void {
     this.#endpoint = endpoint
     endpoint.client = this
@@ -104,7 +104,7 @@ export class Client implements PresenceClient, Watcher {
     for (const request of early) this.receive(request)
   }
 
-  /** The credential is good for so long. */
+  /** Ends the connection when its credential expires in `leftMs`. */
   expireIn(leftMs: number): void {
     if (!this.#open) return
     if (this.#timer) clearTimeout(this.#timer)
@@ -143,7 +143,7 @@ export class Client implements PresenceClient, Watcher {
     this.#close(reason === 'kicked' || reason === 'logout' ? 'kick' : 'lost')
   }
 
-  /** Ends it without a word: clients come back. */
+  /** Closes the connection without a reason, so the client reconnects. */
   cut(): void {
     if (!this.#open) return
     this.socket.end(null)

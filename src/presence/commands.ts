@@ -2,22 +2,22 @@ import type { Socket } from '../edge/socket.ts'
 import type { Rejection } from '../hub/rejection.ts'
 
 /**
- * What clients can ask for and what they are told, as data. Each wire (`plenum.v1`, the old one of Socket.IO) reads its frames
- * into these commands, and writes these tellings; everything in between is the same for all.
+ * Client commands and server messages (tellings), independent of the wire format. Each wire (`plenum.v1`, or
+ * the legacy Socket.IO) parses and encodes them; everything in between is shared.
  */
 
-/** What the request for a connection has brought with it. */
+/** The credentials in the upgrade request. */
 export type Visit = Readonly<{
-  /** The session's cookie; null where the page is not of an origin that is allowed by name. */
+  /** The session cookie; null unless the page's origin is explicitly allowed. */
   session: string | null
   /** A JWT in `Authorization`, which browsers do not send. */
   token: string | null
 }>
 
-/** The first command of each connection. For a wire that has none, the wire gives it in the client's place. */
+/** The first command of each connection. A wire without such a command synthesizes it. */
 export type Hello = Readonly<{
   type: 'hello'
-  /** A JWT; null where the session's cookie is to count. */
+  /** A JWT; null to use the upgrade request's credentials. */
   token: string | null
   /** The device, where the credential does not name it. */
   client: string | null
@@ -28,8 +28,8 @@ export type Hello = Readonly<{
 }>
 
 /**
- * What one browser tells another to find it. `ice`: the candidate as JSON text, which is an object for clients of `plenum.v1` and
- * stays a text for old ones.
+ * A WebRTC signaling message. `ice` is the candidate as JSON text; `plenum.v1` clients get it as an object,
+ * and legacy clients as text.
  */
 export type Signal =
   | Readonly<{ sdp: Readonly<{ type: 'offer' | 'answer'; sdp: string }> }>
@@ -54,45 +54,45 @@ export type Command =
   | Readonly<{ type: 'token'; token: string }>
   | Readonly<{ type: 'leave' }>
 
-/** What one frame asks for, or why it asks for nothing. `id`: the client's, under which it wants an answer. */
+/** A parsed frame: a command or a rejection. `id` is the client's command id, echoed in the answer. */
 export type Request = Readonly<{ id: string | null; command: Command | Rejection }>
 
-/** Why there is no link. */
+/** Why a link request failed. */
 export type LinkError = 'DENIED' | 'OFFLINE' | 'LIMIT' | 'UNAVAILABLE'
-/** Why a peer was not told. */
+/** Why a signal was not delivered. */
 export type PeerError = 'FORBIDDEN' | 'OFFLINE'
 
 export type Welcome = Readonly<{
   type: 'welcome'
   version: string
-  /** The wall clock's, in milliseconds since 1970. */
+  /** Wall-clock time in Unix milliseconds. */
   now: number
   sid: string
   domain: string
   user: string
   client: string
   domestic: boolean
-  /** For `resume` of the next connection. */
+  /** The key with which the next connection can resume this one. */
   resume: string
   /** Whether nothing was missed since the connection that it resumes. */
   resumed: boolean
   graceSeconds: number
   limits: Readonly<Record<string, number>>
-  /** `crowd`: the other side has too many connections, and it is introduced to the youngest. */
+  /** `crowd` means that the other side has too many connections, so only its newest are introduced. */
   links: readonly Readonly<{ token: string; query: unknown; crowd?: true }>[]
   iceServers: readonly unknown[]
 }>
 
-/** What a client hears of the other side of a link. `query`: what it knows that side by. */
+/** An event about the other side of a link. `query` is how this client identifies that side. */
 export type PeerNews = Readonly<{ type: 'peer'; token: string; query: unknown }> &
   (
     | Readonly<{ from: string; init: true }>
     | Readonly<{ from: string; signal: Signal }>
     /** That connection has ended. */
     | Readonly<{ from: string; gone: true }>
-    /** That connection goes on by another name. */
+    /** That connection continues under a new sid. */
     | Readonly<{ from: string; renamed: string }>
-    /** The link is no more. */
+    /** The link has ended. */
     | Readonly<{ closed: true }>
   )
 
@@ -107,23 +107,23 @@ export type Telling =
     }>
   | PeerNews
   | Readonly<{ type: 'peerError'; token: string; to: string; error: PeerError }>
-  /** The command with this id is done; `more` has what it gave. */
+  /** Acknowledges a command; `more` holds its result. */
   | Readonly<{ type: 'ack'; id: string; more: Readonly<Record<string, unknown>> }>
   /** The command was not done. */
   | Readonly<{ type: 'error'; id: string | null; rejection: Rejection }>
-  /** What became of `link`. */
+  /** The outcomes of a `link` command. */
   | Readonly<{ type: 'linked'; id: string | null; query: unknown; token: string }>
   | Readonly<{ type: 'notLinked'; id: string | null; query: unknown; error: LinkError }>
-  /** What the application answers to an action. `content`: as it was parsed. */
+  /** The application's response to an action, with its parsed `content`. */
   | Readonly<{ type: 'reply'; id: string | null; status: number; content: unknown }>
 
 /** Why a connection is ended by the server, and the close code of `plenum.v1` for it. */
 export const byes = {
-  /** The client is to come back after these, */
+  /** The client should reconnect after these. */
   stopping: { code: 1012, again: true },
   expired: { code: 4003, again: true },
   elsewhere: { code: 4011, again: true },
-  /** and not by itself after these. */
+  /** The client should not reconnect automatically after these. */
   logout: { code: 4510, again: false },
   kicked: { code: 4511, again: false },
   refused: { code: 4520, again: false },
@@ -133,23 +133,28 @@ export const byes = {
 
 export type ByeReason = keyof typeof byes
 
-/** How one kind of client is told. Nothing of it throws. */
+/** A wire format's output side. None of its functions throws. */
 export type Wire = Readonly<{
-  /** For figures. */
+  /** The label for metrics. */
   name: 'v1' | 'old'
-  /** Whole websocket frames that say it; none where these clients have no word for it. */
+  /** Encodes a message as websocket frames; none if the format cannot express it. */
   encode: (telling: Telling) => readonly Buffer[]
-  /** Says why, where there is a word for it, and ends the connection so that the client comes back or does not. */
+  /**
+   * Sends the reason if the format can express it, and closes so that the client reconnects only if it
+   * should.
+   */
   end: (socket: Socket, reason: ByeReason) => void
 }>
 
-/** A connection, for the wire that reads its frames. Nothing of it throws. */
+/** A client, as seen by the wire that parses its frames. None of its functions throws. */
 export type PresenceClient = {
-  /** Takes a command, in its order; the answers come by the wire. What comes before `hello` ends the connection. */
+  /**
+   * Handles the next command; answers go through the wire. Any command before `hello` ends the connection.
+   */
   receive: (request: Request) => void
-  /** The connection has ended: by the client's own wish (`left`), or anything else. */
+  /** The connection has ended, either deliberately (`left`) or not. */
   ended: (how: 'left' | 'lost') => void
 }
 
-/** Takes a new connection of this wire. Nothing is told, and nobody is online, before its `hello`. */
+/** Accepts a new connection. It gets no messages and is not online until its `hello`. */
 export type Accept = (socket: Socket, wire: Wire, visit: Visit) => PresenceClient

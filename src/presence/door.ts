@@ -19,7 +19,7 @@ export const presenceDoor = {
   metrics: presenceMetrics,
   connections: { pool: 2, listening: 0 },
   serving: 'one owner a room',
-  // Nobody is at one node alone: what each of them takes note of is for all.
+  // Every node serves presence, and shares what it records with the others.
   isShared: true,
   subprotocols: [subprotocol],
   maxFrames: () => ({ [presencePath]: maxFrame, [socketIoPath]: maxFrame }),

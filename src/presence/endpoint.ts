@@ -5,7 +5,7 @@ import type { ByeReason, Telling } from './commands.ts'
 import type { LinkMessage } from './links.ts'
 import type { Link } from './store/links.ts'
 
-/** An event that a connection was told, or is to be told once it is back. */
+/** An event kept for replay after a reconnect. */
 type Told = Readonly<{ n: number; event: string; at: number; id: string | null }>
 
 const maxKept = 256
@@ -23,22 +23,22 @@ const sidBytes = 21
 export function newSid(node: number): string {
   const bytes = Buffer.alloc(sidBytes)
   bytes.writeUInt32BE(node)
-  // 122 random bits. It keeps randomness in store, which randomBytes asks for each time.
+  // 122 random bits. randomUUID caches entropy; randomBytes fetches it on every call.
   bytes.write(randomUUID().replaceAll('-', ''), nodeBytes, 'hex')
   return bytes.toString('base64url')
 }
 
-/** The number of the node that has given out this id, if any has. */
+/** The node number encoded in a sid. */
 export const nodeOfSid = (sid: string): number =>
   Buffer.from(sid.slice(0, 8), 'base64url').subarray(0, nodeBytes).readUInt32BE()
 
-/** By which a page can come back, to any node: begins with its name. */
+/** A key with which a page can resume at any node. It starts with the sid. */
 export const newResumeKey = (sid: string): string => `${sid}.${randomUUID()}`
 
-/** What the page was called that comes back with this key; null where it is none. */
+/** The sid in a resume key; null if the key is malformed. */
 export const sidOfKey = (key: string): string | null => /^([\w-]{28})\./.exec(key)?.[1] ?? null
 
-/** What goes along with a page that comes back to another node. */
+/** The state handed over when a page resumes at another node. */
 export type Moved = Readonly<{
   sid: string
   n: number
@@ -49,8 +49,8 @@ export type Moved = Readonly<{
 }>
 
 /**
- * A page of somebody that can be reached. It outlives its websocket for a moment: what it is told meanwhile is kept, and a
- * websocket that comes back for it gets that.
+ * A user's reachable page. It outlives its websocket for a grace period, and buffers messages for the
+ * websocket that resumes it.
  */
 export class Endpoint {
   readonly sid: string
@@ -59,27 +59,27 @@ export class Endpoint {
   identity: Identity
   /** Null while its websocket is lost, or waits for its welcome. */
   client: Client | null = null
-  /** By which the next websocket can show that it is the same page. */
+  /** The secret with which the next websocket resumes this endpoint. */
   resumeKey = ''
-  /** Whether others can see it yet; and why it is to end as soon as they could. */
+  /** Whether the join has finished. `expelled` holds a kick that arrived before then. */
   isIn = false
   expelled: ByeReason | null = null
-  /** Until it counts as gone; null while its websocket is there. */
+  /** The grace period's timer; null while connected. */
   grace: NodeJS.Timeout | null = null
-  /** How many events it was told. */
+  /** The sequence number of its last event. */
   n = 0
-  /** Its place among all connections, from the oldest on; null until that is known. */
+  /** Its position in the cluster-wide order of connections; null until assigned. */
   number: number | null = null
   readonly links = new Map<string, Link>()
   /** For each link whose other side has too many connections: the number of the oldest one that it is introduced to. */
   readonly crowds = new Map<string, number>()
-  /** What it was called at a node that is no more. */
+  /** Its previous sid, if it could not be handed over. */
   former: string | null = null
-  /** The connections that it was asked to find, or that have found it, each with its link's token. */
+  /** The peers that it has been introduced to, each as link token and sid. */
   readonly introduced = new Set<string>()
-  /** What it was told of links before it had its number. */
+  /** Link messages deferred until it has its number. */
   readonly unheard: LinkMessage[] = []
-  /** What others said while its websocket was lost. */
+  /** Peer messages received while its websocket was lost. */
   #missed: Telling[] = []
   #missedLength = 0
   #kept: Told[] = []
@@ -94,8 +94,8 @@ export class Endpoint {
   }
 
   /**
-   * `event`: JSON text; `id`: by which two nodes know that they were given the same one. Returns whether it is written, or will be in a
-   * moment.
+   * Buffers and sends an event (JSON text). `id` deduplicates it across nodes. Returns false during the grace
+   * period.
    */
   tell(event: string, now: number, id: string | null = null): boolean {
     const told = { n: ++this.n, event, at: now, id }
@@ -106,7 +106,7 @@ export class Endpoint {
     return this.grace === null
   }
 
-  /** What others say to find it. Without a websocket it waits for the next one, if that comes in time. */
+  /** Sends a peer message, or buffers it until the next websocket. */
   say(telling: Telling): void {
     if (this.client) this.client.tell(telling)
     else if (this.#missed.length < maxMissed) this.#missed.push(telling)
@@ -121,7 +121,7 @@ export class Endpoint {
     return true
   }
 
-  /** What was said while there was no websocket, once. */
+  /** Removes and returns the buffered peer messages. */
   missed(): readonly Telling[] {
     const missed = this.#missed
     this.#missed = []
@@ -129,13 +129,13 @@ export class Endpoint {
     return missed
   }
 
-  /** What the node needs that it comes back to. */
+  /** Exports the state for the node at which the page resumes. */
   move(): Moved {
     const { sid, n, number } = this
     return { sid, n, number, kept: this.#kept, introduced: Array.from(this.introduced), missed: this.#missed }
   }
 
-  /** Goes on where it was at another node; what both were told counts once. */
+  /** Imports the state from another node, deduplicating events that both nodes received. */
   goOn({ n, number, kept, introduced, missed }: Moved, now: number): void {
     const known = new Set(kept.map(({ id }) => id))
     const own = this.#kept.filter(({ id }) => id === null || !known.has(id))
@@ -148,18 +148,18 @@ export class Endpoint {
     for (const { event, id } of own) this.tell(event, now, id)
   }
 
-  /** What it was told after the event `n`; null where some of that is not known any more. */
+  /** The events after number `n`; null if some are no longer buffered. */
   after(n: number): readonly Told[] | null {
     const first = this.#kept[0]?.n ?? this.n + 1
     return n <= this.n && n >= first - 1 ? this.#kept.filter((told) => told.n > n) : null
   }
 
-  /** What it was told last, as far as that is known. */
+  /** The buffered recent events. */
   get kept(): readonly Told[] {
     return this.#kept
   }
 
-  /** It has all up to the event `n`. */
+  /** Records the client's acknowledgement of all events up to `n`. */
   got(n: number): void {
     this.#got = Math.max(this.#got, Math.min(n, this.n))
     while ((this.#kept[0]?.n ?? Infinity) <= this.#got) this.#drop()
@@ -168,7 +168,7 @@ export class Endpoint {
     for (const { got } of done) got()
   }
 
-  /** Calls `got` once it says that it has all up to the event `n`, unless what is returned is called before. */
+  /** Calls `got` when the client acknowledges event `n`. Returns a function that cancels the wait. */
   await(n: number, got: () => void): () => void {
     const awaited = { n, got }
     if (n <= this.#got) got()
@@ -178,7 +178,7 @@ export class Endpoint {
     }
   }
 
-  /** Forgets what was told before `time`: a connection that has not got it would be known to be lost by now. */
+  /** Drops events older than `time`. A connection that missed them would have timed out by now. */
   forget(time: number): void {
     while ((this.#kept[0]?.at ?? Infinity) < time) this.#drop()
   }
@@ -229,7 +229,7 @@ export class Endpoints {
     return this.#byUser.get(nameOf(who)) ?? nobody
   }
 
-  /** Each that one of `targets` means, once. */
+  /** The distinct endpoints that match any of `targets`. */
   find(domain: string, targets: readonly Target[]): Set<Endpoint> {
     const found = new Set<Endpoint>()
     for (const { user, client, sid } of targets)

@@ -2,7 +2,7 @@ import { type EntryOf, type EventTable, info, type ServerEntry, warn } from '../
 import type { Log as LogOf } from '../edge/log.ts'
 import { metricTable } from '../edge/metric-table.ts'
 
-/** What the presence door logs. `address` is a client's, `request` the id of the request by which they came. */
+/** The presence door's log events. `address` is the client's address, and `request` their request id. */
 export const presenceEvents = {
   presenceServing: info({}),
   presenceRefused: info({ address: 'text', request: 'text', reason: 'text' }),
@@ -17,10 +17,10 @@ export const presenceEvents = {
 export type PresenceEntry = EntryOf<typeof presenceEvents>
 export type Log = LogOf<PresenceEntry | ServerEntry>
 
-/** What there is now, and what has been counted since the door is served. */
+/** Current gauges, and counters since the door opened. */
 export type PresenceStats = Readonly<{
   connections: Readonly<Record<'v1' | 'old', number>>
-  /** Lost a moment ago, and may come back. */
+  /** Connections in their grace period. */
   lost: number
   devices: number
   watching: number

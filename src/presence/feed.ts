@@ -2,15 +2,15 @@ import type { PresenceEvent } from './store/store.ts'
 
 export type LogReaderDeps = Readonly<{
   domain: string
-  /** The last event that its owner has. */
+  /** The last event that the consumer already has. */
   after: number
-  /** What is stored after an event, in order. */
+  /** Reads the stored events after `after`, in order. */
   read: (domain: string, after: number) => Promise<readonly PresenceEvent[]>
   /** Gets each event once, in order. */
   take: (events: readonly PresenceEvent[]) => void
-  /** Resolves when it can take more. */
+  /** Backpressure: resolves when the consumer can take more. */
   ready?: () => Promise<void>
-  /** Called where the feed ends first. */
+  /** Called if the feed closes before the reader does. */
   ended?: () => void
   onError: (error: unknown) => void
 }>
@@ -32,24 +32,24 @@ export class LogReader {
     return this.#deps.domain
   }
 
-  /** These have just been stored; what lacks before them is read. */
+  /** Offers newly committed events. If they are not the next in sequence, the log is read instead. */
   offer(events: readonly PresenceEvent[]): void {
     if (this.#isReading || events[0]?.seq !== this.#at + 1) return this.poke()
     this.#take(events)
   }
 
-  /** There may be something new. */
+  /** Checks the log for new events. */
   poke(): void {
     this.#isAsked = true
     if (!this.#isReading) void this.#read()
   }
 
-  /** Takes nothing more. */
+  /** Stops delivering events. */
   close(): void {
     this.#closed = true
   }
 
-  /** The same, and its owner hears of it. */
+  /** Like `close`, but also notifies the consumer. */
   end(): void {
     this.close()
     this.#deps.ended?.()
@@ -83,16 +83,16 @@ export class LogReader {
 
 const lookEveryMs = 2000
 
-/** Brings what is stored to those who follow the log here. */
+/** Distributes committed events to this process's log readers. */
 export class Feed {
   readonly #readers = new Set<LogReader>()
   #timer: NodeJS.Timeout | null = null
 
-  /** Has it follow the log until it is closed by what is returned. */
+  /** Starts following the log. Returns the function that stops it. */
   follow(deps: LogReaderDeps): () => void {
     const reader = new LogReader(deps)
     this.#readers.add(reader)
-    // What other nodes store, and what nobody knows to be stored, is told late and not never.
+    // Poll as a fallback for lost bus messages and commits with an unknown outcome.
     this.#timer ??= setInterval(() => this.poke(), lookEveryMs)
     reader.poke()
     return () => {

@@ -16,10 +16,10 @@ import {
 import type { ListenAddress } from '../edge/address.ts'
 import { readEd25519 } from '../edge/jwt.ts'
 
-/** An application that may use the HTTP API. `domain`: the only one that it reaches; null is all. */
+/** An application's key for the HTTP API. `domain` restricts it to one domain; null allows all. */
 export type ApiKey = Readonly<{ name: string; secret: string; domain: string | null }>
 
-/** What JWTs are verified by. */
+/** The key source for verifying JWTs. */
 export type TokenKey =
   | Readonly<{ type: 'secret'; key: Buffer }>
   | Readonly<{ type: 'public'; key: webcrypto.JsonWebKey }>
@@ -34,17 +34,17 @@ export type PresenceConfig = Readonly<{
   cookie: string
   /** Whether to accept pages that do not prove to be of the session's own origin. */
   foreign: boolean
-  /** Null where no JWTs are taken. */
+  /** Null if JWTs are not accepted. */
   tokenKey: TokenKey | null
   audience: string | null
   keys: readonly ApiKey[]
-  /** Where the API is served; null is where everything is. */
+  /** The API's own listen address; null serves it on -listen. */
   listen: ListenAddress | null
-  /** What is allowed to those whose credential does not say. */
+  /** The default rights for credentials without the corresponding claim. */
   watch: 'none' | 'all'
   links: 'none' | 'any'
   hooks: Readonly<Record<'peer' | 'connect' | 'webhook' | 'actions', string | null>>
-  /** What calls to the application are signed with; '' where there are none. */
+  /** The secret that signs calls to the application; '' if unset. */
   hookSecret: string
   iceServers: readonly unknown[]
   /** How long the log is kept. */
@@ -256,7 +256,7 @@ function readHooks(values: Values<typeof flags>): Pick<PresenceConfig, 'hooks' |
   return { hooks, hookSecret }
 }
 
-/** Editors end a file with a newline, which nobody means. */
+/** Removes the trailing newline that editors add. */
 const trimEnd = (text: string): string => text.replace(/\r?\n$/, '')
 
 function readTokenKey(text: string): TokenKey {

@@ -4,7 +4,9 @@ import { call, CallFailed } from '../edge/outgoing.ts'
 import { refusalEveryMs, Seldom } from '../edge/seldom.ts'
 import type { Log } from './events.ts'
 
-/** How a call is signed: `t=SECONDS,v1=HMAC`, of the time, a full stop and what is signed, by SHA-256 in hexadecimal digits. */
+/**
+ * The signature header: `t=SECONDS,v1=HMAC`, with the hex HMAC-SHA256 of the time, a dot and the signed text.
+ */
 export const signatureHeader = 'x-plenum-signature'
 
 export function signatureOf(secret: string, seconds: number, signed: string): string {
@@ -17,7 +19,7 @@ export type HooksDeps = Readonly<{
   log: Log
 }>
 
-/** So many calls of one hook are under way at once: after a restart everybody comes at the same moment. */
+/** Limit of concurrent calls per hook: after a restart, everybody reconnects at once. */
 const maxAtOnce = 100
 
 /** Calls the application. */
@@ -30,7 +32,7 @@ export class Hooks {
     this.#deps = deps
   }
 
-  /** Has something posted as JSON, signed. Gives the text of the answer. Throws `CallFailed` for any answer but 2xx. */
+  /** Posts signed JSON and returns the response text. Throws `CallFailed` unless the status is 2xx. */
   async tell(hook: string, url: string, value: object, withinMs: number): Promise<string> {
     const body = JSON.stringify(value)
     const { status, text } = await this.call(hook, url, { method: 'POST', signed: body, body, withinMs })

@@ -49,20 +49,20 @@ export type PresenceHubDeps = Readonly<{
   hooks: Hooks
   requests: Requests
   network: Network<MoveMessage>
-  /** The database could not be asked. */
+  /** Reports a failed database query. */
   onFailed: (error: unknown) => void
 }>
 
-/** A page has come back to another node: `n` is the last event that it has. */
+/** Requests the handover of a page that resumed at another node. `n` is the last event that it has. */
 export type MoveMessage = Readonly<{ type: 'move'; key: string; n: number; who: Key }>
 
-/** Those who are present at this process. */
+/** Manages this process's presence clients. */
 export class PresenceHub {
   readonly #deps: PresenceHubDeps
   readonly #log: Log
   readonly #clients = new Set<Client>()
   readonly #resumable = new Map<string, Endpoint>()
-  /** Why, by the key that they come back with. */
+  /** The reasons of kicks during the grace period, by resume key. */
   readonly #expelled = new LRUCache<string, ByeReason>(expelled)
   readonly #arrivals: Arrivals
   readonly #asClient: ClientHub
@@ -102,7 +102,10 @@ export class PresenceHub {
     return { connections, lost, watching, delivered: this.#delivered }
   }
 
-  /** Tells an event (JSON text) to those connections here that are meant. Returns them, each with the number that it has there. */
+  /**
+   * Sends an event to the matching local endpoints. Returns the connected ones, each with the event's
+   * sequence number.
+   */
   send({ domain, targets, event, except, id }: Sending): Map<Endpoint, number> {
     const told = new Map<Endpoint, number>()
     const now = this.#deps.node.clock()
@@ -112,7 +115,7 @@ export class PresenceHub {
     return told
   }
 
-  /** Ends those connections here that are meant. Returns how many there were. */
+  /** Ends the matching local connections, and returns their number. */
   kick(domain: string, targets: readonly Target[], reason: ByeReason): number {
     const found = this.#deps.endpoints.find(domain, targets)
     for (const endpoint of found) this.#expel(endpoint, reason)
@@ -149,7 +152,7 @@ export class PresenceHub {
     const reason = this.#expelled.get(hello.resume?.key ?? '')
     if (reason) return client.end(reason)
     const resumed = hello.resume && this.#resume(client, identity, hello.resume)
-    // It may have another token than before.
+    // The new token may grant fewer rights than the old one.
     if (resumed) await this.#deps.links.endForbidden(resumed).catch(this.#deps.onFailed)
     else await this.#joinAs(client, identity, hello.resume)
     if (client.open && hello.watch.length > 0) this.#deps.requests.watch(client, identity, null, hello.watch)
@@ -179,11 +182,11 @@ export class PresenceHub {
 
   async #attach(client: Client, endpoint: Endpoint, resume: Hello['resume']): Promise<void> {
     const { identity } = endpoint
-    // It may have been greeted where it was.
+    // If it resumes from another node, the connect hook may already have run there.
     const former = resume && this.#formerNode(resume.key)
     if (former === null) await this.#greet(endpoint)
     if (!client.open) return
-    // What is sent from the moment on that others see them is told after the welcome.
+    // Add it before others can see it, so that events sent meanwhile are buffered for after the welcome.
     this.#deps.endpoints.add(endpoint)
     try {
       await this.#deps.registrar.hold(identity)
@@ -211,7 +214,7 @@ export class PresenceHub {
     else this.#deps.links.begin(endpoint, number, sidOfKey(resume?.key ?? ''))
   }
 
-  /** The other node that has given out this key, if it is heard. */
+  /** The node that issued this resume key, if that is another, responsive node. */
   #formerNode(key: string): number | null {
     const sid = sidOfKey(key)
     if (sid === null) return null
@@ -219,7 +222,10 @@ export class PresenceHub {
     return node !== this.#deps.network.number && this.#deps.network.hears(node) ? node : null
   }
 
-  /** What another node has of a page that was there, or why it was put out there. Null where that cannot go on. */
+  /**
+   * Fetches a page's state from its former node, or the reason why it was kicked there. Null if it cannot
+   * resume.
+   */
   async #fetch(
     node: number,
     identity: Identity,
@@ -233,7 +239,7 @@ export class PresenceHub {
     return (answers[0] ?? null) as Moved | ByeReason | null
   }
 
-  /** The page goes on at another node, which has it already. */
+  /** Hands an endpoint over to the node at which its page has already reconnected. */
   move({ key, n, who }: MoveMessage): Moved | ByeReason | null {
     const endpoint = this.#resumable.get(key)
     if (!endpoint || !isSame(endpoint.identity, who)) return this.#expelled.get(key) ?? null
@@ -249,7 +255,7 @@ export class PresenceHub {
     return moved
   }
 
-  /** The application may have something to say first. */
+  /** Asks the application's connect hook for the initial events. */
   async #greet(endpoint: Endpoint): Promise<void> {
     const { hooks, config, node } = this.#deps
     const url = config.hooks.connect
@@ -261,14 +267,14 @@ export class PresenceHub {
     for (const event of readEvents(told?.events)) endpoint.tell(event, node.clock())
   }
 
-  /** Goes on where the last websocket of the page was lost, if it is the same and nothing was missed. */
+  /** Resumes a local endpoint if the identity matches and all missed events are still buffered. */
   #resume(client: Client, identity: Identity, { key, n }: { key: string; n: number }): Endpoint | null {
     const endpoint = this.#resumable.get(key)
     const missed = endpoint?.after(n)
     if (!endpoint || !isSame(endpoint.identity, identity)) return null
     const old = endpoint.client
     if (!missed) {
-      // Nobody is there any more, though that may not be known yet.
+      // The old websocket is dead, even if that has not been detected yet.
       old?.end('elsewhere')
       return null
     }
@@ -326,7 +332,7 @@ export class PresenceHub {
   }
 
   #unavailable(client: Client, error: unknown): void {
-    // A name that the database cannot have, for example: it would be refused again.
+    // A data error, such as a name that the database cannot store, would recur on a retry.
     if (codeOf(error)?.startsWith('22')) return this.#refuse(client)
     this.#deps.onFailed(error)
     client.cut()

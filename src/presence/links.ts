@@ -15,15 +15,15 @@ import {
 } from './store/links.ts'
 import type { Key } from './store/store.ts'
 
-/** What nodes tell each other of links. `to`: whom it is for, of the side that is named. */
+/** Messages between nodes about links. */
 export type LinkMessage =
-  /** There is this link now, or it was asked for again by the connection `again`. */
+  /** A link was created, or requested again by the connection `again`. */
   | Readonly<{ type: 'linked'; link: Link; again: string | null }>
-  /** The links of these tokens are no more. */
+  /** The links with these tokens have ended. */
   | Readonly<{ type: 'closed'; tokens: readonly string[] }>
   /**
-   * That connection has come: those of the other side that were there before are to offer it one. `youngest`: and have this number or a
-   * higher one, for there are too many.
+   * The connection `from` has joined. Older connections on the other side should send it an offer, if their
+   * number is at least `youngest`.
    */
   | Readonly<{
       type: 'introduce'
@@ -35,7 +35,10 @@ export type LinkMessage =
       again: boolean
     }>
   | Readonly<{ type: 'gone'; link: Link; side: Side; from: string }>
-  /** That connection goes on by another name. `isForgotten`: the node is no more that knew whom it had found. */
+  /**
+   * The connection `from` now has the sid `name`. `isForgotten` means that its list of peers was not handed
+   * over.
+   */
   | Readonly<{
       type: 'renamed'
       link: Link
@@ -44,7 +47,7 @@ export type LinkMessage =
       name: string
       isForgotten: boolean
     }>
-  /** For one connection: `from` is of that side. */
+  /** A signal for the connection `to`. `side` is the sender's side. */
   | Readonly<{
       type: 'signal'
       token: string
@@ -55,22 +58,25 @@ export type LinkMessage =
     }>
   | Readonly<{ type: 'unreached'; token: string; from: string; to: string }>
 
-/** Asks a node for the numbers of the youngest connections that it has of each of these parties, as many as are introduced and one more. */
+/** Asks a node for the numbers of each party's newest `maxIntroduced` + 1 connections. */
 export type CrowdMessage = Readonly<{ type: 'crowd'; parties: readonly (Target & { domain: string })[] }>
 
-/** So many of one side are introduced to one that comes: each more is a connection more for every browser. */
+/** Limit of peers introduced to a new connection per link: each costs the browsers a WebRTC connection. */
 const maxIntroduced = 12
 
 const otherSide = (side: Side): Side => (side === 'a' ? 'b' : 'a')
 
-/** Leads the browsers of linked people to each other: each pair of connections once, the older one makes the offer. */
+/**
+ * WebRTC signaling between linked users. Each pair of connections is introduced once, and the older makes the
+ * offer.
+ */
 export class Links {
   readonly #sql: Sql
   readonly #entries: Batcher<Key, { number: number; links: Link[] }>
   readonly #endpoints: Endpoints
   readonly #network: Network<LinkMessage | CrowdMessage>
   readonly #crowds: Batcher<CrowdMessage['parties'][0], number[]>
-  /** The connections here that have a link, by its token. */
+  /** The local endpoints of each link, by token. */
   readonly #byToken = new Map<string, Set<Endpoint>>()
 
   constructor(sql: Sql, endpoints: Endpoints, network: Network<LinkMessage | CrowdMessage>) {
@@ -81,7 +87,10 @@ export class Links {
     this.#network = network
   }
 
-  /** For a connection that others can see by now: finds its links, and returns its number. Rejects as the database does. */
+  /**
+   * Loads the links of an endpoint that others can already see, and returns its number. Rejects on database
+   * errors.
+   */
   async register(endpoint: Endpoint): Promise<number> {
     const { number, links } = await this.#entries.ask(endpoint.identity)
     await Promise.all(
@@ -98,8 +107,8 @@ export class Links {
   }
 
   /**
-   * It is welcome: introduces it to those who were there before, and those who have come meanwhile to it. `former`: its name at a node
-   * that does not answer any more; whom it has found there it goes on with, if they remember it.
+   * After the welcome, introduces an endpoint to older peers and processes deferred introductions. `former`
+   * is its previous sid if it was not handed over; peers that remember that sid keep their connection to it.
    */
   begin(endpoint: Endpoint, number: number, former: string | null): void {
     endpoint.number = number
@@ -126,7 +135,7 @@ export class Links {
     for (const again of endpoint.unheard.splice(0)) this.hear(again)
   }
 
-  /** Two are linked. `again`: the connection that has asked for it, and may lack somebody. */
+  /** Announces a link. `again` is a connection that requested it again, and needs new introductions. */
   linked(link: Link, again: string | null): void {
     this.#all({ type: 'linked', link, again })
   }
@@ -135,26 +144,28 @@ export class Links {
     if (tokens.length > 0) this.#all({ type: 'closed', tokens })
   }
 
-  /** Has those hear of it whose link has ended while that could not be told. Rejects as the database does. */
+  /** Closes links that ended without this node being notified. Rejects on database errors. */
   async check(): Promise<void> {
     const tokens = Array.from(this.#byToken.keys())
     if (tokens.length > 0) this.hear({ type: 'closed', tokens: await findEnded(this.#sql, tokens) })
   }
 
-  /** Ends the links of a connection that it had asked for and whose next token does not allow them. Rejects as the database does. */
+  /**
+   * Ends the links that an endpoint requested and its new token no longer allows. Rejects on database errors.
+   */
   async endForbidden(endpoint: Endpoint): Promise<void> {
     for (const link of Array.from(endpoint.links.values()))
       if (!mayHave(endpoint, link)) await this.unlink(link.domain, link.token)
   }
 
-  /** Ends a link; false where there is none. Rejects as the database does. */
+  /** Ends a link; returns false if it does not exist. Rejects on database errors. */
   async unlink(domain: string, token: string): Promise<boolean> {
     const isDone = await disconnect(this.#sql, domain, token)
     if (isDone) this.closed([token])
     return isDone
   }
 
-  /** The connection is no more, or no more here: then nobody is told. */
+  /** Removes an endpoint from its links. Its peers are notified unless it moved to another node. */
   left(endpoint: Endpoint, { isMoved = false } = {}): void {
     for (const link of Array.from(endpoint.links.values())) {
       this.#part(endpoint, link.token)
@@ -163,7 +174,7 @@ export class Links {
     }
   }
 
-  /** Brings a signal to the connection `to`, or says why not. */
+  /** Forwards a signal to the connection `to`, or sends back an error. */
   signal(endpoint: Endpoint, token: string, to: string, signal: Signal): void {
     const link = endpoint.links.get(token)
     if (!link || to === endpoint.sid)
@@ -171,7 +182,7 @@ export class Links {
     this.#one({ type: 'signal', token, side: sideOf(endpoint, link), from: endpoint.sid, to, signal })
   }
 
-  /** Does what this node or another one tells. */
+  /** Handles a link message from this node or another. */
   hear(message: LinkMessage): void {
     switch (message.type) {
       case 'linked':
@@ -207,12 +218,12 @@ export class Links {
   }
 
   #all(message: LinkMessage): void {
-    // First: what follows of it here is told behind it.
+    // Publish first, so that messages caused by the local handling come after it.
     this.#network.tellAll(message)
     this.hear(message)
   }
 
-  /** For one connection, which may be anywhere. */
+  /** Routes a signal to the node of its recipient. */
   #one(message: Extract<LinkMessage, { type: 'signal' }>): void {
     const node = nodeOfSid(message.to)
     if (node === this.#network.number) this.hear(message)
@@ -226,7 +237,7 @@ export class Links {
     return Array.from(found).filter((endpoint) => mayHave(endpoint, link))
   }
 
-  /** What is asked by a `CrowdMessage`. */
+  /** Answers a `CrowdMessage` for this node. */
   youngest(parties: CrowdMessage['parties']): number[][] {
     return parties.map((party) => {
       const numbers = Array.from(this.#endpoints.find(party.domain, [party]), ({ number }) => number ?? 0)
@@ -262,7 +273,7 @@ export class Links {
       .filter((other) => other.number === null || other.number >= youngest)
       .toSorted((one, other) => (other.number ?? 0) - (one.number ?? 0))
     for (const other of others.slice(0, maxIntroduced)) {
-      // Nobody knows yet who of both was there before.
+      // Without a number it is unknown which of the two is older, so defer the message.
       if (other.number === null) other.unheard.push(message)
       else if (other.number < number) this.#init(other, link, from, again)
       else if (again)
@@ -277,7 +288,7 @@ export class Links {
     }
   }
 
-  /** Has it make an offer to the connection `from`, unless it was asked to before. */
+  /** Asks the endpoint to send `from` an offer: only once, unless `again` is set. */
   #init(endpoint: Endpoint, link: Link, from: string, again: boolean): void {
     const pair = `${link.token} ${from}`
     if (endpoint.introduced.has(pair) && !again) return
@@ -294,7 +305,7 @@ export class Links {
       if (isKnown) endpoint.introduced.add(`${token} ${name}`)
       if (isKnown || !isForgotten) endpoint.say({ ...about, renamed: name })
       else {
-        // Nobody knows any more how far they were: both begin anew.
+        // The state of their negotiation is lost, so both sides start over.
         endpoint.say({ ...about, gone: true })
         for (const own of new Set([endpoint.former ?? endpoint.sid, endpoint.sid]))
           this.#one({ type: 'signal', token, side: otherSide(side), from: own, to: name, signal: 'gone' })
@@ -357,12 +368,14 @@ const isOf = ({ identity }: Endpoint, { user, client }: Party): boolean =>
 
 const sideOf = (endpoint: Endpoint, link: Link): Side => (isOf(endpoint, link.parties.a) ? 'a' : 'b')
 
-/** Whether it may have this link: by its own token where nobody else wants it. */
+/**
+ * Whether the endpoint may use this link. If only its side requested the link, its own rights must allow it.
+ */
 function mayHave(endpoint: Endpoint, { asker, parties }: Link): boolean {
   if (asker === null || !isOf(endpoint, parties[asker])) return true
   return allows(endpoint.identity.links, parties[otherSide(asker)].user)
 }
 
-/** By what it knows the other side. */
+/** The query by which the endpoint identifies the link's other side. */
 export const queryOf = (endpoint: Endpoint, link: Link): unknown =>
   JSON.parse(link.queries[sideOf(endpoint, link)]) as unknown

@@ -1,6 +1,6 @@
 import type { NodeReport, Nodes } from '../hub/nodes/nodes.ts'
 
-/** What nodes tell each other: `ask` has the number under which an answer is expected. */
+/** A message between nodes. `ask` is the correlation id of a request. */
 type Envelope<Message> =
   | Readonly<{ type: 'tell'; message: Message; ask?: number }>
   | Readonly<{ type: 'answer'; ask: number; answer: unknown }>
@@ -10,7 +10,7 @@ const answerWithinMs = 1000
 
 type Question = { waitsFor: Set<number>; answers: unknown[]; done: () => void }
 
-/** The other nodes. Where there are none all of it does nothing. */
+/** Messaging with the other nodes. Without a cluster it does nothing. */
 export class Network<Message> {
   readonly #nodes: Nodes | null
   readonly #heard: (message: Message, from: number) => unknown
@@ -18,7 +18,7 @@ export class Network<Message> {
   readonly #ends: (() => void)[]
   #lastQuestion = 0
 
-  /** `heard` takes what another node tells; what it returns is the answer where one is asked for. */
+  /** `heard` handles messages from other nodes. Its result is the answer to a request. */
   constructor(nodes: Nodes | null, heard: (message: Message, from: number) => unknown) {
     this.#nodes = nodes
     this.#heard = heard
@@ -31,7 +31,7 @@ export class Network<Message> {
     return this.#nodes?.number ?? 0
   }
 
-  /** Whether that node has been heard lately. */
+  /** Whether that node is responsive. */
   hears(node: number): boolean {
     return this.#nodes?.isHeard(node) ?? false
   }
@@ -47,8 +47,8 @@ export class Network<Message> {
   }
 
   /**
-   * Asks all others, or one, who may take `patienceMs` for it. `silent`: how many did not answer in time. Those that have been silent
-   * before are not waited for, but may hear of it later.
+   * Sends a request to all other nodes, or to one. `patienceMs` extends the timeout, and `silent` counts the
+   * nodes that did not answer in time. Nodes already unresponsive are not awaited, but may still receive it.
    */
   async ask(
     message: Message,
@@ -78,7 +78,7 @@ export class Network<Message> {
     for (const end of this.#ends) end()
   }
 
-  /** All that are not known to be gone. */
+  /** The other nodes that are not known to be dead. */
   get #others(): NodeReport[] {
     return this.#nodes?.list().filter(({ number }) => number !== this.number) ?? []
   }

@@ -46,7 +46,7 @@ const Users = v.pipe(
 const Text = (max: number, message: string) => v.pipe(v.string(message), v.maxLength(max, message))
 const Nullable = <Schema extends v.GenericSchema>(schema: Schema) => v.optional(v.nullable(schema), null)
 
-/** Any JSON that can be written again without harm: objects in objects are read one in the other. */
+/** Any JSON with limited nesting, because serializing it is recursive. */
 const Json = (message: string) => v.custom<unknown>((value) => isShallow(value, maxNesting), message)
 
 /** 28 characters of Base64url: a connection's sid, or a link's token. */
@@ -102,19 +102,19 @@ const Id = v.object({
 })
 
 /**
- * Whether a JSON text has more values than anybody needs. Frames may be long for the sake of session descriptions, and to read as many
- * bytes of small values would hold up all others.
+ * Whether a JSON text has too many values. Frames may be long to fit session descriptions, but parsing that
+ * many bytes of small values would block the event loop.
  */
 export function isCrammed(text: string): boolean {
   let count = 0
-  // Lists in lists take longest, and have no comma.
+  // Count brackets too: nested arrays are the slowest to parse, and have no commas.
   for (const sign of ',[{')
     for (let at = text.indexOf(sign); at !== -1; at = text.indexOf(sign, at + 1))
       if (++count >= maxValues) return true
   return false
 }
 
-/** Understands one text frame of a client. */
+/** Parses one text frame from a client. */
 export function parseRequest(text: string): Request {
   if (isCrammed(text)) return { id: null, command: reject(`Too many values, at most ${maxValues}`) }
   const json = parseObject(text)
@@ -123,7 +123,7 @@ export function parseRequest(text: string): Request {
   return isRejection(named) ? { id: null, command: named } : { id: named.id, command: parseCommand(json) }
 }
 
-/** What an object asks for that a frame has brought. */
+/** Parses a frame's JSON object into a command. */
 export function parseCommand(json: Readonly<Record<string, unknown>>): Command | Rejection {
   const type = json['type']
   switch (type) {
@@ -154,7 +154,7 @@ const withType = <Type extends string, Parsed extends object>(
   parsed: Parsed | Rejection,
 ): (Parsed & { type: Type }) | Rejection => (isRejection(parsed) ? parsed : { ...parsed, type })
 
-/** What a peer is told, of which there is exactly one thing in a message. */
+/** Parses a signal, which must have exactly one of `sdp`, `ice` and `bye`. */
 function parseSignal({ sdp, ice, bye }: Readonly<Record<string, unknown>>): Signal | Rejection {
   if (
     [sdp, ice, bye].filter((part) => part !== undefined).length !== 1 ||
@@ -171,11 +171,11 @@ function parseSignal({ sdp, ice, bye }: Readonly<Record<string, unknown>>): Sign
   return text.length < maxSignal ? { ice: text } : reject('ice too long')
 }
 
-/** Whether objects and arrays are at most so deep in each other. */
+/** Whether objects and arrays are nested at most `depth` deep. */
 export function isShallow(value: unknown, depth: number): boolean {
   if (typeof value !== 'object' || value === null) return value !== undefined
   if (depth === 0) return false
-  // Thousands may be looked at: without a list for each.
+  // Plain loops avoid allocating a list for each of thousands of values.
   if (Array.isArray(value)) {
     for (const inner of value) if (!isShallow(inner, depth - 1)) return false
     return true
@@ -225,7 +225,7 @@ function encode(telling: Telling): readonly Buffer[] {
   }
 }
 
-/** How clients of `plenum.v1` are told. */
+/** The `plenum.v1` wire format. */
 export const v1Wire: Wire = {
   name: 'v1',
   encode,

@@ -3,7 +3,7 @@ import type { Endpoints, Target } from './endpoint.ts'
 import type { PresenceHub } from './hub.ts'
 import type { Network } from './network.ts'
 
-/** A connection, for applications. */
+/** A connection as reported to applications. */
 export type ConnectionReport = Readonly<{
   sid: string
   client: string
@@ -19,22 +19,28 @@ export type Sending = Readonly<{
   event: string
   /** The sid of a connection that is left out. */
   except: string | null
-  /** Tells this event from all others. */
+  /** The event's unique id. */
   id: string
   /** How long to wait for recipients to confirm; null asks for no confirmation. */
   confirmMs: number | null
 }>
 
-/** `delivered`: to how many connections it was written; `confirmed`: how many of them say that they have it. */
+/**
+ * `delivered` counts the connections that the event was written to, and `confirmed` those that acknowledged
+ * it.
+ */
 type Sent = { delivered: number; confirmed?: number }
 
-/** What one node asks of all others: each does it for the connections that it has. */
+/** A request to all nodes, which each applies to its own connections. */
 export type ReachMessage =
   | Readonly<{ type: 'send'; sending: Sending }>
   | Readonly<{ type: 'kick'; domain: string; targets: readonly Target[]; reason: ByeReason }>
   | Readonly<{ type: 'connections'; domain: string; user: string }>
 
-/** Reaches people wherever their connections are. `silent` of an answer: how many nodes did not say in time what they have done. */
+/**
+ * Operates on users' connections across the cluster. `silent` in a result counts the nodes that did not
+ * answer in time.
+ */
 export class Reach {
   readonly #hub: PresenceHub
   readonly #endpoints: Endpoints
@@ -112,7 +118,7 @@ export class Reach {
           }),
         )
     })
-    // Many clients never say it.
+    // Cancel the remaining waits: many clients never acknowledge.
     for (const end of ends) end()
     return { delivered, confirmed }
   }

@@ -25,7 +25,7 @@ export type RegistrarDeps = Readonly<{
   log: Log
   /** This process's number among the nodes; null where it serves alone. */
   member: number | null
-  /** What was committed here, in the order of the log. */
+  /** Called with this node's committed changes, in log order. */
   told: (changes: Changes) => void
   onFailed: (error: unknown) => void
 }>
@@ -33,13 +33,16 @@ export type RegistrarDeps = Readonly<{
 /** A device that has connections here, or had some a moment ago. */
 type Held = {
   readonly key: Key
-  /** How many connections of it there are. */
+  /** The device's number of connections. */
   count: number
-  /** Whether the database has its row; null: that is being changed, or nobody knows. */
+  /** Whether the database has its row; null during a write, or if the outcome is unknown. */
   isStored: boolean | null
-  /** By which number of this process its row was written last, if any. */
+  /** The registration number under which its row was last written, if any. */
   writtenBy: number | null
-  /** Others may have heard that it is here, from a server whose place another one has taken: so that they have to hear if it goes. */
+  /**
+   * Its arrival may have been announced before a failover lost it. It must be rewritten, so that its
+   * departure is announced too.
+   */
   isOwed: boolean
   why: Why
   waiting: { done: () => void; failed: (error: unknown) => void }[]
@@ -47,7 +50,7 @@ type Held = {
 
 const maxAtOnce = 500
 const retryMs = 1000
-/** What the database refuses of one alone holds up nobody else, and is tried again so often. */
+/** The retry interval for a device whose write was refused. Other devices are not held up. */
 const refusedRetryMs = 10_000
 const sweepMs = 1000
 
@@ -64,8 +67,8 @@ const newlyHeld = (key: Key): Held => ({
 const nameOf = ({ domain, user, client }: Key): string => JSON.stringify([domain, user, client])
 
 /**
- * Keeps the database informed of which devices have connections here. Only a device's first connection and its last are written;
- * while one commit is under way the next one gathers, and what has come and gone in between is no change.
+ * Records in the database which devices are connected here. Only a device's first connect and last disconnect
+ * are written. Changes are batched during a commit, and those that cancel out are skipped.
  */
 export class Registrar {
   readonly #deps: RegistrarDeps
@@ -73,7 +76,7 @@ export class Registrar {
   readonly #held = new Map<string, Held>()
   readonly #changed = new Set<Held>()
   readonly #refusals: Seldom
-  /** What of them is as the database does not have it, for it has refused that. */
+  /** Devices whose stored state is out of date because the database refused the write. */
   readonly #refusedOnes = new Set<Held>()
   readonly #timers: readonly NodeJS.Timeout[]
   #me: Promise<number> | null = null
@@ -97,7 +100,10 @@ export class Registrar {
     return this.#held.size
   }
 
-  /** One connection more. Resolves when others can see that its device is here; where it rejects, there is no connection more. */
+  /**
+   * Counts a new connection. Resolves when its device is visible to others. If it rejects, the connection is
+   * not counted.
+   */
   async hold(key: Key): Promise<void> {
     const name = nameOf(key)
     const known = this.#held.get(name)
@@ -111,7 +117,7 @@ export class Registrar {
     })
   }
 
-  /** One connection less. */
+  /** Releases a connection counted by `hold`. */
   release(key: Key, why: Why): void {
     const held = this.#held.get(nameOf(key))
     if (!held) return
@@ -145,7 +151,7 @@ export class Registrar {
   }
 
   async #write(): Promise<void> {
-    // Those who come in one turn are one commit.
+    // Batch this turn's changes into one commit.
     await new Promise((resolve) => setImmediate(resolve))
     const [first] = this.#changed
     const batch = Array.from(this.#changed)
@@ -171,25 +177,25 @@ export class Registrar {
     const before = batch.map(({ isStored, writtenBy }) => ({ isStored, writtenBy }))
     // A client that arrives now must wait, because its row may be about to be deleted.
     for (const held of [...arrived, ...gone]) held.isStored = null
-    // Those who are written under another number have a row of the former one.
+    // Devices written under an earlier registration number need their old row deleted.
     const moved = arrived.filter(({ writtenBy }) => writtenBy !== null && writtenBy !== me)
     const departures = [...gone, ...moved].map(({ key, why, writtenBy }): Departure => ({
       ...key,
       node: writtenBy ?? me,
       why,
     }))
-    // Before it is known to be stored: what may be there has to be found again.
+    // Set this before the commit, so that the row can be found even if the outcome is unknown.
     for (const held of arrived) held.writtenBy = me
     const keys = arrived.map(({ key }) => key)
     const domain = batch[0]?.key.domain ?? ''
     try {
       await this.#fenced(number, () => this.#apply(me, domain, keys, departures))
     } catch (error) {
-      // Then nothing was done.
+      // A refused write changed nothing, so restore the state.
       if (isRefused(error)) for (const [index, held] of batch.entries()) Object.assign(held, before[index])
       throw error
     }
-    // What was written by a number that is no more is to be written again.
+    // If our registration was lost meanwhile, the rows must be written again.
     const isMine = this.#me === number
     for (const held of arrived) Object.assign(held, { isStored: isMine, isOwed: !isMine })
     for (const held of gone) held.isStored = false
@@ -206,7 +212,7 @@ export class Registrar {
     this.#deps.told(await this.#retry(() => applyChanges(this.#deps.sql, me, domain, arrived, gone)))
   }
 
-  /** What is stored is known: is it what is so now? */
+  /** After a commit, completes the waiting joins, or queues another write if the state has changed again. */
   #settle(held: Held): void {
     if (held.count > 0 !== held.isStored) return this.#change(held)
     for (const { done } of held.waiting.splice(0)) done()
@@ -229,7 +235,7 @@ export class Registrar {
     this.#refusedOnes.clear()
   }
 
-  /** Those who come are to come again; what is known of the others is written as soon as that is possible. */
+  /** Requeues a failed batch. Unless we were fenced, waiting joins fail and their clients reconnect. */
   #failed(batch: readonly Held[], error: unknown): void {
     for (const held of batch) this.#changed.add(held)
     if (codeOf(error) === fencedState) return
@@ -255,8 +261,9 @@ export class Registrar {
   }
 
   /**
-   * Does what is refused once this process was taken for dead, or another server has taken the database's place, which may lack what was
-   * written last: then all are to be written under another number, also who has gone meanwhile.
+   * Runs work that is fenced off if this process was declared dead, or after a database failover that may
+   * have lost writes. All devices, even those that have left meanwhile, are then rewritten under a new
+   * registration number.
    */
   async #fenced<Result>(number: Promise<number>, work: () => Promise<Result>): Promise<Result> {
     try {
@@ -282,7 +289,9 @@ export class Registrar {
     return this.#me
   }
 
-  /** Says that this process lives, and takes note of those who did not come back from one that does not. */
+  /**
+   * Sends this process's heartbeat, and records the departure of dead nodes' devices that did not reconnect.
+   */
   async #sweep(): Promise<void> {
     if (this.#isSweeping) return
     this.#isSweeping = true
@@ -308,7 +317,7 @@ export class Registrar {
     }
   }
 
-  /** Takes note that these are gone. What the database refuses of one of them keeps no other. */
+  /** Records these departures. One that the database refuses is postponed, and does not block the others. */
   async #bury(me: number, domain: string, expired: readonly Departure[]): Promise<void> {
     const refused: Departure[] = []
     await doInPortions(

@@ -24,14 +24,14 @@ export type RequestsDeps = Readonly<{
   links: Links
   hooks: Hooks
   config: Pick<PresenceConfig, 'hooks'>
-  /** The database could not be asked. */
+  /** Reports a failed database query. */
   onFailed: (error: unknown) => void
 }>
 
 /** The other party of a requested link, and what that party is told about the requester. */
 type LinkTarget = Readonly<{ other: Party; info: unknown }>
 
-/** Links that one person may ask for at once, and a minute. */
+/** The rate limit of one user's link requests. */
 const newLinks = { burst: 20, perMinute: 20 }
 const maxRemembered = 10_000
 const decideWithinMs = 3000
@@ -102,7 +102,7 @@ export class Requests {
     })
   }
 
-  /** `work` rejects as the database does. */
+  /** Runs `work`, and rejects the command if the database or the key lookup fails. */
   #do(client: Client, id: string | null, work: () => Promise<void>): void {
     work().catch((error: unknown) => {
       if (error instanceof KeyUnknown) return client.refuse(id, noKey)
@@ -111,14 +111,14 @@ export class Requests {
     })
   }
 
-  /** Goes on with another credential of the same person. */
+  /** Switches to a new token of the same user. */
   async #renew(client: Client, endpoint: Endpoint, id: string | null, token: string): Promise<void> {
     const { access, watchers, links } = this.#deps
     const { domain, user, client: device } = endpoint.identity
     const hello = { type: 'hello', token, client: device, domestic: null, resume: null, watch: [] } as const
     const identity = await access.identify(hello, client.visit)
     if (identity?.domain !== domain || identity.user !== user) return client.refuse(id, otherUser)
-    // The device is what it is, whatever the new one calls it.
+    // Keep the device, even if the new token names another.
     endpoint.identity = { ...identity, client: device }
     client.expireIn(identity.leftMs)
     const unwatched = Array.from(client.watched).filter((user) => !allows(identity.watch, user))
@@ -189,7 +189,7 @@ export class Requests {
     for (const event of events) endpoint.tell(event, clock())
   }
 
-  /** Calls the application for somebody, unless they keep it busy. */
+  /** Calls the application for a user, unless they already have `maxCalls` in flight. */
   async #call<Answer>({ domain, user }: Identity, work: () => Promise<Answer>): Promise<Answer | 'busy'> {
     const name = `${domain}\0${user}`
     const count = this.#calls.get(name) ?? 0
@@ -205,7 +205,7 @@ export class Requests {
   }
 }
 
-/** Null where nobody is named. */
+/** Returns null if the value does not name a valid party. */
 function readParty(value: unknown): Party | null {
   const { user, client = null } = (typeof value === 'object' && value !== null ? value : {}) as Record<
     string,

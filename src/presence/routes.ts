@@ -16,7 +16,9 @@ export const presencePath = '/ws/presence'
 const notHere = 'presence is not served here now'
 const notText = { id: null, command: reject('Only text frames of UTF-8 are understood') }
 
-/** The websockets of the presence door, its page, and the module for pages of others (docs/presence.md). */
+/**
+ * The presence door's websockets, its page, and the client module for third-party pages (docs/presence.md).
+ */
 export function presenceRoutes(deps: ApiDeps): Hono {
   const { service, config, page, module } = deps
   const app = new Hono()
@@ -32,7 +34,7 @@ export function presenceRoutes(deps: ApiDeps): Hono {
   })
   app.get(presencePath, check, upgrade)
   app.route('/', socketIoRoutes({ ...deps, closed, visitOf: (c) => visitOf(c, deps) }))
-  // Its token is behind the # of its address.
+  // The page takes its token from the URL fragment.
   app.get('/presence', page('presence'))
   app.route('/presence', module('presence'))
   return app

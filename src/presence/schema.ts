@@ -1,16 +1,19 @@
 import { fencedState, lockSpace, type Migrations } from '../db/schema.ts'
 import type { DoorSchema } from '../hub/door.ts'
 
-/** The first integer of the locks by which changes of one domain come one after the other; the second is the domain's hash. */
+/** The namespace of the locks that serialize a domain's changes. The second integer is the domain's hash. */
 const domainLockSpace = lockSpace + 4
 
-/** How long a process has been silent, in seconds, when it is taken for dead although its lock is held: it was stopped. */
+/**
+ * After this many seconds without a heartbeat, a process counts as dead even if it holds its lock: it is
+ * suspended.
+ */
 const stoppedSeconds = 15
 
-/** So long who is here has time to be written anew, when another server has taken the database's place. */
+/** The time that nodes have to rewrite their devices after a database failover. */
 const takeoverSeconds = 60
 
-/** So many numbers of the log are left out then: those of events that the former server had told, and the new one lacks. */
+/** Sequence numbers skipped after a failover, so that those of announced but lost events are never reused. */
 const lostNumbers = 1_000_000_000
 
 const migrations: Migrations = {

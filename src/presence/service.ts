@@ -36,11 +36,11 @@ type Parts = {
   hooks: Hooks
   webhook: Webhook | null
   tickets: Tickets
-  /** The database could not be asked. */
+  /** Reports a failed database query. */
   onFailed: OnFailed
 }
 
-/** What the presence door has while it is served. */
+/** The running presence door and its components. */
 export class PresenceService implements DoorHub<PresenceStats> {
   readonly hub: PresenceHub
   readonly reach: Reach
@@ -108,7 +108,7 @@ export class PresenceService implements DoorHub<PresenceStats> {
     const { webhook: url } = config.hooks
     const tickets = new Tickets((await readCluster(sql)).secret)
     const onFailed = failureReporter(node)
-    // The last one: it tells from now on.
+    // Open the webhook last, because it starts delivering at once.
     const webhook =
       url === null
         ? null
@@ -145,7 +145,7 @@ export class PresenceService implements DoorHub<PresenceStats> {
     this.#network.close()
   }
 
-  /** What was committed here. */
+  /** Distributes the changes committed by this node. */
   #told({ events, closed }: Changes): void {
     this.links.closed(closed)
     if (events.length === 0) return
@@ -155,7 +155,7 @@ export class PresenceService implements DoorHub<PresenceStats> {
     this.#network.tellAll({ type: 'stored', events })
   }
 
-  /** What another node tells, or asks. */
+  /** Dispatches a message or request from another node. */
   #hear(message: Message): unknown {
     switch (message.type) {
       case 'stored':

@@ -12,25 +12,25 @@ export type UpkeepDeps = Readonly<{
   config: Pick<PresenceConfig, 'graceMs' | 'pingMs' | 'keepDays'>
   endpoints: Endpoints
   links: Links
-  /** The credential of this one has ended. */
+  /** Disconnects an endpoint whose credential was revoked. */
   expel: (endpoint: Endpoint) => void
-  /** The database could not be asked. */
+  /** Reports a failed database query. */
   onFailed: (error: unknown) => void
 }>
 
 const everyMs = 10_000
-/** What others commit may be seen so much later than its own time says. */
+/** The allowance for commits that become visible later than their timestamp. */
 const commitMs = 20_000
 const touchEveryMs = 60_000
 const forgetEveryMs = 600_000
-/** A connection that did not get something is known to be lost after so many pings. */
+/** The number of ping intervals after which a dead connection has been detected. */
 const silentPings = 2.5
 
-/** Makes up for what nobody has told this process, and forgets what nobody needs. */
+/** Periodic maintenance: catches up on missed logouts and ended links, and deletes old data. */
 export class Upkeep {
   readonly #deps: UpkeepDeps
   readonly #timer: NodeJS.Timeout
-  /** When it has last heard whose credentials have ended. */
+  /** The time of the last check for revoked credentials. */
   #lookedAt: number
   #touchedAt = -Infinity
   #forgotAt = -Infinity
@@ -60,7 +60,7 @@ export class Upkeep {
     const ended = await findEnded(sql, (now - this.#lookedAt + commitMs) / 1000)
     this.#lookedAt = now
     const over = Array.from(endpoints).filter(({ identity }) => ended.sessions.has(identity.session ?? 0))
-    // Not each connection with each of them: an application may log out thousands.
+    // Look up by user instead of comparing all pairs: an application may log out thousands.
     for (const cutoff of ended.cutoffs)
       for (const endpoint of endpoints.ofUser(cutoff))
         if (isCutOff(endpoint.identity, cutoff)) over.push(endpoint)
@@ -69,7 +69,7 @@ export class Upkeep {
     await this.#keep(now, sessions)
   }
 
-  /** Takes note of which sessions are used, and forgets what is old. */
+  /** Marks the sessions in use as active, and deletes old sessions and events. */
   async #keep(now: number, sessions: ReadonlySet<number>): Promise<void> {
     const { sql, config } = this.#deps
     if (sessions.size > 0 && now - this.#touchedAt >= touchEveryMs) {

@@ -4,7 +4,7 @@ import type { PresenceEvent } from './store/store.ts'
 /** Receives changes of other users' online state. */
 export type Watcher = { changed: (seq: number, user: string, online: boolean) => void }
 
-/** `since`: after which event the watcher is to hear of somebody; null while that is being found out. */
+/** `since` is the event after which the watcher is notified; null while the initial state is being read. */
 type Watch = { since: number | null; last: { seq: number; online: boolean } | null }
 
 type Domain = {
@@ -20,7 +20,7 @@ export type WatchersDeps = Readonly<{
   onError: (error: unknown) => void
 }>
 
-/** Tells those who have asked for it when people come and go. */
+/** Notifies watchers when users go online or offline. */
 export class Watchers {
   readonly #deps: WatchersDeps
   readonly #domains = new Map<string, Domain>()
@@ -48,7 +48,7 @@ export class Watchers {
       watches.set(user, watch)
     }
     try {
-      // Only then nothing can come between what is read and what is heard.
+      // Follow the log before reading the snapshot, so that no event falls between them.
       await begun
       const found = await this.#deps.readOnline(domain, Array.from(watches.keys()))
       const online = new Set(found.online)

@@ -21,7 +21,7 @@ const firstRetryMs = 1000
 const lastRetryMs = 300_000
 const maxAtOnce = 100
 
-/** An event as applications are told it. */
+/** An event in the form sent to applications. */
 export const toldEvent = ({ domain, seq, at, kind, user, client, why }: PresenceEvent): object => ({
   domain,
   seq,
@@ -33,18 +33,18 @@ export const toldEvent = ({ domain, seq, at, kind, user, client, why }: Presence
 })
 
 /**
- * Tells the application who comes and goes, each domain in its order. How far it was told is in the database, so that what is owed
- * outlives this process. An event may be told again, by the same number.
+ * Delivers presence events to the application, in order per domain. The cursor is in the database, so it
+ * survives restarts. Delivery is at least once; a repeated event keeps its number.
  */
 export class Webhook {
   readonly #deps: WebhookDeps
-  /** Names this process to others that tell the same application. */
+  /** This process's id as a holder of delivery leases (turns). */
   readonly #me = randomUUID()
-  /** Domains that are being told of. */
+  /** Domains with a delivery in progress. */
   readonly #busy = new Set<string>()
   /** The domains whose delivery failed: how often in a row, and when to retry. */
   readonly #failing = new Map<string, { failures: number; at: number }>()
-  /** Domains whose turn this process had last. */
+  /** Domains whose delivery lease this process held at the last attempt. */
   readonly #turns = new Set<string>()
   #open = true
   #isLooking = false
@@ -55,19 +55,19 @@ export class Webhook {
     this.#timer = setInterval(() => void this.#look(), lookEveryMs)
   }
 
-  /** Tells what comes from now on, and what is owed. Rejects as the database does. */
+  /** Starts delivering pending and future events. Rejects on database errors. */
   static async open(deps: WebhookDeps): Promise<Webhook> {
     await beginReading(deps.sql, deps.defaultDomain)
     return new Webhook(deps)
   }
 
-  /** These have just been stored. */
+  /** Triggers delivery of newly committed events. */
   offer(events: readonly PresenceEvent[]): void {
     const [first] = events
     if (first && this.#open) void this.#tell(first.domain)
   }
 
-  /** Another process has stored something of this domain. */
+  /** Another process has committed events in this domain. */
   heard(domain: string): void {
     if (this.#turns.has(domain)) void this.#tell(domain)
   }
@@ -91,7 +91,7 @@ export class Webhook {
     }
   }
 
-  /** Tells what there is to tell of a domain. Never rejects. */
+  /** Delivers a domain's pending events. Never rejects. */
   async #tell(domain: string): Promise<void> {
     const { sql, clock, onFailed } = this.#deps
     if (this.#busy.has(domain) || (this.#failing.get(domain)?.at ?? 0) > clock()) return

@@ -7,7 +7,7 @@ import { toldEvent } from '../webhook.ts'
 import { type ApiDeps, type ApiEnv, Refusal } from './request.ts'
 
 const tickMs = 20_000
-/** What a client waits before it comes back, in milliseconds. */
+/** The client's reconnect delay, in milliseconds. */
 const retryMs = 2000
 
 const eventText = (event: PresenceEvent): string =>
@@ -20,7 +20,7 @@ export function eventRoutes(deps: ApiDeps): Hono<ApiEnv> {
   app.get('/events', async function events(c) {
     const { service, domainOf } = c.var
     const domain = domainOf(c.req.query('domain'))
-    // What a client sends that comes back by itself is newer than what it once asked for.
+    // On an automatic reconnect, Last-Event-ID is newer than the original `after`.
     const given = c.req.header('last-event-id') || c.req.query('after')
     if (given !== undefined && !/^\d{1,15}$/.test(given))
       throw new Refusal(400, 'after is the number of an event')

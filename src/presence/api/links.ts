@@ -19,7 +19,7 @@ const Party = v.pipe(
 )
 const Draft = v.object({ domain: Domain, a: Party, b: Party, aInfo: Info, bInfo: Info })
 
-/** Links that nobody on a page has asked for. */
+/** Routes with which the application creates and deletes links. */
 export function linkRoutes({ sql }: ApiDeps): Hono<ApiEnv> {
   const app = new Hono<ApiEnv>()
   app.post('/links', async function link(c) {
@@ -27,7 +27,7 @@ export function linkRoutes({ sql }: ApiDeps): Hono<ApiEnv> {
     if ((a.client === null) !== (b.client === null))
       throw new Refusal(400, 'People are linked with people, and devices with devices')
     if (a.user === b.user && a.client === b.client) throw new Refusal(400, 'Both are the same')
-    // Each side knows the other by what is said of that.
+    // Each side's query is the other side's info.
     const queries = [JSON.stringify(bInfo), JSON.stringify(aInfo)] as const
     const made = await connect(sql, c.var.domainOf(domain), [a, b], queries, false)
     if (made === 'OFFLINE') throw new Refusal(409, 'Both have to be online')

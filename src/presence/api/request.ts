@@ -18,7 +18,7 @@ export type ApiEnv = {
   Variables: { service: PresenceService; domainOf: (given: string | undefined) => string }
 }
 
-/** Why a request is not done, as its answer says. */
+/** A refused request, with its response's status and message. */
 export class Refusal extends Error {
   readonly status: 400 | 401 | 403 | 404 | 409 | 413 | 503
 
@@ -32,7 +32,7 @@ export const Name = (field: keyof typeof nameLimits) =>
   v.custom<string>((text) => isName(text, nameLimits[field]), `Invalid or no ${field}`)
 export const Domain = v.optional(v.pipe(Name('domain')))
 
-/** What `schema` makes of the body, a JSON object. Throws `Refusal`. */
+/** Parses the JSON body and validates it with `schema`. Throws `Refusal`. */
 export async function bodyOf<Schema extends v.GenericSchema>(
   c: Context,
   schema: Schema,
@@ -46,7 +46,7 @@ export async function bodyOf<Schema extends v.GenericSchema>(
 export const refuse = (c: Context, { status, message }: Refusal): Response =>
   c.json({ error: message }, status)
 
-/** Answers a request that was not done. */
+/** Turns an error into a response. */
 export function answerError(c: Context, error: Error, deps: ApiDeps): Response {
   if (error instanceof Refusal) return refuse(c, error)
   const log: Log = deps.log
@@ -61,7 +61,7 @@ export function answerError(c: Context, error: Error, deps: ApiDeps): Response {
 export function authenticate(deps: ApiDeps): MiddlewareHandler<ApiEnv> {
   const { config, service, authThrottle, callerOf } = deps
   const log: Log = deps.log
-  /** By the hash of their secrets, so that to look for one tells nothing of it. */
+  /** Keyed by the secret's hash, so that lookup timing reveals nothing about it. */
   const keys = new Map<string, ApiKey>(config.keys.map((key) => [hashOf(key.secret), key]))
   return async function authenticated(c, next) {
     const secret = bearerOf(c) ?? ''

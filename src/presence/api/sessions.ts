@@ -28,7 +28,7 @@ const Logout = v.object({ domain: Domain, user: Name('user'), client: v.optional
 
 const rememberedSeconds = 365 * 86_400
 
-/** Sessions of people, for applications that have none of their own. */
+/** Session management, for applications that have none of their own. */
 export function sessionRoutes({ sql, config }: ApiDeps): Hono<ApiEnv> {
   const app = new Hono<ApiEnv>()
   const answer = (secrets: SessionSecrets, remember: boolean): object => ({
@@ -77,7 +77,7 @@ export function sessionRoutes({ sql, config }: ApiDeps): Hono<ApiEnv> {
   return app
 }
 
-/** Ready for `Set-Cookie`: pages can read the second alone. */
+/** The `Set-Cookie` values. Scripts can read only the second cookie. */
 function cookiesOf(name: string, { token, domestic }: SessionSecrets, remember: boolean): string[] {
   const options = {
     path: '/',

@@ -9,13 +9,13 @@ import type { Polls } from './polls.ts'
 import type { Tickets } from './ticket.ts'
 import { socketIoWire } from './wire.ts'
 
-/** What the request for a websocket has said. */
+/** The parameters of the upgrade request. */
 export type UpgradeRequest = Readonly<{
   revision: Revision
   /** The ticket of a client that polled first; null if it starts with the websocket. */
   ticket: string | null
   visit: Visit
-  /** `_domestic` of the address. */
+  /** The `_domestic` query parameter. */
   domestic: string | null
 }>
 
@@ -25,7 +25,9 @@ export type SocketIoDeps = Readonly<{
   tickets: Tickets
 }>
 
-/** One websocket of socket.io-client: 1 and 2 by revision 3 of Engine.IO, 3 and 4 by revision 4. */
+/**
+ * One socket.io-client websocket. Versions 1 and 2 use Engine.IO revision 3; versions 3 and 4 use revision 4.
+ */
 export class SocketIoClient implements SocketHandlers {
   readonly #socket: Socket
   readonly #request: UpgradeRequest
@@ -48,7 +50,7 @@ export class SocketIoClient implements SocketHandlers {
   }
 
   frame(data: Buffer, isBinary: boolean): void {
-    // It belongs to an event that was not listened to.
+    // Binary frames are attachments of events that we ignore.
     if (isBinary) return
     const text = textOf(data, false)
     const packet = text === null ? null : readPacket(text)
@@ -76,7 +78,7 @@ export class SocketIoClient implements SocketHandlers {
     this.#client.ended(how)
   }
 
-  /** It is done with polling, or never did. */
+  /** Starts the protocol on the websocket, after polling or without it. */
   #begin(): void {
     if (this.#phase !== 'polling') return
     this.#phase = 'connecting'
@@ -90,7 +92,8 @@ export class SocketIoClient implements SocketHandlers {
     if (ticket === null) return
     const messages = this.#deps.polls.messagesOf(ticket)
     for (const message of messages) this.#message(message)
-    // In revision 4 it has said who it is by then, and would wait for an answer for ever: so it is to say it again.
+    // A revision 4 client has already posted its CONNECT. If that was lost it would wait forever, so make it
+    // reconnect.
     if (revision === 4 && messages.length === 0) this.#socket.end(null)
   }
 
@@ -108,7 +111,7 @@ export class SocketIoClient implements SocketHandlers {
     else if (type === 'event') this.#event(packet)
   }
 
-  /** `auth`: what the client has in its options under this name. */
+  /** `auth` is the client's `auth` option. */
   #join(auth: unknown): void {
     this.#phase = 'in'
     const { domestic } = this.#request
@@ -137,7 +140,7 @@ export class SocketIoClient implements SocketHandlers {
 
 const unknown = reject('Unknown command')
 
-/** What an event of submergence asks for, with the names that `plenum.v1` has for it; null for any other event. */
+/** Maps a submergence event to the fields of a `plenum.v1` command; null for other events. */
 function fieldsOf(name: string, value: unknown): Readonly<Record<string, unknown>> | null {
   if (name === 'link') return { type: name, query: value }
   const fields = typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
@@ -153,7 +156,7 @@ function fieldsOf(name: string, value: unknown): Readonly<Record<string, unknown
   }
 }
 
-/** A candidate is JSON text there; what is none is left as it is, and is refused for that. */
+/** These clients send a candidate as JSON text. Anything else is returned unchanged. */
 function readIce(ice: unknown): unknown {
   try {
     return JSON.parse(String(ice))
@@ -162,7 +165,7 @@ function readIce(ice: unknown): unknown {
   }
 }
 
-/** What of `auth` may say who it is. */
+/** The string-valued fields of `auth`. */
 function textsOf(auth: unknown): Readonly<Record<string, string | undefined>> {
   if (typeof auth !== 'object' || auth === null) return {}
   return Object.fromEntries(Object.entries(auth).filter(([, value]) => typeof value === 'string'))

@@ -1,6 +1,6 @@
 /**
- * Engine.IO, which carries Socket.IO: packets of a digit and a text, each a websocket frame, or several as the body of an HTTP
- * request or answer. Revision 3 is spoken by socket.io-client 1 and 2, revision 4 by 3 and 4
+ * Engine.IO, the transport of Socket.IO. A packet is a type digit plus text, sent as one websocket frame or
+ * batched in an HTTP body. socket.io-client 1 and 2 speak revision 3; versions 3 and 4 speak revision 4
  * (github.com/socketio/engine.io-protocol).
  */
 export type Revision = 3 | 4
@@ -10,7 +10,7 @@ const packetTypes = ['open', 'close', 'ping', 'pong', 'message', 'upgrade', 'noo
 
 export type Packet = Readonly<{ type: (typeof packetTypes)[number]; data: string }>
 
-/** The packet that a text frame is; null where it is none. */
+/** Parses a text frame; null if it is not a packet. */
 export function readPacket(text: string): Packet | null {
   const type = packetTypes[text.charCodeAt(0) - 48]
   return type ? { type, data: text.slice(1) } : null
@@ -21,7 +21,9 @@ export const packetText = ({ type, data }: Packet): string => `${packetTypes.ind
 /** The client starts the heartbeat in revision 3, the server in revision 4. Both times are in milliseconds. */
 export const heartbeat = { pingInterval: 20_000, pingTimeout: 20_000 } as const
 
-/** The first packet of a session. `upgrades`: where it can go on, which is nowhere for a websocket. */
+/**
+ * The first packet of a session. `upgrades` lists the transports to upgrade to; it is empty on a websocket.
+ */
 export const openPacket = (
   sid: string,
   upgrades: readonly 'websocket'[],
@@ -33,15 +35,15 @@ export const openPacket = (
     data: JSON.stringify({ sid, upgrades, ...heartbeat, ...(revision === 4 && { maxPayload }) }),
   })
 
-/** The body of an answer to a client that polls, with its type. */
+/** A polling response's body and content type. */
 export type Payload = Readonly<{ type: string; body: string | Uint8Array<ArrayBuffer> }>
 
 /**
- * One packet as such a body. In revision 3 it is text only for clients that ask for it (`b64=1`): others may take any text for
- * the answer to a request of their own, and ask again at once, for ever. There it is a zero, the digits of its length as bytes,
- * 255, and then the packet.
+ * Encodes one packet as a polling response. Revision 3 uses text only on request (`b64=1`): other clients may
+ * mistake text for the answer to their own POST, and poll in a tight loop. The binary form is a zero, the
+ * length's digits as bytes, 255, and the packet.
  *
- * @param packet of ASCII, or its length would be counted otherwise by some clients
+ * @param packet must be ASCII, because clients disagree on the length of other text
  */
 export function payloadOf(packet: string, revision: Revision, asText: boolean): Payload {
   if (revision === 4) return { type: 'text/plain; charset=UTF-8', body: packet }
@@ -53,8 +55,8 @@ export function payloadOf(packet: string, revision: Revision, asText: boolean): 
 }
 
 /**
- * The messages that a client has posted while it polled, without the other packets. In revision 3 the length of each packet stands
- * before it, counted as JavaScript counts; what does not fit is left out.
+ * Extracts the message packets from a polling POST. In revision 3 each packet is prefixed with its length in
+ * UTF-16 units; parsing stops at a malformed prefix.
  */
 export function readPayload(body: string, revision: Revision): string[] {
   const packets = revision === 4 ? body.split('\u001e') : []

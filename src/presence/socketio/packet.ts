@@ -8,15 +8,15 @@ export type SocketPacket = Readonly<{ namespace: string }> &
   (
     | Readonly<{ type: 'connect'; data: unknown }>
     | Readonly<{ type: 'disconnect' }>
-    /** `ack`: the number under which the client wants to hear that it has come. */
+    /** `ack` is the id of the acknowledgement that the client wants. */
     | Readonly<{ type: 'event'; ack: number | null; name: string; values: readonly unknown[] }>
-    /** Answers to what was never asked, and events with binary attachments, which come behind them. */
+    /** Acknowledgements, which we never request, and events with binary attachments. */
     | Readonly<{ type: 'ignored' }>
   )
 
 const mainNamespace = '/'
 
-/** The packet that a message is; null where it is none. */
+/** Parses an Engine.IO message; null if it is malformed. */
 export function readSocketPacket(message: string): SocketPacket | null {
   const [whole, type, namespace = mainNamespace, number] =
     /^(?:([0-3])|[56]\d{1,3}-)(?:(\/[^,]*)(?:,|$))?(\d{1,15})?/.exec(message) ?? []
@@ -24,7 +24,7 @@ export function readSocketPacket(message: string): SocketPacket | null {
   const rest = message.slice(whole.length)
   const json = rest === '' ? undefined : parseJson(rest)
   if (json === invalid) return null
-  // Clients of protocol 4 send their query behind the name.
+  // Protocol 4 clients append their query to the namespace.
   const name = { namespace: namespace.replace(/\?.*/s, '') }
   if (type === '0') return { ...name, type: 'connect', data: json }
   if (type === '1') return { ...name, type: 'disconnect' }
@@ -47,15 +47,15 @@ function parseJson(text: string): unknown {
 const prefix = (digit: number, namespace: string): string =>
   namespace === mainNamespace ? `4${digit}` : `4${digit}${namespace},`
 
-/** Frames of Engine.IO's messages, as texts. `json`: of a whole value. */
+/** Encoders of Socket.IO packets as Engine.IO messages. `json` must be one complete JSON value. */
 export const frames = {
-  /** `sid` is told in protocol 5 only: without it those clients take the server for an old one. */
+  /** `sid` is sent in protocol 5 only. Without it, those clients take the server for an older version. */
   connected: (sid: string | null): string => (sid === null ? '40' : `40${JSON.stringify({ sid })}`),
   event: (name: string, json: string): string => `42[${JSON.stringify(name)},${json}]`,
   acknowledged: (ack: number): string => `43${ack}[]`,
-  /** A connection to a namespace is refused; `isObject` in protocol 5. */
+  /** Refuses a connection to a namespace. Protocol 5 needs `isObject`. */
   refused: (text: string, isObject: boolean, namespace = mainNamespace): string =>
     `${prefix(4, namespace)}${JSON.stringify(isObject ? { message: text } : text)}`,
-  /** These clients do not come back by themselves. */
+  /** Clients do not reconnect automatically after this. */
   disconnected: '41',
 } as const

@@ -2,14 +2,14 @@ import { LRUCache } from 'lru-cache'
 import { RateLimit } from '../../hub/rate.ts'
 import { ticketSeconds } from './ticket.ts'
 
-/** How long a client waits to hear that there is nothing. */
+/** How long a poll is held before its empty response. */
 const holdMs = 250
 /** Limit of polls per ticket: a client without a websocket by then will not get one. */
 const maxPolls = 40
 const ttl = ticketSeconds * 1000
-/** With one ticket: clients say who they are, for each namespace that they want. */
+/** Limit of posted messages per ticket. Clients post one CONNECT per namespace. */
 const maxMessages = 20
-/** What a message takes besides its text. */
+/** The memory overhead per message. */
 const overhead = 200
 /** Rate limit for all clients of a node together: anybody can post, and each post reaches all nodes. */
 const posts = { burst: 1000, perSecond: 500 }
@@ -20,8 +20,8 @@ type Poll = { count: number; isProbed: boolean; answer: () => void }
 export type Posted = Readonly<{ type: 'posted'; ticket: string; messages: readonly string[] }>
 
 /**
- * What a node knows of clients that still poll, by their tickets. Their next request may come to any other node: so nothing but speed
- * depends on it, except for what they have posted.
+ * This node's state for polling clients, by ticket. Their next request may reach any node, so only the posted
+ * messages, which are replicated, matter for correctness.
  */
 export class Polls {
   readonly #polls = new LRUCache<string, Poll>({ max: 10_000, ttl })
@@ -39,7 +39,7 @@ export class Polls {
     this.#clock = clock
   }
 
-  /** Resolves when the client is to be answered: with whether it may go on like this. */
+  /** Holds a poll until it should be answered. Returns false if the client has polled too often. */
   async hold(ticket: string): Promise<boolean> {
     const poll = this.#pollOf(ticket)
     poll.count++
@@ -55,7 +55,7 @@ export class Polls {
     return true
   }
 
-  /** The client has a websocket here, and waits for the end of its polling to go on there. */
+  /** The client has probed a websocket here. Answer its poll at once, so that it can upgrade. */
   probed(ticket: string): void {
     const poll = this.#pollOf(ticket)
     poll.isProbed = true
@@ -63,8 +63,8 @@ export class Polls {
   }
 
   /**
-   * Resolves when each node has what a client has posted: it does not go on to its websocket before. False where that is too much, of
-   * one client or of all: then it is to begin anew.
+   * Replicates posted messages to all nodes; the client waits for this before upgrading. Returns false if a
+   * per-client or global limit is exceeded, and the client must start over.
    */
   async post(ticket: string, messages: readonly string[]): Promise<boolean> {
     const count = (this.#posted.get(ticket)?.length ?? 0) + messages.length
@@ -80,7 +80,7 @@ export class Polls {
     this.#posted.set(ticket, [...(this.#posted.get(ticket) ?? []), ...messages])
   }
 
-  /** Gives away what was posted with this ticket. */
+  /** Removes and returns the messages posted with this ticket. */
   messagesOf(ticket: string): readonly string[] {
     const messages = this.#posted.get(ticket) ?? []
     this.#posted.delete(ticket)

@@ -15,13 +15,13 @@ import type { PresenceService } from '../service.ts'
 import { SocketIoClient } from './client.ts'
 import { openPacket, packetText, payloadOf, readPayload, type Revision } from './engine.ts'
 
-/** Where all its clients ask, unless they are told otherwise. */
+/** Socket.IO's default path. */
 export const socketIoPath = '/socket.io/'
 
-/** There may be a JWT in it. */
+/** Limit of a POST body, which may contain a JWT. */
 const maxPosted = 16 * 1024
 
-/** What Socket.IO's clients are told with an answer 400, by the numbers of its own server. */
+/** The bodies of 400 responses, with the error codes of Socket.IO's own server. */
 const refusals = {
   transport: { code: 0, message: 'Transport unknown' },
   session: { code: 1, message: 'Session ID unknown' },
@@ -39,13 +39,13 @@ export type SocketIoRouteDeps = UpgradeDeps &
     config: Pick<PresenceConfig, 'pingMs'>
   }>
 
-/** What each request of such a client says in its address. `ticket`: null in its first one. */
+/** The query parameters of every request. `ticket` is null in a client's first one. */
 type Asked = Readonly<{ revision: Revision; ticket: string | null }>
 type Known = { Variables: { asked: Asked; service: PresenceService } }
 
 /**
- * `/socket.io/`: the way of Socket.IO's clients to their websocket. Most poll first. That leads to the websocket and nowhere else:
- * so each request may come to another node.
+ * `/socket.io/`. Most clients poll first. Polling is supported only as a step towards the websocket, so it
+ * needs no sticky sessions.
  */
 export function socketIoRoutes(deps: SocketIoRouteDeps): Hono<Known> {
   const app = new Hono<Known>()
@@ -73,7 +73,7 @@ export function socketIoRoutes(deps: SocketIoRouteDeps): Hono<Known> {
   return app
 }
 
-/** Their clients poll before their websocket could tell that a page may have none. */
+/** Checks the origin of polling requests, which come before the websocket's own check. */
 function refuseForeign({ origins, log, callerOf }: SocketIoRouteDeps): MiddlewareHandler {
   return async function foreign(c, next) {
     const origin = c.req.header('origin')
@@ -101,7 +101,7 @@ function readAsked({ closed, service }: SocketIoRouteDeps): MiddlewareHandler<Kn
   }
 }
 
-/** Gives a client its ticket, and from then on nothing, but not at once. */
+/** Answers the first poll with a ticket, and later ones with a delayed noop. */
 async function poll(c: Context<Known>, { metrics }: SocketIoRouteDeps): Promise<Response> {
   const { revision, ticket } = c.get('asked')
   const { polls, tickets } = c.get('service')
@@ -117,7 +117,7 @@ async function poll(c: Context<Known>, { metrics }: SocketIoRouteDeps): Promise<
   return c.body(body, 200, { 'content-type': type, 'cache-control': 'no-store' })
 }
 
-/** Takes what a client says before it has its websocket: whom it wants to connect as, or to what. */
+/** Accepts the packets that a client posts before upgrading: its credentials and namespaces. */
 async function post(c: Context<Known>): Promise<Response> {
   const { revision, ticket } = c.get('asked')
   const { polls } = c.get('service')

@@ -16,12 +16,12 @@ export const ticketSeconds = 30
 export class Tickets {
   readonly #key: Buffer
 
-  /** `secret`: that of the cluster, which serves other ends too. */
+  /** `secret` is the cluster's. It has other uses, so a separate key is derived from it. */
   constructor(secret: Buffer) {
     this.#key = createHmac('sha256', secret).update('tickets of socket.io').digest()
   }
 
-  /** `now`: the wall clock's, in milliseconds. */
+  /** `now` is wall-clock time in milliseconds. */
   issue(now: number): string {
     const head = Buffer.alloc(timeBytes)
     head.writeUInt32BE(Math.trunc(now / 1000))
@@ -29,7 +29,7 @@ export class Tickets {
     return Buffer.concat([signed, this.#sign(signed)]).toString('base64url')
   }
 
-  /** Whether a node with this key has issued it, and not too long ago. The clocks of nodes may differ by as much. */
+  /** Whether the ticket is authentic and recent. The same tolerance applies to the future, for clock skew. */
   isGood(ticket: string, now: number): boolean {
     if (ticket.length !== length) return false
     const bytes = Buffer.from(ticket, 'base64url')

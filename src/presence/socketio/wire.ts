@@ -4,10 +4,10 @@ import type { PeerNews, Telling, Wire } from '../commands.ts'
 import type { Revision } from './engine.ts'
 import { frames } from './packet.ts'
 
-/** Old clients show why they are refused only if the connection stays a little. */
+/** Legacy clients show a refusal's reason only if the connection stays open briefly. */
 const partingMs = 2000
 
-/** How clients of Socket.IO are told: by the events of submergence, whose names and fields are as they were. */
+/** The Socket.IO wire formats, which keep submergence's event names and fields. */
 const wires: Record<Revision, Wire> = { 3: wireOf(3), 4: wireOf(4) }
 
 export const socketIoWire = (revision: Revision): Wire => wires[revision]
@@ -25,7 +25,7 @@ function wireOf(revision: Revision): Wire {
         case 'logout':
         case 'kicked':
           return part(socket, [frames.disconnected])
-        // They come back from what looks like a fault of the network, and from nothing else.
+        // These clients reconnect only after what looks like a network failure.
         case 'stopping':
         case 'expired':
         case 'elsewhere':

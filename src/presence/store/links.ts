@@ -8,8 +8,9 @@ export type Party = Readonly<{ user: string; client: string | null }>
 export type Side = 'a' | 'b'
 
 /**
- * Two whose browsers are to find each other. `queries`: by what each side knows the other, as JSON text; `asker`: whose token allows it,
- * null where the application has made it or both sides may have it.
+ * Two parties whose browsers should connect. `queries` holds how each side identifies the other, as JSON
+ * text. `asker` is the side whose token authorizes the link; null if the application created it or both sides
+ * requested it.
  */
 export type Link = Readonly<{
   token: string
@@ -31,10 +32,10 @@ type LinkRow = {
   asker: Side | null
 }
 
-/** With so many others one person may have links, and so many with each of them, by devices. */
+/** Limits of the people that one user is linked with, and of the links between two users' devices. */
 const maxPeople = 100
 const maxBetween = 20
-/** So many connections may share a transaction, and are told apart by their place. */
+/** Limit of connections numbered in one transaction, where their index distinguishes them. */
 export const maxTogether = 500
 
 const toLink = (row: LinkRow): Link => ({
@@ -50,12 +51,12 @@ const toLink = (row: LinkRow): Link => ({
 
 const nameOf = ({ user, client }: Party): Buffer => Buffer.from(`${user}\0${client ?? ''}`)
 
-/** The side that a party has, as links are stored. */
+/** Whether `one` is side a in the stored order. */
 export const isFirst = (one: Party, other: Party): boolean => Buffer.compare(nameOf(one), nameOf(other)) < 0
 
 /**
- * Links two parties, each of which is known to the other by a query (JSON text; null: as it was before). `isByToken`: the first one has
- * asked for it, and its token allows it. Gives the link that there is then, or why there is none.
+ * Links two parties, each with its query for the other (JSON text; null keeps the old one). `isByToken` means
+ * that the first party's token authorizes the link. Returns the new or existing link, or why there is none.
  */
 export async function connect(
   sql: Sql,
@@ -84,7 +85,7 @@ export async function disconnect(sql: ISql, domain: string, token: string): Prom
   return count > 0
 }
 
-/** Those of these links that are no more. */
+/** Returns the tokens of those links that no longer exist. */
 export async function findEnded(sql: ISql, tokens: readonly string[]): Promise<string[]> {
   const rows = await sql<{ token: string }[]>`
     select token from unnest(${tokens as string[]}::text[]) token
@@ -93,8 +94,8 @@ export async function findEnded(sql: ISql, tokens: readonly string[]): Promise<s
 }
 
 /**
- * Gives each connection its number, higher than those of all that have been there before, and then looks for its links. (The ids of
- * transactions are such numbers, in the whole cluster, and need no rights.)
+ * Assigns each connection an increasing number, then loads its links. The numbers derive from transaction
+ * ids, which are cluster-wide and need no privileges.
  */
 export async function registerLinks(
   sql: Sql,

@@ -4,7 +4,7 @@ import { eventColumns, type PresenceEvent } from './store.ts'
 /** How many events are read at once. */
 export const pageLength = 500
 
-/** What came after the event `after`, in order, `max` of it. */
+/** Reads up to `max` events after the event `after`, in order. */
 export async function readEvents(
   sql: ISql,
   domain: string,
@@ -37,7 +37,7 @@ export async function readOnline(
   return found ?? { seq: 0, online: [] }
 }
 
-/** Deletes events that are older than so many days, but for the last one of each domain. Returns how many. */
+/** Deletes a batch of events older than `days`, keeping each domain's last one. Returns the count. */
 export async function forgetEvents(sql: ISql, days: number): Promise<number> {
   const { count } = await sql`
     delete from plenum.presence_event e where (e.domain, e.seq) in (

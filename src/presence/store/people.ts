@@ -8,7 +8,7 @@ export async function findOnline(sql: ISql, domain: string, users: readonly stri
   return rows.map(({ user }) => user)
 }
 
-/** People who are online, in the order of their names' bytes, from behind `after` on. */
+/** A page of online users after `after`, in bytewise order of their names. */
 export async function findUsers(sql: ISql, domain: string, after: string, limit: number): Promise<string[]> {
   const rows = await sql<{ user: string }[]>`
     select distinct user_id "user" from plenum.presence
@@ -16,7 +16,7 @@ export async function findUsers(sql: ISql, domain: string, after: string, limit:
   return rows.map(({ user }) => user)
 }
 
-/** The devices by which somebody is online, and since when; the first one first. */
+/** A user's online devices with their start times, oldest first. */
 export async function findDevices(
   sql: ISql,
   domain: string,

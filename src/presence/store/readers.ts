@@ -1,11 +1,11 @@
 import type { ISql } from 'postgres'
 
-/** How long a process has the turn to tell the application, if it does not say that it goes on. */
+/** The duration of a webhook delivery lease (a turn), unless it is renewed. */
 const turnSeconds = 30
 
 /**
- * Makes a cursor for each domain that has none. Where there is none at all nobody was told before: then it begins with what comes
- * from now on.
+ * Creates a cursor for each domain that lacks one. On the very first run, cursors start at the end of the
+ * log.
  */
 export async function beginReading(sql: ISql, defaultDomain: string): Promise<void> {
   await sql`
@@ -15,7 +15,7 @@ export async function beginReading(sql: ISql, defaultDomain: string): Promise<vo
   await sql`insert into plenum.presence_reader (domain, seq) values (${defaultDomain}, 0) on conflict do nothing`
 }
 
-/** The domains of which the application is to be told something, and nobody else is at it. */
+/** The domains with undelivered events whose lease no other process holds. */
 export async function findUnread(sql: ISql, me: string): Promise<string[]> {
   const rows = await sql<{ domain: string }[]>`
     select r.domain from plenum.presence_reader r
@@ -25,8 +25,8 @@ export async function findUnread(sql: ISql, me: string): Promise<string[]> {
 }
 
 /**
- * Takes the turn to tell of a domain. Gives the last event that was told, 0 for a domain that is new; null where another process has
- * the turn.
+ * Acquires a domain's delivery lease. Returns the last delivered event (0 for a new domain), or null if
+ * another process holds it.
  */
 export async function takeTurn(sql: ISql, domain: string, me: string): Promise<number | null> {
   const [reader] = await sql<{ seq: number }[]>`
@@ -38,7 +38,7 @@ export async function takeTurn(sql: ISql, domain: string, me: string): Promise<n
   return reader?.seq ?? null
 }
 
-/** The application has been told all up to the event `seq`. Returns whether this process still had the turn, and has it now. */
+/** Advances the cursor to `seq` and renews the lease. Returns false if this process no longer holds it. */
 export async function finishTurn(sql: ISql, domain: string, me: string, seq: number): Promise<boolean> {
   const { count } = await sql`
     update plenum.presence_reader set seq = ${seq}::bigint, held_until = now() + ${turnSeconds} * interval '1 second'
@@ -46,14 +46,14 @@ export async function finishTurn(sql: ISql, domain: string, me: string, seq: num
   return count > 0
 }
 
-/** Keeps the turn for so many seconds more than it would be, while the application does not answer. */
+/** Renews the lease with `seconds` extra, to cover the backoff after a failed delivery. */
 export async function keepTurn(sql: ISql, domain: string, me: string, seconds: number): Promise<void> {
   await sql`
     update plenum.presence_reader set held_until = now() + ${seconds + turnSeconds} * interval '1 second'
     where domain = ${domain} and holder = ${me}`
 }
 
-/** Lets others have the turns of this process. */
+/** Releases this process's delivery leases. */
 export async function giveTurns(sql: ISql, me: string): Promise<void> {
   await sql`update plenum.presence_reader set held_until = null where holder = ${me}`
 }

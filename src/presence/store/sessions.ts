@@ -3,7 +3,7 @@ import type { ISql } from 'postgres'
 import { hashOf } from '../../edge/secret.ts'
 import type { Key } from './store.ts'
 
-/** What a browser is given: `token` for a cookie that no page reads, `domestic` for one that pages of its origin read. */
+/** A session's cookies: `token` is HttpOnly, and `domestic` is readable by pages of its origin. */
 export type SessionSecrets = Readonly<{ token: string; domestic: string }>
 
 /** An `active` session authenticates its user; an `idle` one is still known, but no longer does. */
@@ -14,16 +14,16 @@ export type Session = Key &
     /** The hash of the `domestic` secret that belongs to this token. */
     domesticHash: string
     remember: boolean
-    /** Until it ends whatever is done. */
+    /** The time until its absolute expiry. */
     leftMs: number
   }>
 
-/** After so long without a sign of life, and so long after the login, a session is idle. */
+/** A session becomes idle after `idleDays` without activity, or `loginDays` after login. */
 const idleDays = 3
 export const loginDays = 14
-/** So long the old token is good after it was renewed: others may be under way with it. */
+/** How long the old token stays valid after a renewal, for requests still in flight. */
 const oldSeconds = 60
-/** What has ended is remembered for so long, so that it is idle and not unknown. */
+/** How long old sessions are kept, so that they are reported as idle rather than unknown. */
 const forgetDays = 30
 
 const tokenBytes = 33
@@ -43,7 +43,7 @@ export async function createSession(sql: ISql, key: Key, remember: boolean): Pro
   return secrets
 }
 
-/** The sessions that there are of these tokens, by their hashes. */
+/** Looks up sessions by token hash. */
 export async function findSessions(sql: ISql, hashes: readonly string[]): Promise<Map<string, Session>> {
   const rows = await sql<(Session & { asked: string })[]>`
     select s.id::float8 id, s.domain, s.user_id "user", s.client, s.remember, asked,
@@ -57,8 +57,9 @@ export async function findSessions(sql: ISql, hashes: readonly string[]): Promis
 }
 
 /**
- * Gives an active session other secrets, and the same to all who ask with the same token: a browser has several requests under way, and
- * keeps what the last answer has. Null where the token was renewed too long ago.
+ * Rotates an active session's secrets. Requests with the same token get the same result, because a browser
+ * sends several concurrently and keeps the last response. Returns null if the token is neither the current
+ * nor the previous one.
  */
 export async function renewSession(sql: ISql, id: number, token: string): Promise<SessionSecrets | null> {
   const next = (salt: string): SessionSecrets =>
@@ -75,14 +76,14 @@ export async function renewSession(sql: ISql, id: number, token: string): Promis
   return renewed ? next(renewed.salt) : null
 }
 
-/** These sessions have a connection, or had one a moment ago. */
+/** Updates the activity time of these sessions. */
 export async function touchSessions(sql: ISql, ids: readonly number[]): Promise<void> {
   await sql`
     update plenum.presence_session set active_at = now()
     where id = any(${ids as number[]}::bigint[]) and active_at < now() - interval '5 minutes'`
 }
 
-/** Ends the sessions of somebody, on one device or on all, and refuses the JWTs that they have got so far. */
+/** Ends a user's sessions on one device or all, and revokes the JWTs issued so far. */
 export async function logOut(
   sql: ISql,
   { domain, user, client }: Omit<Key, 'client'> & { client: string | null },
@@ -95,13 +96,13 @@ export async function logOut(
     on conflict (domain, user_id, client) do update set at = excluded.at`
 }
 
-/** JWTs of this device that were issued before (seconds since 1970) are good no more. `client` null: of all devices. */
+/** Revokes a device's JWTs issued before `at` (Unix seconds). A null `client` means all devices. */
 export type Cutoff = Readonly<{ domain: string; user: string; client: string | null; at: number }>
 
 const cutoffColumns = (sql: ISql) =>
   sql`c.domain, c.user_id "user", nullif(c.client, '') client, extract(epoch from c.at)::float8 at`
 
-/** What was cut off of these people. */
+/** Reads these users' JWT cutoffs. */
 export async function findCutoffs(sql: ISql, keys: readonly Key[]): Promise<Cutoff[]> {
   return await sql<Cutoff[]>`
     select ${cutoffColumns(sql)} from plenum.presence_cutoff c
@@ -109,7 +110,7 @@ export async function findCutoffs(sql: ISql, keys: readonly Key[]): Promise<Cuto
       ${keys.map(({ domain }) => domain)}::text[], ${keys.map(({ user }) => user)}::text[]))`
 }
 
-/** What has ended within so many seconds: sessions by their ids, and cutoffs. */
+/** The ids of sessions ended, and the cutoffs set, within the last `seconds`. */
 export async function findEnded(
   sql: ISql,
   seconds: number,

@@ -1,36 +1,39 @@
 import type { ISql, Sql } from 'postgres'
 
-/** A device of somebody: what is online or not. */
+/** A user's device, the unit of presence. */
 export type Key = Readonly<{ domain: string; user: string; client: string }>
 
-/** Why somebody is offline: by their own wish, by a lost connection, by that of their node, or because they were put out. */
+/** Why a device went offline: it left, its connection was lost, its node died, or it was kicked. */
 export type Why = 'left' | 'lost' | 'node' | 'kick'
 
-/** A device that a node has no longer. */
+/** A device that has left a node. */
 export type Departure = Key & Readonly<{ node: number; why: Why }>
 
 export type EventKind = 'userOnline' | 'clientOnline' | 'clientOffline' | 'userOffline'
 
-/** Somebody or their device has come or gone. `at`: ISO 8601. */
+/** A user or device went online or offline. `at` is ISO 8601. */
 export type PresenceEvent = Readonly<{
   domain: string
   seq: number
   at: string
   kind: EventKind
   user: string
-  /** Null where it is about the user. */
+  /** Null for user-level events. */
   client: string | null
-  /** Null where they have come. */
+  /** Null for online events. */
   why: Why | null
 }>
 
-/** What has changed in the whole cluster. `closed`: the tokens of links that have ended, for a side of them is gone. */
+/** Cluster-wide changes. `closed` has the tokens of links that ended because one side went offline. */
 export type Changes = Readonly<{ events: readonly PresenceEvent[]; closed: readonly string[] }>
 
-/** How long who was on a dead node may take to come back, in seconds. */
+/** How long a dead node's clients have to reconnect, in seconds. */
 const deathGraceSeconds = 10
 
-/** Gives this process a number among those that have connections. `member`: its number among the nodes; null where it serves alone. */
+/**
+ * Registers this process for presence and returns its registration number. `member` is its node number, or
+ * null without a cluster.
+ */
 export async function register(sql: Sql, member: number | null): Promise<number> {
   const [node] = await sql<{ number: number }[]>`
     insert into plenum.presence_node (member) values (${member}::integer) returning number`
@@ -66,8 +69,9 @@ export const eventColumns = (sql: ISql) => sql`
   kind, user_id "user", client, why`
 
 /**
- * Says that the node `me` lives, and looks after those that do not. Returns who was there and has not come back in time: somebody
- * has to take note that they are gone. Rejects with `fencedState` where the node was taken for dead itself.
+ * Records the heartbeat of node `me` and removes dead nodes. Returns their devices whose grace period has
+ * expired; the caller must record those departures. Rejects with `fencedState` if this node was itself
+ * declared dead.
  */
 export async function sweep(sql: ISql, me: number): Promise<Departure[]> {
   const rows = await sql<(Key & { node: number })[]>`
@@ -76,7 +80,7 @@ export async function sweep(sql: ISql, me: number): Promise<Departure[]> {
   return rows.map((row) => ({ ...row, why: 'node' }))
 }
 
-/** These could not be said to be gone: that is tried again in a minute. */
+/** Retries these departures in a minute, because recording them failed. */
 export async function postpone(sql: Sql, departures: readonly Departure[]): Promise<void> {
   const of = <Name extends keyof Departure>(name: Name): Departure[Name][] =>
     departures.map((each) => each[name])
@@ -87,7 +91,7 @@ export async function postpone(sql: Sql, departures: readonly Departure[]): Prom
     where (p.domain, p.user_id, p.client, p.node) = (d.domain, d.user_id, d.client, d.node) and p.expires_at is not null`
 }
 
-/** The node `me` ends: its people have some time to come back elsewhere. */
+/** Unregisters node `me`. Its clients get a grace period to reconnect elsewhere. */
 export async function leave(sql: Sql, me: number): Promise<void> {
   await sql`select plenum.presence_leave(${me}::integer, ${deathGraceSeconds} * interval '1 second')`
 }

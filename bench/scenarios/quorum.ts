@@ -69,10 +69,10 @@ export const quorum: Scenario = {
       ([what, all]) =>
         [`p99 ms, one ${what}`, all.sort((a, b) => a - b)[Math.floor(all.length * 0.99)] ?? NaN] as const,
     )
-    const longest = Math.max(...figures.map(([, value]) => value))
+    const longest = Math.max(...Array.from(times.values()).flat())
     return Promise.resolve({
       figures: Object.fromEntries(figures),
-      goals: [{ name: 'the longest of them, ms', value: longest, atMost: 5 }],
+      goals: [{ name: 'the longest of all, ms', value: longest, atMost: 5 }],
       lost: 0,
       repeated: 0,
     })

@@ -93,14 +93,22 @@ export const unpackAssembly = ({ census, told, ...stored }: PackedAssembly, now:
   told,
 })
 
-/** Says which mandates are valid, after they, the rules or the roll have changed. Gives whose are others than before. */
-function judgeMandates(assembly: Assembly): MemberId[] {
-  const before = assembly.valid
-  const valid = allowedMandates(assembly.rules.mandates, assembly.roll, assembly.mandates)
-  assembly.valid = valid
-  const isOther = (principal: MemberId): boolean =>
-    before.get(principal)?.holder !== valid.get(principal)?.holder
-  return [...before.keys(), ...valid.keys()].filter(isOther)
+/**
+ * Judges anew the mandates that these members gave or hold, and all others of the same holders: where one ends, the next may become
+ * valid. Returns the members and the principals of these mandates.
+ */
+function judgeMandates({ rules, roll, mandates, valid }: Assembly, members: readonly MemberId[]): MemberId[] {
+  const holders = new Set(
+    members.flatMap((member) => [member, mandates.get(member)?.holder, valid.get(member)?.holder]),
+  )
+  const concerned = new Map<MemberId, Mandate>()
+  for (const mandate of mandates.values())
+    if (holders.has(mandate.holder)) concerned.set(mandate.principal, mandate)
+  const judged = [...members, ...concerned.keys()]
+  for (const member of judged) valid.delete(member)
+  for (const [principal, mandate] of allowedMandates(rules.mandates, roll, concerned))
+    valid.set(principal, mandate)
+  return judged
 }
 
 /** Counts anew what has changed with these members, or everybody where it is not said with whom. */
@@ -109,7 +117,7 @@ export function countAssembly(meeting: Meeting, now: Millis, members?: readonly 
   if (!assembly) return
   if (members) lookAtSome(meeting, assembly, members)
   else {
-    judgeMandates(assembly)
+    assembly.valid = allowedMandates(assembly.rules.mandates, assembly.roll, assembly.mandates)
     lookAtAll(meeting, assembly)
   }
   const { rules, roll, recorded, standings } = assembly
@@ -176,7 +184,7 @@ function changeRoll(
   if (!roll) return
   standings.entitled += Number(entitled) - Number(isEntitled(roll, member))
   roll.set(member, { name, struck: !entitled })
-  countAssembly(meeting, now, [member, ...judgeMandates(assembly)])
+  countAssembly(meeting, now, judgeMandates(assembly, [member]))
 }
 
 /** Changes the view by one fact about the assembly. */
@@ -198,16 +206,14 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
       return countAssembly(meeting, now)
     case 'rollChanged':
       return changeRoll(meeting, assembly, fact, now)
-    case 'mandated':
+    case 'mandated': {
       for (const { principal } of fact.ended) assembly.mandates.delete(principal)
       for (const mandate of fact.given) assembly.mandates.set(mandate.principal, mandate)
       for (const { holder } of [...fact.given, ...fact.ended]) assembly.untold.add(holder)
       assembly.revision = ++meeting.revision
-      // Where one ends another of its holder may become valid.
-      return countAssembly(meeting, now, [
-        ...judgeMandates(assembly),
-        ...[...fact.ended, ...fact.given].map(({ principal }) => principal),
-      ])
+      const principals = [...fact.ended, ...fact.given].map(({ principal }) => principal)
+      return countAssembly(meeting, now, judgeMandates(assembly, principals))
+    }
     case 'quorumRecorded':
       assembly.recorded = fact.quorate
       return countAssembly(meeting, now, [])

@@ -107,14 +107,14 @@ function timesOf(some: readonly Client[]): { startedAt: number; firstFrameAt: nu
   return some.map(({ startedAt, firstFrameAt, admittedAt }) => ({ startedAt, firstFrameAt, admittedAt }))
 }
 
-/** Waits until everything has come that is to come, for at most five seconds. */
+/** Waits until everything has come that is to come, for at most 30 seconds: a bare server may be far behind. */
 async function report(
   expected: Record<number, { count: number; sum: number; last: number }>,
   except: ReadonlySet<number>,
 ): Promise<Report> {
   const judged = clients.filter(({ index }) => !except.has(index))
   const due = (client: Client) => expected[client.room] ?? expected[0] ?? { count: 0, sum: 0, last: 0 }
-  for (const deadline = performance.now() + 5000; performance.now() < deadline; await wait(10))
+  for (const deadline = performance.now() + 30_000; performance.now() < deadline; await wait(10))
     if (judged.every((client) => client.cursor >= due(client).last)) break
   const result: Report = { delivered: 0, lost: 0, repeated: 0, ended, bytes: 0, latencies: [] }
   for (const client of judged) {

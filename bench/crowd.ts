@@ -148,7 +148,7 @@ export class Crowd {
     const number = ++this.#lastNumber
     return new Promise((resolve, reject) => {
       this.#open.set(number, { resolve, reject })
-      this.#child.send({ number, order })
+      this.#child.send({ number, order }, (error) => error && reject(error))
     })
   }
 }

@@ -153,7 +153,7 @@ try {
       }
     } catch (error) {
       failures++
-      console.log(`\n${scenario.name}: failed: ${error instanceof Error ? error.stack : String(error)}`)
+      console.log(`\n${scenario.name}: failed:`, error)
     }
     await now.clear()
   }

@@ -7,7 +7,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Sql } from 'postgres'
 import { newKey } from '../../src/meeting/rehearsal/association.ts'
 import { freePort } from '../../demo/port.ts'
-import { countable, kinds, residentMiB, countHeap } from '../support/heap-count.ts'
+import { countable, kinds, residentMiB, countHeap, settledHeap } from '../support/heap-count.ts'
 import { isLong } from '../support/long-form.ts'
 import { ScriptedMeeting } from '../support/scripted-meeting.ts'
 import { answerTo, elsewhere, gather } from '../support/meeting-fixture.ts'
@@ -20,7 +20,7 @@ import { Random } from '../support/random.ts'
 import type { Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 import { clientFrame, opcodes, openRaw, openRawWebSocket } from '../support/raw-connection.ts'
-import { Deadline, patience } from '../support/patience.ts'
+import { patience } from '../support/patience.ts'
 
 const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 const seconds = Number(process.env['PLENUM_SOAK_SECONDS'] ?? (isLong ? 1800 : 30))
@@ -226,16 +226,14 @@ interface Holding {
 async function settle(scene: Scene, profileListen: string, quiet: Record<string, number>): Promise<Holding> {
   const { script, plenum } = scene
   await script.settle()
-  for (const deadline = new Deadline(60_000); ; await wait(1000)) {
-    const census = await countHeap(profileListen)
-    const left = kinds.filter((kind) => census[kind] > (quiet[kind] ?? 0) + poolConnections)
-    const descriptors = (await readdir(`/proc/${plenum.pid}/fd`)).length
-    if (left.length === 0) return { live: census.MiB, resident: await residentMiB(plenum.pid), descriptors }
-    if (deadline.isOver)
-      assert.fail(
-        `there are left ${left.join(', ')}: ${JSON.stringify(census)}, before ${JSON.stringify(quiet)}`,
-      )
-  }
+  const { MiB } = await settledHeap(profileListen, 60_000, (count) => {
+    const left = kinds.filter((kind) => count[kind] > (quiet[kind] ?? 0) + poolConnections)
+    return left.length === 0
+      ? null
+      : `there are left ${left.join(', ')}: ${JSON.stringify(count)}, before ${JSON.stringify(quiet)}`
+  })
+  const descriptors = (await readdir(`/proc/${plenum.pid}/fd`)).length
+  return { live: MiB, resident: await residentMiB(plenum.pid), descriptors }
 }
 
 test(`everything at once for ${seconds} s: nobody misses anything, and nothing stays behind`, async (t) => {

@@ -4,7 +4,7 @@ import { after, suite, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { newKey } from '../../src/meeting/rehearsal/association.ts'
 import { freePort } from '../../demo/port.ts'
-import { countable, countHeap } from '../support/heap-count.ts'
+import { countable, settledHeap } from '../support/heap-count.ts'
 import type { HeapCount } from '../support/heap-count.ts'
 import { createAssociation, createDatabase, createMeeting } from '../support/database.ts'
 import { elsewhere, farewell, gather, settle, toldDuring } from '../support/meeting-fixture.ts'
@@ -16,7 +16,7 @@ import { rawConnection } from '../support/raw-request.ts'
 import { startPlenum } from '../support/server.ts'
 import { meetingStatus, serverStatus } from '../support/status.ts'
 import { clientFrame, upgradeRequest } from '../support/raw-connection.ts'
-import { Deadline, patience, slowness } from '../support/patience.ts'
+import { patience, slowness } from '../support/patience.ts'
 
 const origin = 'https://www.domain.example'
 const notAllowed = 'You are not allowed to enter this meeting'
@@ -131,13 +131,11 @@ async function whileOthersTalk(action: () => Promise<void>): Promise<Talk> {
 
 /** What is alive, once nothing is left of connections that have ended. */
 async function settledCensus(): Promise<HeapCount> {
-  for (const deadline = new Deadline(15_000); ; await wait(500)) {
+  return await settledHeap(profileListen, 15_000, async ({ Client }) => {
     const { meetings } = await serverStatus(plenum)
     const present = meetings.reduce((sum, { members }) => sum + members.length, 0)
-    const census = await countHeap(profileListen)
-    if (census.Client <= present + 2) return census
-    if (deadline.isOver) assert.fail(`${present} members are there, and ${census.Client} clients`)
-  }
+    return Client <= present + 2 ? null : `${present} members are there, and ${Client} clients`
+  })
 }
 
 // Commands

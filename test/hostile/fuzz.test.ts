@@ -1,9 +1,16 @@
 import assert from 'node:assert/strict'
 import { randomInt } from 'node:crypto'
 import { before, test } from 'node:test'
-import { setTimeout as wait } from 'node:timers/promises'
 import { freePort } from '../../demo/port.ts'
-import { connectionsOf, countable, cpuSeconds, kinds, residentMiB, countHeap } from '../support/heap-count.ts'
+import {
+  connectionsOf,
+  countable,
+  cpuSeconds,
+  kinds,
+  residentMiB,
+  countHeap,
+  settledHeap,
+} from '../support/heap-count.ts'
 import type { HeapCount } from '../support/heap-count.ts'
 import { BehavedMembers } from '../support/behaved-members.ts'
 import { createAssociation, createDatabase, createMeeting } from '../support/database.ts'
@@ -16,7 +23,7 @@ import { currentRuntime, startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { clientFrame, opcodes, openRaw, openRawWebSocket } from '../support/raw-connection.ts'
 import type { RawConnection, RawWebSocket } from '../support/raw-connection.ts'
-import { Deadline, patience } from '../support/patience.ts'
+import { patience } from '../support/patience.ts'
 
 const seed = Number(process.env['PLENUM_FUZZ_SEED'] ?? randomInt(2 ** 31))
 
@@ -260,12 +267,8 @@ type Memory = { live: number; resident: number }
 
 /** Waits until nothing of the hostile connections is left; says how much memory (MiB) is then in use. */
 async function settle(): Promise<Memory> {
-  for (const deadline = new Deadline(patienceMs); ; await wait(1000)) {
-    const census = await countHeap(profileListen)
-    const left = await remains(census)
-    if (left === null) return { live: census.MiB, resident: await residentMiB(plenum.pid) }
-    if (deadline.isOver) assert.fail(left)
-  }
+  const { MiB } = await settledHeap(profileListen, patienceMs, remains)
+  return { live: MiB, resident: await residentMiB(plenum.pid) }
 }
 
 // Each test goes on where the one before it ended.

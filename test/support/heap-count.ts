@@ -1,4 +1,6 @@
 import { readFile } from 'node:fs/promises'
+import { setTimeout as wait } from 'node:timers/promises'
+import { Deadline } from './patience.ts'
 import { currentRuntime, denoPermissions } from './server.ts'
 import type { Plenum, PlenumOptions } from './server.ts'
 
@@ -45,6 +47,25 @@ export async function countHeap(profileListen: string): Promise<HeapCount> {
   }
   const found = Object.fromEntries(Array.from(counts.values(), ({ kind, count }) => [kind, count]))
   return { ...(found as Record<Kind, number>), MiB: bytes / 2 ** 20 }
+}
+
+/**
+ * Counts until `complain` finds nothing, and fails with its words after `milliseconds` of a quiet machine. The pauses grow, because a
+ * snapshot takes seconds of a core, and halts the server that is to let go of something.
+ */
+export async function settledHeap(
+  profileListen: string,
+  milliseconds: number,
+  complain: (count: HeapCount) => string | null | Promise<string | null>,
+): Promise<HeapCount> {
+  const deadline = new Deadline(milliseconds)
+  for (let pauseMs = 2000; ; pauseMs *= 2) {
+    await wait(Math.min(pauseMs, 30_000))
+    const count = await countHeap(profileListen)
+    const complaint = await complain(count)
+    if (complaint === null) return count
+    if (deadline.isOver) throw new Error(complaint)
+  }
 }
 
 /** How many websockets the server says that it has. */

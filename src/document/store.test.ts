@@ -1,16 +1,13 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Sql } from 'postgres'
-import { openPostgres } from '../../demo/postgres.ts'
 import type { Postgres } from '../../demo/postgres.ts'
+import { createCluster } from '../../test/support/database.ts'
 import { leaveOutRows, refuseWrites } from '../../test/support/refused-writes.ts'
 import { parseDatabaseUrl } from '../db/conninfo.ts'
 import { isRefused } from '../db/failure.ts'
@@ -33,13 +30,12 @@ import {
 import { endSessions, writeSessions } from './store/sessions.ts'
 import { Webhook } from './webhook.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'plenum-documents-'))
 let pg: Postgres
 let sql: Sql
 let store: Store
 
 before(async () => {
-  pg = await openPostgres({ folder, durable: false })
+  pg = (await createCluster()).postgres
   const options = parseDatabaseUrl(pg.url('postgres'), {}, { osUser: '', home: '', readFile: () => null })
   sql = openPool(options, { max: 2, timezone: null })
   store = { sql, epoch: '1' }
@@ -49,8 +45,7 @@ before(async () => {
 
 after(async () => {
   await sql?.end({ timeout: 1 })
-  await pg?.stop('immediate')
-  rmSync(folder, { recursive: true, force: true })
+  await pg?.remove()
 })
 
 /** Everything of the documents but when they were used. */

@@ -557,3 +557,19 @@ suite('keys', () => {
     assert.equal((await (await open(id)).hears('keys')).keys[0]?.value, '3')
   })
 })
+
+test('an append of no bytes is accepted, and so is the next one at the same offset', async () => {
+  const id = newId()
+  const client = await open(id)
+  for (const [offset, text] of [
+    [0, ''],
+    [0, 'ab'],
+    [2, ''],
+    [2, ''],
+    [2, 'c'],
+  ] as const) {
+    client.send(appendMessage(offset, text))
+    await client.hears('answer')
+  }
+  assert.equal(await stored(id), 'abc')
+})

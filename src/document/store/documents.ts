@@ -109,7 +109,13 @@ export async function writeDocument({ sql, epoch }: Store, number: string, chang
 
 async function writeWithin(sql: ISql, epoch: string, number: string, change: Change): Promise<boolean> {
   const { length, data, keys } = change
-  const isStored = await (keys.length === 0 ? writeBytes : writeBoth)(sql, epoch, number, change)
+  // An append may be empty. It must leave no part, which would take the place of the next one.
+  const isStored = await (keys.length === 0 && data.length > 0 ? writeBytes : writeBoth)(
+    sql,
+    epoch,
+    number,
+    change,
+  )
   if (isStored) await writeParts(sql, number, length, data)
   // Nothing was updated: check that the document changed or is gone, rather than that a trigger skipped the
   // row.

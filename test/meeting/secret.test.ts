@@ -143,6 +143,9 @@ test('a secret vote: papers, urn, a crash in between, and a list that anybody ca
   assert.deepEqual(new Map(checked?.list?.ballots.map(({ pk, stamp }) => [pk, stamp])), stamps)
   assert.equal((await plenum.get(path.replace(meeting.key(1), 'x'.repeat(54)))).status, 404)
 
+  const record = JSON.parse((await plenum.get(path.replace(/ballots.*/, 'record.json'))).body)
+  assert.equal(record.polls.at(-1).voters, 6)
+
   // The minutes have the same list, and their own check finds nothing wrong.
   const minutes = await plenum.get(path.replace(/ballots.*/, 'minutes.json'))
   const checks = (await checkMinutes(JSON.parse(minutes.body), null)) ?? []

@@ -293,7 +293,9 @@ async function readPolls(sql: Sql, meeting: number, after: number): Promise<Reco
   >`
     select o.id, o.question, o.answers, o.opened_by, p.fullname opener, o.ending,
       ${moment(sql, 'o.opened_at')} opened, ${moment(sql, 'o.closes_at')} closes, ${moment(sql, 'o.ended_at')} ended,
-      (select count(*)::int from plenum.vote v where v.poll_id = o.id) voters,
+      (select count(*)::int from plenum.vote v where v.poll_id = o.id)
+        + (select count(*)::int from plenum.urn u where u.poll_id = o.id)
+        + (select count(*)::int from plenum.ballot b where b.poll_id = o.id) voters,
       case when o.ended_at is null then plenum.electorate(o.id) else o.present end present,
       (select json_agg((select count(*) from plenum.vote v
           where v.poll_id = o.id and (v.answer = a.n - 1 or v.choices[a.n] = 1)) order by a.n)

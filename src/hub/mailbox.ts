@@ -1,12 +1,16 @@
+/** Chooses the waiting jobs that move to the front, now that `done` is done. */
+export type Overtaking<Job> = (done: Job, waiting: readonly Job[]) => readonly Job[]
+
 /**
  * A serial queue. Its consumer is handed all queued jobs and returns how many it took from the front, so that one
  * commit can carry many commands (group commit) while a single one never waits. The consumer is called once in a turn
  * of the event loop, so limiting a batch limits the cost of a turn.
  */
 export class Mailbox<Job> {
-  readonly #jobs: Job[] = []
+  #jobs: Job[] = []
   readonly #consume: (jobs: readonly Job[]) => Promise<number>
   readonly #onError: (error: unknown) => void
+  readonly #overtaking: Overtaking<Job> | undefined
   readonly #limit: number
   /** Pending until the end of the turn in which the consumer was last called. */
   #turn: Promise<void> | null = null
@@ -22,10 +26,12 @@ export class Mailbox<Job> {
     consume: (jobs: readonly Job[]) => Promise<number>
     onError: (error: unknown) => void
     limit: number
+    overtaking?: Overtaking<Job>
   }) {
     this.#consume = deps.consume
     this.#onError = deps.onError
     this.#limit = deps.limit
+    this.#overtaking = deps.overtaking
   }
 
   /** Whether callers should refuse new jobs. Jobs that must not be lost (a departure, a timer) are pushed anyway. */
@@ -56,6 +62,13 @@ export class Mailbox<Job> {
     return this.#jobs.splice(0)
   }
 
+  #letOvertake(done: Job): void {
+    const first = this.#overtaking?.(done, this.#jobs)
+    if (!first?.length) return
+    const moved = new Set(first)
+    this.#jobs = [...first, ...this.#jobs.filter((job) => !moved.has(job))]
+  }
+
   async #run(): Promise<void> {
     this.#running = true
     try {
@@ -66,7 +79,8 @@ export class Mailbox<Job> {
         }
         this.#turn = this.#nextTurn()
         const taken = await this.#consume(this.#jobs)
-        this.#jobs.splice(0, taken)
+        const done = this.#jobs.splice(0, taken).at(-1)
+        if (done !== undefined) this.#letOvertake(done)
       }
     } catch (error) {
       this.#onError(error)

@@ -1,4 +1,5 @@
 import type { Retry } from '../db/contention.ts'
+import type { Overtaking } from './mailbox.ts'
 import type { Portion } from './portion.ts'
 import type { Postponed } from './postponement.ts'
 import type { Millis } from './telling.ts'
@@ -27,6 +28,8 @@ export type Due<Write, Fact, Answer> = { names: readonly string[]; decision: Dec
 export type RoomRules<View, Job, Write, Committed, Fact, Answer> = {
   /** How many jobs at the front can share a commit: one at least. */
   batch: (jobs: readonly Job[]) => number
+  /** Without it jobs are done in the order in which they came. */
+  overtaking?: Overtaking<Job>
   decide: (view: View, run: readonly Job[], now: Millis) => Decision<Write, Fact, Answer>
   /** All facts of a durable decision, including those that depend on the commit's result. */
   facts: (view: View, decision: Decision<Write, Fact, Answer>, committed: Committed | null) => readonly Fact[]

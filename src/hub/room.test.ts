@@ -40,6 +40,7 @@ function play(onUnknown: FailurePolicy, { view = [] as string[] | null, batch = 
   const room: Room<string[], string, string[], null, string, string> = new Room({
     rules: {
       batch: ({ length }) => Math.min(length, batch),
+      overtaking: (done, waiting) => waiting.filter((word) => done === 'slow' && word.startsWith('quick')),
       decide: (_, run) => ({
         taken: run.length,
         write: [...run],
@@ -240,4 +241,13 @@ test('a room that is closed, or ends in order, takes no work any more; what it h
   )
   await drained
   assert.deepEqual(seen, ['done a'])
+})
+
+test('jobs overtake where the rules say so, but never work that goes alone', async () => {
+  const { room, stored } = play('reload', { batch: 1 })
+  room.push('slow', 'slow', 'quick 1', 'slow', 'quick 2')
+  const alone = room.alone(async () => stored.push('alone'))
+  room.push('quick 3')
+  await Promise.all([alone, room.drain()])
+  assert.deepEqual(stored, ['slow', 'quick 1', 'quick 2', 'slow', 'slow', 'alone', 'quick 3'])
 })

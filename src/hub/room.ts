@@ -88,6 +88,8 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
       consume: (jobs) => this.#consume(jobs),
       onError: (error) => deps.hooks.failed(error),
       limit: deps.maxQueued,
+      overtaking: (done, waiting) =>
+        done instanceof Alone ? [] : (deps.rules.overtaking?.(done, this.#jobsAtFront(waiting)) ?? []),
     })
     this.#retry = (transaction) =>
       deps.retry(async () => {
@@ -211,7 +213,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
       await first.work()
       return 1
     }
-    const jobs = this.#alone === 0 ? (queued as readonly Job[]) : frontOf(queued)
+    const jobs = this.#jobsAtFront(queued)
     const run = jobs.slice(0, this.#deps.rules.batch(jobs))
     for (;;) {
       const part = this.#portion.of(run)
@@ -230,6 +232,10 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
         return given.length
       }
     }
+  }
+
+  #jobsAtFront(queued: readonly (Job | Alone)[]): readonly Job[] {
+    return this.#alone === 0 ? (queued as readonly Job[]) : frontOf(queued)
   }
 
   async #tryTwice(run: readonly Job[]): Promise<number> {

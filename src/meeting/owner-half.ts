@@ -11,7 +11,15 @@ import type { Client } from './client.ts'
 import { joinAgain, meetingCrossing } from './crossing.ts'
 import { type DisconnectWord, disconnects } from './disconnects.ts'
 import type { Audience } from './rules/announce.ts'
-import { type Answer, batch, decideRun, decisionOf, type Job, type Timing } from './rules/batch.ts'
+import {
+  type Answer,
+  batch,
+  decideRun,
+  decisionOf,
+  type Job,
+  overtaking,
+  type Timing,
+} from './rules/batch.ts'
 import { factsOf } from './rules/committed.ts'
 import { due, nextDue } from './rules/due.ts'
 import type { Fact, Write } from './rules/facts.ts'
@@ -82,6 +90,7 @@ export function openOwnerHalf(options: OwnerHalfOptions): OwnerHalf<Job> & { rea
 function ownerRules(timing: Timing): RoomRules<Meeting, Job, Write, Committed, Fact, Answer> {
   return {
     batch,
+    overtaking,
     decide: (meeting, run, now) => decideRun(meeting, run, now, timing),
     facts: factsOf,
     due(meeting, now, postponed, portion) {

@@ -22,6 +22,7 @@ import {
   type Job,
   type JoinJob,
   type MeetingDecision,
+  overtaking,
   type ScreenJob,
 } from './batch.ts'
 import type { Command } from './commands.ts'
@@ -391,4 +392,16 @@ test('a screen is shown the meeting and changes nothing of it, or is told why no
   assert.deepEqual(decideAbout(meeting, banned).answers, [{ type: 'refused', job: banned, text }])
   const gone = screen(bob, {}, true)
   assert.deepEqual(decideAbout(meeting, gone).answers, [{ type: 'dropped', job: gone }])
+})
+
+test('after ballot papers the lines of others go first, but not past any other command', () => {
+  const paper = (member: number): Job => ({
+    ...say(member, ''),
+    command: { type: 'ballot', command: { type: 'drawPaper', paper: { poll: 1, member, blinded: '' } } },
+  })
+  const [one, two, three] = [say(1, 'one'), say(2, 'two'), say(3, 'three')]
+  assert.deepEqual(overtaking(paper(9), [paper(8), one, paper(7), two]), [one, two])
+  assert.deepEqual(overtaking(paper(9), [paper(2), one, two, three]), [one, three])
+  assert.deepEqual(overtaking(paper(9), [paper(8), one, command(1, kick), three]), [one])
+  assert.deepEqual(overtaking(three, [paper(8), one]), [], 'papers have their turn too')
 })

@@ -91,10 +91,6 @@ export type Timing = { graceMs: number; closeAfterMs: number; joinWindowMs: numb
  * connections. A command repeated under the same id starts a new batch.
  */
 export function batch(jobs: readonly Job[]): number {
-  const kind = (job: Job): string => {
-    if (job.type !== 'command') return job.type
-    return job.command.type === 'ballot' ? job.command.command.type : job.command.type
-  }
   const first = jobs[0]
   if (!first || !['say', 'vote', 'drawPaper', 'join', 'ended'].includes(kind(first)))
     return Math.min(1, jobs.length)
@@ -113,6 +109,28 @@ export function batch(jobs: readonly Job[]): number {
     return again
   })
   return end === -1 ? jobs.length : end
+}
+
+function kind(job: Job): string {
+  if (job.type !== 'command') return job.type
+  return job.command.type === 'ballot' ? job.command.command.type : job.command.type
+}
+
+/**
+ * The lines that go before the waiting ballot papers after each run of papers. Everybody asks for a paper at the same time, and on a
+ * slow machine the talk would stop until all were signed. The commands of one connection keep their order.
+ */
+export function overtaking(done: Job, waiting: readonly Job[]): Job[] {
+  if (kind(done) !== 'drawPaper') return []
+  const lines: Job[] = []
+  const drawing = new Set<number>()
+  for (const job of waiting) {
+    if (job.type !== 'command') break
+    if (kind(job) === 'drawPaper') drawing.add(job.subscriber)
+    else if (kind(job) !== 'say') break
+    else if (!drawing.has(job.subscriber)) lines.push(job)
+  }
+  return lines
 }
 
 /** Decides on a batch of jobs, or on as many from its front as can share a commit. */

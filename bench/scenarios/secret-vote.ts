@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { ask, enroll } from '../../test/support/assembly.ts'
+import type { Member } from '../../test/support/meeting-client.ts'
 import { gather } from '../../test/support/meeting-fixture.ts'
 import {
   checkerOf,
@@ -25,7 +26,8 @@ const lines = { speakers, perSecond: 10, length: 60 }
 /** 500 people vote secretly while 20 others talk. */
 export const secretVote: Scenario = {
   name: 'secret-vote',
-  about: '500 people draw papers and cast them, at the pace of pages, while 20 others say 10 lines a second',
+  about:
+    '500 people draw papers and cast them, at the pace of pages, while 20 others say 10 lines a second each',
   async play(stage) {
     const plenum = await stage.plenum({ flags: ['-grace', '60'] })
     const meeting = await gather(stage.sql, plenum, voters + speakers, { allowrejoin: true })
@@ -48,6 +50,7 @@ export const secretVote: Scenario = {
     for (const command of [{ type: 'rules', rules: secretRules }, { type: 'open' }, secretMotion])
       if ((await ask(chair, command)) !== 'done') throw new Error('no vote can be held')
     const poll = await secretPollOf(chair)
+    for (const member of [chair, ...others]) ignoreLines(member)
     const checker = await checkerOf(meeting.id, poll)
     const during = (seconds: number, work: () => Promise<unknown>) =>
       whileTalking({ stage, meeting: meeting.id, pid: plenum.pid, crowd }, seconds, work)
@@ -96,6 +99,17 @@ export const secretVote: Scenario = {
       repeated: rounds.reduce((sum, { repeated }) => sum + repeated, 0),
     }
   },
+}
+
+const lineStart = '{"type":"message"'
+
+/** Voters read the talk and throw it away. To keep five million frames would halt this process for seconds, and its requests with it. */
+function ignoreLines({ ws }: Member): void {
+  const listeners = ws.listeners('message')
+  ws.removeAllListeners('message').on('message', (data: Buffer) => {
+    if (data.toString('latin1', 0, lineStart.length) !== lineStart)
+      for (const listener of listeners) listener(data)
+  })
 }
 
 type Place = { stage: Stage; meeting: number; pid: number; crowd: ReturnType<Stage['crowd']> }

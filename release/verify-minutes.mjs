@@ -20,7 +20,7 @@ export function checkMinutes(text, digest) {
   try {
     const hashes = checkRecord(minutes)
     const signed = checkSignatures(minutes)
-    minutes.facts.polls.forEach(checkPoll)
+    for (const poll of minutes.facts.polls) checkPoll(poll, minutes.facts.rules)
     const known = [...hashes, sha256(canonical(minutes.facts)).toString('hex'), minutes.facts.previous ?? '']
     return {
       status: 0,
@@ -90,21 +90,41 @@ function checkSignatures({ facts, signature, notes, ...others }) {
   return `They are signed by key ${hash.match(/.{4}/g).join('-')}: is it that of your association?`
 }
 
-function checkPoll({ id, question, answers, tally, votes, decision, ballots }) {
+function checkPoll({ id, question, answers, tally, votes, decision, ballots }, rules) {
   if (tally === null) return
   const of = `in ${JSON.stringify(question)} `
   // In an election a vote has a mark for each name.
   const isFor = (answer, n) => (Array.isArray(answer) ? answer[n] === 1 : answer === n)
   const counted = votes && answers.map((_, n) => votes.filter(({ answer }) => isFor(answer, n)).length)
-  need(votes === null || same(counted, tally), `${of}the numbers are not those of the votes`)
+  need(
+    votes === null || same(shown(counted, decision, rules), tally),
+    `${of}the numbers are not those of the votes`,
+  )
   const outcome = decision?.outcome
   if (!outcome) return
   need(same(outcome.tally, tally), `${of}the result has other numbers`)
   need(isCarried(decision, tally, outcome) === outcome.carried, `${of}the result is not that of the rule`)
   if (decision.mode !== 'secret') return
-  need(ballots?.poll === id && same(ballots.tally, tally), `${of}the ballots are missing`)
+  need(
+    ballots?.poll === id && same(shown(ballots.tally, decision, rules), tally),
+    `${of}the ballots are missing`,
+  )
   const { status, lines } = checkList(JSON.stringify(ballots))
   need(status === 0, `${of}${lines.join()}`)
+}
+
+/** The sums as a result has them: with null for those who are not elected, where the rules withhold their votes. */
+function shown(sums, decision, rules) {
+  const limit = rules.elections?.showAll ?? true
+  if (!decision?.election || limit === true) return sums
+  const { election, of: papers } = decision.outcome
+  // Who has lost a lot has as many votes as who was drawn.
+  const isAhead = (n) =>
+    [...election.elected, ...election.runOff].includes(n) ||
+    (election.counts[n] !== null && election.drawn.some((drawn) => sums[drawn] === sums[n]))
+  const reaches = (votes, { need: [part, whole], atLeast }) =>
+    atLeast ? votes * whole >= papers * part : votes * whole > papers * part
+  return sums.map((votes, n) => (isAhead(n) || (limit && reaches(votes, limit)) ? votes : null))
 }
 
 /** By the rule of the question; null for a tie that nobody has decided. Of an election: whether each seat is taken. */

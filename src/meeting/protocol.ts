@@ -21,7 +21,15 @@ import { atMost, idField, textField } from './fields.ts'
 import type { Command, V1Command } from './rules/commands.ts'
 import type { MessageData } from './rules/facts.ts'
 import { isReserved } from './rules/marks.ts'
-import { choicesIn, foldText, type Poll, type PollDraft, type PollResult, tally } from './rules/poll.ts'
+import {
+  choicesIn,
+  foldText,
+  type Poll,
+  type PollDraft,
+  type PollResult,
+  shownResult,
+  tally,
+} from './rules/poll.ts'
 import { type Meeting, type Person, rememberedMs } from './rules/view.ts'
 
 /** The subprotocol of the v1 format (docs/protocol.md, plenum.v1). */
@@ -303,7 +311,7 @@ export function welcomeFrame(
     you: you && person(you),
     meeting: meetingData(meeting),
     vote: (you && ownVote(meeting.poll, you.id)) ?? null,
-    result: meeting.result,
+    result: meeting.result && shownResult(meeting.result),
     graceSeconds: graceMs / 1000,
     rememberedSeconds: rememberedMs / 1000,
     limits: {
@@ -343,7 +351,7 @@ export function pollFrame(
   })
 }
 
-export const pollEndFrame = (result: PollResult): Buffer => eventFrame('pollend', result)
+export const pollEndFrame = (result: PollResult): Buffer => eventFrame('pollend', shownResult(result))
 
 export const noPollFrame = eventFrame('poll', null)
 

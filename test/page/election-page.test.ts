@@ -206,4 +206,44 @@ suite('an election in the browser', { skip }, async () => {
       'Blank: none of these',
     ])
   })
+
+  test('where the rules say so, who is not elected has no number, and no place by it', async (t) => {
+    const meeting = await gather(sql, plenum, 3, { allowrejoin: true })
+    await enroll(sql, meeting, [0, 1])
+    const chair = await meeting.enter(0, { protocols: ['plenum.v1'] })
+    const other = await meeting.enter(1, { protocols: ['plenum.v1'] })
+    const page = await visit(t, browser, plenum, meeting, 2)
+    const hall = await openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(0)}/hall`)
+    const question = 'The board?'
+    const election = { method: 'approval', seats: 2 }
+    for (const command of [
+      {
+        type: 'rules',
+        rules: { ...secretRules, elections: { method: 'approval', order: 'name', showAll: false } },
+      },
+      { type: 'open' },
+      { type: 'newpoll', kind: 'election', question, answers: names.slice(0, 4), minutes: 5, election },
+      { type: 'vote', question, vote: [0, 1, 1, 1] },
+    ])
+      assert.equal(await ask(chair, command), 'done')
+    assert.equal(await ask(other, { type: 'vote', question, vote: [0, 0, 1, 1] }), 'done')
+    for (const one of [page, hall])
+      await one
+        .locator('.verdict')
+        .getByText(/^Elected: Cy Young \(2 votes\)/)
+        .waitFor()
+    assert.deepEqual((await page.locator('.result li').allTextContents()).slice(2), [
+      'Ada Lovelace votes not shown',
+      'Ben Adler votes not shown',
+    ])
+    // The sum of all marks would give away those that are left out.
+    await hall
+      .locator('.figure')
+      .getByText(/^2\s*have voted/i)
+      .waitFor()
+    await hall
+      .locator('.quorum')
+      .getByText(/^2 of 2 here or represented/)
+      .waitFor()
+  })
 })

@@ -44,8 +44,8 @@ export type Outcome = {
   /** Null while a tie awaits a decision. For a choice: whether an answer has won. */
   carried: boolean | null
   tied: boolean
-  /** Votes for each answer. */
-  tally: number[]
+  /** Votes for each answer; null where they are withheld. */
+  tally: (number | null)[]
   /** A motion counts by its answers' roles. In a choice `yes` is the leading answer, and `no` all others. */
   yes: number
   no: number
@@ -94,8 +94,10 @@ export type Elected = {
   drawn: number[]
   /** Between whom a new vote would decide: those with equal votes for the last seat, or the best of whom nobody has enough. */
   runOff: number[]
-  /** For each name: the votes for it and against it, and how many of how many were needed. */
-  counts: { yes: number; no: number; of: number; needed: number }[]
+  /** For each name: the votes for it and against it, and how many of how many were needed; null where that is withheld. */
+  counts: ({ yes: number; no: number; of: number; needed: number } | null)[]
+  /** Those whose votes the rules keep out of the result; not there without any. */
+  withheld?: number[]
 }
 
 export type Role = 'yes' | 'no' | 'abstain'

@@ -9,6 +9,7 @@ import { choicesIn, type Poll, type PollDraft } from '../rules/poll.ts'
 import { countMarks } from '../election/marks.ts'
 import { resultLines, rulesOf } from '../election/lines.ts'
 import { electionOutcome } from '../election/outcome.ts'
+import { markWithheld } from '../election/withheld.ts'
 import type { Attendee, Meeting } from '../rules/view.ts'
 import { countedIn, peopleIn, standingOf } from './census.ts'
 import { noRules } from './commands.ts'
@@ -157,14 +158,14 @@ export function endQuestion(
   poll: Pick<Poll, 'answers' | 'votes' | 'assembly'>,
   question: Question,
   tally: readonly number[],
-  roll: Assembly['roll'],
+  { roll, rules }: Partial<Pick<Assembly, 'roll' | 'rules'>> = {},
 ): { outcome: Outcome; lines: string[] } {
   const { answers, votes } = poll
   const { blank, unread } = uncountedIn(question.secret)
   const counted = question.election
     ? electionOutcome(question, question.election, countMarks(answers.length, choicesIn(poll)))
     : outcomeOf(question, tally, blank)
-  const outcome = withUnread(counted, unread)
+  const outcome = markWithheld(withUnread(counted, unread), rules)
   const nameOf = (member: MemberId): string => roll?.get(member)?.name ?? `member ${member}`
   const disclosed = question.mode === 'hidden' ? disclosureLines({ answers, votes }, question, nameOf) : []
   return { outcome, lines: [...disclosed, ...resultLines(question, answers, outcome)] }

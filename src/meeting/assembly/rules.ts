@@ -17,6 +17,10 @@ const Threshold = { need: Fraction, atLeast: v.boolean() }
 /** More than all of something is never there. */
 const isPossible = ({ need: [numerator, denominator], atLeast }: Threshold): boolean =>
   atLeast || numerator < denominator
+const ThresholdFields = v.pipe(
+  v.strictObject(Threshold),
+  v.check((one) => isPossible(one)),
+)
 
 /**
  * What a question needs to be carried. `base`, of which the part is taken, is named by what it adds up: `decided` has yes and no,
@@ -28,12 +32,7 @@ const MajorityFields = v.pipe(
     base: v.picklist(['decided', 'cast', 'present', 'entitled']),
     ...Threshold,
     tie: v.picklist(['chair', 'lot', 'fails']),
-    minimum: v.optional(
-      v.pipe(
-        v.strictObject(Threshold),
-        v.check((one) => isPossible(one)),
-      ),
-    ),
+    minimum: v.optional(ThresholdFields),
     quorum: v.optional(Fraction),
   }),
   v.check((one) => isPossible(one)),
@@ -83,6 +82,8 @@ const RulesFields = v.strictObject({
     v.strictObject({
       method: v.picklist(methods),
       order: v.picklist(['name', 'drawn']),
+      /** Whether results have the votes of those who are not elected, or from which part of all papers on. */
+      showAll: v.optional(v.union([v.boolean(), ThresholdFields])),
     }),
   ),
   majorities: v.pipe(

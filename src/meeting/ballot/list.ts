@@ -15,10 +15,10 @@ type Row = Pick<Published, 'question' | 'answers' | 'electors' | 'papers'> & {
   ballots: { body: string; stamp: string }[]
 }
 
-/** What was counted when a sealed urn was opened: that is not done anew for each who asks. */
+/** What was counted when a sealed urn was opened: that is not done anew for each who asks. As it is stored nothing is withheld. */
 const countedIn = ({ tally, blank, unread = 0, election }: Outcome) => ({
-  ...{ tally, blank, unread },
-  ...(election && { against: election.counts.map(({ no }) => no) }),
+  ...{ tally: tally.map((votes) => votes ?? 0), blank, unread },
+  ...(election && { against: election.counts.map((count) => count?.no ?? 0) }),
 })
 
 /** What is published of a secret vote (docs/verify.md); null where there is none that is over. */

@@ -48,7 +48,7 @@ function decisionLines(question: Decided, answers: readonly string[], outcome: O
   const { election, majority, number } = question
   const { election: result, tied, notVoted, electors } = outcome
   if (!election || !result) return outcomeLines(question, answers, outcome)
-  const { elected, runOff, counts, drawn } = result
+  const { elected, runOff, counts, drawn, withheld } = result
   const sumOf = (name: number): string => {
     const { yes = 0, of = 0, needed = 0 } = counts[name] ?? {}
     const share = `${yes} of ${of} (${percent(yes, of)})`
@@ -62,7 +62,11 @@ function decisionLines(question: Decided, answers: readonly string[], outcome: O
     ...elected.map(
       (name) => `${drawn.includes(name) ? 'Elected by lot' : 'Elected'}: ${answers[name]}, by ${sumOf(name)}`,
     ),
-    ...others.map((name) => `Not elected: ${answers[name]}, by ${sumOf(name)}`),
+    ...others.map((name) =>
+      withheld?.includes(name)
+        ? `Not elected: ${answers[name]}; the votes are not shown`
+        : `Not elected: ${answers[name]}, by ${sumOf(name)}`,
+    ),
     ...listLines(
       tied ? 'Equal votes for the last seat, which nobody has: ' : 'The best, for a run-off: ',
       best,

@@ -151,7 +151,10 @@ function question(poll: MinutesPoll, index: number, language: Language): Block[]
     ]),
     ...table(
       [words.answer, words.votes],
-      answers.map((answer, n) => [answer, tally === null ? '–' : formats.number(tally[n] ?? 0)]),
+      answers.map((answer, n) => [
+        answer,
+        tally === null || tally[n] === null ? '–' : formats.number(tally[n] ?? 0),
+      ]),
     ),
     ...lines([how]),
     ...resultOf(poll, language),

@@ -1,9 +1,10 @@
 import * as v from 'valibot'
 import { printable } from '../../edge/printable.ts'
-import type { Choice, Outcome } from '../assembly/data.ts'
+import type { Choice, Outcome, Rules } from '../assembly/data.ts'
 import { breakTie, outcomeOf, withUnread } from '../assembly/outcome.ts'
 import { countMarks } from '../election/marks.ts'
 import { drawFor, electionOutcome } from '../election/outcome.ts'
+import { markWithheld, shownOf, shownOutcome } from '../election/withheld.ts'
 import { checkBallots, readChoices } from '../ballot/published.ts'
 import { digestLetters, digestText, shortHash } from '../ballot/texts.ts'
 import { addLine, beginChain } from './chain.ts'
@@ -67,7 +68,7 @@ export async function checkMinutes(input: unknown, digest: string | null): Promi
     checkRecord(minutes),
     checkSignature(minutes),
     ...checkNotes(minutes),
-    ...(await checkPolls(facts.polls)),
+    ...(await checkPolls(facts)),
     ...(digest === null ? [] : [findDigest(minutes, digest)]),
   ]
 }
@@ -128,13 +129,16 @@ function checkNotes({ facts, signature, notes }: Fields): MinutesCheck[] {
 }
 
 /** The form of polls is not known before: whatever cannot be counted is damaged. */
-async function checkPolls(polls: readonly MinutesPoll[]): Promise<MinutesCheck[]> {
+async function checkPolls({ polls, rules }: MinutesFacts): Promise<MinutesCheck[]> {
   try {
     const read = await Promise.all(
       polls.map(async ({ ballots }) => (ballots ? await readChoices(ballots) : [])),
     )
     const choices = read.map((all) => all.flatMap((choice) => (choice === 'unread' ? [] : [choice])))
-    return [...polls.flatMap((poll, n) => checkVotes(poll, choices[n] ?? [])), ...(await checkSecret(polls))]
+    return [
+      ...polls.flatMap((poll, n) => checkVotes(poll, choices[n] ?? [], rules)),
+      ...(await checkSecret(polls)),
+    ]
   } catch {
     return [{ check: 'votes', ok: false, text: 'The votes are damaged: they cannot be counted' }]
   }
@@ -145,7 +149,7 @@ function decidedAnew(
   { answers, votes }: MinutesPoll,
   decision: Exclude<MinutesPoll['decision'], undefined>,
   { electors: size, blank, unread = 0, tiebreak, election: elected }: Outcome,
-  { tally, secret }: { tally: readonly number[]; secret: readonly (Choice | null)[] },
+  { tally, secret, rules }: { rules: Rules; tally: Outcome['tally']; secret: readonly (Choice | null)[] },
 ): Outcome {
   const { election } = decision
   const terms = { ...decision, electors: { size } }
@@ -154,15 +158,22 @@ function decidedAnew(
     const decided = withUnread(electionOutcome(terms, election, countMarks(answers.length, papers)), unread)
     return (elected?.drawn ?? []).reduce(
       (so, name) => (so.election?.runOff.includes(name) ? drawFor(so, election, name) : so),
-      decided,
+      shownOutcome(markWithheld(decided, rules)),
     )
   }
-  const decided = withUnread(outcomeOf(terms, tally, blank), unread)
+  const decided = withUnread(
+    outcomeOf(
+      terms,
+      tally.map((votes) => votes ?? 0),
+      blank,
+    ),
+    unread,
+  )
   return tiebreak && decided.tied ? breakTie(decided, decision, tiebreak) : decided
 }
 
 /** Whether the numbers are those of the votes, and the result is that of the numbers. `secret`: what ballots say. */
-function checkVotes(poll: MinutesPoll, secret: readonly (Choice | null)[]): MinutesCheck[] {
+function checkVotes(poll: MinutesPoll, secret: readonly (Choice | null)[], rules: Rules): MinutesCheck[] {
   const { question, answers, tally, votes, decision } = poll
   if (!tally) return []
   const check = 'votes'
@@ -170,11 +181,11 @@ function checkVotes(poll: MinutesPoll, secret: readonly (Choice | null)[]): Minu
   const isFor = (answer: Choice, n: number): boolean =>
     typeof answer === 'number' ? answer === n : answer[n] === 1
   const counted = votes && answers.map((_, n) => votes.filter(({ answer }) => isFor(answer, n)).length)
-  if (counted && canonical(counted) !== canonical(tally))
+  if (counted && canonical(shownOf(counted, decision?.outcome)) !== canonical(tally))
     return [{ check, ok: false, text: `${asked}: the numbers are not those of the votes` }]
   const { outcome } = decision ?? {}
   if (!decision || !outcome) return [{ check, ok: true, text: `${asked}: counted` }]
-  if (canonical(decidedAnew(poll, decision, outcome, { tally, secret })) !== canonical(outcome))
+  if (canonical(decidedAnew(poll, decision, outcome, { tally, secret, rules })) !== canonical(outcome))
     return [{ check, ok: false, text: `${asked}: the result is not that of the votes and the rule` }]
   const result = outcome.carried === null ? 'tied' : outcome.carried ? 'carried' : 'not carried'
   return [{ check, ok: true, text: `${asked}: counted, and ${result} by its rule` }]
@@ -190,7 +201,7 @@ async function checkSecret(polls: readonly MinutesPoll[]): Promise<MinutesCheck[
     const checked = ballots && (await checkBallots(JSON.stringify(ballots)))
     const isThis =
       ballots?.poll === id &&
-      canonical(ballots.tally) === canonical(tally) &&
+      canonical(shownOf(ballots.tally, decision.outcome)) === canonical(tally) &&
       ballots.blank === decision.outcome?.blank &&
       (ballots.unread ?? 0) === (decision.outcome.unread ?? 0)
     const wrong = checked?.checks.filter(({ ok }) => ok === false).map((one) => one.text) ?? [

@@ -158,10 +158,11 @@ ${answers.map((answer) => markup`<li dir="auto">${answer}</li>\n`)}</ul>
 /** The bars are decorative: the cells hold the same information. */
 function resultTable(
   { answers, ended, decision, voters }: RecordPoll,
-  tally: readonly number[],
+  shown: readonly (number | null)[],
   words: Words,
   formats: Formats,
 ): Markup {
+  const tally = shown.map((votes) => votes ?? 0)
   // An election ballot may mark several names.
   const all = decision?.election
     ? (decision.outcome?.of ?? voters)
@@ -175,7 +176,8 @@ function resultTable(
     const share = all === 0 ? 0 : votes / all
     const mark = leads(votes) ? new Markup(' class="most"') : null
     const said = leads(votes) && leading !== null ? markup` <span class="leading">${leading}</span>` : null
-    return markup`<tr${mark}><th scope="row"><span lang="" dir="auto">${answer}</span>${said}${bar(share)}</th><td>${formats.number(votes)}</td><td>${formats.percent(share)}</td></tr>
+    const [sum, part] = shown[index] === null ? ['–', '–'] : [formats.number(votes), formats.percent(share)]
+    return markup`<tr${mark}><th scope="row"><span lang="" dir="auto">${answer}</span>${said}${bar(share)}</th><td>${sum}</td><td>${part}</td></tr>
 `
   })
   return markup`<table>

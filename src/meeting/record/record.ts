@@ -1,5 +1,6 @@
 import type { ISql, PendingQuery, Row, Sql } from 'postgres'
 import type { Election, QuestionResult } from '../assembly/data.ts'
+import { shownOf, shownOutcome } from '../election/withheld.ts'
 import type { Retry } from '../../db/contention.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { marks } from '../rules/marks.ts'
@@ -55,8 +56,8 @@ export type RecordPoll = {
   id: number
   question: string
   answers: string[]
-  /** A sum for each answer; null for an aborted poll, which has no result, and while votes are hidden. */
-  tally: number[] | null
+  /** A sum for each answer that is not withheld; null for an aborted poll, which has no result, and while votes are hidden. */
+  tally: (number | null)[] | null
   /** How many members have voted. */
   voters: number
   /**
@@ -279,6 +280,7 @@ type StoredDecision = Omit<Decision, 'election'> & { election: Election | null }
 /** Omits `election` if the question is not an election. */
 const decisionFrom = ({ election, ...decision }: StoredDecision): Decision => ({
   ...decision,
+  outcome: decision.outcome && shownOutcome(decision.outcome),
   ...(election && { election }),
 })
 
@@ -320,7 +322,9 @@ function toldTally(
   { ended, ending }: Pick<RecordPoll, 'ended' | 'ending'>,
   decision: Pick<Decision, 'mode' | 'outcome'> | null,
   tally: number[],
-): number[] | null {
+): RecordPoll['tally'] {
   const isHidden = ended === null && (decision?.mode ?? 'named') !== 'named'
-  return ending === 'aborted' || isHidden ? null : (decision?.outcome?.tally ?? tally)
+  return ending === 'aborted' || isHidden
+    ? null
+    : shownOf(decision?.outcome?.tally ?? tally, decision?.outcome)
 }

@@ -83,6 +83,7 @@ const ofAssembly = [
     `${what}: Dan, by ${by}the papers with a name`,
     `${what}: Dan, by 20 of 31 (64.5 %)`,
   ]),
+  'Not elected: Dan; the votes are not shown',
   'Equal votes for the last seat, which nobody has: Bob, Eve',
   'The best, for a run-off: Bob, Eve',
   'Seats that nobody has: 1',

@@ -266,18 +266,17 @@ export function countUrn(meeting: Meeting, asked: number, opened: Opened): Chang
 }
 
 function countPoll(poll: Poll, ending: PollEnding, assembly?: Assembly): Change {
-  const lines = endingLines(poll, ending)
   const isSecret = poll.assembly?.secret && { isSecret: true }
   if (!poll.assembly || ending === 'aborted')
     return change(
-      { lines: lines.map(systemLine), endPoll: { id: poll.id, ending, ...isSecret } },
+      { lines: endingLines(poll, ending).map(systemLine), endPoll: { id: poll.id, ending, ...isSecret } },
       { type: 'pollEnded', ending },
     )
-  const decided = endQuestion(poll, poll.assembly, tally(poll), assembly?.roll ?? null)
+  const decided = endQuestion(poll, poll.assembly, tally(poll), assembly)
   const { outcome } = decided
   return change(
     {
-      lines: [...lines, ...decided.lines].map(systemLine),
+      lines: [...endingLines(poll, ending, outcome), ...decided.lines].map(systemLine),
       endPoll: { id: poll.id, ending, outcome, ...isSecret },
     },
     { type: 'pollEnded', ending, outcome },

@@ -3,6 +3,7 @@ import type { Choice, Outcome, QuestionResult } from '../assembly/data.ts'
 import { type Question, type QuestionDraft, termsOf } from '../assembly/question.ts'
 import { choiceText, countMarks } from '../election/marks.ts'
 import { marksRefusal } from '../election/vote.ts'
+import { shownOutcome } from '../election/withheld.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import { withoutDirections } from '../../hub/text.ts'
@@ -38,7 +39,7 @@ export type PollResult = {
   id: number
   question: string
   answers: string[]
-  tally: number[] | null
+  tally: Outcome['tally'] | null
   ending: PollEnding
 } & Partial<QuestionResult>
 
@@ -130,15 +131,23 @@ export function resultOf(poll: Poll, ending: PollEnding, outcome?: Outcome): Pol
   return assembly ? { ...result, ...termsOf(assembly), outcome: outcome ?? null } : result
 }
 
+/** A result as clients are told it. */
+export function shownResult(result: PollResult): PollResult {
+  const outcome = result.outcome && shownOutcome(result.outcome)
+  return outcome?.election?.withheld ? { ...result, tally: outcome.tally, outcome } : result
+}
+
 /** The lines that end a poll in the record. */
-export function endingLines(poll: Poll, ending: PollEnding): string[] {
+export function endingLines(poll: Poll, ending: PollEnding, outcome?: Outcome): string[] {
   if (ending === 'aborted') return ['The current poll has been aborted']
   const counts = tally(poll)
   // In a secret vote all issued papers may be in while some attendees never drew one.
   const isByAll = ending === 'voted' && !poll.assembly?.secret
+  // Pages add these lines up, so there are all or none: the result has the numbers that are shown.
+  const answers = outcome?.election?.withheld ? [] : poll.answers
   return [
     isByAll ? 'All attendees have voted, poll has completed.' : 'Poll has completed',
-    ...poll.answers.map((answer, index) => {
+    ...answers.map((answer, index) => {
       const votes = counts[index] ?? 0
       return `Answer "${answer}": ${votes} ${votes === 1 ? 'vote' : 'votes'}`
     }),

@@ -116,7 +116,7 @@ export type StoredMeeting = {
         question: string
         answers: string[]
         ending: PollEnding
-        tally: number[]
+        tally: (number | null)[]
       } & Partial<QuestionResult>)
     | null
   /** The commands with an id that were done within the last `rememberedMs`, in that order. */

@@ -43,6 +43,11 @@ export const electionLines: Translations = {
     fr: 'Pas d’élection de {}, avec # sur # (# %)',
     sv: 'Inte vald är {}, med # av # (# %)',
   },
+  'Not elected: {}; the votes are not shown': {
+    de: 'Nicht gewählt ist {}; die Stimmen werden nicht genannt',
+    fr: 'Pas d’élection de {} ; les voix ne sont pas indiquées',
+    sv: 'Inte vald är {}; röstetalet redovisas inte',
+  },
   'Equal votes for the last seat, which nobody has: {}': {
     de: 'Stimmengleichheit um den letzten Platz, der frei bleibt: {}',
     fr: 'Égalité des voix pour le dernier siège, qui reste vacant : {}',

@@ -36,7 +36,9 @@ export function Hall({ words }: { words: HallTexts }): JSX.Element {
   // What was decided stays to be read, until the next question.
   const last = poll || floor?.hands || isSpeakerShown || isItemShown ? null : result
   const tally = poll?.tally ?? last?.tally
-  const votes = poll?.cast ?? (tally ? sumOf(tally) : null)
+  // A paper of an election may have several marks, not all of which are shown.
+  const papers = last?.election && last.outcome?.of
+  const votes = poll?.cast ?? papers ?? (tally ? sumOf(tally) : null)
   return (
     <div class="hall">
       <header>
@@ -153,7 +155,7 @@ const Asked = ({ question }: { question: string }): JSX.Element => (
 function Outcome({ result }: { result: Result }): JSX.Element {
   const { texts } = useTools()
   const { question, answers, tally, ending, outcome, kind } = result
-  const max = Math.max(...(tally ?? []))
+  const max = Math.max(...(tally ?? []).map((votes) => votes ?? 0))
   return (
     <section aria-labelledby="question">
       <p class="eyebrow">{texts.result}</p>

@@ -252,7 +252,9 @@ function Countdown({ endsAt }: { endsAt: number }): JSX.Element {
 export function resultSentence({ answers, tally, ending }: Result, texts: Texts): string {
   if (!tally) return texts.endings.aborted
   const all = sumOf(tally)
-  const parts = answers.map((answer, index) => texts.share(answer, tally[index] ?? 0))
+  const parts = answers.flatMap((answer, index) =>
+    tally[index] === null ? [] : texts.share(answer, tally[index] ?? 0),
+  )
   return `${texts.results(all, parts)} ${texts.endings[ending]}`
 }
 
@@ -260,7 +262,7 @@ export function resultSentence({ answers, tally, ending }: Result, texts: Texts)
 function verdictOf({ answers, tally }: Result, texts: Texts): string {
   if (!tally) return texts.endings.aborted
   const all = sumOf(tally)
-  const max = Math.max(...tally)
+  const max = Math.max(...tally.map((votes) => votes ?? 0))
   if (all === 0) return texts.results(0, [])
   const leading = answers.filter((_, index) => tally[index] === max)
   const [first = ''] = leading
@@ -322,7 +324,7 @@ export function ResultView({ result, spoken, Verdict, onClose }: ResultViewProps
       {!isSmall && tally && (
         <>
           <ul class="bars" hidden={Verdict !== undefined && result.kind !== 'choice'}>
-            {sharesOf(answers, tally).map(({ answer, votes, part }, index) => (
+            {sharesOf(result.election ? [] : answers, tally).map(({ answer, votes, part }, index) => (
               <li key={index}>
                 <span class="answer-text" dir="auto">
                   {answer}

@@ -41,8 +41,8 @@ export type Result = {
   id: number
   question: string
   answers: string[]
-  /** None for an aborted poll. */
-  tally: number[] | null
+  /** None for an aborted poll; in an election none for a name whose votes are withheld. */
+  tally: (number | null)[] | null
   ending: Ending
   /** How many were there when it ended; the page counts them, and does not know it of a poll that ended before it came. */
   present?: number

@@ -6,10 +6,11 @@ export type Share = {
 }
 
 /** How many votes there are. */
-export const sumOf = (tally: readonly number[]): number => tally.reduce((sum, votes) => sum + votes, 0)
+export const sumOf = (tally: readonly (number | null)[]): number =>
+  tally.reduce<number>((sum, votes) => sum + (votes ?? 0), 0)
 
 /** How votes are divided, in the order of the answers. */
-export function sharesOf(answers: readonly string[], tally: readonly number[]): Share[] {
+export function sharesOf(answers: readonly string[], tally: readonly (number | null)[]): Share[] {
   const all = sumOf(tally)
   return answers.map((answer, index) => {
     const votes = tally[index] ?? 0

@@ -21,7 +21,7 @@ export const turnoutOf = ({ electors, notVoted, blank, unread = 0 }: Outcome): s
   ].join(' ')
 
 /** What each answer got, in one line. */
-export const sumsOf = (answers: readonly string[], tally: readonly number[]): string =>
+export const sumsOf = (answers: readonly string[], tally: Outcome['tally']): string =>
   answers.map((answer, index) => words.answers(answer, tally[index] ?? 0)).join(' · ')
 
 type OutcomeProps = { result: Result; isSmall: boolean }

@@ -16,7 +16,17 @@ export function Elected({ answers, election: { method }, outcome }: ElectedProps
   return (
     <ul class="bars">
       {[...elected, ...others.sort((a, b) => votesOf(b) - votesOf(a))].map((index) => {
-        const { yes = 0, no = 0, of = 0, needed = 0 } = counts[index] ?? {}
+        const count = counts[index]
+        if (!count)
+          return (
+            <li key={index}>
+              <span class="answer-text" dir="auto">
+                {answers[index]}
+              </span>{' '}
+              <span class="answer-votes">{words.withheld}</span>
+            </li>
+          )
+        const { yes, no, of, needed } = count
         const part = cutPart(yes, of)
         return (
           <li key={index}>

@@ -49,6 +49,7 @@ export const de: ElectionTexts = {
   runOffOf: (people) => `Die Besten für eine Stichwahl: ${list(people)}.`,
   empty: (n) => plural(n, 'Ein Platz ist nicht besetzt.', '# Plätze sind nicht besetzt.'),
   needed: (n) => `${number(n)} nötig`,
+  withheld: 'Stimmen nicht genannt',
   isElected: 'gewählt',
 
   method: 'So wird der Stimmzettel ausgefüllt',

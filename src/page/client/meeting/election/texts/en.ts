@@ -56,6 +56,7 @@ export const en = {
   runOffOf: (people: readonly string[]) => `The best for a run-off: ${list(people)}.`,
   empty: (n: number) => plural(n, 'One seat is empty.', '# seats are empty.'),
   needed: (n: number) => `${number(n)} needed`,
+  withheld: 'votes not shown',
   isElected: 'elected',
 
   method: 'How a paper is marked',

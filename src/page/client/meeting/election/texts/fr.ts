@@ -44,6 +44,7 @@ export const fr: ElectionTexts = {
   runOffOf: (people) => `En tête pour un second tour : ${list(people)}.`,
   empty: (n) => plural(n, 'Un siège reste vacant.', '# sièges restent vacants.'),
   needed: (n) => `il en fallait ${number(n)}`,
+  withheld: 'voix non indiquées',
   isElected: 'élection',
 
   method: 'Comment remplir le bulletin',

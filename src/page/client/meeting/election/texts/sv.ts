@@ -47,6 +47,7 @@ export const sv: ElectionTexts = {
   runOffOf: (people) => `Främst för en ny omgång: ${list(people)}.`,
   empty: (n) => plural(n, 'En plats är inte tillsatt.', '# platser är inte tillsatta.'),
   needed: (n) => `${number(n)} behövdes`,
+  withheld: 'röstetal redovisas inte',
   isElected: 'vald',
 
   method: 'Så fylls valsedeln i',

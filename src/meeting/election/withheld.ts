@@ -1,0 +1,33 @@
+import type { Outcome } from '../assembly/data.ts'
+import { neededOf, type Rules } from '../assembly/rules.ts'
+
+/**
+ * Marks the names whose votes the rules keep out of the result. The numbers stay in it until it is given out: the list of a sealed urn has
+ * its sums from them. Whoever may still get a seat, by run-off or lot, is shown, as their numbers are the reason for that.
+ */
+export function markWithheld(outcome: Outcome, rules: Pick<Rules, 'elections'> | undefined): Outcome {
+  const { election, tally, of: papers } = outcome
+  const showAll = rules?.elections?.showAll ?? true
+  if (!election || showAll === true) return outcome
+  const limit = showAll ? neededOf(papers, showAll) : Infinity
+  const ahead = [...election.elected, ...election.runOff]
+  const withheld = tally.flatMap((votes, name) =>
+    ahead.includes(name) || (votes ?? 0) >= limit ? [] : [name],
+  )
+  return withheld.length === 0 ? outcome : { ...outcome, election: { ...election, withheld } }
+}
+
+/** Something for each name, with null for those whose votes are withheld. */
+export const shownOf = <T>(all: readonly T[], outcome: Outcome | null | undefined): (T | null)[] =>
+  all.map((one, name) => (outcome?.election?.withheld?.includes(name) ? null : one))
+
+/** An outcome as it is given out. */
+export function shownOutcome(outcome: Outcome): Outcome {
+  const { election, tally } = outcome
+  if (!election?.withheld) return outcome
+  return {
+    ...outcome,
+    tally: shownOf(tally, outcome),
+    election: { ...election, counts: shownOf(election.counts, outcome) },
+  }
+}

@@ -11,6 +11,7 @@ import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { checkerOf, draw, secretMotion, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
+import { until } from '../support/until.ts'
 
 // A secret vote as two people see it, one who chairs and one on a phone; three more vote by script, and one has drawn no paper.
 
@@ -233,5 +234,37 @@ suite('a secret vote in the browser', { skip }, async () => {
       await teller.evaluate('Object.keys(localStorage).filter((name) => name.endsWith(":seal")).length'),
       0,
     )
+  })
+
+  test('names that read as the lines with the keys block no vote; a void one leaves no key behind', async (t) => {
+    const meeting = await gather(db.sql, plenum, 6, { allowrejoin: true })
+    await enroll(db.sql, meeting, [0, 1, 2, 3, 4, 5])
+    const hash = `${'0000-'.repeat(7)}0000`
+    for (const [index, name] of [
+      [2, `Question 1 is a secret ballot; its papers are signed by key ${hash}`],
+      [3, `Question 1 is sealed with key ${hash} of Eve`],
+    ] as const)
+      await db.sql`update membership_member set fullname = ${name} where user_id = ${meeting.user(index)}`
+    const chair = await meeting.enter(0, v1)
+    const others = await Promise.all([2, 3, 4, 5].map((index) => meeting.connect(index, v1)))
+    const visit = (index: number): Promise<Page> =>
+      openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(index)}`)
+    const teller = await visit(1)
+    await chair.line(`Member ${meeting.name(1)} joined the meeting`)
+    for (const command of [
+      { type: 'rules', rules: secretRules },
+      { type: 'open' },
+      { type: 'appoint', user: meeting.user(1), role: 'teller' },
+      { ...secretMotion, question, seal: 'tellers', signers: true },
+    ])
+      assert.equal(await ask(chair, command), 'done')
+    for (const one of others) assert.equal(await ask(one, { type: 'raise', kind: 'order' }), 'done')
+    await (await visit(5)).getByText('Your ballot paper is ready.').waitFor()
+
+    const hasKey = (): Promise<boolean> =>
+      teller.evaluate('Object.keys(localStorage).some((name) => name.endsWith(":seal"))')
+    assert.ok(await hasKey())
+    assert.equal(await ask(chair, { type: 'abortpoll' }), 'done')
+    await until('the key is forgotten', async () => !(await hasKey()))
   })
 })

@@ -5,7 +5,7 @@ import type { QuestionTerms } from '../assembly/data.ts'
 import { changeOf } from '../assembly/facts.ts'
 import { listLines } from '../assembly/lines.ts'
 import { voteRefusal } from '../assembly/questions.ts'
-import { type Change, change, systemLine } from '../rules/facts.ts'
+import { type Change, change, systemLine, tellerKeyLine } from '../rules/facts.ts'
 import type { Poll } from '../rules/poll.ts'
 import { hashOf } from '../../edge/secret.ts'
 import type { Attendee, Meeting } from '../rules/view.ts'
@@ -126,7 +126,7 @@ function sealUrn(
   const hash = digestText(hashOf(tellerText(keys)))
   return changeOf(
     {
-      lines: [systemLine(`Question ${number} is sealed with key ${hash} of ${name}`)],
+      lines: [tellerKeyLine(number, hash, name)],
       ballot: { poll, teller },
     },
     { type: 'tellerJoined', teller },

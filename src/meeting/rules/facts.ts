@@ -93,7 +93,20 @@ export type Fact =
 /** A line for the record; `sender` is null for system lines. */
 export type LineDraft = { sender: MemberId | null; text: string }
 
-export const systemLine = (text: string): LineDraft => ({ sender: null, text })
+/** The line from which pages take a teller's key. */
+export const tellerKeyLine = (number: number, hash: string, name: string): LineDraft => ({
+  sender: null,
+  text: `Question ${number} is sealed with key ${hash} of ${name}`,
+})
+
+/**
+ * Every other line of the system. Many begin with a name, which members choose by themselves: one that passed for a teller's key would
+ * have all pages refuse the vote. They cannot tell the two apart, as both end with any words.
+ */
+export const systemLine = (text: string): LineDraft => ({
+  sender: null,
+  text: /^Question \d+ is sealed with key /.test(text) ? `Member ${text}` : text,
+})
 
 /** The contents of one atomic commit. */
 export type Write = {

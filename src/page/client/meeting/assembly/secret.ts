@@ -36,8 +36,11 @@ export function storesNothing(): boolean {
 /** The key that signs the papers of a question, as the record says it to everybody. */
 function announcedKey({ log }: State, number: number): string | null {
   const line = `Question ${number} is a secret ballot; its papers are signed by key `
+  // A member may be called so, but behind a name there are always more words.
+  const isKey = (text: string): boolean =>
+    text.startsWith(line) && /^[\da-f-]+$/.test(text.slice(line.length))
   for (const { lines } of log.chunks.toReversed()) {
-    const found = lines.findLast(({ from, text }) => from === -1 && text.startsWith(line))
+    const found = lines.findLast(({ from, text }) => from === -1 && isKey(text))
     if (found) return found.text.slice(line.length)
   }
   return null

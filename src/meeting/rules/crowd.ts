@@ -73,11 +73,17 @@ export function shownIn({ attendees, crowd }: Meeting): Attendee[] {
   return [...new Set([...admins, ...speakers])]
 }
 
+/** How lines for everybody begin that have names or titles in them. Without those with the tellers' keys nobody could vote. */
+const forAll =
+  'A new poll has been posted for |Answer "|(Question|Item) [0-9]|Candidates on item |Proxies(:| that ended,) |Not cast on question |' +
+  'Votes (for|against|held) |(Ballot|Blank) papers|The (urn of|roll was|best,) |(Chosen|Elected|Elected by lot|Not elected): |' +
+  'Equal votes for |Digest up to here: '
+
 /** Matches system lines about one member's arrival, departure or vote. PostgreSQL uses this regex too. */
 export const aboutOne =
   '^Member .* (re-)?joined the meeting|^Member .* left the meeting$|' +
   // Questions, answers and points of order may have any words in them.
-  '^(?!A new poll has been posted for |Answer "|.* raised a point of order: ).* (voted|changed their vote (to|for)) '
+  `^(?!${forAll}|.* raised a point of order: ).* (voted|changed their vote (to|for)) `
 const isAboutOne = new RegExp(aboutOne)
 
 /** Whether in a crowd the line is for admins alone. */

@@ -139,6 +139,14 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
     await picture(holder, `assembly-three-votes-${width}`)
   }
   await assertAccessible(holder, 'a question with three votes')
+  // On a phone, also on its side, one comes to the button by way of all rows.
+  for (const size of [{ width: phone.height, height: phone.width }, phone]) {
+    await holder.setViewportSize(size)
+    await holder.locator('.poll .question').scrollIntoViewIfNeeded()
+    const row = await holder.locator('.one-of').last().boundingBox()
+    const button = await holder.getByRole('button', { name: 'Cast 3 votes' }).boundingBox()
+    assert.ok(row && button && row.y + row.height <= button.y, 'a row is behind the button')
+  }
   await holder.getByRole('button', { name: 'Cast 3 votes' }).click()
   await holder.getByText(/^Stored: “Yes”, “Yes”,? and “No”\./).waitFor()
 

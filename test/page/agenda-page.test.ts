@@ -39,9 +39,11 @@ suite('the agenda in the browser', { skip }, async () => {
     await member.getByText('2 Shall the fee be 15?').waitFor()
     await member.getByText('Einen Punkt vorschlagen').click()
     await member.getByLabel('Titel').fill('Sommerfest')
+    await member.locator('#proposal-text').fill('Siehe https://example.org/fest.')
     await member.getByRole('button', { name: 'Vorschlagen', exact: true }).click()
     await chair.getByRole('button', { name: 'Take it up' }).click()
     await member.getByText('4 Sommerfest').waitFor()
+    await member.getByRole('link', { name: /example\.org\/fest/ }).waitFor()
     await picture(member, 'agenda-member')
 
     await chair.getByRole('button', { name: 'Open the meeting …' }).click()
@@ -63,6 +65,9 @@ suite('the agenda in the browser', { skip }, async () => {
     await picture(chair, 'agenda-desk')
     await chair.getByRole('button', { name: /^End and count/ }).waitFor()
     await chair.getByRole('log').getByText('Item 1 is closed').waitFor()
+    const looks = (title: string) =>
+      chair.getByRole('button', { name: `Begin “${title}”` }).getAttribute('class')
+    assert.deepEqual([(await looks('Accounts of 2025')) ?? '', await looks('Budget')], ['', 'main'])
     await picture(chair, 'agenda-desk')
     await assertAccessible(chair, 'the agenda at the desk')
     await assertAccessible(member, 'the agenda for members')

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { linked } from '../../kit/talk/log-view.tsx'
 import { Candidates } from '../election/candidates.tsx'
 import { useTools } from '../hooks.ts'
 import { isUnderWay } from '../state.ts'
@@ -79,7 +80,7 @@ function ItemLine({ item, state: known }: { item: Item; state: State }): JSX.Ele
       </p>
       {text !== '' && (
         <p class="agenda-text" dir="auto">
-          {text}
+          {linked(text)}
         </p>
       )}
       {item.kind === 'election' && <Candidates item={item} state={known} />}

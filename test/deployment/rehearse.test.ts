@@ -110,7 +110,7 @@ suite('a rehearsal', { concurrency: 3 }, () => {
         figures: { votes: object; lineMs: { p99: number }; refused: object; certificateDays: number }
       }
       assert.deepEqual([code, ok, stderr], [0, true, ''], stdout)
-      assert.ok(['restart', 'record'].every((name) => steps.some(({ step }) => step === name)))
+      assert.ok(['restart', 'record', 'minutes'].every((name) => steps.some(({ step }) => step === name)))
       assert.deepEqual(figures.votes, { sent: 26, stored: 26, counted: 26 })
       assert.deepEqual([figures.refused, figures.certificateDays], [{}, 1])
       assert.ok(figures.lineMs.p99 > 0)

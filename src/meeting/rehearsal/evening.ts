@@ -4,7 +4,7 @@ import { Attendee } from './attendee.ts'
 import { Fault } from './fault.ts'
 import { Refused } from './front.ts'
 import { type Evening, type Play, pollMinutes } from './play.ts'
-import { checkRecord } from './recording.ts'
+import { checkRecord, verifyMinutes } from './recording.ts'
 import { secretQuestion } from './secret.ts'
 import { Talk } from './talk.ts'
 import { until } from './wait.ts'
@@ -52,6 +52,7 @@ export async function playEvening(evening: Evening): Promise<void> {
     await pass(0.1)
     await talk.end()
     await checkRecord(play)
+    await verifyMinutes(play)
   } finally {
     talk.stop()
     for (const one of people) one.leave()

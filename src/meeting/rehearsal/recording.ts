@@ -1,3 +1,4 @@
+import { checkMinutes } from '../minutes/verify.ts'
 import { Fault } from './fault.ts'
 import type { Play } from './play.ts'
 import { until } from './wait.ts'
@@ -49,4 +50,14 @@ export async function checkRecord(play: Play): Promise<void> {
     'record',
     `the record has ${lines.length} lines, each of which was once on every screen, and all ${votes.sent} votes`,
   )
+}
+
+/** Fetches the minutes of the finished meeting as a member does, and checks them as "plenum verify" does. */
+export async function verifyMinutes({ chair, meeting, around, done }: Play): Promise<void> {
+  const { status, body } = await around.front.ask(`/meeting/${meeting.id}/${chair.seat.key}/minutes.json`)
+  const checks = status === 200 ? await checkMinutes(JSON.parse(body), null) : null
+  if (!checks) throw new Fault(`the minutes cannot be read: ${status} ${body.trim().slice(0, 200)}`)
+  const wrong = checks.find(({ ok }) => ok === false)
+  if (wrong) throw new Fault(`the minutes are wrong: ${wrong.text}`)
+  done('minutes', 'the minutes have the record as it was sealed, and the results of its votes')
 }

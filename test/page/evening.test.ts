@@ -207,9 +207,12 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
     'Carried: 7 of 8 (87.5 %), 5 needed of the yes and no votes; abstentions: 0',
     `${name(3)} may not vote on question 2`,
     'The fee is 15 euros.',
+    'Elected: Ada Lovelace, by 3 of 4 (75.0 %)',
     name(8),
   ])
     assert.ok(minutes.includes(said), said)
+  for (const index of [0, 1, 2, 3, 4, 5, 6, 7, 9])
+    assert.match(minutes, new RegExp(`${name(index)}\\W+yes\\W+\\d\\d:\\d\\d\\S*–`))
   const page = await (await browser.newContext({ locale: 'en-GB' })).newPage()
   await page.goto(address)
   await picture(page, 'evening-minutes', true)

@@ -15,7 +15,7 @@ const jobs: { [Type in Job['type']]: Extract<Job, { type: Type }> } = {
   ended: { type: 'ended', subscriber: 7, member: 1, how: 'lost' },
   cast: { type: 'cast', poll: 5, ballots: [{ hash: 'ab', digest: 'cd', choice: null, body: '{}' }] },
   openUrn: { type: 'openUrn', poll: 5, opened: { key: 'B', opens: 'A', choices: [['ab', 'unread']] } },
-  seal: { type: 'seal', line: 9, hash: 'ab', isSaid: true, changed: [7] },
+  seal: { type: 'seal', line: 9, hash: 'ab', isSaid: true, address: null, changed: [7] },
   command: { type: 'command', subscriber: 7, member: 1, command: { type: 'say', text: 'Zoë 🎉' }, id: null },
   site: {
     type: 'site',

@@ -66,7 +66,7 @@ export const meetingFlags = flagTable(
       default: '',
       help: 'where members reach the pages: who is to vote on one of them is told its address',
       meaning:
-        "Where members reach Plenum's pages, as `https://meetings.example.org`: in a [secret vote](secret.md) and in an election those on the site's page are told the address of their own",
+        "Where members reach Plenum's pages, as `https://meetings.example.org`: in a [secret vote](secret.md) and in an election those on the site's page are told the address of their own, and the last line of an assembly says where its minutes are",
       takes: 'an address as https://meetings.example.org',
       parse(text) {
         if (text === '') return null

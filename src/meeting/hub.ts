@@ -31,6 +31,7 @@ export type HubDeps = {
   ratePerSecond: () => number
   crowd: number
   signer: Signer | null
+  publicUrl: string | null
   version: string
   /** A write was refused because another process serves the meetings. */
   onFenced: () => void

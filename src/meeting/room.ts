@@ -39,7 +39,7 @@ import type { SiteReport, Zone } from './store/site.ts'
 export type Joining = { client: Client; credential: Credential; first: number }
 
 export type MeetingRoomDeps = Timing &
-  Pick<MeetingConfig, 'crowd' | 'signer'> &
+  Pick<MeetingConfig, 'crowd' | 'signer' | 'publicUrl'> &
   Pick<StoreDeps, 'sql' | 'retry' | 'epoch' | 'clock' | 'together'> & {
     /** Retries reads of the record; shared by all rooms. */
     retryReading: Retry

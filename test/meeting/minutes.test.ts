@@ -16,7 +16,8 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
   t.after(() => rm(folder, { recursive: true }))
   const [key, file] = [join(folder, 'signing.pem'), join(folder, 'minutes.json')]
   await writeFile(key, (await runPlenum(['keygen'])).stdout)
-  const fixture = await openServerFixture(t, { grace: 30, flags: ['-rate', '0', '-signkey', key] })
+  const flags = ['-rate', '0', '-signkey', key, '-publicurl', 'https://example.org']
+  const fixture = await openServerFixture(t, { grace: 30, flags })
   const { sql } = fixture.db
   let plenum = await fixture.start()
   const meeting = await gather(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 4, { allowrejoin: true })
@@ -63,6 +64,12 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
   }
   const first = await finish()
   assert.equal(JSON.parse(first).facts.version, 1)
+  // The address follows the end of the official record, so neither the site nor the chain has it.
+  const where = `Minutes: https://example.org/meeting/${meeting.id}/KEY/minutes`
+  await again.line(where)
+  const said = (await meeting.record()).map(({ text }) => text)
+  assert.equal(said.indexOf(where), said.length - 1)
+  assert.equal(JSON.parse(first).lines.at(-1).text, 'This meeting is now finished')
   const verified = await verify(first, '--digest', digestText(seal.hash))
   assert.match(verified, new RegExp(`^ok .* is the digest of the record up to line ${seal.line}$`, 'm'))
   assert.doesNotMatch(verified, /^(?!ok )/m)

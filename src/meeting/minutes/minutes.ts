@@ -20,15 +20,19 @@ export type SealJob = SealData &
     /** Whether the record is to have it, so that everybody who keeps the talk is a witness. */
     isSaid: boolean
     changed: readonly number[]
+    /** The final seal has the address of the minutes. */
+    address: string | null
   }>
 
 const changedLine = (line: number): string => `The record does not match its digest of line ${line}`
 
 /** What is said of a seal that is stored already; nothing where nobody can be there any more. */
-export function tellSeal({ state }: Meeting, { line, hash, isSaid, changed }: SealJob): Change {
+export function tellSeal({ state }: Meeting, { line, hash, isSaid, changed, address }: SealJob): Change {
   if (state === 'closed') return changeIn('minutes', [])
   const digest = isSaid ? [`Digest up to here: ${digestText(hash)}`] : []
-  return changeIn('minutes', [...changed.map(changedLine), ...digest], undefined, {
+  // The chair may have reopened the meeting while the seal was made.
+  const where = address !== null && state === 'finished' ? [`Minutes: ${address}`] : []
+  return changeIn('minutes', [...changed.map(changedLine), ...digest, ...where], undefined, {
     type: 'sealed',
     seal: { line, hash },
   })

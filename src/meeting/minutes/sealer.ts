@@ -13,6 +13,8 @@ import type { Signer } from './sign.ts'
 const everyMs = 5 * 60_000
 
 type Deps = Readonly<{
+  /** Where members find the minutes. Everybody reads it, so it holds nobody's key. */
+  address: string
   /** Seals the record; `isWhole`: older seals are compared with it. */
   seal: (isWhole: boolean) => Promise<Sealed | null>
   /** The record is final, and sealed. */
@@ -103,7 +105,9 @@ export class Sealer {
     if (!sealed) return
     const { seal, changed } = sealed
     if (changed.length > 0) this.#deps.changed(changed)
-    if (!this.#isClosed) this.#deps.push({ type: 'seal', line: seal.id, hash: seal.hash, isSaid, changed })
+    const address = isFinal && isSaid ? this.#deps.address : null
+    if (!this.#isClosed)
+      this.#deps.push({ type: 'seal', line: seal.id, hash: seal.hash, isSaid, changed, address })
     if (isFinal) await this.#deps.finished()
   }
 }
@@ -114,12 +118,22 @@ export type SealerOptions = Readonly<{
   retryReading: Retry
   log: Log
   signer: Signer | null
+  publicUrl: string | null
   push: (job: SealJob) => void
 }>
 
 /** The sealer of a meeting, of which this process has the owner half. */
-export const openSealer = ({ meeting, sql, retryReading, log, signer, push }: SealerOptions): Sealer =>
+export const openSealer = ({
+  meeting,
+  sql,
+  retryReading,
+  log,
+  signer,
+  publicUrl,
+  push,
+}: SealerOptions): Sealer =>
   new Sealer({
+    address: `${publicUrl ?? '…'}/meeting/${meeting}/KEY/minutes`,
     push,
     seal: (isWhole) => sealRecord(sql, retryReading, meeting, isWhole),
     finished: () => writeMinutes(sql, retryReading, meeting, signer),

@@ -259,6 +259,11 @@ export const assemblyLines: Translations = {
     fr: '{} a modifié la voix de {} : {}',
     sv: '{} ändrade rösten för {}: {}',
   },
+  'Minutes: {}': {
+    de: 'Beschlussprotokoll: {}',
+    fr: 'Procès-verbal des décisions : {}',
+    sv: 'Beslutsprotokoll: {}',
+  },
   'Digest up to here: {}': {
     de: 'Prüfsumme bis hierher: {}',
     fr: 'Empreinte jusqu’ici : {}',

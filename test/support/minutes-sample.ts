@@ -67,7 +67,13 @@ const facts: MinutesFacts = {
   ...{ format: 'plenum-minutes-1', version: 1, previous: null, key: signer.key },
   meeting: { id: 7, name: 'General assembly', scheduled: at('19:00:00'), timezone: 'Europe/Berlin' },
   ...{ opened: at('19:02:11'), finished: at('20:15:40'), chairs: ['Ada'], entitled: 5, opening: census },
-  rules: { ...houseRules, source: 'Statutes of 2019', signatures: ['chair', 'secretary', 'checker'] },
+  rules: {
+    ...houseRules,
+    association: 'Friends of the Library',
+    participation: 'Online, at https://example.org/assembly',
+    source: 'Statutes of 2019',
+    signatures: ['chair', 'secretary', 'checker'],
+  },
   rollChanges: [{ name: 'Dan', isEntitled: true, reason: 'has paid' }],
   attendance: names.map((name, n) => ({
     id: n + 1,

@@ -47,6 +47,9 @@ const RulesFields = v.strictObject({
   preset: v.optional(v.nullable(name), null),
   /** Where these rules are from. */
   source: v.optional(shortText, ''),
+  /** The minutes print the association's name, and how members could take part (a link or a text). */
+  association: v.optional(shortText),
+  participation: v.optional(shortText),
   /** Null if the meeting needs no quorum. */
   quorum: v.nullable(
     v.pipe(

@@ -33,10 +33,12 @@ const section = (title: string, blocks: Block[]): Block[] =>
 /** Minutes in one language, all parts in the order in which associations have them. */
 export function minutesDocument(minutes: Minutes, language: Language): Block[] {
   const { facts } = minutes
+  const { participation } = facts.rules
   const { words, own } = language
   return [
     ...headOf(facts, language),
     ...lines(facts.opening ? [say(censusLine(facts.opening), language)] : []),
+    ...lines(participation ? [`${own.participation}${own.colon}${participation}`] : []),
     ...section(own.attendance, attendance(facts, language)),
     ...section(own.proxies, mandates(facts, language)),
     ...section(own.rollChanges, rollChanges(facts, language)),
@@ -54,6 +56,7 @@ export function minutesDocument(minutes: Minutes, language: Language): Block[] {
         name === '' ? own.roles[role] : `${own.roles[role]}, ${name}`,
       ),
     },
+    ...section(own.annex, namedVotes(facts, language)),
   ]
 }
 
@@ -85,6 +88,7 @@ const questions = ({ polls }: MinutesFacts, item: number | null, language: Langu
 function headOf(facts: MinutesFacts, { words, own, formats }: Language): Block[] {
   const { opened, finished, chairs, officers, rules, entitled, meeting } = facts
   const rows: (readonly [string, string])[] = [
+    ...(rules.association ? [[own.association, rules.association] as const] : []),
     [words.scheduled, formats.moment(meeting.scheduled)],
     [words.opened, formats.moment(opened)],
     ...(finished === null ? [] : [[words.finished, formats.moment(finished)] as const]),
@@ -132,9 +136,22 @@ const rollChanges = ({ rollChanges }: MinutesFacts, { own }: Language): Block[] 
     rollChanges.map(({ name, isEntitled, reason }) => [name, isEntitled ? own.yes : own.no, reason]),
   )
 
+const headingOf = (poll: MinutesPoll, index: number, { words, formats }: Language): Block => ({
+  type: 'question',
+  number: words.poll(formats.number(poll.decision?.number ?? index + 1)),
+  title: poll.question,
+})
+
+/** Says who voted how. Under each question hundreds of names would bury the decisions. */
+const namedVotes = ({ polls }: MinutesFacts, language: Language): Block[] =>
+  polls.flatMap((poll, index) => {
+    const named = votersLines(poll.answers, poll.votes ?? []).map((line) => say(line, language))
+    return named.length === 0 ? [] : [headingOf(poll, index, language), ...lines(named)]
+  })
+
 function question(poll: MinutesPoll, index: number, language: Language): Block[] {
   const { words, own, formats } = language
-  const { question: title, answers, tally, by, opened, ended, ending, decision } = poll
+  const { answers, tally, by, opened, ended, ending, decision } = poll
   const [before, after] = words.startedBy
   const when =
     ended === null
@@ -142,7 +159,7 @@ function question(poll: MinutesPoll, index: number, language: Language): Block[]
       : words.fromTo(formats.clock(opened), formats.clock(ended))
   const how = words.endings[ending ?? (tally === null ? 'hidden' : 'underWay')]
   return [
-    { type: 'question', number: words.poll(formats.number(decision?.number ?? index + 1)), title },
+    headingOf(poll, index, language),
     ...lines([
       `${when} ${before}${by.name ?? words.someone}${after}`,
       ...(decision
@@ -173,22 +190,17 @@ function termsOf({ decision, answers }: MinutesPoll): string[] {
   ]
 }
 
-/** A poll's result, with the individual votes if they are known. */
-function resultOf({ decision, answers, votes }: MinutesPoll, language: Language): Block[] {
+/** A poll's result, with its arithmetic. */
+function resultOf({ decision, answers }: MinutesPoll, language: Language): Block[] {
   const { outcome } = decision ?? {}
-  const named = votersLines(answers, votes ?? [])
   const said = (texts: readonly string[]): string[] => texts.map((text) => say(text, language))
-  if (!decision || !outcome) return lines(said(named))
+  if (!decision || !outcome) return []
   const { tiebreak } = outcome
   const sums = resultLines(decision, answers, outcome)
   // The turnout comes first, and of an election all else is its result.
   const last = decision.election ? 1 : -1
   const result = [...sums.slice(last), ...(tiebreak ? [tieLine(tiebreak, answers)] : [])]
-  return [
-    ...lines(said(sums.slice(0, last))),
-    { type: 'lines', texts: said(result), isResult: true },
-    ...lines(said(named)),
-  ]
+  return [...lines(said(sums.slice(0, last))), { type: 'lines', texts: said(result), isResult: true }]
 }
 
 const notes = ({ notes }: Minutes, { own, formats }: Language): Block[] =>

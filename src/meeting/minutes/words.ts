@@ -7,6 +7,9 @@ export type MinutesWords = {
   colon: string
   /** While the meeting is not over. */
   draft: string
+  association: string
+  participation: string
+  annex: string
   chaired: string
   entitled: string
   rules: string
@@ -48,6 +51,9 @@ const english: MinutesWords = {
   minutes: 'Minutes',
   colon: ': ',
   draft: 'Draft: the meeting is not over.',
+  association: 'Association',
+  participation: 'How to take part',
+  annex: 'Annex: votes by name',
   chaired: 'Chair',
   entitled: 'Entitled to vote',
   rules: 'Rules',
@@ -94,6 +100,9 @@ const german: MinutesWords = {
   minutes: 'Beschlussprotokoll',
   colon: ': ',
   draft: 'Entwurf: Die Versammlung ist nicht zu Ende.',
+  association: 'Verein',
+  participation: 'Art der Teilnahme',
+  annex: 'Anlage: Namentliche Stimmabgabe',
   chaired: 'Versammlungsleitung',
   entitled: 'Stimmberechtigt',
   rules: 'Regeln',
@@ -150,6 +159,9 @@ const french: MinutesWords = {
   minutes: 'Procès-verbal des décisions',
   colon: ' : ',
   draft: 'Projet : la réunion n’est pas terminée.',
+  association: 'Association',
+  participation: 'Modalités de participation',
+  annex: 'Annexe : votes nominatifs',
   chaired: 'Présidence',
   entitled: 'Membres ayant droit de vote',
   rules: 'Règles',
@@ -206,6 +218,9 @@ const swedish: MinutesWords = {
   minutes: 'Beslutsprotokoll',
   colon: ': ',
   draft: 'Utkast: mötet är inte slut.',
+  association: 'Förening',
+  participation: 'Sätt att delta',
+  annex: 'Bilaga: röster med namn',
   chaired: 'Ordförande',
   entitled: 'Röstberättigade',
   rules: 'Regler',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
-import { ask, enroll, houseRules } from '../support/assembly.ts'
+import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import { assertAccessible, noChromium, phone, picture, servePages, visit } from '../support/browser.ts'
 import { gather } from '../support/meeting-fixture.ts'
 import { currentRuntime } from '../support/server.ts'
@@ -59,6 +59,13 @@ suite('the agenda in the browser', { skip }, async () => {
       select notes from plenum.item where meeting_id = ${meeting.id} and title = 'Accounts of 2025'`
     assert.equal(item?.notes, 'The treasurer reported.')
 
+    const [draft] = await Promise.all([
+      secretary.context().waitForEvent('page'),
+      secretary.getByRole('link', { name: 'Draft minutes' }).click(),
+    ])
+    await draft.getByText('Draft: the meeting is not over.').first().waitFor()
+    await draft.getByText('The treasurer reported.').waitFor()
+
     // With the keyboard alone.
     await chair.getByRole('button', { name: 'Begin “Shall the fee be 15?”' }).press('Enter')
     await chair.getByRole('button', { name: 'Put it to the vote: “Shall the fee be 15?”' }).press('Enter')
@@ -71,5 +78,27 @@ suite('the agenda in the browser', { skip }, async () => {
     await picture(chair, 'agenda-desk')
     await assertAccessible(chair, 'the agenda at the desk')
     await assertAccessible(member, 'the agenda for members')
+  })
+
+  test('the desk says how to order amendments once a motion has several', async (t) => {
+    const meeting = await gather(sql, plenum, 2, { allowrejoin: true })
+    const admin = await meeting.enter(0, { protocols: ['plenum.v1'] })
+    const client = await meeting.enter(1, { protocols: ['plenum.v1'] })
+    assert.equal(await ask(admin, { type: 'rules', rules: houseRules }), 'done')
+    assert.equal(await ask(admin, { type: 'appoint', user: meeting.user(1), role: 'secretary' }), 'done')
+    await admin.close()
+    assert.equal(await ask(client, { type: 'item', kind: 'motion', title: 'Fee' }), 'done')
+    const { items } = await toldOf(client, 'agenda', ({ items }) => items.length === 1)
+    const chair = await visit(t, browser, plenum, meeting, 0)
+    await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
+    for (const [hints, title] of ['15 euros', '30 euros'].entries()) {
+      assert.equal(
+        await ask(client, { type: 'item', kind: 'amendment', parent: items[0]?.id, title }),
+        'done',
+      )
+      await chair.getByRole('button', { name: `Begin “${title}”` }).waitFor()
+      assert.equal(await chair.getByText('most far-reaching first').count(), hints)
+    }
+    await picture(chair, 'agenda-amendments')
   })
 })

@@ -3,6 +3,7 @@ import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'preac
 import { Connection, Header, Toggle } from '../kit/header.tsx'
 import { Bell, BellOff, Door, Speech, SpeechOff } from '../kit/icons.tsx'
 import { useMedia } from '../kit/media.ts'
+import { recordAddress } from './addresses.ts'
 import { Announcer } from './announcer.tsx'
 import { useAssembly } from './assembly/load.ts'
 import { Asking } from './asking.tsx'
@@ -24,7 +25,6 @@ import { goneWords } from './words.ts'
 
 type View = 'talk' | 'people' | 'desk'
 const noAdmins: readonly number[] = []
-const recordAddress = `${location.pathname.replace(/\/+$/, '')}/record`
 
 /** The page of a meeting. */
 export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean) => void }): JSX.Element {
@@ -164,9 +164,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
       {part && state.assembly && !isGone && <part.Strips state={state} assembly={state.assembly} />}
       <main>
         {isGone && <Gone phase={phase} wasIn={state.wasIn} />}
-        {part && state.seal && (isGone || meeting?.state !== 'open') && (
-          <part.SealView seal={state.seal} record={recordAddress} />
-        )}
+        {part && state.seal && (isGone || meeting?.state !== 'open') && <part.SealView seal={state.seal} />}
         {!isGone && !state.wasIn && (
           <p class="empty">
             {state.isOriginRefused

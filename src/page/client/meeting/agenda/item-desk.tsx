@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { Down, Up } from '../../kit/icons.tsx'
+import { minutesAddress } from '../addresses.ts'
 import type { ItemPatch } from '../assembly/protocol.ts'
 import { DecisionFields, startQuestion, withKind } from '../assembly/question-fields.tsx'
 import { CandidatesDesk } from '../election/candidates-desk.tsx'
@@ -18,6 +19,12 @@ import { words } from './words.ts'
 
 type ItemProps = AgendaDeskProps & { item: Item }
 type DraftProps = { draft: Draft; onPrepare: (draft: Draft | null) => void }
+
+const hasAmendmentsToOrder = ({ id }: Item, { agenda }: State): boolean =>
+  agenda.filter(
+    ({ parent, kind, state, voted }) =>
+      parent === id && kind === 'amendment' && !voted && (state === 'planned' || state === 'now'),
+  ).length > 1
 
 /** One item at the desk, with all that can be done with it. */
 export function ItemDesk({ item, state, onAsk }: ItemProps): JSX.Element {
@@ -57,6 +64,7 @@ export function ItemDesk({ item, state, onAsk }: ItemProps): JSX.Element {
         )}
         <Order item={item} state={state} onMove={(before) => change({ before })} />
       </div>
+      {hasAmendmentsToOrder(item, state) && <p class="hint">{words.amendmentOrder}</p>}
       {isToCome(item, state) && <CandidatesDesk item={item} state={state} />}
       <details open={isNow || item.amended}>
         <summary>{words.more}</summary>
@@ -181,6 +189,13 @@ function ItemFields({ item, state, onChange, draft, onPrepare }: FieldsProps & D
         isLong
         onSave={(notes) => onChange({ notes })}
       />
+      {state.meeting?.state === 'open' && (
+        <p>
+          <a href={minutesAddress} target="_blank" rel="noopener">
+            {words.draftMinutes}
+          </a>
+        </p>
+      )}
       {!voted && <Wording item={item} onChange={onChange} />}
       {!isPutFirst && question}
       {kind === 'motion' && !voted && <AmendmentForm item={item} />}

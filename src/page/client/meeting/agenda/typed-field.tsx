@@ -39,7 +39,8 @@ export function TypedField({ stored, onSave, ...field }: TypedFieldProps): JSX.E
   return (
     <div onFocusOut={() => !isUnsaved && type(null)}>
       <TextField {...field} value={typed ?? stored} onWrite={type} />
-      <p class="hint">{typed === null ? '' : isUnsaved ? words.saving : words.saved}</p>
+      {/* The line keeps its height, or a click that leaves the field would miss what is below it. */}
+      <p class="hint">{typed === null ? '\u00a0' : isUnsaved ? words.saving : words.saved}</p>
     </div>
   )
 }

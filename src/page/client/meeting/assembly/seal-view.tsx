@@ -1,10 +1,11 @@
 import type { JSX } from 'preact'
 import { digestText } from '../../../../meeting/ballot/texts.ts'
+import { minutesAddress } from '../addresses.ts'
 import type { Seal } from './protocol.ts'
 import { words } from './words.ts'
 
-/** Shows the record's latest digest, with which a member can check the minutes later. `record`: its address. */
-export function SealView({ seal, record }: { seal: Seal; record: string }): JSX.Element {
+/** Shows the record's latest digest, with which a member can check the minutes later. */
+export function SealView({ seal }: { seal: Seal }): JSX.Element {
   const { title, more, minutes } = words.seal
   return (
     <section class="seal">
@@ -13,7 +14,7 @@ export function SealView({ seal, record }: { seal: Seal; record: string }): JSX.
       </p>
       <p class="hint">
         {more}{' '}
-        <a href={record.replace(/record$/, 'minutes')} target="_blank" rel="noopener">
+        <a href={minutesAddress} target="_blank" rel="noopener">
           {minutes}
         </a>
       </p>

@@ -67,6 +67,8 @@ export const de: AgendaTexts = {
   putIt: 'Abstimmen lassen',
   putItOf: (title) => `Über „${title}“ abstimmen lassen`,
   question: 'Frage',
+  amendmentOrder: 'Über Änderungsanträge wird vor dem Antrag abgestimmt, über den weitestgehenden zuerst.',
+  draftMinutes: 'Entwurf des Protokolls',
   notes: 'Notizen für das Protokoll',
   saving: 'Wird gespeichert …',
   saved: 'Gespeichert',

@@ -65,6 +65,8 @@ export const en = {
   putIt: 'Put it to the vote',
   putItOf: (title: string) => `Put it to the vote: “${title}”`,
   question: 'Question to put',
+  amendmentOrder: 'Put the amendments to the vote before the motion, the most far-reaching first.',
+  draftMinutes: 'Draft minutes',
   notes: 'Notes for the minutes',
   saving: 'Saving …',
   saved: 'Saved',

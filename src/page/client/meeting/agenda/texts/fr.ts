@@ -66,6 +66,9 @@ export const fr: AgendaTexts = {
   putIt: 'Mettre aux voix',
   putItOf: (title) => `Mettre aux voix « ${title} »`,
   question: 'Question',
+  amendmentOrder:
+    'Les amendements sont mis aux voix avant la motion, en commençant par celui qui s’en éloigne le plus.',
+  draftMinutes: 'Projet de procès-verbal',
   notes: 'Notes pour le procès-verbal',
   saving: 'Enregistrement …',
   saved: 'Enregistré',

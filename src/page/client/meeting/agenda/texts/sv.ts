@@ -66,6 +66,8 @@ export const sv: AgendaTexts = {
   putIt: 'Låt rösta',
   putItOf: (title) => `Låt rösta om ”${title}”`,
   question: 'Fråga',
+  amendmentOrder: 'Ändringsförslagen prövas före huvudförslaget, det mest långtgående först.',
+  draftMinutes: 'Utkast till protokoll',
   notes: 'Anteckningar för protokollet',
   saving: 'Sparar …',
   saved: 'Sparat',

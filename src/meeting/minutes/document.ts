@@ -67,12 +67,12 @@ function signers({ rules, chairs, officers }: MinutesFacts): (readonly [Signator
   return (rules.signatures ?? ['chair', 'secretary']).map((role) => [role, names.get(role)?.shift() ?? ''])
 }
 
-function itemOf({ label, title, text, mover, state, notes }: MinutesItem, language: Language): Block[] {
+function itemOf({ label, kind, title, text, mover, state, notes }: MinutesItem, language: Language): Block[] {
   const { own } = language
   const left =
     state === 'postponed' || state === 'withdrawn' ? [say(`Item ${label} was ${state}`, language)] : []
   return [
-    { type: 'item', number: own.item(label), title },
+    { type: 'item', number: own.item(kind === 'amendment' ? `${label} (${own.amendment})` : label), title },
     ...lines([
       ...(mover === '' ? [] : [`${own.mover}${own.colon}${mover}`]),
       ...[text, notes].filter((said) => said !== ''),
@@ -145,7 +145,13 @@ const headingOf = (poll: MinutesPoll, index: number, { words, formats }: Languag
 /** Says who voted how. Under each question hundreds of names would bury the decisions. */
 const namedVotes = ({ polls }: MinutesFacts, language: Language): Block[] =>
   polls.flatMap((poll, index) => {
-    const named = votersLines(poll.answers, poll.votes ?? []).map((line) => say(line, language))
+    // Translation leaves lists of names alone, so a proxy is worded here.
+    const votes = (poll.votes ?? []).map(({ name, answer, by }) => ({
+      name: by === null ? name : `${name} (${language.own.byProxy(by)})`,
+      answer,
+      by: null,
+    }))
+    const named = votersLines(poll.answers, votes).map((line) => say(line, language))
     return named.length === 0 ? [] : [headingOf(poll, index, language), ...lines(named)]
   })
 

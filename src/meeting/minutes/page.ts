@@ -22,9 +22,7 @@ export function minutesPage(
   const body = markup`<script>${new Markup(printScript)}</script>
 <main class="minutes">
 <h1 lang="" dir="auto">${head.name}</h1>
-${head.final ? null : markup`<p class="provisional">${own.draft}</p>\n`}${blocks.slice(0, first).map(blockMarkup)}${files(language)}${blocks
-    .slice(first)
-    .map(blockMarkup)}${mayAdd ? forms(language) : null}</main>
+${head.final ? null : markup`<p class="provisional">${own.draft}</p>\n`}${blocks.slice(0, first).map(blockMarkup)}${files(language)}${passages(blocks.slice(first))}${mayAdd ? forms(language) : null}</main>
 <footer><p>${words.keepAddress}</p></footer>
 `
   return [
@@ -33,6 +31,18 @@ ${head.final ? null : markup`<p class="provisional">${own.draft}</p>\n`}${blocks
     body.text,
     ending,
   ].join('')
+}
+
+const isHeading = (block: Block | undefined): boolean => block !== undefined && 'title' in block
+
+/** Wraps headings with what follows them, to be printed on one sheet. Signatures stay with the digest that they confirm. */
+function passages(blocks: readonly Block[]): Markup[] {
+  const starts = blocks.flatMap((block, n) =>
+    isHeading(block) && !isHeading(blocks[n - 1]) && blocks[n + 1]?.type !== 'signatures' ? [n] : [],
+  )
+  return starts.map(
+    (start, n) => markup`<div class="passage">${blocks.slice(start, starts[n + 1]).map(blockMarkup)}</div>\n`,
+  )
 }
 
 const files = ({ words, own }: Language): Markup => markup`<nav aria-label="${words.downloads}"><ul>

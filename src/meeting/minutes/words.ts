@@ -31,6 +31,7 @@ export type MinutesWords = {
   modes: Record<Mode, string>
   agenda: string
   item: (label: string) => string
+  amendment: string
   mover: string
   corrections: string
   correct: string
@@ -74,6 +75,7 @@ const english: MinutesWords = {
   modes: { named: 'Open vote', hidden: 'Vote disclosed after its end', secret: 'Secret ballot' },
   agenda: 'Agenda',
   item: (label) => `Item ${label}`,
+  amendment: 'amendment',
   mover: 'Moved by',
   corrections: 'Corrections and approvals',
   correct: 'Add a correction',
@@ -127,6 +129,7 @@ const german: MinutesWords = {
   },
   agenda: 'Tagesordnung',
   item: (label) => `Punkt ${label}`,
+  amendment: 'Änderungsantrag',
   mover: 'Antrag von',
   corrections: 'Berichtigungen und Genehmigungen',
   correct: 'Berichtigung hinzufügen',
@@ -186,6 +189,7 @@ const french: MinutesWords = {
   },
   agenda: 'Ordre du jour',
   item: (label) => `Point ${label}`,
+  amendment: 'amendement',
   mover: 'Proposé par',
   corrections: 'Rectifications et approbations',
   correct: 'Ajouter une rectification',
@@ -241,6 +245,7 @@ const swedish: MinutesWords = {
   modes: { named: 'Öppen omröstning', hidden: 'Omröstning, redovisad efteråt', secret: 'Sluten omröstning' },
   agenda: 'Dagordning',
   item: (label) => `Punkt ${label}`,
+  amendment: 'ändringsförslag',
   mover: 'Förslag från',
   corrections: 'Rättelser och justeringar',
   correct: 'Lägg till en rättelse',

@@ -67,6 +67,8 @@ li b { font-weight: 680; margin-inline-end: .2em; }
 .notice { padding-top: 12vh; }
 .notice p { margin-top: 1rem; color: var(--soft); font-size: 1.125rem; }
 .minutes h3 { margin: 2rem 0 .3rem; font-size: 1.125rem; font-weight: 650; line-height: 1.35; }
+.minutes h3:not(.item) { margin-top: 1.1rem; font-size: 1em; }
+.minutes h3.item { padding-bottom: .2rem; border-bottom: 1px solid currentcolor; }
 .minutes h3 .number { display: block; }
 .minutes h2 + p { margin-top: .6rem; }
 .minutes table { margin-bottom: .6rem; }
@@ -104,7 +106,8 @@ footer { margin-top: 3.5rem; padding-block: 1.2rem 4rem; border-top: 1px solid v
   }
   main { max-width: none; padding: 0; }
   .top .tools, .top .mark, nav, footer, form { display: none; }
-  .minutes tr, .signatures li { break-inside: avoid; }
+  .passage:has(h3, .signatures), .minutes tr, .signatures li { break-inside: avoid; }
+  .passage:has(.signatures) + .passage { break-before: page; }
   .top { padding: 0 0 9pt; }
   .name-of, .standing { font-size: 11pt; }
   main h1 { margin-top: 12pt; font-size: 22pt; }

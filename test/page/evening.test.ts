@@ -6,6 +6,7 @@ import { test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import { launchChromium, noChromium, phone, picture, visit } from '../support/browser.ts'
+import { KeyboardUser } from '../support/keyboard.ts'
 import { gather } from '../support/meeting-fixture.ts'
 import { secretRules } from '../support/secret-vote.ts'
 import { currentRuntime, runPlenum } from '../support/server.ts'
@@ -13,10 +14,12 @@ import { openServerFixture } from '../support/server-fixture.ts'
 import { StockPage } from '../support/stock-page.ts'
 
 // The evening of an association from its agenda to its minutes, with eight people in browsers and one on the site's own page.
+// One of the eight uses only the keyboard and the accessibility tree.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
-const invitation = `# Accounts of 2025
+const invitation = `# Election of chair and secretary
+# Accounts of 2025
 # Discharge of the board
 # The fee
 # Election of the board
@@ -33,6 +36,13 @@ async function insist(page: Page, button: string, yes: string): Promise<void> {
 async function vote(page: Page, answer: string): Promise<void> {
   await page.getByRole('radio', { name: new RegExp(`^${answer}`) }).check()
   await page.getByRole('button', { name: `Vote “${answer}”` }).click()
+}
+
+async function voteByKeys(member: KeyboardUser, question: string, answer: string): Promise<void> {
+  await member.finds('alert', question)
+  await member.finds('heading', question)
+  await member.choose(answer)
+  await member.use('button', `Vote “${answer}”`)
 }
 
 async function castSecretly(page: Page, answer: string): Promise<void> {
@@ -64,26 +74,32 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'plenum-evening-'))
   t.after(() => rm(folder, { recursive: true }))
   const desk = await meeting.enter(0, { protocols: ['plenum.v1'] })
-  const rules = { ...secretRules, quorum: houseRules.quorum, source: 'Statutes of 2019' }
+  const rules = {
+    ...secretRules,
+    quorum: houseRules.quorum,
+    source: 'Statutes of 2019',
+    association: 'Friends of the Library',
+    participation: 'Online, by the link at https://example.org/assembly',
+  }
   assert.equal(await ask(desk, { type: 'rules', rules }), 'done')
   await writeFile(join(folder, 'agenda.md'), invitation)
   await runPlenum(['agenda', String(meeting.id), join(folder, 'agenda.md'), '-dburl', fixture.db.url])
-  await toldOf(desk, 'agenda', ({ items }) => items.length === 4)
+  await toldOf(desk, 'agenda', ({ items }) => items.length === 5)
   const question = (text: string) => ({ question: text, kind: 'motion', minutes: 5 })
   const motion = {
     kind: 'motion',
     text: 'The fee is 10 euros.',
     draft: question('Shall the fee be as it says?'),
   }
-  const amendment = { type: 'item', kind: 'amendment', parent: 3 }
+  const amendment = { type: 'item', kind: 'amendment', parent: 4 }
   for (const command of [
-    { type: 'item', item: 3, mover: name(4), ...motion },
+    { type: 'item', item: 4, mover: name(4), ...motion },
     { ...amendment, title: '30 euros', mover: name(5), draft: question('30 euros?') },
     { ...amendment, title: '15 euros', mover: name(6), draft: question('15 euros?') },
-    { type: 'item', item: 4, kind: 'election' },
+    { type: 'item', item: 5, kind: 'election' },
     ...['Ada Lovelace', 'Ben Adler', 'Cy Young', 'Dan Brown'].map((name) => ({
       type: 'stand',
-      item: 4,
+      item: 5,
       name,
     })),
     { type: 'mandate', principal: meeting.user(8), holder: meeting.user(2), note: 'letter of 3 March' },
@@ -98,15 +114,12 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
     await visit(t, browser, plenum, meeting, 3),
     await visit(t, browser, plenum, meeting, 4),
   ]
-  const [mover, other] = [
-    await visit(t, browser, plenum, meeting, 5),
-    await visit(t, browser, plenum, meeting, 6),
-  ]
+  const mover = await visit(t, browser, plenum, meeting, 5)
+  const unseen = await visit(t, browser, plenum, meeting, 6)
+  const typist = new KeyboardUser(unseen)
+  await typist.write('Your message', 'Good evening')
+  await typist.finds('log', 'Good evening')
   await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
-  const offices = chair.getByRole('region', { name: 'Offices' })
-  await offices.getByLabel('Member').selectOption(name(1))
-  await chair.getByRole('button', { name: 'Appoint' }).click()
-  await chair.getByRole('button', { name: `${name(1)} is no longer: Secretary` }).waitFor()
   await insist(chair, 'Open the meeting …', 'Open the meeting')
 
   const form = chair.locator('.poll-form')
@@ -119,15 +132,34 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   const verdict = (page: Page, said: string | RegExp): Promise<void> =>
     page.locator('.verdict').getByText(said).waitFor()
 
+  // The meeting elects an admin of the site as its chair, who then appoints the elected secretary.
+  await begin('Election of chair and secretary')
+  await typist.finds('log', 'Item 1: Election of chair and secretary')
+  const elections = [
+    [`Shall ${name(0)} chair the meeting?`, 'Yes', 'Carried: 4 of 4 '],
+    [`Shall ${name(1)} be its secretary?`, 'Abstain', 'Carried: 3 of 3 '],
+  ] as const
+  for (const [text, answer, said] of elections) {
+    await put(text)
+    await voteByKeys(typist, text, answer)
+    for (const page of [treasurer, board, mover]) await vote(page, 'Yes')
+    await insist(chair, 'End and count …', 'End and count')
+    await typist.isTold(said)
+  }
+  const offices = chair.getByRole('region', { name: 'Offices' })
+  await offices.getByLabel('Member').selectOption(name(1))
+  await chair.getByRole('button', { name: 'Appoint' }).click()
+  await chair.getByRole('button', { name: `${name(1)} is no longer: Secretary` }).waitFor()
+
   await begin('Accounts of 2025')
-  await secretary.getByLabel('Notes for the minutes').first().fill('The treasurer reported.')
+  await secretary.getByRole('textbox', { name: 'Notes for the minutes' }).fill('The treasurer reported.')
   await secretary.getByText('Saved', { exact: true }).waitFor()
   await put('Shall the accounts be approved?')
   await holder.getByRole('group', { name: 'The same for all' }).getByRole('button', { name: 'Yes' }).click()
   await holder.getByRole('button', { name: 'Cast 2 votes' }).click()
   for (const page of [chair, secretary, treasurer, board, mover]) await vote(page, 'Yes')
-  await vote(other, 'No')
-  await verdict(secretary, /^Carried: 7 of 8 /)
+  await voteByKeys(typist, 'Shall the accounts be approved?', 'No')
+  await typist.isTold('Carried: 7 of 8 ')
 
   // Secret, without the board; the server is killed while the urn is open.
   await begin('Discharge of the board')
@@ -146,11 +178,15 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await mover.getByText('It is in the urn.').waitFor()
   await plenum.kill()
   plenum = await fixture.restart(plenum)
-  for (const page of [chair, secretary, other]) await castSecretly(page, 'Yes')
+  await typist.choose('Yes')
+  await typist.use('button', 'Review your vote …')
+  await typist.use('button', 'Into the urn')
+  for (const page of [chair, secretary]) await castSecretly(page, 'Yes')
   await picture(holder, 'evening-secret-phone')
   await insist(chair, 'End and count …', 'End and count')
   // Whoever has chosen is counted, however soon the chair ends it.
   await verdict(chair, /^Carried: 4 of 4 /)
+  await typist.isTold('Carried: 4 of 4 ')
 
   // Somebody comes late, and one is on the site's own page.
   const late = await visit(t, browser, plenum, meeting, 7, { locale: 'de-DE' })
@@ -160,24 +196,26 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
 
   await begin('The fee')
   for (const [text, answer, said] of [
-    ['30 euros', 'No', /^Not carried/],
-    ['15 euros', 'Yes', /^Carried/],
+    ['30 euros', 'No', /Not carried: 0 of 6/],
+    ['15 euros', 'Yes', /Carried: 6 of 6/],
   ] as const) {
     await begin(text)
     await chair.getByRole('button', { name: `Put it to the vote: “${text}”` }).click()
-    for (const page of [chair, secretary, treasurer, board, mover, other]) await vote(page, answer)
+    await voteByKeys(typist, `${text}?`, answer)
+    for (const page of [chair, secretary, treasurer, board, mover]) await vote(page, answer)
     await insist(chair, 'End and count …', 'End and count')
-    await verdict(mover, said)
+    await typist.isTold(said)
   }
   await begin('The fee')
-  await chair.locator('#item-text-3').fill('The fee is 15 euros.')
+  await chair.locator('#item-text-4').fill('The fee is 15 euros.')
   await chair.getByRole('button', { name: 'Confirm the text' }).click()
   await chair.getByRole('button', { name: 'Put it to the vote: “The fee”' }).click()
   await stock.until(({ poll }) => poll?.question === 'Shall the fee be as it says?')
   stock.vote(0)
+  await voteByKeys(typist, 'Shall the fee be as it says?', 'Yes')
   for (const page of [chair, secretary, treasurer]) await vote(page, 'Yes')
   await insist(chair, 'End and count …', 'End and count')
-  await verdict(mover, /^Carried: 4 of 4/)
+  await typist.isTold('Carried: 5 of 5')
   await picture(late, 'evening-late-german')
 
   // Three of five are elected, one of whom stands at the last moment.
@@ -187,25 +225,35 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await mover.getByText('You stand for election.').waitFor()
   await mover.locator('.agenda > summary').click()
   await chair.getByLabel('Seats').fill('3')
-  await chair.locator('#item-4-mode').selectOption('hidden')
+  await chair.locator('#item-5-mode').selectOption('hidden')
   await chair.getByRole('button', { name: 'Put it to the vote: “Election of the board”' }).click()
-  for (const page of [chair, secretary, treasurer]) await elect(page, ['Ada Lovelace', 'Ben Adler', name(5)])
+  const favourites = ['Ada Lovelace', 'Ben Adler', name(5)]
+  await typist.finds('alert', 'Election of the board')
+  for (const favourite of favourites) await typist.use('checkbox', favourite)
+  await typist.use('button', 'Review your vote …')
+  await typist.use('button', /^Vote$/)
+  for (const page of [chair, secretary]) await elect(page, favourites)
   await elect(board, ['Cy Young'])
   await insist(chair, 'End and count …', 'End and count')
-  await verdict(other, /^Elected: .*Ada Lovelace/)
+  await typist.isTold(/Elected: .*Ada Lovelace/)
   await insist(chair, 'Finish the meeting …', 'Finish the meeting')
-  await secretary.getByRole('link', { name: 'Minutes' }).waitFor()
+  const [page] = await Promise.all([unseen.context().waitForEvent('page'), typist.use('link', 'Minutes')])
+  await new KeyboardUser(page).finds('heading', 'Election of chair and secretary')
 
   // Read by themselves the minutes say who was there, and what was decided, by which rule, with which numbers.
   const address = plenum.url(`/meeting/${meeting.id}/${meeting.key(1)}/minutes`)
   const minutes = await (await fetch(`${address}.txt`, { headers: { 'accept-language': 'en-GB' } })).text()
   await writeFile(join(folder, 'minutes.json'), await (await fetch(`${address}.json`)).text())
   for (const said of [
+    'Association: Friends of the Library',
+    `How to take part: ${rules.participation}`,
     'Rules: Statutes of 2019',
+    `Chair: ${name(0)}\nSecretary: ${name(1)}`,
     'The treasurer reported.',
     'Shall the accounts be approved?',
     'Carried: 7 of 8 (87.5 %), 5 needed of the yes and no votes; abstentions: 0',
-    `${name(3)} may not vote on question 2`,
+    `${name(3)} may not vote on question 4`,
+    'Item 4.2 (amendment): 15 euros',
     'The fee is 15 euros.',
     'Elected: Ada Lovelace, by 3 of 4 (75.0 %)',
     name(8),
@@ -213,8 +261,9 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
     assert.ok(minutes.includes(said), said)
   for (const index of [0, 1, 2, 3, 4, 5, 6, 7, 9])
     assert.match(minutes, new RegExp(`${name(index)}\\W+yes\\W+\\d\\d:\\d\\d\\S*–`))
-  const page = await (await browser.newContext({ locale: 'en-GB' })).newPage()
-  await page.goto(address)
+  const [, ...polls] = minutes.slice(minutes.indexOf('Item 1:'), minutes.indexOf('Item 2:')).split(/^Poll /m)
+  for (const [index, [text, , said]] of elections.entries())
+    assert.ok(polls[index]?.includes(text) && polls[index].includes(said), text)
   await picture(page, 'evening-minutes', true)
   const { stdout } = await runPlenum(['verify', join(folder, 'minutes.json')])
   assert.match(stdout, /ok|holds|whole/i)

@@ -80,6 +80,23 @@ suite('the agenda in the browser', { skip }, async () => {
     await assertAccessible(member, 'the agenda for members')
   })
 
+  test('a preset taken at the desk keeps what the minutes say of the association', async (t) => {
+    const meeting = await gather(sql, plenum, 2, { allowrejoin: true })
+    const admin = await meeting.enter(0, { protocols: ['plenum.v1'] })
+    const member = await meeting.enter(1, { protocols: ['plenum.v1'] })
+    const rules = { ...houseRules, association: 'Friends', participation: 'Online' }
+    assert.equal(await ask(admin, { type: 'rules', rules }), 'done')
+    await admin.close()
+    const chair = await visit(t, browser, plenum, meeting, 0)
+    await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
+    await chair.getByRole('button', { name: 'Change the rules' }).click()
+    await chair.getByRole('radio', { name: /German/ }).check()
+    await chair.getByRole('button', { name: 'Use these rules …' }).click()
+    await chair.getByRole('button', { name: 'Use them', disabled: false }).click()
+    const { data } = await member.next('assembly', ({ data }) => data.rules.preset === 'de')
+    assert.deepEqual([data.rules.association, data.rules.participation], ['Friends', 'Online'])
+  })
+
   test('the desk says how to order amendments once a motion has several', async (t) => {
     const meeting = await gather(sql, plenum, 2, { allowrejoin: true })
     const admin = await meeting.enter(0, { protocols: ['plenum.v1'] })

@@ -2,13 +2,21 @@ import type { JSX } from 'preact'
 import type { Rules } from './protocol.ts'
 import { words } from './words.ts'
 
-/** A chair sets these beside whichever rules they choose. */
-export type Options = Pick<Rules, 'secretVotes' | 'call' | 'firstCallDate'>
+/** A chair sets these beside whichever rules they choose. What is said of the association outlasts a choice too. */
+export type Options = Pick<Rules, 'secretVotes' | 'call' | 'firstCallDate' | 'association' | 'participation'>
 
-export const optionsOf = ({ secretVotes, call, firstCallDate }: Rules): Options => ({
+export const optionsOf = ({
   secretVotes,
   call,
   firstCallDate,
+  association,
+  participation,
+}: Rules): Options => ({
+  secretVotes,
+  call,
+  firstCallDate,
+  association,
+  participation,
 })
 
 type OptionsProps = { rules: Rules; onChange: (options: Options) => void }

@@ -84,6 +84,7 @@ suite('an election in the browser', { skip }, async () => {
 
     // With a keyboard alone.
     await keys.keyboard.press('F8')
+    await keys.locator('[type=checkbox]:focus').waitFor()
     for (const _ of [1, 2, 3]) {
       await keys.keyboard.press('Space')
       await keys.keyboard.press('Tab')

@@ -1,5 +1,6 @@
 import { writeSync } from 'node:fs'
 import type { Socket } from 'node:net'
+import process from 'node:process'
 
 /** A socket with more to write than may go at once. */
 export type Pourer = {
@@ -55,7 +56,7 @@ function pour(): void {
 export function writeTogether(net: Socket, pieces: readonly Buffer[]): void {
   const only = pieces[0]
   if (only && pieces.length === 1) {
-    const sent = writeDirectly(net, only)
+    const sent = isDeno ? 0 : writeDirectly(net, only)
     if (sent < only.length) net.write(sent === 0 ? only : only.subarray(sent))
     return
   }
@@ -64,7 +65,10 @@ export function writeTogether(net: Socket, pieces: readonly Buffer[]): void {
   net.uncork()
 }
 
-/** What Node's sockets have beyond their type. Deno's have no descriptor, and on Windows it is -1. */
+/** Some versions of Deno give a descriptor, and their `writeSync` takes that number for another file. */
+const isDeno = 'deno' in process.versions
+
+/** What Node's sockets have beyond their type. On Windows the descriptor is -1. */
 type Internals = { encrypted?: boolean; _handle?: { fd?: number } | null }
 
 /**

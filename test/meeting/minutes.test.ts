@@ -65,7 +65,7 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
   const first = await finish()
   assert.equal(JSON.parse(first).facts.version, 1)
   // The address follows the end of the official record, so neither the site nor the chain has it.
-  const where = `Minutes: https://example.org/meeting/${meeting.id}/KEY/minutes`
+  const where = `Minutes: https://example.org/meeting/${meeting.id}/KEY/minutes (KEY stands for your own key)`
   await again.line(where)
   const said = (await meeting.record()).map(({ text }) => text)
   assert.equal(said.indexOf(where), said.length - 1)

@@ -31,7 +31,8 @@ export function tellSeal({ state }: Meeting, { line, hash, isSaid, changed, addr
   if (state === 'closed') return changeIn('minutes', [])
   const digest = isSaid ? [`Digest up to here: ${digestText(hash)}`] : []
   // The chair may have reopened the meeting while the seal was made.
-  const where = address !== null && state === 'finished' ? [`Minutes: ${address}`] : []
+  const where =
+    address !== null && state === 'finished' ? [`Minutes: ${address} (KEY stands for your own key)`] : []
   return changeIn('minutes', [...changed.map(changedLine), ...digest, ...where], undefined, {
     type: 'sealed',
     seal: { line, hash },

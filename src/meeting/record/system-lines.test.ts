@@ -98,7 +98,7 @@ const ofAssembly = [
   `Chosen: Tea, by ${by}all votes with abstentions`,
   'No answer has the most votes',
   `No answer has the majority: ${by}all votes with abstentions`,
-  'Minutes: …/meeting/7/KEY/minutes',
+  'Minutes: …/meeting/7/KEY/minutes (KEY stands for your own key)',
   'Digest up to here: 1c9e-07c1-55be-2d10-9f3a-07c1-55be-2d10',
   'The record does not match its digest of line 70412',
   'The roll was changed by Ada: Bob may vote (has paid)',

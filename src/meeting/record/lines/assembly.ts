@@ -259,10 +259,10 @@ export const assemblyLines: Translations = {
     fr: '{} a modifié la voix de {} : {}',
     sv: '{} ändrade rösten för {}: {}',
   },
-  'Minutes: {}': {
-    de: 'Beschlussprotokoll: {}',
-    fr: 'Procès-verbal des décisions : {}',
-    sv: 'Beslutsprotokoll: {}',
+  'Minutes: {} (KEY stands for your own key)': {
+    de: 'Beschlussprotokoll: {} (KEY steht für Ihren eigenen Schlüssel)',
+    fr: 'Procès-verbal des décisions : {} (KEY est à remplacer par votre clé)',
+    sv: 'Beslutsprotokoll: {} (KEY står för din egen nyckel)',
   },
   'Digest up to here: {}': {
     de: 'Prüfsumme bis hierher: {}',

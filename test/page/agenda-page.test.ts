@@ -84,7 +84,12 @@ suite('the agenda in the browser', { skip }, async () => {
     const meeting = await gather(sql, plenum, 2, { allowrejoin: true })
     const admin = await meeting.enter(0, { protocols: ['plenum.v1'] })
     const member = await meeting.enter(1, { protocols: ['plenum.v1'] })
-    const rules = { ...houseRules, association: 'Friends', participation: 'Online' }
+    const rules = {
+      ...houseRules,
+      association: 'Friends',
+      participation: 'Online',
+      elections: { method: 'limited', order: 'name', showAll: false },
+    }
     assert.equal(await ask(admin, { type: 'rules', rules }), 'done')
     await admin.close()
     const chair = await visit(t, browser, plenum, meeting, 0)
@@ -95,6 +100,7 @@ suite('the agenda in the browser', { skip }, async () => {
     await chair.getByRole('button', { name: 'Use them', disabled: false }).click()
     const { data } = await member.next('assembly', ({ data }) => data.rules.preset === 'de')
     assert.deepEqual([data.rules.association, data.rules.participation], ['Friends', 'Online'])
+    assert.deepEqual(data.rules.elections, { method: 'each', order: 'name', showAll: false })
   })
 
   test('the desk says how to order amendments once a motion has several', async (t) => {

@@ -65,7 +65,9 @@ function NewRules({ state, onAsk, onChosen }: RulesProps & { onChosen: () => voi
   const [own, setOwn] = useState<Rules>(known ?? presets.pgeu)
   const canSend = state.phase.type === 'in' && !isUnderWay(state, 'rules')
   const [options, setOptions] = useState(optionsOf(own))
-  const rules = { ...(choice === 'own' ? own : presets[choice]), ...options }
+  const rules: Rules = { ...(choice === 'own' ? own : presets[choice]), ...options }
+  // No preset says whose votes are withheld, and to take one must not publish them.
+  if (known?.elections?.showAll !== undefined) rules.elections = { ...known.elections, ...rules.elections }
   return (
     <form
       class="rules-form"

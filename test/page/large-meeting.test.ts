@@ -23,6 +23,7 @@ suite('the page of a large meeting', { skip }, async () => {
     const oldest = () => page.locator('.line .text').first().textContent()
     await line(page, 'Line 1250').waitFor()
     assert.equal(await oldest(), 'Line 801')
+    assert.equal(await page.locator('.chunk:first-of-type > .day:first-child').count(), 1)
     await earlier.focus()
     await page.getByRole('button', { name: 'To the end' }).waitFor()
     await picture(page, 'earlier-phone')
@@ -117,7 +118,7 @@ suite('the page of a large meeting', { skip }, async () => {
 
     // Who reads further up is left there, and is told how much there is.
     await page.locator('.log').hover()
-    for (let n = 0; n < 15; n++) await page.mouse.wheel(0, -1500)
+    for (let n = 0; n < 4; n++) await page.mouse.wheel(0, -1500)
     await page.waitForTimeout(300)
     const scrolled = await longest()
     // What is above the window, as it reads: the place where one is.
@@ -125,6 +126,7 @@ suite('the page of a large meeting', { skip }, async () => {
       page.evaluate(`{ const box = document.querySelector('.log').getBoundingClientRect()
         const at = document.elementFromPoint(box.left + 200, box.top + 40); at.closest('.chunk') && at.innerText.slice(0, 200) }`)
     const before = await top()
+    assert.ok(before)
     await talk(1)
     await page.getByRole('button', { name: '50 new lines' }).waitFor()
     assert.equal(await top(), before)

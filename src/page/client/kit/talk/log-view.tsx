@@ -58,7 +58,7 @@ export function LogView(props: LogViewProps): JSX.Element {
   const today = format(wallNow(), language, wholeDay)
   const markIn =
     seen !== null && seen < log.last
-      ? log.chunks.find(({ lines }) => (lines.at(-1)?.id ?? 0) > seen)?.key
+      ? chunks.find(({ lines }) => (lines.at(-1)?.id ?? 0) > seen)?.key
       : undefined
   return (
     <div class="scroll">
@@ -88,6 +88,7 @@ export function LogView(props: LogViewProps): JSX.Element {
               markAfter={chunk.key === markIn ? seen : null}
               you={you}
               today={today}
+              isFirst={chunk === chunks[0]}
               isPast={chunk.key < (log.chunks.at(-2)?.key ?? 0)}
             />
           ))}
@@ -115,24 +116,27 @@ type ChunkProps = {
   words: LogWords
   markAfter: number | null
   you: LogLine['from'] | null
+  /** The first line that is drawn has its day above it, wherever that began. */
+  isFirst: boolean
   isPast: boolean
   /** Which day it is: at midnight the headings of days change. */
   today: string
 }
 
 const ChunkView = memo(function ChunkView(props: ChunkProps): JSX.Element {
-  const { chunk, words, markAfter, you, isPast, today } = props
+  const { chunk, words, markAfter, you, isFirst, isPast, today } = props
   const marked = markAfter === null ? undefined : chunk.lines.find(({ id }) => id > markAfter)
   return (
     <div class={isPast ? 'chunk past' : 'chunk'}>
       {/* One list: Preact has a component for each list in a list, and a line is soon drawn. */}
       {runsOf(chunk.lines, marked).flatMap((run) => {
         const [first] = run.lines
+        const newDay = first?.newDay === true || (isFirst && first === chunk.lines[0])
         // Above a run, which would fold them away.
-        const heading = first && (first.newDay || first === marked) && (
+        const heading = first && (newDay || first === marked) && (
           <Heading
             key={`above ${first.id}`}
-            line={first}
+            line={{ ...first, newDay }}
             words={words}
             isMarked={first === marked}
             today={today}

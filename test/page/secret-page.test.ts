@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
+import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { checkBallots } from '../../src/meeting/ballot/published.ts'
 import { ask, enroll } from '../support/assembly.ts'
@@ -151,6 +152,19 @@ suite('a secret vote in the browser', { skip }, async () => {
     const published = await checkBallots((await plenum.get(list)).body)
     assert.equal(published?.ballots.get(code)?.choice, 0)
 
+    // The next question takes no alarm away, and the browser keeps no ballot.
+    await chair.getByLabel('Question', { exact: true }).fill('Tea?')
+    await chair.getByLabel('Who sees the votes').selectOption('named')
+    await chair.getByRole('button', { name: 'Start', exact: true }).click()
+    await robbed.getByRole('heading', { name: 'Tea?' }).waitFor()
+    const kept = robbed.getByRole('region', { name: question })
+    await kept.getByText(/in your name/).waitFor()
+    await picture(robbed, 'secret-alarm-kept')
+    await assertAccessible(robbed, 'the alarm of an earlier vote')
+    await kept.getByRole('button').click()
+    await kept.waitFor({ state: 'detached' })
+    assert.doesNotMatch(await member.evaluate<string>('Object.keys(localStorage).join()'), /:ballot\./)
+
     const casting = said.filter((words) => words.includes('POST /ballot/'))
     assert.ok(casting.length >= 2)
     for (const words of casting)
@@ -249,7 +263,15 @@ suite('a secret vote in the browser', { skip }, async () => {
     const others = await Promise.all([2, 3, 4, 5].map((index) => meeting.connect(index, v1)))
     const visit = (index: number): Promise<Page> =>
       openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(index)}`)
-    const teller = await visit(1)
+    let sayNoPoll = (): void => undefined
+    const teller = await openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(1)}`, {
+      async beforehand(page) {
+        await page.routeWebSocket(/./, (socket) => {
+          socket.connectToServer()
+          sayNoPoll = () => socket.send('{"type":"poll","data":null}')
+        })
+      },
+    })
     await chair.line(`Member ${meeting.name(1)} joined the meeting`)
     for (const command of [
       { type: 'rules', rules: secretRules },
@@ -263,6 +285,11 @@ suite('a secret vote in the browser', { skip }, async () => {
 
     const hasKey = (): Promise<boolean> =>
       teller.evaluate('Object.keys(localStorage).some((name) => name.endsWith(":seal"))')
+    // A server that has loaded the meeting anew says this first, and then which poll there is.
+    await teller.getByText(/^Your page has signed 2 /).waitFor()
+    await wait(1000)
+    sayNoPoll()
+    await wait(500)
     assert.ok(await hasKey())
     assert.equal(await ask(chair, { type: 'abortpoll' }), 'done')
     await until('the key is forgotten', async () => !(await hasKey()))

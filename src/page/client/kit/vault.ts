@@ -4,6 +4,8 @@ import { nameFor } from './hash.ts'
 export type Vault = {
   read: <Value>(name: string, fallback: Value) => Value
   write: (name: string, value: unknown) => void
+  /** The names of all that is stored. */
+  names: () => string[]
   /** Calls back when another tab has written it. What is returned ends that. */
   watch: (name: string, changed: () => void) => () => void
 }
@@ -31,6 +33,15 @@ export function openVault(secret: string): Vault {
         unstored.delete(name)
       } catch {
         unstored.set(name, text)
+      }
+    },
+    names() {
+      try {
+        return Object.keys(localStorage).flatMap((key) =>
+          key.startsWith(prefix) ? key.slice(prefix.length) : [],
+        )
+      } catch {
+        return []
       }
     },
     watch(name, changed) {

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Bin, Down, Pen, Up } from '../kit/icons.tsx'
+import { hallAddress } from './addresses.ts'
 import type { AssemblyPart } from './assembly/load.ts'
 import { useFocusAfter, useKept, useTools } from './hooks.ts'
 import { MissingView } from './missing-view.tsx'
@@ -34,8 +35,6 @@ type DeskProps = {
   /** The chair wants rules for this meeting, which has none. */
   onRules: () => void
 }
-
-const hallAddress = `${location.pathname.replace(/\/+$/, '')}/hall`
 
 /** The chair's desk. */
 export function DeskView(props: DeskProps): JSX.Element {

@@ -3,6 +3,7 @@ import { Chime } from '../kit/chime.ts'
 import { keepFocus } from '../kit/focus.ts'
 import { localDay } from '../kit/talk/log.ts'
 import { openVault } from '../kit/vault.ts'
+import { pagePath } from './addresses.ts'
 import { App } from './app.tsx'
 import { ToolsContext } from './hooks.ts'
 import { noticesOf } from './notices.ts'
@@ -12,9 +13,8 @@ import type { State } from './state.ts'
 import { textsFor } from './texts/texts.ts'
 
 const { language, tag, texts } = textsFor(navigator.languages)
-const path = location.pathname.replace(/\/+$/, '')
-const vault = openVault(path)
-const address = `${location.origin.replace(/^http/, 'ws')}/ws${path}`
+const vault = openVault(pagePath)
+const address = `${location.origin.replace(/^http/, 'ws')}/ws${pagePath}`
 const client = new MeetingClient(address, vault, localDay)
 const chime = new Chime()
 let isSoundOn = vault.read('sound', true)

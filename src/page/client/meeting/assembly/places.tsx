@@ -7,20 +7,22 @@ import { FloorBar } from '../floor/floor-bar.tsx'
 import type { State } from '../state.ts'
 import type { Assembly } from './protocol.ts'
 import { ProxiesView } from './proxies-view.tsx'
+import { Recounts } from './recount-view.tsx'
+import { useSpentSecrets } from './secret.ts'
 import { Strip } from './strip.tsx'
-import { useSpentKeys } from './teller.ts'
 
 // Where the parts of an assembly stand on the page.
 
 /** Under the header, for everybody. */
 export function Strips({ state, assembly }: { state: State; assembly: Assembly }): JSX.Element {
-  useSpentKeys(state)
+  useSpentSecrets(state)
   return (
     <div class="strips">
       <Strip assembly={assembly} />
       <OwnNominations state={state} />
       <AgendaStrip state={state} />
       <FloorBar state={state} />
+      <Recounts result={state.result} />
     </div>
   )
 }

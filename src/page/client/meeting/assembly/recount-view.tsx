@@ -1,33 +1,98 @@
 import type { JSX } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
-import type { Recount } from '../ballot/types.ts'
+import { useEffect } from 'preact/hooks'
+import { Cross } from '../../kit/icons.tsx'
+import type { Ballots, Recount } from '../ballot/types.ts'
+import { useTools } from '../hooks.ts'
 import type { Result } from '../protocol.ts'
 import { Alarm } from './alarm.tsx'
-import { ballotsOf, listAddress } from './secret.ts'
+import { ballotsOf, listAddress, redrawSecretViews, useSecretChanges } from './secret.ts'
 import { words } from './words.ts'
 
 const { secret } = words
 
 /** Not everybody asks for the list at once. */
 const maxWaitMs = 5000
+const maxAttempts = 3
+
+/** `found` is null while the count is under way. */
+type Count = { result: Result; found: Recount | 'unread' | null; isStray: boolean; isDismissed: boolean }
+
+/** By the id of the poll. Counts outlast the card of their result, which the next question takes away. */
+const counts = new Map<number, Count>()
+/** The polls whose result is on the page. */
+const shown = new Set<number>()
+
+const isAlarming = ({ found, isStray }: Count): boolean =>
+  isStray || found === 'unread' || found?.isRight === false
+
+async function countAgain(result: Result, ballots: Ballots): Promise<void> {
+  const count: Count = { result, found: null, isStray: false, isDismissed: false }
+  counts.set(result.id, count)
+  let found: Recount | null = null
+  for (let attempt = 0; attempt < maxAttempts && !found; attempt++) {
+    await new Promise((resolve) => setTimeout(resolve, Math.random() * maxWaitMs))
+    found = await ballots.recount(listAddress(result.id), result.tally ?? []).catch(() => null)
+  }
+  count.found = found ?? 'unread'
+  count.isStray = found !== null && ballots.hasStrayPaper(found)
+  redrawSecretViews()
+}
+
+/** Counts each secret vote that ends, and shows what is wrong with those whose result is no longer on the page. */
+export function Recounts({ result }: { result: Result | null }): JSX.Element {
+  const { texts } = useTools()
+  useSecretChanges()
+  useEffect(() => {
+    const ballots = result?.outcome && ballotsOf(result.id)
+    if (result && ballots && !counts.has(result.id)) void countAgain(result, ballots)
+  })
+  const dismiss = (count: Count): void => {
+    count.isDismissed = true
+    redrawSecretViews()
+  }
+  return (
+    <>
+      {Array.from(counts.values())
+        .filter((count) => isAlarming(count) && !count.isDismissed && !shown.has(count.result.id))
+        .map((count) => (
+          <section key={count.result.id} class="recount" aria-label={count.result.question}>
+            <div role="alert">
+              <strong dir="auto">{count.result.question}</strong>
+              <Findings poll={count.result.id} />
+            </div>
+            <button type="button" class="bare" aria-label={texts.closeResult} onClick={() => dismiss(count)}>
+              <Cross />
+            </button>
+          </section>
+        ))}
+    </>
+  )
+}
 
 /** What this page has found when it counted a secret vote by itself, and where all ballots are to be had. */
-export function RecountView({ result, isSmall }: { result: Result; isSmall: boolean }): JSX.Element | null {
-  const { id } = result
-  const [found, tell] = useState<Recount | 'unread' | null>(null)
+export function RecountView({
+  result: { id },
+  isSmall,
+}: {
+  result: Result
+  isSmall: boolean
+}): JSX.Element | null {
+  useSecretChanges()
   useEffect(() => {
-    const ballots = ballotsOf(id)
-    if (!ballots) return
-    const timer = setTimeout(
-      () => void ballots.recount(listAddress(id)).then(tell, () => tell('unread')),
-      Math.random() * maxWaitMs,
-    )
-    return () => clearTimeout(timer)
+    shown.add(id)
+    redrawSecretViews()
+    return () => {
+      shown.delete(id)
+      redrawSecretViews()
+    }
   }, [id])
-  const counted = found === 'unread' ? null : found
-  const isStray = counted !== null && ballotsOf(id)?.hasStrayPaper(counted)
-  // A result folds as soon as somebody speaks, which must neither stop the count nor hide what is wrong.
-  if (isSmall && !isStray && counted?.isRight !== false) return null
+  const count = counts.get(id)
+  // A result folds as soon as somebody speaks, which must not hide what is wrong.
+  return isSmall && !(count && isAlarming(count)) ? null : <Findings poll={id} />
+}
+
+function Findings({ poll }: { poll: number }): JSX.Element {
+  const { found = null, isStray = false } = counts.get(poll) ?? {}
   return (
     <>
       {isStray && <Alarm text={secret.inYourName} />}
@@ -47,7 +112,7 @@ export function RecountView({ result, isSmall }: { result: Result; isSmall: bool
             {secret.proof}
           </a>
         )}{' '}
-        <a class="link" href={listAddress(id)} target="_blank" rel="noopener">
+        <a class="link" href={listAddress(poll)} target="_blank" rel="noopener">
           {secret.list}
         </a>
       </p>

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
+import { recordAddress } from '../addresses.ts'
 import { Alarm } from './alarm.tsx'
 import type { Rules } from './protocol.ts'
 import { secondCallWarning } from './sentences.ts'
@@ -7,7 +8,7 @@ import { words } from './words.ts'
 
 /** The record says for which day the meeting is called, in the association's time zone; no frame does. */
 async function readDate(): Promise<string> {
-  const answer = await fetch(`${location.pathname.replace(/\/+$/, '')}/record.json`)
+  const answer = await fetch(`${recordAddress}.json`)
   const { meeting } = (await answer.json()) as { meeting: { scheduled: string } }
   return meeting.scheduled.slice(0, 10)
 }

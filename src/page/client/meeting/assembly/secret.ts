@@ -1,7 +1,8 @@
 import { useEffect, useReducer, useState } from 'preact/hooks'
 import { steadyNow } from '../../kit/clock.ts'
 import { loadPart } from '../../kit/part.ts'
-import type { Ballots, Seal } from '../ballot/types.ts'
+import { pagePath } from '../addresses.ts'
+import { type Ballots, ballotsPrefix, type Seal, tellerKeys } from '../ballot/types.ts'
 import * as hooks from '../hooks.ts'
 import type * as part from '../parts/ballot.ts'
 import type { Poll } from '../protocol.ts'
@@ -15,12 +16,41 @@ const listeners = new Set<() => void>()
 /** The ballots of a secret vote that this page was open for. */
 export const ballotsOf = (poll: number): Ballots | undefined => opened.get(poll)
 
-const path = location.pathname.replace(/\/+$/, '')
+export const redrawSecretViews = (): void => listeners.forEach((listener) => listener())
+
+/** Draws a view again when papers, ballots or counts change. Returns a number that grows with each change. */
+export function useSecretChanges(): number {
+  const [changes, redraw] = useReducer((n: number) => n + 1, 0)
+  useEffect(() => {
+    const listener = (): void => redraw(null)
+    listeners.add(listener)
+    return () => listeners.delete(listener)
+  }, [])
+  return changes
+}
+
+/**
+ * Deletes ballots, codes and a teller's keys from the browser once their vote has ended. That no poll is shown is not enough: the
+ * server says so for a moment whenever it has loaded the meeting anew.
+ */
+export function useSpentSecrets({ poll, result }: State): void {
+  const { vault } = hooks.useTools()
+  const lastEnded = poll ? poll.id - 1 : (result?.id ?? 0)
+  // The stamp of the last ballot comes after the end.
+  const changes = useSecretChanges()
+  useEffect(() => {
+    for (const name of vault.names())
+      if (name.startsWith(ballotsPrefix) && Number(name.slice(ballotsPrefix.length)) <= lastEnded)
+        vault.write(name, null)
+    if (vault.read(tellerKeys, { poll: Infinity }).poll <= lastEnded) vault.write(tellerKeys, null)
+  }, [lastEnded, changes])
+}
+
 /** Where the list of all ballots is published once the vote is over. */
-export const listAddress = (poll: number): string => `${path}/ballots/${poll}.json`
+export const listAddress = (poll: number): string => `${pagePath}/ballots/${poll}.json`
 
 /** Where its ballots are cast. */
-export const urnAddress = (poll: number): string => `${path.replace(/\/meeting\/.*$/, '')}/ballot/${poll}`
+export const urnAddress = (poll: number): string => `${pagePath.replace(/\/meeting\/.*$/, '')}/ballot/${poll}`
 
 /** Whether nothing that is put into this browser's storage stays: then a reload would lose the paper. */
 export function storesNothing(): boolean {
@@ -60,7 +90,7 @@ export function sealOf({ log }: State, { tellers, number = 0 }: Poll): Seal | un
 /** Papers and ballots of the question under way, once that part of the page is loaded. */
 export function useBallots(state: State, poll: Poll): { ballots: Ballots | null; isWrongKey: boolean } {
   const { client, vault } = hooks.useTools()
-  const [, redraw] = useReducer((n: number) => n + 1, 0)
+  useSecretChanges()
   const [isWrongKey, setWrongKey] = useState(false)
   const { id, question, answers, key = '', stampKey = '', electors = 0, number = 0, election } = poll
   const { signers, tellers = [] } = poll
@@ -69,11 +99,6 @@ export function useBallots(state: State, poll: Poll): { ballots: Ballots | null;
   const isComplete =
     !signers || (tellers.length === signers.length && (seal?.announced.length ?? 0) >= signers.length)
   const announced = isComplete ? announcedKey(state, number) : null
-  useEffect(() => {
-    const listener = (): void => redraw(null)
-    listeners.add(listener)
-    return () => listeners.delete(listener)
-  }, [])
   useEffect(() => {
     if (announced === null || opened.has(id)) return
     void loadPart<typeof part>('ballot', hooks, () => undefined).then(async ({ openBallots }) => {
@@ -91,10 +116,10 @@ export function useBallots(state: State, poll: Poll): { ballots: Ballots | null;
           urn: urnAddress(id),
           member: state.you?.id ?? 0,
           ask: (paper) => void client.give({ type: 'paper', ...paper }),
-          changed: () => listeners.forEach((listener) => listener()),
+          changed: redrawSecretViews,
         })
         opened.set(id, ballots)
-        redraw(null)
+        redrawSecretViews()
       } catch {
         setWrongKey(true)
       }

@@ -2,7 +2,6 @@ import { useEffect, useReducer, useRef, useState } from 'preact/hooks'
 import { hasOffice } from '../../../../meeting/office/data.ts'
 import { loadPart } from '../../kit/part.ts'
 import type { Countersigner, TellerKeys } from '../ballot/teller.ts'
-import { tellerKeys } from '../ballot/types.ts'
 import * as hooks from '../hooks.ts'
 import type * as part from '../parts/ballot.ts'
 import type { Poll } from '../protocol.ts'
@@ -96,14 +95,4 @@ function useCountersigner(
     }
   }, [signer, unsigned])
   return signer
-}
-
-/** Forgets a teller's keys once their vote is not under way any more, whatever has become of it. */
-export function useSpentKeys({ phase, poll }: State): void {
-  const { vault } = hooks.useTools()
-  const isIn = phase.type === 'in'
-  useEffect(() => {
-    const kept = vault.read<{ poll: number } | null>(tellerKeys, null)
-    if (isIn && kept && kept.poll !== poll?.id) vault.write(tellerKeys, null)
-  }, [isIn, poll?.id])
 }

@@ -49,7 +49,7 @@ test('a page that is given another key than the record names asks for no paper',
 })
 
 test('a page finds its ballot among those that are counted', async () => {
-  const { isRight, ballots, counted, proof } = await (await open()).recount(published(list))
+  const { isRight, ballots, counted, proof } = await (await open()).recount(published(list), list.tally)
   assert.deepEqual(
     { isRight, ballots, counted, proof },
     { isRight: true, ballots: 5, counted: [code], proof: null },
@@ -59,21 +59,27 @@ test('a page finds its ballot among those that are counted', async () => {
 test('a page finds out that its ballot is missing, and has what proves that it was in the urn', async () => {
   const others = list.ballots.filter(({ pk }) => pk !== own.pk)
   const without = { ...list, ballots: others, tally: [2, 1, 0] }
-  const { isRight, checks, missing, proof } = await (await open()).recount(published(without))
+  const { isRight, checks, missing, proof } = await (await open()).recount(published(without), without.tally)
   // The list is right in itself.
   assert.ok(checks.every(({ ok }) => ok))
   assert.deepEqual([isRight, missing], [false, [code]])
   assert.deepEqual(JSON.parse(proof ?? ''), [{ poll: list.poll, key: list.key, ...ballot, stamp }])
 })
 
+test('a page finds out that the meeting was told other sums than the list has', async () => {
+  const isRight = async (...announced: (number | null)[]): Promise<boolean> =>
+    (await (await open()).recount(published(list), announced)).isRight
+  assert.deepEqual([await isRight(3, 1, 0), await isRight(), await isRight(2, null, 0)], [false, false, true])
+})
+
 test('a page does not take the list of another vote for that of its own', async () => {
-  const { isRight } = await (await open()).recount(published(publish(keys, [0, 1], 8)))
+  const { isRight } = await (await open()).recount(published(publish(keys, [0, 1], 8)), [1, 1, 0])
   assert.equal(isRight, false)
 })
 
 test('a teller’s page finds out that the list hides or renames somebody for whom it has signed', async () => {
   const isRight = async (member: number, name: string): Promise<boolean> =>
-    (await recount(published(list), list, [], { [member]: { name, hash: '' } })).isRight
+    (await recount(published(list), list, list.tally, [], { [member]: { name, hash: '' } })).isRight
   assert.deepEqual(
     [await isRight(1, 'Member 1'), await isRight(1, 'Member 2'), await isRight(99, 'Member 1')],
     [true, false, false],
@@ -83,7 +89,7 @@ test('a teller’s page finds out that the list hides or renames somebody for wh
 test('a page finds out that its member is listed with a paper which it did not draw', async () => {
   const isStray = async (member: number): Promise<boolean> => {
     const page = await open(undefined, member)
-    return page.hasStrayPaper(await page.recount(published(list)))
+    return page.hasStrayPaper(await page.recount(published(list), list.tally))
   }
   assert.deepEqual([await isStray(1), await isStray(2), await isStray(99)], [false, true, false])
 })

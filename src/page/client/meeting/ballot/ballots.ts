@@ -2,7 +2,8 @@ import type { Choice } from '../../../../meeting/assembly/data.ts'
 import { type Checker, hexOf, isStamped, sha256 } from '../../../../meeting/ballot/check.ts'
 import { sealChoice } from '../../../../meeting/ballot/sealed.ts'
 import { type Ballot, codeOf, digestText, tellerText } from '../../../../meeting/ballot/texts.ts'
-import type { Ballots, Failure, Options, Paper, Recount, Seal } from './types.ts'
+import { ballotsPrefix } from './types.ts'
+import type { Announced, Ballots, Failure, Options, Paper, Recount, Seal } from './types.ts'
 import {
   type Blinded,
   blind,
@@ -48,7 +49,7 @@ export class OwnBallots implements Ballots {
   constructor(checker: Checker, options: Options) {
     this.#checker = checker
     this.#options = options
-    this.#name = `ballot.${options.vote.poll}`
+    this.#name = `${ballotsPrefix}${options.vote.poll}`
     this.#kept = options.vault.read<Record<string, Kept>>(this.#name, {})
     for (const [member, { step }] of Object.entries(this.#kept)) {
       if (step === 'asked') this.#ask(Number(member))
@@ -179,9 +180,9 @@ export class OwnBallots implements Ballots {
     )
   }
 
-  async recount(address: string): Promise<Recount> {
+  async recount(address: string, announced: Announced): Promise<Recount> {
     const { vote, vault } = this.#options
-    return await recount(address, vote, Object.values(this.#kept), signedFor(vault, vote.poll))
+    return await recount(address, vote, announced, Object.values(this.#kept), signedFor(vault, vote.poll))
   }
 
   hasStrayPaper({ listed }: Recount): boolean {
@@ -189,13 +190,6 @@ export class OwnBallots implements Ballots {
     const kept = this.#kept[member]
     const hasNone = !kept || kept.step === 'asked' || (kept.step === 'failed' && kept.reason === 'unsigned')
     return hasNone && listed.includes(member)
-  }
-
-  forget(): void {
-    for (const timer of this.#timers.values()) clearTimeout(timer)
-    this.#timers.clear()
-    this.#kept = {}
-    this.#options.vault.write(this.#name, null)
   }
 
   #keep(member: number, kept: Kept): void {

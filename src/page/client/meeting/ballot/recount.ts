@@ -1,5 +1,5 @@
 import { checkBallots, signersOf } from '../../../../meeting/ballot/published.ts'
-import type { Recount, SecretVote } from './types.ts'
+import type { Announced, Recount, SecretVote } from './types.ts'
 import type { Kept } from './ballots.ts'
 import type { Signed } from './teller.ts'
 
@@ -10,6 +10,7 @@ import type { Signed } from './teller.ts'
 export async function recount(
   address: string,
   { poll, key, question, answers, election, signers = [] }: SecretVote,
+  announced: Announced,
   own: readonly Kept[],
   countersigned: Signed | null = null,
 ): Promise<Recount> {
@@ -26,6 +27,8 @@ export async function recount(
     list.election?.seats === election?.seats &&
     list.answers.join('\n') === answers.join('\n') &&
     signersOf(list).join() === signers.join()
+  // A server could publish the true ballots, and tell the meeting other sums.
+  const isAnnounced = list?.tally.every((sum, n) => announced[n] === null || announced[n] === sum) ?? false
   const cast = own.flatMap((kept) => (kept.step === 'cast' ? [kept] : []))
   const isThere = ({ code, ballot }: (typeof cast)[number]): boolean => {
     const there = found?.ballots.get(code)
@@ -43,7 +46,8 @@ export async function recount(
   const missing = cast.filter((one) => !isThere(one))
   const checks = found?.checks ?? []
   return {
-    isRight: isThis && isNamed && missing.length === 0 && checks.every(({ ok }) => ok !== false),
+    isRight:
+      isThis && isAnnounced && isNamed && missing.length === 0 && checks.every(({ ok }) => ok !== false),
     checks,
     listed: list?.papers.map(({ id }) => id) ?? [],
     ballots: found?.ballots.size ?? 0,

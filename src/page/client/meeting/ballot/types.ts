@@ -4,6 +4,8 @@ import type { Choice, CountersignData, Election, PaperData } from '../../../../m
 
 /** Under this name a teller's browser keeps the keys of a sealed urn, until its vote is over. */
 export const tellerKeys = 'seal'
+/** Papers and ballots are kept under this name, followed by the id of their poll. */
+export const ballotsPrefix = 'ballot.'
 
 /** What the frame `poll` says of a secret vote, with its meeting. */
 export interface SecretVote {
@@ -83,6 +85,9 @@ export interface Options {
   changed: () => void
 }
 
+/** The sums that the meeting was told; null is one that the rules withhold. */
+export type Announced = readonly (number | null)[]
+
 export interface Ballots {
   /** The paper for this member's vote. */
   paper(member: number): Paper
@@ -97,10 +102,8 @@ export interface Ballots {
   cast(member: number, choice: Choice | null, secondsLeft: number, seal?: Seal): void
   /** The vote ends in so many seconds: where that is soon, what waits goes to the urn now. */
   hurry(secondsLeft: number): void
-  /** Checks and counts the published list, a file of `/meeting/…/ballots/`. Throws where it cannot be had. */
-  recount(address: string): Promise<Recount>
+  /** Checks and counts the published list, a file of `/meeting/…/ballots/`, and compares the sums. Throws where it cannot be had. */
+  recount(address: string, announced: Announced): Promise<Recount>
   /** Whether the list has a paper for this page's member which the page did not get: it may be a forged one. */
   hasStrayPaper(found: Recount): boolean
-  /** Forgets papers and codes: when the meeting is over. */
-  forget(): void
 }

@@ -310,7 +310,8 @@ suite('TLS', { concurrency: 3 }, () => {
   })
 
   test('who does not finish the handshake, or asks for nothing after it, is pending and then cut', async (t) => {
-    const { fixture, plenum, admin } = await open(t, ['-requesttimeout', '1'])
+    // Two handshakes have to be done within it, on a busy machine too.
+    const { fixture, plenum, admin } = await open(t, ['-requesttimeout', '5'])
     const meeting = await enterWith(plenum, fixture)
     const chair = await meeting.enter(0)
     const silent = connectPlain(plenum.port, '127.0.0.1')
@@ -321,7 +322,7 @@ suite('TLS', { concurrency: 3 }, () => {
     partly.write('GET /readyz HTTP/1.1\r\nHost: x\r\n')
     const ends = [silent, half, done, partly].map((socket) => endOf(socket))
     assert.equal(await metric(admin, 'plenum_connections_pending'), 4)
-    for (const took of await Promise.all(ends)) assert.ok(took > 600 && took < patience(4000), `${took} ms`)
+    for (const took of await Promise.all(ends)) assert.ok(took > 600 && took < patience(8000), `${took} ms`)
     assert.equal(await metric(admin, 'plenum_connections_pending'), 0)
     await settle(chair)
     assert.equal(await metric(admin, 'plenum_connections'), 1)

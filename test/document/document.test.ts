@@ -569,7 +569,7 @@ test('an append of no bytes is accepted, and so is the next one at the same offs
     [2, 'c'],
   ] as const) {
     client.send(appendMessage(offset, text))
-    await client.hears('answer')
+    await client.hears('answer', client.all('answer').length + 1)
   }
   assert.equal(await stored(id), 'abc')
 })

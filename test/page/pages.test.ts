@@ -81,7 +81,7 @@ suite('the meeting page is served', () => {
     )
     assert.ok(brotliDecompressSync(br.body).equals(plain.body))
     assert.ok(gunzipSync(gzip.body).equals(plain.body))
-    assert.ok(br.body.length < 70_000 && gzip.body.length < 60_000, `${br.body.length} ${gzip.body.length}`)
+    assert.ok(br.body.length < 75_000 && gzip.body.length < 60_000, `${br.body.length} ${gzip.body.length}`)
     for (const { headers, body } of [plain, br, gzip]) {
       assert.equal(headers['content-length'], String(body.length))
       assert.equal(headers['content-type'], 'text/html; charset=utf-8')

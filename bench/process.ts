@@ -10,6 +10,10 @@ export function cpuSeconds(pid: number): number {
   return nanoseconds.reduce((sum, one) => sum + one, 0) / 1e9
 }
 
+/** Milliseconds for which this thread has waited for a core so far (Linux). */
+export const waitedForCoreMs = (): number =>
+  Number(readFileSync('/proc/thread-self/schedstat', 'latin1').split(' ')[1]) / 1e6
+
 /** Resident memory of a process in bytes (Linux). */
 export function residentBytes(pid: number): number {
   const kilobytes = /^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]

@@ -131,7 +131,7 @@ function Written({ state, floor }: DeskProps): JSX.Element | null {
             <bdi>{name}</bdi>
             <button
               type="button"
-              aria-label={words.enlistOne(name)}
+              aria-label={`${words.enlist}: ${name}`}
               onClick={() => client.give({ type: 'enqueue', user: id })}
             >
               {words.enlist}

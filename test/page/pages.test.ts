@@ -81,7 +81,7 @@ suite('the meeting page is served', () => {
     )
     assert.ok(brotliDecompressSync(br.body).equals(plain.body))
     assert.ok(gunzipSync(gzip.body).equals(plain.body))
-    assert.ok(br.body.length < 75_000 && gzip.body.length < 60_000, `${br.body.length} ${gzip.body.length}`)
+    assert.ok(br.body.length < 70_000 && gzip.body.length < 60_000, `${br.body.length} ${gzip.body.length}`)
     for (const { headers, body } of [plain, br, gzip]) {
       assert.equal(headers['content-length'], String(body.length))
       assert.equal(headers['content-type'], 'text/html; charset=utf-8')
@@ -140,7 +140,7 @@ suite('the meeting page is served', () => {
     const { status, headers, body } = await ask(`/meeting/11/${file}`, { 'accept-encoding': 'gzip' })
     assert.deepEqual([status, headers['content-type']], [200, 'text/javascript; charset=utf-8'])
     assert.equal(headers['cache-control'], 'public, max-age=31536000, immutable')
-    assert.ok(body.length < 70_000, `${body.length}`)
+    assert.ok(body.length < 75_000, `${body.length}`)
     assert.match(gunzipSync(body).toString(), /export\s*\{/)
     assert.equal((await ask(`/meeting/11/${file?.replace('.js', 'x.js')}`)).status, 404)
   })

@@ -7,6 +7,9 @@ const reason =
   'what is heard of the chat, belongs to a session. Connect to PostgreSQL itself, or to a pool in session mode (PgBouncer: ' +
   'pool_mode = session)'
 
+/** Other clients of the pool reorder its sessions, so a single round may get the same one each time by chance. */
+const rounds = 5
+
 /**
  * Throws `SetupError` where a connection does not have a database session of its own, as with PgBouncer in the modes
  * transaction and statement. `sql` has one connection at most; `openAnother` gives a second one, which is ended here.
@@ -15,13 +18,21 @@ export async function refuseSharedSessions(sql: Sql, openAnother: () => Sql): Pr
   const own = await askPid(sql)
   // The server announces its backend pid on connection. A pooler announces a made-up one.
   if (own.pid === own.announced) return
+  const expectOwn = async (): Promise<void> => {
+    if ((await askPid(sql)).pid !== own.pid) throw new SetupError(reason)
+  }
   const other = openAnother()
   try {
-    // This transaction pins a session. If sessions are shared, it takes ours or we get a different one.
-    await other.begin(async (tx) => {
-      if ((await askPid(tx)).pid === own.pid || (await askPid(sql)).pid !== own.pid)
-        throw new SetupError(reason)
-    })
+    for (let round = 0; round < rounds; round++) {
+      // This transaction pins a session. If sessions are shared, it may take ours, or we get a different one.
+      await other.begin(async (tx) => {
+        if ((await askPid(tx)).pid === own.pid) throw new SetupError(reason)
+        await expectOwn()
+      })
+      // Its session is free now. A pool hands it out first (last in, first out) or soon (round robin).
+      await expectOwn()
+      await expectOwn()
+    }
   } catch (error) {
     if (codeOf(error) === '08P01' && error instanceof Error && /statement pooling/.test(error.message))
       throw new SetupError(reason, { cause: error })

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
 import { suite, test, type TestContext } from 'node:test'
+import postgres, { type Sql } from 'postgres'
+import { refuseSharedSessions } from '../../src/db/pooler.ts'
 import { ChatClient, invite } from '../support/chat-client.ts'
 import { gather, settle } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
@@ -10,13 +12,10 @@ import { until } from '../support/until.ts'
 import { appendMessage, initMessage, DocumentClient } from '../support/document-client.ts'
 
 const skip = hasPgBouncer ? false : 'pgbouncer is not installed'
+const words = /gives a session to others between transactions.*pool_mode = session/
 
-async function pool(
-  t: TestContext,
-  url: string,
-  mode: Parameters<typeof startPgBouncer>[1],
-): Promise<PgBouncer> {
-  const pooler = await startPgBouncer(url, mode)
+async function pool(t: TestContext, ...args: Parameters<typeof startPgBouncer>): Promise<PgBouncer> {
+  const pooler = await startPgBouncer(...args)
   t.after(() => pooler.stop())
   return pooler
 }
@@ -47,12 +46,28 @@ suite('PgBouncer before the database', { concurrency: 3, skip }, () => {
     test(`with one for each ${mode} it does not start, and says why`, async (t) => {
       const fixture = await openServerFixture(t)
       const { url } = await pool(t, fixture.db.url, mode)
-      const words = /gives a session to others between transactions.*pool_mode = session/
       const checked = await runPlenum(['check', '-origin', 'http://localhost', '-dburl', url])
       assert.equal(checked.code, 1)
       assert.match(checked.stderr, words)
       const plenum = await fixture.start({ database: url, ready: false })
+      await until('it has ended', () => plenum.hasExited)
       assert.equal((await plenum.exited).code, 1)
       await until('its last line is read', () => words.test(plenum.stderr.at(-1) ?? ''))
+    })
+
+  for (const roundRobin of [0, 1])
+    test(`it is found out while others use the pool (server_round_robin = ${roundRobin})`, async (t) => {
+      const fixture = await openServerFixture(t)
+      const { url } = await pool(t, fixture.db.url, 'transaction', `server_round_robin = ${roundRobin}`)
+      const connect = (): Sql => postgres(url, { max: 1, prepare: false, fetch_types: false })
+      const [own, neighbour] = [connect(), connect()]
+      t.after(() => Promise.all([own.end({ timeout: 0 }), neighbour.end({ timeout: 0 })]))
+      // The neighbour's session returns to the pool just before the second connection needs one.
+      await neighbour`begin`
+      const openAnother = (): Sql => {
+        neighbour`commit`.catch(() => undefined)
+        return connect()
+      }
+      await assert.rejects(refuseSharedSessions(own, openAnother), words)
     })
 })

@@ -17,10 +17,11 @@ export interface PgBouncer {
   stop(): Promise<void>
 }
 
-/** A real PgBouncer before the database at `url`, with nothing set but what it cannot do without. */
+/** A real PgBouncer before the database at `url`, with nothing set but what it cannot do without, and `settings`. */
 export async function startPgBouncer(
   url: string,
   mode: 'session' | 'transaction' | 'statement',
+  settings = '',
 ): Promise<PgBouncer> {
   const { hostname, port: upstream, username, password, pathname } = new URL(url)
   const folder = await mkdtemp(join(tmpdir(), 'plenum-pgbouncer-'))
@@ -37,6 +38,7 @@ listen_port = ${port}
 unix_socket_dir =
 auth_type = any
 pool_mode = ${mode}
+${settings}
 `,
   )
   // As root it does not start.

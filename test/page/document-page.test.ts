@@ -80,13 +80,13 @@ suite('the page for sketches', { skip }, async () => {
     )
   }
 
-  /** Whether the place is painted, and in what color. */
+  /** The color at a place, once the page has painted what it knows: it paints in an animation frame. */
   const colorAt = (page: Page, [x, y]: Place): Promise<number[]> =>
-    page.evaluate(`{
+    page.evaluate(`new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => {
       const canvas = document.querySelector('canvas')
       const { data } = canvas.getContext('2d').getImageData(${x} * canvas.width, ${y} * canvas.height, 1, 1)
-      Array.from(data)
-    }`)
+      done(Array.from(data))
+    })))`)
 
   /** Writes to the end of an empty sketch as any other client of the protocol may. */
   const write = (page: Page, sketch: string, text: string): Promise<void> =>

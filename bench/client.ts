@@ -7,7 +7,7 @@ export type Target = { port: number } | { socketPath: string }
 export type Listeners = {
   latencies: Histogram
   /** The whole history that there was at entry has come. */
-  admitted: (client: Client) => void
+  joined: (client: Client) => void
   /** A line that this client said itself has come back. */
   returned: (client: Client) => void
   /** The connection is gone. */
@@ -63,13 +63,13 @@ export class Client {
   #seen = 0
   /** With a history that is known to be long: admitted when this line has come. */
   readonly #historyEnd: number
-  #admitted = false
+  #joined = false
   /** The highest id seen; history after it is asked for. */
   cursor: number
   /** When it began to connect, and when its first frame and the whole history were there (microseconds). */
   startedAt = 0
   firstFrameAt = 0
-  admittedAt = 0
+  joinedAt = 0
   /** Lines with ids above `after`: how many and the sum of their ids. */
   after: number
   count = 0
@@ -92,15 +92,15 @@ export class Client {
     this.#listeners = listeners
   }
 
-  get isAdmitted(): boolean {
-    return this.#admitted
+  get isJoined(): boolean {
+    return this.#joined
   }
 
   connect(): void {
     this.connects++
     this.startedAt = microseconds()
     this.#upgraded = false
-    this.#admitted = false
+    this.#joined = false
     this.#rest = null
     this.#skip = 0
     const where =
@@ -120,7 +120,7 @@ export class Client {
     socket.once('close', () => {
       if (this.#socket !== socket) return
       this.#socket = null
-      this.#admitted = false
+      this.#joined = false
       this.#listeners.gone(this)
     })
     this.#socket = socket
@@ -177,7 +177,7 @@ export class Client {
       this.#seen = 0
       data = data.subarray(end + 4)
       // A bare server says nothing more.
-      if (this.#historyEnd < 0) this.#nowAdmitted()
+      if (this.#historyEnd < 0) this.#markJoined()
     }
     let from = 0
     if (this.#skip > 0) {
@@ -231,11 +231,11 @@ export class Client {
       const id = data.lastIndexOf(chatIdMark, end)
       this.#line(readNumber(data, id + chatIdMark.length))
       this.#stamped(data, id - timeDigits)
-      if (!this.#admitted && this.cursor >= this.#historyEnd) this.#nowAdmitted()
+      if (!this.#joined && this.cursor >= this.#historyEnd) this.#markJoined()
       return
     }
     // The chat's `{"authenticated":true}`.
-    if (data[start + chatAt] === letterT && this.cursor >= this.#historyEnd) this.#nowAdmitted()
+    if (data[start + chatAt] === letterT && this.cursor >= this.#historyEnd) this.#markJoined()
     if (data[start + typeAt] !== letterM) return
     if (data[start + afterMessage] === quote) {
       this.#line(readNumber(data, start + messageIdAt))
@@ -244,7 +244,7 @@ export class Client {
       let found = start - 1
       while ((found = data.indexOf(idMark, found + 1)) >= 0 && found < end)
         this.#line(readNumber(data, found + idMark.length))
-      if (!this.#admitted && this.cursor >= this.#historyEnd) this.#nowAdmitted()
+      if (!this.#joined && this.cursor >= this.#historyEnd) this.#markJoined()
     }
   }
 
@@ -255,10 +255,10 @@ export class Client {
     if (readNumber(data, time - 1 - indexDigits) === this.index) this.#listeners.returned(this)
   }
 
-  #nowAdmitted(): void {
-    this.#admitted = true
-    this.admittedAt = microseconds()
-    this.#listeners.admitted(this)
+  #markJoined(): void {
+    this.#joined = true
+    this.joinedAt = microseconds()
+    this.#listeners.joined(this)
   }
 
   #line(id: number): void {

@@ -17,7 +17,7 @@ let ended = 0
 
 const listeners: Listeners = {
   latencies: new Histogram(),
-  admitted(client) {
+  joined(client) {
     if (!connecting.delete(client)) return
     waiting.shift()?.connect()
     if (connecting.size === 0) whenConnected()
@@ -47,7 +47,7 @@ async function work(order: Work): Promise<Answer> {
       waiting = fresh.slice(order.atOnce)
       for (const client of fresh.slice(0, order.atOnce)) client.connect()
       await connected
-      return { times: timesOf(fresh), refused: fresh.filter((client) => !client.isAdmitted).length }
+      return { times: timesOf(fresh), refused: fresh.filter((client) => !client.isJoined).length }
     }
     case 'speak': {
       const speakers = order.speakers.flatMap((index) => clients[index] ?? [])
@@ -85,14 +85,14 @@ async function work(order: Work): Promise<Answer> {
       for (const index of order.clients) clients[index]?.pause()
       return {}
     case 'awaitReturn': {
-      const allBack = (): boolean => clients.every((client) => client.isAdmitted && client.connects > 1)
+      const allBack = (): boolean => clients.every((client) => client.isJoined && client.connects > 1)
       for (
         const deadline = performance.now() + order.seconds * 1000;
         performance.now() < deadline;
         await wait(5)
       )
         if (allBack()) break
-      return { times: timesOf(clients), refused: clients.filter((client) => !client.isAdmitted).length }
+      return { times: timesOf(clients), refused: clients.filter((client) => !client.isJoined).length }
     }
     case 'report':
       return { report: await report(order.expected, new Set(order.except)) }
@@ -103,8 +103,8 @@ async function work(order: Work): Promise<Answer> {
   }
 }
 
-function timesOf(some: readonly Client[]): { startedAt: number; firstFrameAt: number; admittedAt: number }[] {
-  return some.map(({ startedAt, firstFrameAt, admittedAt }) => ({ startedAt, firstFrameAt, admittedAt }))
+function timesOf(some: readonly Client[]): { startedAt: number; firstFrameAt: number; joinedAt: number }[] {
+  return some.map(({ startedAt, firstFrameAt, joinedAt }) => ({ startedAt, firstFrameAt, joinedAt }))
 }
 
 /** Waits until everything has come that is to come, for at most 30 seconds: a bare server may be far behind. */

@@ -26,7 +26,7 @@ export type Expected = { count: number; sum: number; last: number }
 
 export type Answer = {
   /** Microseconds of a clock that all processes share. */
-  times?: { startedAt: number; firstFrameAt: number; admittedAt: number }[]
+  times?: { startedAt: number; firstFrameAt: number; joinedAt: number }[]
   refused?: number
   said?: number
   report?: Report
@@ -125,7 +125,7 @@ export class Crowd {
   /** Waits until everyone has come back after a loss; `at` is when the last was (microseconds). */
   async awaitReturn(seconds: number): Promise<{ at: number; missing: number }> {
     const { times = [], refused = 0 } = await this.#ask({ do: 'awaitReturn', seconds })
-    return { at: Math.max(...times.map(({ admittedAt }) => admittedAt)), missing: refused }
+    return { at: Math.max(...times.map(({ joinedAt }) => joinedAt)), missing: refused }
   }
 
   async report(
@@ -159,10 +159,10 @@ function summary(times: Exclude<Answer['times'], undefined>): {
   all: number[]
 } {
   const begun = Math.min(...times.map(({ startedAt }) => startedAt))
-  const end = Math.max(...times.map(({ admittedAt }) => admittedAt))
+  const end = Math.max(...times.map(({ joinedAt }) => joinedAt))
   return {
     seconds: (end - begun) / 1e6,
     first: times.map(({ startedAt, firstFrameAt }) => (firstFrameAt - startedAt) / 1000),
-    all: times.map(({ startedAt, admittedAt }) => (admittedAt - startedAt) / 1000),
+    all: times.map(({ startedAt, joinedAt }) => (joinedAt - startedAt) / 1000),
   }
 }

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { WebSocketServer } from 'ws'
-import { patienceMs } from '../src/topic/patience.ts'
+import { tarpitDelayMs } from '../src/topic/tarpit.ts'
 
 // The least that a websocket server can do: it takes everyone in and passes each message on to all. It prints its port,
 // or listens on the Unix socket that it is given.
@@ -34,7 +34,7 @@ const sockets = new WebSocketServer({
     setTimeout(() => {
       refused--
       decide(false, 503)
-    }, patienceMs(refused++))
+    }, tarpitDelayMs(refused++))
   },
 })
 let lastId = 100_000

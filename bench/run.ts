@@ -192,9 +192,9 @@ function printRatios(
   console.log(`\n${name}: ${about}`)
   const width = Math.max(...comparisons.map(({ name }) => name.length))
   for (const { name, before, now, ratio, ratios } of comparisons) {
-    const [least, most] = [Math.min(...ratios), Math.max(...ratios)].map((value) => value.toFixed(2))
+    const [min, max] = [Math.min(...ratios), Math.max(...ratios)].map((value) => value.toFixed(2))
     const medians = [before, now].map((value) => String(round(value)).padStart(9)).join('')
-    console.log(`  ${name.padEnd(width)}${medians}  ${ratio.toFixed(3)} (${least} to ${most})`)
+    console.log(`  ${name.padEnd(width)}${medians}  ${ratio.toFixed(3)} (${min} to ${max})`)
   }
   if (wrong > 0) {
     failures++

@@ -10,7 +10,7 @@ import type { Sql } from 'postgres'
 import { openPostgres } from '../demo/postgres.ts'
 import { tether } from '../src/edge/tether.ts'
 import { createAssociation, createDatabase, createMeeting, createTemplate } from '../test/support/database.ts'
-import type { Fellow } from '../test/support/database.ts'
+import type { TestUser } from '../test/support/database.ts'
 import {
   denoBinary,
   type Plenum,
@@ -33,7 +33,7 @@ const collects = './bench/collect.js'
 
 export type Floor = { pid: number; target: Target; stop: () => Promise<void> }
 
-export type Meeting = { id: number; members: Fellow[]; keys: Map<number, string> }
+export type Meeting = { id: number; members: TestUser[]; keys: Map<number, string> }
 
 type Given = {
   runtime: Runtime
@@ -50,7 +50,7 @@ type Setting = Given & {
   logFile: string
   sql: Sql
   database: string
-  members: Fellow[]
+  members: TestUser[]
   folder: string
   remove: () => Promise<void>
 }

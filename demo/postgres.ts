@@ -255,9 +255,9 @@ async function idOf(flag: '-u' | '-g', name: string): Promise<number | undefined
 
 // The account may have no way into the folder that was asked for (root's home, say). Then one in /var/tmp is used,
 // always the same for the same wish, so that a later start finds its data.
-async function usableFolder(wished: string, account: Account | undefined): Promise<string> {
-  await mkdir(wished, { recursive: true })
-  const real = realpathSync(wished)
+async function usableFolder(requested: string, account: Account | undefined): Promise<string> {
+  await mkdir(requested, { recursive: true })
+  const real = realpathSync(requested)
   if (!account) return real
   await chown(real, account.uid, account.gid)
   if (await succeeds('/bin/sh', ['-c', 'cd "$0" && test -w .', real], account)) return real

@@ -26,7 +26,7 @@ const draft = { kind: 'motion', question, minutes: 5 }
 /** The pictures of docs/assembly.md: an evening of the sample association that decides by rules. */
 export async function takeAssembly({ plenum, meeting, open, take }: Studio): Promise<void> {
   const key = (seat: number): string => meeting.seats[seat]?.key ?? ''
-  const enter = (seat: number): Promise<Member> =>
+  const joinAs = (seat: number): Promise<Member> =>
     join(plenum, meeting.id, key(seat), { protocols: ['plenum.v1'] })
   const give = async (member: Member, ...commands: object[]): Promise<void> => {
     for (const command of commands) {
@@ -34,7 +34,7 @@ export async function takeAssembly({ plenum, meeting, open, take }: Studio): Pro
       if (answer !== 'done') throw new Error(`${JSON.stringify(command)}: ${answer}`)
     }
   }
-  const present = await Promise.all([0, 1, 2, 3, 4, 5, 6].map(enter))
+  const present = await Promise.all([0, 1, 2, 3, 4, 5, 6].map(joinAs))
   const [chair, secretary, ...others] = present as [Member, Member, ...Member[]]
   const { seats } = meeting
   await give(
@@ -59,7 +59,7 @@ export async function takeAssembly({ plenum, meeting, open, take }: Studio): Pro
   // Who comes back from a lost connection is in the record only once.
   chair.ws.terminate()
   const desk = await open(`/meeting/${meeting.id}/${key(0)}`, { width: 1160, height: 900 })
-  const insist = async (button: string, yes: string): Promise<void> => {
+  const clickAndConfirm = async (button: string, yes: string): Promise<void> => {
     await desk.getByRole('button', { name: button }).click()
     await desk.getByRole('dialog').getByRole('button', { name: yes, exact: true, disabled: false }).click()
   }
@@ -75,8 +75,8 @@ export async function takeAssembly({ plenum, meeting, open, take }: Studio): Pro
   await screen.getByText(question).first().waitFor()
   await take(screen, 'assembly-screen')
 
-  await insist('End and count …', 'End and count')
-  await insist('Finish the meeting …', 'Finish the meeting')
+  await clickAndConfirm('End and count …', 'End and count')
+  await clickAndConfirm('Finish the meeting …', 'Finish the meeting')
   await desk.getByRole('link', { name: 'Minutes' }).waitFor()
   await take(await open(`/meeting/${meeting.id}/${key(9)}/minutes`), 'assembly-minutes')
   for (const { ws } of present) ws.close()

@@ -10,7 +10,7 @@ import { createCluster } from '../test/support/database.ts'
 import { join } from '../test/support/meeting-client.ts'
 import type { Member } from '../test/support/meeting-client.ts'
 import { startPlenum } from '../test/support/server.ts'
-import { patience } from '../test/support/patience.ts'
+import { scaledTimeout } from '../test/support/timeouts.ts'
 import type { Plenum } from '../test/support/server.ts'
 import { type Studio, takeAssembly } from './assembly-pictures.ts'
 
@@ -40,7 +40,7 @@ async function inMeeting(takeAll: (studio: Studio) => Promise<void>): Promise<vo
   const listen = `127.0.0.1:${await freePort()}`
   const plenum = await startPlenum({ database: database.url, listen, origin: `http://${listen}` })
   const context = await browser.newContext({ locale: 'en-GB', viewport: size, deviceScaleFactor: 2 })
-  context.setDefaultTimeout(patience(30_000))
+  context.setDefaultTimeout(scaledTimeout(30_000))
   const open = async (path: string, viewport = size): Promise<Page> => {
     const page = await context.newPage()
     await page.setViewportSize(viewport)

@@ -5,7 +5,7 @@ import { randomUUID } from 'node:crypto'
 import type { ListenAddress } from './edge/address.ts'
 import type { UpgradeDeps } from './edge/upgrade.ts'
 import { type Brand, setBrand } from './edge/brand.ts'
-import { isDiscreet } from './edge/discretion.ts'
+import { isLoggingSuppressed } from './edge/unlogged.ts'
 import { homePage } from './edge/home.ts'
 import { healthRoutes, type Readiness } from './edge/health.ts'
 import { shortPath, stackOf } from './edge/log.ts'
@@ -115,7 +115,7 @@ function answerInOrder(app: Hono, callerOf: CallerOf, { log, clock, proxy, brand
   app.use(async function logged(c, next) {
     const begun = clock()
     await next()
-    if ((isUpgrade(c) && c.res.ok) || isDiscreet(c)) return
+    if ((isUpgrade(c) && c.res.ok) || isLoggingSuppressed(c)) return
     const ms = Math.round(clock() - begun)
     const { method, path } = c.req
     const { status } = c.res
@@ -128,7 +128,7 @@ function answerInOrder(app: Hono, callerOf: CallerOf, { log, clock, proxy, brand
   app.notFound((c) => refuseRequest(c, 404, 'not found'))
   app.onError((error, c) => {
     const { request } = callerOf(c)
-    if (!isDiscreet(c))
+    if (!isLoggingSuppressed(c))
       log({ level: 'error', event: 'unexpected', where: 'request', error: stackOf(error), request })
     return refuseRequest(c, 500, 'internal error')
   })

@@ -11,7 +11,7 @@ import { refuseSharedSessions } from './db/pooler.ts'
 import { SetupError } from './db/schema.ts'
 import { checkWritable } from './db/trial.ts'
 import type { ListenAddress } from './edge/address.ts'
-import { describeAddress, obstacle } from './edge/listen.ts'
+import { describeAddress, findListenProblem } from './edge/listen.ts'
 import { type Brand, describeBrand } from './edge/brand.ts'
 import type { Certificate } from './edge/tls.ts'
 import type { Outcome } from './hub/door.ts'
@@ -105,7 +105,7 @@ async function checkDatabase(sql: Sql, config: Config): Promise<{ advice: string
 async function checkPlaces(config: Config): Promise<{ failures: string[]; notes: string[] }> {
   const found: { failures: string[]; notes: string[] } = { failures: [], notes: [] }
   for (const [flag, address] of [...serverListeners(config), ...doorListeners(config)]) {
-    const reason = address && (await obstacle(address))
+    const reason = address && (await findListenProblem(address))
     if (!reason) continue
     const bySystemd = address.type === 'unix' && /^\/(?:var\/)?run\//.test(address.path)
     if (bySystemd)

@@ -315,13 +315,13 @@ export class RunningNode {
   async #databaseAnswers(): Promise<string | null> {
     if (!this.#database) return null
     const silence = 'the database does not answer'
-    const patience = new AbortController()
+    const timeout = new AbortController()
     const answers = this.#database.control`select 1`.then(
       () => null,
       () => silence,
     )
-    const late = wait(maxAnswerMs, silence, { signal: patience.signal }).catch(() => silence)
-    return await Promise.race([answers, late]).finally(() => patience.abort())
+    const late = wait(maxAnswerMs, silence, { signal: timeout.signal }).catch(() => silence)
+    return await Promise.race([answers, late]).finally(() => timeout.abort())
   }
 }
 

@@ -11,7 +11,7 @@ import { folderOwner, openPostgres } from '../demo/postgres.ts'
 import { compileTests, type Place } from './support/compile.ts'
 import { copyCluster, createTemplate, templateName } from './support/database.ts'
 import { idleMeter } from './support/idle.ts'
-import { tellSlowness } from './support/patience.ts'
+import { publishSlowness } from './support/timeouts.ts'
 import { builtBundle, type Runtime } from './support/server.ts'
 import { isSummary, Tally } from './support/tally.ts'
 
@@ -55,7 +55,7 @@ const quickFiles = [join('test', 'operations', 'doors.test.ts')]
 const quietStartMs = 60
 /** The last ones, of which one is made every five seconds: it takes a tenth of one. */
 const measurements: number[] = []
-const mostMeasurements = 6
+const maxMeasurements = 6
 
 const idleLookMs = 500
 /** Of all cores' time: then there is work for another file's process. */
@@ -75,7 +75,7 @@ const interruption = new AbortController()
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => interruption.abort())
 await removeLeftovers()
 const folder = await mkdtemp(join(tmpdir(), 'plenum-test-'))
-const ofPatience = join(folder, 'patience')
+const slownessFile = join(folder, 'slowness')
 const pristine = join(folder, 'pristine')
 const cpuTime = join('test', 'support', 'cpu-time.ts')
 const compiled = await compileTests(
@@ -98,7 +98,7 @@ const cluster = await openPostgres({
 })
 Object.assign(process.env, {
   PLENUM_TEST_PG: cluster.url('postgres'),
-  PLENUM_TEST_PATIENCE: ofPatience,
+  PLENUM_TEST_SLOWNESS_FILE: slownessFile,
   PLENUM_TEST_PRISTINE: pristine,
   PLENUM_LONG: options.long ? '1' : '',
   PLENUM_PICTURES: options.pictures ? '1' : '',
@@ -142,7 +142,7 @@ type Options = {
   /** Whether pages are photographed on their way, for people to look at. */
   pictures: boolean
   /** How many files are played at a time: at least, and at most. */
-  concurrency: { least: number; most: number }
+  concurrency: { min: number; max: number }
   patterns: string[]
 }
 
@@ -161,11 +161,11 @@ function readArguments(): Options {
   const { quick, all, long, pictures } = values
   const runtimes = (['node', 'deno'] as const).filter((name) => (values.runtime ?? name) === name)
   if (runtimes.length === 0) throw new Error('--runtime takes node or deno')
-  let concurrency = { least: 3, most: 6 }
+  let concurrency = { min: 3, max: 6 }
   if (values.concurrency !== undefined) {
     const given = Number(values.concurrency)
     if (!Number.isInteger(given) || given < 1) throw new Error('--concurrency takes a number')
-    concurrency = { least: given, most: given }
+    concurrency = { min: given, max: given }
   }
   return { quick, all, runtimes, long, pictures, concurrency, patterns: positionals }
 }
@@ -240,13 +240,12 @@ async function runJobs(): Promise<void> {
   const running = new Set<Promise<void>>()
   const waiting = [...jobs]
   while (waiting.length > 0 && !interruption.signal.aborted) {
-    const isRoom =
-      running.size < concurrency.least || (running.size < concurrency.most && idle() > enoughIdle)
+    const isRoom = running.size < concurrency.min || (running.size < concurrency.max && idle() > enoughIdle)
     if (isRoom) {
       const ended = runJob(waiting.shift()!).finally(() => running.delete(ended))
       running.add(ended)
     }
-    if (running.size >= concurrency.least)
+    if (running.size >= concurrency.min)
       await Promise.race([...running, wait(idleLookMs, undefined, { ref: false })])
   }
   await Promise.all(running)
@@ -314,8 +313,8 @@ async function measureSlowness(times = 1): Promise<void> {
   const took = []
   for (let n = 0; n < times; n++) took.push(await startOfProcess())
   measurements.push(Math.min(...took) / quietStartMs)
-  if (measurements.length > mostMeasurements) measurements.shift()
-  tellSlowness(ofPatience, slowness())
+  if (measurements.length > maxMeasurements) measurements.shift()
+  publishSlowness(slownessFile, slowness())
 }
 
 /** How many times slower than a quiet machine this one has been of late. */

@@ -11,7 +11,7 @@ export type Listeners = {
   /** How long each change was under way from one screen to another. */
   times: Times
   /** What there was at entry has come. */
-  admitted: (client: DocumentClient) => void
+  joined: (client: DocumentClient) => void
   gone: (client: DocumentClient) => void
 }
 
@@ -44,7 +44,7 @@ export class DocumentClient {
   #socket: Socket | null = null
   #upgraded = false
   #rest: Buffer | null = null
-  #admitted = false
+  #joined = false
   /** More of an append's data is to come, or of another message. */
   #continues: 'append' | 'other' | null = null
   /** What was sent and is not answered, and how long the document is with it. */
@@ -66,8 +66,8 @@ export class DocumentClient {
     this.#listeners = listeners
   }
 
-  get isAdmitted(): boolean {
-    return this.#admitted
+  get isJoined(): boolean {
+    return this.#joined
   }
 
   connect(): void {
@@ -198,16 +198,16 @@ export class DocumentClient {
     }
     const wasAppend = isAppend || this.#continues === 'append'
     this.#continues = null
-    if (wasAppend && !this.#admitted) {
-      this.#admitted = true
-      this.#listeners.admitted(this)
+    if (wasAppend && !this.#joined) {
+      this.#joined = true
+      this.#listeners.joined(this)
     }
   }
 
   #hearAppend(frame: Buffer, offsetAt: number): void {
     const offset = Number(frame.readBigUInt64BE(offsetAt))
     const data = frame.subarray(offsetAt + 8)
-    if (this.#admitted) {
+    if (this.#joined) {
       this.delivered++
       if (data.length >= stampLength && data.subarray(0, mark.length).equals(mark))
         this.#listeners.times.add(microseconds() - Number(data.readBigUInt64BE(mark.length)))

@@ -28,7 +28,7 @@ function answer(result: number, length: number): Buffer {
   return message
 }
 
-function enter(socket: WebSocket, message: Buffer): Document {
+function join(socket: WebSocket, message: Buffer): Document {
   const id = message.toString('latin1', dataAt.init, dataAt.init + message.readUInt32BE(21))
   const document = documents.get(id) ?? { parts: [], length: 0, members: new Set() }
   documents.set(id, document)
@@ -43,7 +43,7 @@ sockets.on('connection', (socket) => {
   socket.on('close', () => document?.members.delete(socket))
   socket.on('message', (message: Buffer) => {
     if (!document) {
-      document = enter(socket, message)
+      document = join(socket, message)
       return
     }
     if (message[0] !== 0x05) return

@@ -13,7 +13,7 @@ let ended = 0
 
 const listeners: Listeners = {
   times: new Times(),
-  admitted: done,
+  joined: done,
   gone(client) {
     ended++
     done(client)
@@ -77,7 +77,7 @@ async function connect(door: Door, ids: string[], atOnce: number): Promise<Answe
   for (const client of fresh.slice(0, atOnce)) client.connect()
   await connected
   const milliseconds = [performance.now() - begun]
-  const refused = fresh.filter((client) => !client.isAdmitted).length
+  const refused = fresh.filter((client) => !client.isJoined).length
   return { refused, milliseconds, length: Math.max(...fresh.map(({ length }) => length)) }
 }
 
@@ -90,7 +90,7 @@ async function teach(
   for (;;) {
     const normal = Math.sqrt(-2 * Math.log(1 - Math.random())) * Math.cos(2 * Math.PI * Math.random())
     await wait(Math.max(0, mean + deviation * normal))
-    if (performance.now() >= until || !client.isAdmitted) return
+    if (performance.now() >= until || !client.isJoined) return
     await client.change(stampedChange(size))
   }
 }

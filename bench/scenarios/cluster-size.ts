@@ -2,8 +2,8 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { attendeeOf, meetingOf, teaPoll } from '../../test/support/view.ts'
 import { hasNats, startNats } from '../../test/support/nats-server.ts'
 import type { Plenum } from '../../test/support/server.ts'
-import { Portion } from '../../src/hub/portion.ts'
-import { meetingCrossing } from '../../src/meeting/crossing.ts'
+import { BatchLimit } from '../../src/hub/batch-limit.ts'
+import { meetingCodec } from '../../src/meeting/codec.ts'
 import { due, nextDue } from '../../src/meeting/rules/due.ts'
 import { cpuSeconds, heldBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
@@ -82,14 +82,14 @@ function measureView() {
     return (user + system) / 1000 / times
   }
   const postponed = new Map<string, number>()
-  const portion = new Portion()
+  const batchLimit = new BatchLimit()
   const commit = timeOf(() => {
-    due(meeting, 0, postponed, portion, 0)
+    due(meeting, 0, postponed, batchLimit, 0)
     nextDue(meeting, postponed, 0)
   }, 20)
   let text = ''
-  const pack = timeOf(() => (text = JSON.stringify(meetingCrossing.view(meeting, 0))), 1)
-  const unpack = timeOf(() => void meetingCrossing.viewFrom(JSON.parse(text), 0), 1)
+  const pack = timeOf(() => (text = JSON.stringify(meetingCodec.view(meeting, 0))), 1)
+  const unpack = timeOf(() => void meetingCodec.viewFrom(JSON.parse(text), 0), 1)
   return { commit, pack, unpack, bytes: text.length }
 }
 

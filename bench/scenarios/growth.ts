@@ -23,7 +23,7 @@ export const growth: Scenario = {
   about: 'meetings of every size',
   async play(stage) {
     const rows: Row[] = []
-    for (const measure of [byAttendees, byRate, byMeetings, byEntering, byRecord]) {
+    for (const measure of [byAttendees, byRate, byMeetings, byJoining, byRecord]) {
       rows.push(await measure(stage))
       await stage.clear()
     }
@@ -126,7 +126,7 @@ async function byMeetings(stage: Stage): Promise<Row> {
   return { plots: [plot], rounds }
 }
 
-async function byEntering(stage: Stage): Promise<Row> {
+async function byJoining(stage: Stage): Promise<Row> {
   const points: [number, number][] = []
   for (const size of attendees) {
     const [others, meeting] = [await stage.meeting(300), await stage.meeting(size)]

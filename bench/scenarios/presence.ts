@@ -14,7 +14,7 @@ const later = 500
 const targets = 1000
 
 type Server = Readonly<{ pid: number; port: number }>
-type Coming = { pages: BenchPage[]; figures: Record<string, number>; seconds: number; cpu: number }
+type JoinResult = { pages: BenchPage[]; figures: Record<string, number>; seconds: number; cpu: number }
 
 const tokens = (count: number): Promise<string[]> =>
   Promise.all(Array.from({ length: count }, (_, n) => tokenOf(`user-${n}`)))
@@ -25,7 +25,7 @@ async function come(
   kind: Kind,
   name: string,
   known: readonly string[],
-): Promise<Coming> {
+): Promise<JoinResult> {
   const empty = await heldBytes(pid)
   const pages: BenchPage[] = []
   const open = async (n: number): Promise<void> =>
@@ -123,7 +123,7 @@ export const presenceEvents: Scenario = {
   about: `events to one of ${targets} people, 1,000 a second, and to all of them; floors: a bare broadcast, and socket.io`,
   async play(stage) {
     const known = await tokens(targets)
-    const enter = async (port: number, kind: Kind): Promise<BenchPage[]> =>
+    const join = async (port: number, kind: Kind): Promise<BenchPage[]> =>
       await Promise.all(known.map((token) => BenchPage.open(port, kind, token)))
     const x = 'x'.repeat(50)
     const eventFor = (to: number[]): object => ({
@@ -132,7 +132,7 @@ export const presenceEvents: Scenario = {
     })
 
     const floor = await stage.floor()
-    const pages = await enter(portOf(floor), kinds.bare)
+    const pages = await join(portOf(floor), kinds.bare)
     const before = cpuSeconds(floor.pid)
     for (let n = 0; n < 50; n++) {
       pages[0]?.ws.send(JSON.stringify({ message: x }))
@@ -141,17 +141,17 @@ export const presenceEvents: Scenario = {
     const bare = ((cpuSeconds(floor.pid) - before) / 50 / targets) * 1e6
 
     const rival = await stage.socketIo(jwtSecret)
-    const others = await enter(rival.port, kinds['Socket.IO'])
+    const others = await join(rival.port, kinds['Socket.IO'])
     const other = await tell(rival.pid, others, (to) => post(rival.port, '/send', '', eventFor(to)))
     await leave(others)
     const sendBy = (port: number) => (to: number[]) => post(port, '/presence/send', apiSecret, eventFor(to))
     const plenum = await stage.plenum({ flags: await presenceFlags() })
-    const own = await enter(plenum.port, kinds['plenum.v1'])
+    const own = await join(plenum.port, kinds['plenum.v1'])
     const near = await tell(plenum.pid, own, sendBy(plenum.port))
     await plenum.stop()
     const flags = await presenceFlags(['-bus', 'postgres'])
     const [first, second] = [await stage.plenum({ flags }), await stage.plenum({ flags })]
-    const far = await tell(first.pid, await enter(first.port, kinds['plenum.v1']), sendBy(second.port))
+    const far = await tell(first.pid, await join(first.port, kinds['plenum.v1']), sendBy(second.port))
     return {
       figures: {
         'p50 ms to one': near.p50,

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { ask, enroll } from '../../test/support/assembly.ts'
 import type { Member } from '../../test/support/meeting-client.ts'
-import { gather } from '../../test/support/meeting-fixture.ts'
+import { createMeetingFixture } from '../../test/support/meeting-fixture.ts'
 import {
   checkerOf,
   askForPaper,
@@ -30,14 +30,14 @@ export const secretVote: Scenario = {
     '500 people draw papers and cast them, at the pace of pages, while 20 others say 10 lines a second each',
   async play(stage) {
     const plenum = await stage.plenum({ flags: ['-grace', '60'] })
-    const meeting = await gather(stage.sql, plenum, voters + speakers, { allowrejoin: true })
+    const meeting = await createMeetingFixture(stage.sql, plenum, voters + speakers, { allowrejoin: true })
     await enroll(
       stage.sql,
       meeting,
       Array.from({ length: voters }, (_, index) => index),
     )
     const [chair, ...others] = await Promise.all(
-      Array.from({ length: voters }, (_, index) => meeting.enter(index, { protocols: ['plenum.v1'] })),
+      Array.from({ length: voters }, (_, index) => meeting.join(index, { protocols: ['plenum.v1'] })),
     )
     if (!chair) throw new Error('nobody is here')
     const crowd = stage.crowd(targetOf(plenum))

@@ -4,8 +4,8 @@ import { WebSocket } from 'ws'
 import { hasNats } from '../../test/support/nats-server.ts'
 import { cpuSeconds, heldBytes, median } from '../process.ts'
 import type { Goal, Scenario } from '../scenario.ts'
-import { type Bus, buses, type Said, startJetStream } from '../topic/buses.ts'
-import type { Count, Entrance, Readers } from '../topic/readers.ts'
+import { type Bus, buses, type Publication, startJetStream } from '../topic/buses.ts'
+import type { Count, Endpoint, Readers } from '../topic/readers.ts'
 import { anchors, type TopicServer } from '../topic/servers.ts'
 import {
   of,
@@ -39,10 +39,10 @@ async function withEach(play: (bus: Bus, name: keyof typeof expected) => Promise
 
 /** Has so many messages said as fast as they are taken. Returns processor time for each, in microseconds. */
 async function flood({ plenum, bus }: Served, messages: number): Promise<number> {
-  const unheard: Said[] = say(atOnce, patterns)
-  const pour = async (): Promise<number> => {
+  const unheard: Publication[] = say(atOnce, patterns)
+  const publishMany = async (): Promise<number> => {
     const before = await taken(plenum)
-    for (let said = 0; said < messages; said += atOnce) await bus.pour(unheard)
+    for (let said = 0; said < messages; said += atOnce) await bus.publishMany(unheard)
     // A bus that keeps nothing leaves out what comes faster than it is read.
     for (let last = -1, now = before; now > last; now = await taken(plenum)) {
       last = now
@@ -51,9 +51,9 @@ async function flood({ plenum, bus }: Served, messages: number): Promise<number>
     return (await taken(plenum)) - before
   }
   // What is compiled and what fills the memory does not count.
-  await pour()
+  await publishMany()
   const before = cpuSeconds(plenum.pid)
-  const count = await pour()
+  const count = await publishMany()
   return ((cpuSeconds(plenum.pid) - before) * 1e6) / count
 }
 
@@ -71,7 +71,7 @@ const unwanted: Scenario = {
     const goals: Goal[] = []
     await withEach(async (bus, name) => {
       const server = await serve(stage, { bus, pattern: 'org.other.{n}.*' })
-      await withReaders(server.entrance, patterns, async () => {
+      await withReaders(server.endpoint, patterns, async () => {
         const value = await flood(server, expected[name].messages)
         figures[`cpu µs a message, ${name}`] = value
         goals.push({ name: `cpu µs a message, ${name}`, value, atMost: expected[name].unwantedCpu })
@@ -84,12 +84,12 @@ const unwanted: Scenario = {
 }
 
 /** How many messages a second one reader of everything gets, as fast as it goes. */
-async function rush(server: TopicServer, pour: Bus['pour'], messages: number) {
-  return await withReaders(server.entrance, 1, async (readers) => {
+async function rush(server: TopicServer, publishMany: Bus['publishMany'], messages: number) {
+  return await withReaders(server.endpoint, 1, async (readers) => {
     const played: (Pick<Round, 'lost' | 'repeated'> & { perSecond: number })[] = []
     for (let round = 0; round < rounds; round++) {
       await readers.measure()
-      for (let said = 0; said < messages; said += atOnce) await pour(say(atOnce))
+      for (let said = 0; said < messages; said += atOnce) await publishMany(say(atOnce))
       const { delivered, repeated, seconds } = await readers.count(messages)
       played.push({ lost: messages - delivered, repeated, perSecond: delivered / seconds })
     }
@@ -108,7 +108,7 @@ const one: Scenario = {
     const messages = 40_000
     await withEach(async (bus, name) => {
       const server = await serve(stage, { bus })
-      const result = await rush(server, bus.pour, messages)
+      const result = await rush(server, bus.publishMany, messages)
       await server.stop()
       await server.plenum.stop()
       played.push(result)
@@ -121,11 +121,11 @@ const one: Scenario = {
     })
     const stomp = await anchors['Web-STOMP']?.()
     if (stomp) {
-      const pour = async (said: readonly Said[]): Promise<void> => {
+      const publishMany = async (said: readonly Publication[]): Promise<void> => {
         for (const [topic, body] of said) stomp.publish(topic, body)
         await wait(0)
       }
-      const { perSecond } = await rush(stomp, pour, messages / 4)
+      const { perSecond } = await rush(stomp, publishMany, messages / 4)
       await stomp.stop()
       figures['messages a second, Web-STOMP'] = perSecond
       const ours = figures['messages a second, AMQP'] ?? NaN
@@ -147,9 +147,9 @@ const memory: Scenario = {
     ] as const) {
       const server = await serve(stage, { pattern: 'org.other.{n}.*' })
       const events = { path: '/topics/events?prefix=org.other.{n}.', isEvents: true } as const
-      const entrance: Entrance = { ...server.entrance, ...(name === 'events' && events) }
+      const endpoint: Endpoint = { ...server.endpoint, ...(name === 'events' && events) }
       const empty = await heldBytes(server.plenum.pid)
-      await withReaders(entrance, patterns, async () => {
+      await withReaders(endpoint, patterns, async () => {
         const value = ((await heldBytes(server.plenum.pid)) - empty) / patterns / 1024
         figures[`KiB a reader, ${name}`] = value
         goals.push({ name: `KiB a reader, ${name}`, value, atMost: max })
@@ -178,33 +178,33 @@ const returning: Scenario = {
     const [count, missed, perSecond] = [1000, 1000, 50]
     const ending = await serve(stage, { bus })
     const server = await serve(stage, { bus })
-    await bus.pour(say(atOnce))
+    await bus.publishMany(say(atOnce))
     await wait(500)
     const after = await cursorOf(ending.plenum)
     await ending.plenum.stop()
     const hello = [JSON.stringify({ type: 'subscribe', id: '1', topics: ['#'], after })]
-    const entrance: Entrance = { ...server.entrance, protocol: 'plenum.v1', hello }
+    const endpoint: Endpoint = { ...server.endpoint, protocol: 'plenum.v1', hello }
     const before: Round[] = []
     const during: Round[] = []
     const back: (Count & { lost: number })[] = []
-    await withReaders(server.entrance, count, async (stayed) => {
+    await withReaders(server.endpoint, count, async (stayed) => {
       for (let round = 0; round < rounds; round++)
         before.push(await talk(server, stayed, { perSecond, count }))
       // These were said since, too.
       const since = missed - rounds * perSecond * seconds
-      for (let said = 0; said < since; said += atOnce) await bus.pour(say(atOnce))
+      for (let said = 0; said < since; said += atOnce) await bus.publishMany(say(atOnce))
       await wait(1000)
       const comeBack = (work: (readers: Readers) => Promise<void>): Promise<void> =>
-        withReaders({ ...entrance, hello: [] }, 0, work)
+        withReaders({ ...endpoint, hello: [] }, 0, work)
       await comeBack(async (readers) => {
         await readers.measure()
-        await readers.connect(entrance, count, count)
+        await readers.connect(endpoint, count, count)
         const counted = await readers.count(count * missed)
         back.push({ ...counted, lost: count * missed - counted.delivered })
       })
       await comeBack(async (readers) => {
         const talking = talk(server, stayed, { perSecond, count })
-        await readers.connect(entrance, count, count)
+        await readers.connect(endpoint, count, count)
         during.push(await talking)
       })
     })

@@ -26,8 +26,8 @@ function compare(name: string, count: number, perSecond: number, goal: number, b
     async play(stage) {
       const servers = { plenum: await serve(stage), floor: await bare(stage) }
       const played: Record<keyof typeof servers, Round[]> = { plenum: [], floor: [] }
-      await withReaders(servers.plenum.entrance, count, (ours) =>
-        withReaders(servers.floor.entrance, count, async (theirs) => {
+      await withReaders(servers.plenum.endpoint, count, (ours) =>
+        withReaders(servers.floor.endpoint, count, async (theirs) => {
           for (let round = 0; round < rounds; round++) {
             played.plenum.push(await talk(servers.plenum, ours, { perSecond, count }))
             // It writes each message to each, and could not do that more often.
@@ -46,7 +46,7 @@ function compare(name: string, count: number, perSecond: number, goal: number, b
       const others: number[] = []
       for (const [anchor, start] of Object.entries(beside ? anchors : {})) {
         const server = await start()
-        await withReaders(server.entrance, count, async (readers) => {
+        await withReaders(server.endpoint, count, async (readers) => {
           await wait(1000)
           const round = await talk(server, readers, { perSecond, count })
           figures[`cpu µs a delivery, ${anchor}`] = round.perDelivery
@@ -83,8 +83,8 @@ const ownPatterns: Scenario = {
     const played: Round[] = []
     const bares: Round[] = []
     const silent: number[] = []
-    await withReaders(server.entrance, count, (ours) =>
-      withReaders(floor.entrance, count, async (theirs) => {
+    await withReaders(server.endpoint, count, (ours) =>
+      withReaders(floor.endpoint, count, async (theirs) => {
         for (let round = 0; round < rounds; round++) {
           played.push(await talk(server, ours, { perSecond, count, topics: count }))
           bares.push(await talk(floor, theirs, { perSecond, count, topics: count }))
@@ -127,7 +127,7 @@ const storm: Scenario = {
   async play(stage) {
     const count = 10_000
     const floor = await bare(stage)
-    const min = await withReaders(floor.entrance, count, async (_readers, seconds) => seconds, count)
+    const min = await withReaders(floor.endpoint, count, async (_readers, seconds) => seconds, count)
     await floor.stop()
     const server = await serve(stage)
     const play = async (readers: Readers, seconds: number): Promise<Outcome> => {
@@ -143,7 +143,7 @@ const storm: Scenario = {
         ...wrong([round]),
       }
     }
-    return await withReaders(server.entrance, count, play, count)
+    return await withReaders(server.endpoint, count, play, count)
   },
 }
 
@@ -153,7 +153,7 @@ const refused: Scenario = {
   async play(stage) {
     const server = await serve(stage, { flags: ['-maxconnections', '1'] })
     const floor = await bare(stage)
-    return await withReaders(server.entrance, 1, async (readers) => {
+    return await withReaders(server.endpoint, 1, async (readers) => {
       const ours = await beRefused(readers, server, '/')
       const min = await beRefused(readers, floor, '/refused')
       await server.stop()
@@ -177,9 +177,9 @@ const refused: Scenario = {
 }
 
 /** Has 1,000 come again and again to where they are refused, and measures once all have been there. */
-async function beRefused(readers: Readers, { pids: [pid = 0], entrance }: TopicServer, path: string) {
+async function beRefused(readers: Readers, { pids: [pid = 0], endpoint }: TopicServer, path: string) {
   const [count, first, during] = [1000, 5, 20]
-  const insisting = readers.insist(entrance.port, path, count, first + during)
+  const insisting = readers.retryRefused(endpoint.port, path, count, first + during)
   await wait(first * 1000)
   const before = cpuSeconds(pid)
   const asked = (await insisting) - count
@@ -193,7 +193,7 @@ const stopped: Scenario = {
   async play(stage) {
     const server = await serve(stage)
     const [count, except, perSecond] = [1000, 100, 50]
-    return await withReaders(server.entrance, count, async (readers) => {
+    return await withReaders(server.endpoint, count, async (readers) => {
       const before: Round[] = []
       const during: Round[] = []
       for (let round = 0; round < rounds; round++)

@@ -8,14 +8,14 @@ import { hasRabbit, startRabbit } from '../../test/support/rabbitmq.ts'
 import { startPublisher, zmqMessage } from './servers.ts'
 
 /** What is said to a topic. */
-export type Said = readonly [topic: string, body: string]
+export type Publication = readonly [topic: string, body: string]
 
 /** A message bus for Plenum to read, and a way to say much on it. */
 export type Bus = Readonly<{
   url: string
   publish: (topic: string, body: string) => void
   /** Says many in one go; resolves when they have left. */
-  pour: (said: readonly Said[]) => Promise<void>
+  publishMany: (said: readonly Publication[]) => Promise<void>
   /** Resolves when somebody reads it, where that can be seen here. */
   heard: () => Promise<void>
   stop: () => Promise<void>
@@ -29,12 +29,12 @@ export const buses: Readonly<Record<string, () => Promise<Bus>>> = {
 }
 
 async function startZeroMq(): Promise<Bus> {
-  const { port, publish, pour, heard, close } = await startPublisher()
+  const { port, publish, publishMany, heard, close } = await startPublisher()
   return {
     url: `zmq://127.0.0.1:${port}`,
     publish,
     heard,
-    pour: (said) => pour(said.map(([topic, body]) => zmqMessage(topic, body))),
+    publishMany: (said) => publishMany(said.map(([topic, body]) => zmqMessage(topic, body))),
     stop: async () => close(),
   }
 }
@@ -53,11 +53,11 @@ async function startNatsBus(query: string): Promise<Bus> {
   socket.on('error', () => undefined)
   socket.resume()
   socket.write('CONNECT {"verbose":false,"user":"plenum","pass":"secret word"}\r\n')
-  const frameOf = ([topic, body]: Said): string => `PUB ${topic} ${body.length}\r\n${body}\r\n`
+  const frameOf = ([topic, body]: Publication): string => `PUB ${topic} ${body.length}\r\n${body}\r\n`
   return {
     url: `nats://plenum:secret%20word@127.0.0.1:${port}?${query}`,
     publish: (...said) => socket.write(frameOf(said)),
-    pour: (said) => writeAll(socket, said.map(frameOf).join('')),
+    publishMany: (said) => writeAll(socket, said.map(frameOf).join('')),
     heard: async () => undefined,
     stop: () => broker.stop(),
   }
@@ -73,7 +73,7 @@ async function startAmqp(): Promise<Bus> {
   return {
     url: `${address}?bind=%23`,
     publish,
-    async pour(said) {
+    async publishMany(said) {
       let isTaken = true
       for (const [topic, body] of said) isTaken = publish(topic, body)
       if (!isTaken) await once(channel, 'drain')

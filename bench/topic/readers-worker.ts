@@ -87,7 +87,7 @@ const upgradeRequest = (path: string, protocol = ''): string =>
   `Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n` +
   `${protocol && `Sec-WebSocket-Protocol: ${protocol}\r\n`}\r\n`
 
-async function enter(
+async function join(
   { port, path, protocol, hello, isEvents }: Extract<Order, { do: 'connect' }>,
   index: number,
 ): Promise<void> {
@@ -112,7 +112,12 @@ async function enter(
 }
 
 /** Asks again and again, without a pause; returns how often. */
-async function insist({ port, path, count, seconds }: Extract<Order, { do: 'insist' }>): Promise<number> {
+async function retryRefused({
+  port,
+  path,
+  count,
+  seconds,
+}: Extract<Order, { do: 'retryRefused' }>): Promise<number> {
   const end = performance.now() + seconds * 1000
   let asked = 0
   const one = async (): Promise<void> => {
@@ -139,7 +144,7 @@ async function work(order: Order): Promise<Count | number> {
       const first = readers.length
       let next = 0
       const one = async (): Promise<void> => {
-        while (next < order.count) await enter(order, first + next++)
+        while (next < order.count) await join(order, first + next++)
       }
       await Promise.all(Array.from({ length: Math.min(order.atOnce, order.count) }, one))
       return (performance.now() - begun) / 1000
@@ -147,8 +152,8 @@ async function work(order: Order): Promise<Count | number> {
     case 'pause':
       for (const { socket } of readers.slice(0, order.count)) socket.pause()
       return 0
-    case 'insist':
-      return await insist(order)
+    case 'retryRefused':
+      return await retryRefused(order)
     case 'measure':
       latencies.clear()
       begun = lastAt = microseconds()

@@ -5,7 +5,7 @@ import { tether } from '../../src/edge/tether.ts'
 import { microseconds } from '../client.ts'
 
 /** How a server is entered, by a websocket: `{n}` stands for the number of a reader. */
-export type Entrance = Readonly<{
+export type Endpoint = Readonly<{
   port: number
   path: string
   protocol: string
@@ -16,9 +16,9 @@ export type Entrance = Readonly<{
 }>
 
 export type Order =
-  | (Entrance & { do: 'connect'; count: number; atOnce: number })
+  | (Endpoint & { do: 'connect'; count: number; atOnce: number })
   | { do: 'pause'; count: number }
-  | { do: 'insist'; port: number; path: string; count: number; seconds: number }
+  | { do: 'retryRefused'; port: number; path: string; count: number; seconds: number }
   | { do: 'measure' }
   | { do: 'count'; expected: number; except: number }
 
@@ -53,8 +53,8 @@ export class Readers {
   }
 
   /** Returns how many seconds it took until all were in. */
-  async connect(entrance: Entrance, count: number, atOnce = 100): Promise<number> {
-    return (await this.#ask({ do: 'connect', ...entrance, count, atOnce })) as number
+  async connect(endpoint: Endpoint, count: number, atOnce = 100): Promise<number> {
+    return (await this.#ask({ do: 'connect', ...endpoint, count, atOnce })) as number
   }
 
   /** The first ones read no more. */
@@ -63,8 +63,8 @@ export class Readers {
   }
 
   /** As many others ask for a websocket, and again as soon as they are refused. Returns how often in all. */
-  async insist(port: number, path: string, count: number, seconds: number): Promise<number> {
-    return (await this.#ask({ do: 'insist', port, path, count, seconds })) as number
+  async retryRefused(port: number, path: string, count: number, seconds: number): Promise<number> {
+    return (await this.#ask({ do: 'retryRefused', port, path, count, seconds })) as number
   }
 
   /** What comes from here on counts. */

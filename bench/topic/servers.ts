@@ -9,13 +9,13 @@ import { freePort } from '../../demo/port.ts'
 import { type Broker, hasProgram, startBroker } from '../../test/support/broker.ts'
 import { hasRabbit, startRabbit } from '../../test/support/rabbitmq.ts'
 import { until } from '../../test/support/until.ts'
-import type { Entrance } from './readers.ts'
+import type { Endpoint } from './readers.ts'
 
 /** A server that brings messages of a bus to browsers, and a way to say something on that bus. */
 export type TopicServer = Readonly<{
   /** Whose processor time counts. */
   pids: readonly number[]
-  entrance: Entrance
+  endpoint: Endpoint
   publish: (topic: string, body: string) => void
   stop: () => Promise<void>
 }>
@@ -45,7 +45,7 @@ async function startNats(): Promise<TopicServer> {
   const socket = await open(broker.port)
   socket.write('CONNECT {"verbose":false}\r\n')
   return serverOf(broker, {
-    entrance: { port: web, path: '/', protocol: '', hello: ['CONNECT {"verbose":false}\r\n', 'SUB > 1\r\n'] },
+    endpoint: { port: web, path: '/', protocol: '', hello: ['CONNECT {"verbose":false}\r\n', 'SUB > 1\r\n'] },
     publish: (topic, body) => socket.write(`PUB ${topic} ${body.length}\r\n${body}\r\n`),
   })
 }
@@ -65,7 +65,7 @@ async function startMosquitto(): Promise<TopicServer> {
   const socket = await open(broker.port)
   socket.write(entry, 'latin1')
   return serverOf(broker, {
-    entrance: { port: web, path: '/mqtt', protocol: 'mqtt', hello: [entry, '\x82\x06\0\x01\0\x01#\0'] },
+    endpoint: { port: web, path: '/mqtt', protocol: 'mqtt', hello: [entry, '\x82\x06\0\x01\0\x01#\0'] },
     publish(topic, body) {
       const length = 2 + topic.length + body.length
       const head = Buffer.from([0x30, (length & 127) | 128, length >> 7, 0, topic.length])
@@ -87,7 +87,7 @@ async function startWebStomp(): Promise<TopicServer> {
   publisher.send(entry)
   const subscription = 'SUBSCRIBE\nid:0\ndestination:/exchange/amq.topic/#\nack:auto\n\n\0'
   return serverOf(broker, {
-    entrance: { port: web, path: '/ws', protocol: 'v12.stomp', hello: [entry, subscription] },
+    endpoint: { port: web, path: '/ws', protocol: 'v12.stomp', hello: [entry, subscription] },
     publish: (topic, body) => publisher.send(`SEND\ndestination:/exchange/amq.topic/${topic}\n\n${body}\0`),
   })
 }
@@ -116,7 +116,7 @@ async function startNchan(): Promise<TopicServer> {
   })
   const publish = poster(broker.port, '/pub')
   return serverOf(broker, {
-    entrance: { port: broker.port, path: '/sub', protocol: '', hello: [] },
+    endpoint: { port: broker.port, path: '/sub', protocol: '', hello: [] },
     publish: (_topic, body) => publish(body),
   })
 }
@@ -147,7 +147,7 @@ async function startPushpin(): Promise<TopicServer> {
   const publish = poster(broker.port, '/publish/')
   return {
     pids,
-    entrance: { port: web, path: '/ws', protocol: '', hello: [] },
+    endpoint: { port: web, path: '/ws', protocol: '', hello: [] },
     publish: (_topic, body) =>
       publish(JSON.stringify({ items: [{ channel: 'test', formats: { 'ws-message': { content: body } } }] })),
     stop: () => stopAll(broker, pids),
@@ -162,14 +162,14 @@ function poster(port: number, path: string): (body: string) => void {
   }
 }
 
-function serverOf(broker: Broker, given: Pick<TopicServer, 'entrance' | 'publish'>): TopicServer {
+function serverOf(broker: Broker, given: Pick<TopicServer, 'endpoint' | 'publish'>): TopicServer {
   return {
     ...given,
     // Some hand their socket on to others, which are not there from the beginning.
     get pids() {
-      return listenersAt(given.entrance.port)
+      return listenersAt(given.endpoint.port)
     },
-    stop: () => stopAll(broker, listenersAt(given.entrance.port)),
+    stop: () => stopAll(broker, listenersAt(given.endpoint.port)),
   }
 }
 
@@ -241,7 +241,7 @@ export type Publisher = Readonly<{
   heard: () => Promise<void>
   publish: (topic: string, body: string) => void
   /** Sends many messages in one go; resolves when they have left. */
-  pour: (messages: readonly Buffer[]) => Promise<void>
+  publishMany: (messages: readonly Buffer[]) => Promise<void>
   close: () => void
 }>
 
@@ -268,7 +268,7 @@ export async function startPublisher(): Promise<Publisher> {
       const message = zmqMessage(topic, body)
       for (const socket of sockets) socket.write(message)
     },
-    async pour(messages) {
+    async publishMany(messages) {
       const bytes = Buffer.concat(messages)
       for (const socket of sockets) if (!socket.write(bytes)) await once(socket, 'drain')
     },

@@ -6,8 +6,8 @@ import { until } from '../../test/support/until.ts'
 import { cpuSeconds, median } from '../process.ts'
 import type { Outcome } from '../scenario.ts'
 import type { Stage } from '../stage.ts'
-import { type Bus, buses, type Said } from './buses.ts'
-import { type Count, type Entrance, Readers, stampedBody } from './readers.ts'
+import { type Bus, buses, type Publication } from './buses.ts'
+import { type Count, type Endpoint, Readers, stampedBody } from './readers.ts'
 import { startPublisher, type TopicServer } from './servers.ts'
 
 export const bodyLength = 500
@@ -15,7 +15,7 @@ export const rounds = 3
 export const seconds = 4
 
 /** What clients of Moksha say. */
-export const entranceOf = (port: number, pattern: string): Entrance => ({
+export const endpointOf = (port: number, pattern: string): Endpoint => ({
   port,
   path: '/',
   protocol: '',
@@ -25,7 +25,7 @@ export const entranceOf = (port: number, pattern: string): Entrance => ({
 let lastNumber = 0
 
 /** So many messages, to as many topics in turn. */
-export const say = (count: number, topics = 1): Said[] =>
+export const say = (count: number, topics = 1): Publication[] =>
   Array.from({ length: count }, () => [
     `org.example.${lastNumber % topics}.end`,
     stampedBody(++lastNumber, bodyLength),
@@ -45,7 +45,7 @@ export async function serve(
   const { publish } = bus
   return {
     pids: [plenum.pid],
-    entrance: entranceOf(plenum.port, pattern),
+    endpoint: endpointOf(plenum.port, pattern),
     publish,
     stop: () => bus.stop(),
     plenum,
@@ -61,7 +61,7 @@ export async function bare(stage: Stage): Promise<TopicServer> {
   await once(speaker, 'open')
   return {
     pids: [pid],
-    entrance: { port, path: '/', protocol: '', hello: [] },
+    endpoint: { port, path: '/', protocol: '', hello: [] },
     publish: (_topic, body) => speaker.send(`{"message":${body}}`),
     stop: async () => speaker.terminate(),
   }
@@ -74,7 +74,7 @@ export async function bareTopics(stage: Stage, pattern: string): Promise<TopicSe
   await publisher.heard()
   return {
     pids: [pid],
-    entrance: entranceOf('port' in target ? target.port : 0, pattern),
+    endpoint: endpointOf('port' in target ? target.port : 0, pattern),
     publish: publisher.publish,
     stop: async () => publisher.close(),
   }
@@ -121,14 +121,14 @@ export const wrong = (
 
 /** Has so many readers enter, does something, and sees them off. */
 export async function withReaders<Result>(
-  entrance: Entrance,
+  endpoint: Endpoint,
   count: number,
   work: (readers: Readers, seconds: number) => Promise<Result>,
   atOnce?: number,
 ): Promise<Result> {
   const readers = new Readers()
   try {
-    return await work(readers, await readers.connect(entrance, count, atOnce))
+    return await work(readers, await readers.connect(endpoint, count, atOnce))
   } finally {
     readers.close()
   }

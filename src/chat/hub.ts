@@ -10,7 +10,7 @@ import type { Bus } from '../hub/bus.ts'
 import { forgetCommands } from '../hub/forget.ts'
 import { PageCache } from '../hub/page-cache.ts'
 import { Mailbox } from '../hub/mailbox.ts'
-import { Portion } from '../hub/portion.ts'
+import { BatchLimit } from '../hub/batch-limit.ts'
 import type { Log, Secret } from './events.ts'
 import { Feed } from './feed.ts'
 import { closeCodes } from './protocol.ts'
@@ -53,7 +53,7 @@ export class ChatHub {
   /** Clients waiting to join. Those that arrive during a lookup are batched into the next. */
   readonly #joining: Mailbox<ChatClient>
   /** The batch size of those lookups. */
-  readonly #portion = new Portion()
+  readonly #batchLimit = new BatchLimit()
   readonly #unsubscribe: () => void
   #timer: NodeJS.Timeout | null = null
   #forgotAt = -Infinity
@@ -77,7 +77,7 @@ export class ChatHub {
       rooms: () => this.#rooms,
     })
     this.#joining = new Mailbox<ChatClient>({
-      consume: (clients) => this.#lookUp([...this.#portion.of(clients)]),
+      consume: (clients) => this.#lookUp([...this.#batchLimit.of(clients)]),
       onError: (error) =>
         deps.log({ level: 'error', event: 'unexpected', where: 'chat entry', error: stackOf(error) }),
       limit: maxWaiting,
@@ -122,7 +122,7 @@ export class ChatHub {
     try {
       const keys = clients.map(({ query }) => query.key)
       const found = await this.#retryKeys(() => readSessions(this.#store, keys))
-      this.#portion.done()
+      this.#batchLimit.done()
       await this.#feed.prepare(Math.max(0, ...clients.map(({ query }) => query.after ?? 0)))
       for (const client of clients) {
         if (!client.open) continue
@@ -131,7 +131,7 @@ export class ChatHub {
       }
     } catch (error) {
       // Split the batch: one client's failed lookup must not keep out the others.
-      if (isRefused(error) && this.#portion.refused(clients.length)) return 0
+      if (isRefused(error) && this.#batchLimit.refused(clients.length)) return 0
       this.#deps.log({ level: 'warn', event: 'entryFailed', error: describeError(error) })
       const code = isRefused(error) ? closeCodes.refused : closeCodes.unavailable
       for (const client of clients) client.end(code)

@@ -3,7 +3,7 @@ import { explainRefusal, isRefused, isSchemaFault } from '../db/failure.ts'
 import { describeError } from '../db/pool.ts'
 import { stackOf } from '../edge/log.ts'
 import type { Metrics } from '../edge/metrics.ts'
-import { refusalEveryMs, Seldom } from '../edge/seldom.ts'
+import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
 import type { Ending } from '../edge/socket.ts'
 import type { Page, PageCache } from '../hub/page-cache.ts'
 import { reject, type Rejection } from '../hub/rejection.ts'
@@ -64,7 +64,7 @@ export class ChatRoom implements ChatClientRoom, FeedRoom {
   readonly #tail: Tail<string>
   readonly #replica: Replica<View, Fact, Audience, CloseCode, ChatClient>
   readonly #room: Room<View, Job, readonly Draft[], void, Fact, Answer>
-  readonly #notStored: Seldom
+  readonly #notStored: LogThrottle
   #readsFail = false
 
   constructor(id: number, deps: ChatRoomDeps) {
@@ -72,7 +72,7 @@ export class ChatRoom implements ChatClientRoom, FeedRoom {
     this.#deps = deps
     const { clock, metrics, retry, store, feed } = deps
     this.#tail = new Tail(clock)
-    this.#notStored = new Seldom(refusalEveryMs, clock)
+    this.#notStored = new LogThrottle(refusalEveryMs, clock)
     this.#replica = new Replica<View, Fact, Audience, CloseCode, ChatClient>(
       announcer,
       {
@@ -194,7 +194,7 @@ export class ChatRoom implements ChatClientRoom, FeedRoom {
   }
 
   #reject(jobs: readonly Job[], refusal: Rejection, error: unknown): void {
-    const lines = this.#notStored.happened(jobs.length)
+    const lines = this.#notStored.record(jobs.length)
     if (lines !== null)
       this.#deps.log({
         level: 'warn',

@@ -41,7 +41,7 @@ test('all that is said is written as it came; those are answered who gave an id'
       { subscriber: 1, id: 'a' },
       { subscriber: 1, id: 'b' },
     ],
-    regardless: null,
+    fallbackFacts: null,
   })
   // What was written is told when it is seen in the log.
   assert.deepEqual(rules.facts({ seen: 10 }, decision, undefined), [])

@@ -43,7 +43,7 @@ export const rules: RoomRules<View, Job, readonly Draft[], void, Fact, Answer> =
     write: run,
     facts: [],
     answers: run.flatMap(({ subscriber, id }) => (id === null ? [] : [{ subscriber, id }])),
-    regardless: null,
+    fallbackFacts: null,
   }),
   facts: () => [],
   due: () => null,

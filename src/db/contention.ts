@@ -31,12 +31,12 @@ export type Retry = <T>(transaction: () => Promise<T>) => Promise<T>
  */
 export class Contention {
   readonly #retry = pLimit(1)
-  readonly #patienceMs: number
+  readonly #timeoutMs: number
   readonly #clock: () => number
 
-  /** `patienceMs` is how long to keep retrying. */
-  constructor(patienceMs: number, clock: () => number) {
-    this.#patienceMs = patienceMs
+  /** `timeoutMs` is how long to keep retrying. */
+  constructor(timeoutMs: number, clock: () => number) {
+    this.#timeoutMs = timeoutMs
     this.#clock = clock
   }
 
@@ -47,7 +47,7 @@ export class Contention {
   retrier(): Retry {
     let blocked = false
     return async <T>(transaction: () => Promise<T>): Promise<T> => {
-      const end = this.#clock() + this.#patienceMs
+      const end = this.#clock() + this.#timeoutMs
       let isRepeated = false
       for (let pause = pauseMs.first; ; pause = Math.min(pause * 2, pauseMs.max)) {
         try {

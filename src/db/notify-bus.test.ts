@@ -5,7 +5,7 @@ import { busContract } from '../../test/support/bus-contract.ts'
 import { createDatabase, type Database } from '../../test/support/database.ts'
 import { openTcpProxy } from '../../test/support/tcp-proxy.ts'
 import { until } from '../../test/support/until.ts'
-import type { HeardMessage } from '../hub/bus.ts'
+import type { ReceivedMessage } from '../hub/bus.ts'
 import { type DatabaseOptions, parseDatabaseUrl } from './conninfo.ts'
 import { NotifyBus } from './notify-bus.ts'
 
@@ -57,7 +57,7 @@ busContract('NOTIFY', async () => {
 test('what another program notifies of is heard, with its number or without one', async (t) => {
   const bus = open()
   t.after(() => bus.close())
-  const heard: HeardMessage[] = []
+  const heard: ReceivedMessage[] = []
   let isBack = false
   bus.subscribe('nodejschat', {
     heard: (message) => void heard.push(message),

@@ -1,6 +1,12 @@
 import type { Sql } from 'postgres'
 import { Batcher } from '../hub/batcher.ts'
-import { type Bus, type BusMessage, type BusSubscriber, checkMessage, type HeardMessage } from '../hub/bus.ts'
+import {
+  type Bus,
+  type BusMessage,
+  type BusSubscriber,
+  checkMessage,
+  type ReceivedMessage,
+} from '../hub/bus.ts'
 import { Subscriptions } from '../hub/subscriptions.ts'
 import type { DatabaseOptions } from './conninfo.ts'
 import { describeError, openPool, type PoolOptions } from './pool.ts'
@@ -136,7 +142,7 @@ export class NotifyBus implements Bus {
 const payloadOf = ({ seq, body }: BusMessage): string => (body === '' ? String(seq) : `${seq} ${body}`)
 
 /** Notifications from other programs may have no sequence number. */
-function parsePayload(payload: string): HeardMessage {
+function parsePayload(payload: string): ReceivedMessage {
   const [, digits, body = ''] = /^(\d{1,16})(?: (.*))?$/s.exec(payload) ?? []
   const seq = Number(digits)
   return Number.isSafeInteger(seq) ? { seq, body } : { seq: null, body: payload }

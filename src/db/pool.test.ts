@@ -6,7 +6,7 @@ import { after, before, test } from 'node:test'
 import type { Sql } from 'postgres'
 import type { Postgres } from '../../demo/postgres.ts'
 import { createCluster } from '../../test/support/database.ts'
-import { patience } from '../../test/support/patience.ts'
+import { scaledTimeout } from '../../test/support/timeouts.ts'
 import { parseDatabaseUrl } from './conninfo.ts'
 import { isUnavailable } from './failure.ts'
 import { arrayTypes } from './array-types.ts'
@@ -282,7 +282,7 @@ const tick = async (ms: number): Promise<void> => {
 // What patches/postgres+3.4.9.patch repairs the library for.
 test(
   'a database that restarts costs the transactions that run, and nothing after them',
-  { timeout: patience(30_000) },
+  { timeout: scaledTimeout(30_000) },
   async () => {
     const sql = open(pg.url('postgres'), { max: 3 })
     const unexpected: unknown[] = []

@@ -24,8 +24,8 @@ const modes = ['disable', 'allow', 'prefer', 'require', 'verify-ca', 'verify-ful
  */
 export function readTls(settings: Settings, host: Host): Tls {
   const normal = settings.get('sslrootcert') === 'system' ? 'verify-full' : 'require'
-  const wished = settings.get('sslmode') ?? normal
-  const mode = modes.find((mode) => mode === wished)
+  const requested = settings.get('sslmode') ?? normal
+  const mode = modes.find((mode) => mode === requested)
   if (!mode) throw new Error(`sslmode takes ${modes.join(', ')}`)
   switch (mode) {
     case 'disable':

@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { type JwtKey, verifyJwt, wasBefore } from '../edge/jwt.ts'
+import { type JwtKey, verifyJwt, wasIssuedBefore } from '../edge/jwt.ts'
 import { hashOf } from '../edge/secret.ts'
 import type { Permissions } from './draft.ts'
 import { type Fault, fault, faults } from './protocol.ts'
@@ -60,7 +60,7 @@ export async function resolveAccess(
     if (claim) {
       const change = changed.get(claim.user) as { permissions: string; changedAt: number } | undefined
       // A permission change overrides JWTs issued before it, and those without `iat`.
-      const isOutdated = change && wasBefore(claim.issuedAt ?? 0, change.changedAt)
+      const isOutdated = change && wasIssuedBefore(claim.issuedAt ?? 0, change.changedAt)
       return accessOf(
         claim.document,
         claim.user,

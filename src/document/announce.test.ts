@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { understand } from '../../test/support/document-client.ts'
+import { parseServerMessage } from '../../test/support/document-client.ts'
 import { readServerFrames } from '../../test/support/raw-connection.ts'
 import { announcer, type Listener, prepare, tell } from './announce.ts'
 import { fault, type Key } from './protocol.ts'
@@ -19,7 +19,7 @@ function heard(frame: Buffer | ((maxFrameBytes: number) => Buffer) | null) {
     if (payload[0] === 0xff) messages.push(Buffer.concat([messages.pop()!, payload.subarray(2)]))
     else messages.push(payload)
   }
-  return messages.map((message) => ({ kind: message[0], ...understand(message) }))
+  return messages.map((message) => ({ kind: message[0], ...parseServerMessage(message) }))
 }
 
 /** What a fact has all told, with the view that it makes. */

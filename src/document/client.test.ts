@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { mock, test } from 'node:test'
-import { appendMessage, cut, initMessage, understand } from '../../test/support/document-client.ts'
+import { appendMessage, cut, initMessage, parseServerMessage } from '../../test/support/document-client.ts'
 import { readServerFrames } from '../../test/support/raw-connection.ts'
 import type { Metrics } from '../edge/metrics.ts'
 import type { Socket } from '../edge/socket.ts'
@@ -12,7 +12,7 @@ const megabyte = 2 ** 20
 /** A client, and what came of it. */
 function play() {
   const told: string[] = []
-  const seen = { paused: false, ended: false, entered: 0 }
+  const seen = { paused: false, ended: false, joined: 0 }
   const budget = new Budget(Infinity)
   const socket: Socket = {
     id: 0,
@@ -22,7 +22,7 @@ function play() {
     unsentBytes: 0,
     write(frames) {
       for (const { payload } of readServerFrames(Buffer.concat(frames)).frames) {
-        const heard = understand(payload)
+        const heard = parseServerMessage(payload)
         told.push(heard.type === 'error' ? heard.text : heard.type)
       }
     },
@@ -38,7 +38,7 @@ function play() {
     budget,
     metrics: { rejected: () => undefined } as unknown as Metrics,
     clock: () => Date.now(),
-    join: () => seen.entered++,
+    join: () => seen.joined++,
   })
   const everyone = { read: true, write: true, admin: false }
   const grant = (whole: () => void): void =>
@@ -53,7 +53,7 @@ test('who comes is asked who they are before more than the beginning of their in
   const frames = cut(initMessage('a name', { data: Buffer.alloc(megabyte) }), 20)
   let read = 0
   while (!seen.paused) client.frame(frames[read++] ?? Buffer.alloc(0))
-  assert.deepEqual([read, seen.entered, client.init.id.toString()], [2, 1, 'a name'])
+  assert.deepEqual([read, seen.joined, client.init.id.toString()], [2, 1, 'a name'])
   assert.equal(budget.bytes, 1024)
   let isWhole = false
   grant(() => (isWhole = true))

@@ -1,8 +1,8 @@
 import { binaryFrame } from '../edge/frame.ts'
-import { owned } from '../edge/growing.ts'
+import { owned } from '../edge/growing-buffer.ts'
 import type { Metrics } from '../edge/metrics.ts'
 import type { Ending, Socket, SocketHandlers } from '../edge/socket.ts'
-import { Pace } from '../hub/rate.ts'
+import { TokenBucket } from '../hub/rate.ts'
 import type { Format } from '../hub/subscriber.ts'
 import type { Access } from './access.ts'
 import type { Budget, Holder } from './budget.ts'
@@ -70,7 +70,7 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
   audiences: readonly Audience[] = []
   readonly #deps: DocumentClientDeps
   readonly #reassembler: Reassembler
-  readonly #pace = new Pace(burst, perSecond)
+  readonly #pace = new TokenBucket(burst, perSecond)
   #init: Init | null = null
   #access: Access | null = null
   #room: DocumentClientRoom | null = null

@@ -9,7 +9,7 @@ import { stackOf } from '../edge/log.ts'
 import type { Metrics } from '../edge/metrics.ts'
 import { PageCache } from '../hub/page-cache.ts'
 import { Mailbox } from '../hub/mailbox.ts'
-import { Portion } from '../hub/portion.ts'
+import { BatchLimit } from '../hub/batch-limit.ts'
 import type { Log, Secret } from './events.ts'
 import { type Access, permissionsOf, resolveAccess, type Unknown } from './access.ts'
 import type { Budget } from './budget.ts'
@@ -63,7 +63,7 @@ export class DocumentHub {
   /** Joins and changes of access rights share one queue, so that they are ordered. */
   readonly #queue: Mailbox<QueuedJob>
   /** Splits refused batches, so that one client's failed lookup does not keep out the others. */
-  readonly #portion = new Portion()
+  readonly #batchLimit = new BatchLimit()
   readonly #webhook: Webhook | null
   /** Retries work that belongs to no document: tokens, users and background tasks. */
   readonly #retry: Retry
@@ -209,7 +209,7 @@ export class DocumentHub {
       clients.push(job.client)
     }
     await this.#retention.counted
-    return await this.#resolve(this.#portion.of(clients))
+    return await this.#resolve(this.#batchLimit.of(clients))
   }
 
   /** Resolves the clients' access. Returns how many were handled: 0 to retry with a smaller batch. */
@@ -218,7 +218,7 @@ export class DocumentHub {
     try {
       const ids = clients.map(({ init }) => init.id)
       const found = await this.#retry(() => resolveAccess(sql, ids, jwtKey))
-      this.#portion.done()
+      this.#batchLimit.done()
       for (const [index, client] of clients.entries()) {
         const access = found[index]
         if (!access || !client.open) continue
@@ -226,7 +226,7 @@ export class DocumentHub {
         else this.#answer(client, access)
       }
     } catch (error) {
-      if (isRefused(error) && this.#portion.refused(clients.length)) return 0
+      if (isRefused(error) && this.#batchLimit.refused(clients.length)) return 0
       this.#failed(error)
       log({ level: 'warn', event: 'entryFailed', error: describeError(error) })
       for (const client of clients)

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import * as fc from 'fast-check'
-import { hex, initMessage, setKeyMessage, understand } from '../../test/support/document-client.ts'
+import { hex, initMessage, setKeyMessage, parseServerMessage } from '../../test/support/document-client.ts'
 import {
   appendAnswer,
   appendHead,
@@ -74,7 +74,7 @@ test('keys are written one behind the other', () => {
     value: Buffer.from(name.repeat(index)),
     version: 2 ** 32 - 1 - index,
   }))
-  assert.deepEqual(understand(Buffer.concat([keysHead, encodeKeys(keys)])), {
+  assert.deepEqual(parseServerMessage(Buffer.concat([keysHead, encodeKeys(keys)])), {
     type: 'keys',
     keys: [
       { name: 'a', value: '', version: 2 ** 32 - 1 },

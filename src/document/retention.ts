@@ -2,8 +2,8 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Retry } from '../db/contention.ts'
 import { isRefused } from '../db/failure.ts'
 import { describeError } from '../db/pool.ts'
-import { refusalEveryMs, Seldom } from '../edge/seldom.ts'
-import { doInPortions } from '../hub/portion.ts'
+import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
+import { runInBatches } from '../hub/batch-limit.ts'
 import type { Log } from './events.ts'
 import type { Quota } from './quota.ts'
 import { findExpiredTokens, purgeTokens } from './store/access.ts'
@@ -49,8 +49,8 @@ export class Retention {
   /** Resolves when the initial quota count has finished or been given up. */
   readonly counted: Promise<void>
   readonly #deps: Deps
-  readonly #unpurged: Seldom
-  readonly #untouched: Seldom
+  readonly #unpurged: LogThrottle
+  readonly #untouched: LogThrottle
   readonly #unpurgeable = new Set<string>()
   #skippedSince = -Infinity
   #timer: NodeJS.Timeout | null = null
@@ -58,8 +58,8 @@ export class Retention {
 
   constructor(deps: Deps) {
     this.#deps = deps
-    this.#unpurged = new Seldom(refusalEveryMs, deps.clock)
-    this.#untouched = new Seldom(refusalEveryMs, deps.clock)
+    this.#unpurged = new LogThrottle(refusalEveryMs, deps.clock)
+    this.#untouched = new LogThrottle(refusalEveryMs, deps.clock)
     this.counted = this.#count()
     this.#schedule()
   }
@@ -78,12 +78,12 @@ export class Retention {
   async #touch(numbers: readonly string[]): Promise<void> {
     const { store, retry } = this.#deps
     const touch = (part: readonly string[]): Promise<void> => retry(() => touchDocuments(store, part))
-    await doInPortions(numbers, touch, (_, error) => this.#notTouched(error))
+    await runInBatches(numbers, touch, (_, error) => this.#notTouched(error))
   }
 
   #notTouched(error: unknown): void {
     this.#deps.onFailed(error)
-    const count = isRefused(error) ? this.#untouched.happened() : null
+    const count = isRefused(error) ? this.#untouched.record() : null
     if (count !== null)
       this.#deps.log({ level: 'warn', event: 'documentUseRefused', count, error: describeError(error) })
   }
@@ -176,7 +176,7 @@ export class Retention {
       if (skipped.size >= maxPurged) return
       const names = await retry(find)
       found = names.length
-      await doInPortions(
+      await runInBatches(
         names,
         (part) => retry(() => remove(part)),
         (name, error) => {
@@ -198,7 +198,7 @@ export class Retention {
   }
 
   #notPurged(error: unknown): void {
-    const count = this.#unpurged.happened()
+    const count = this.#unpurged.record()
     if (count !== null)
       this.#deps.log({ level: 'warn', event: 'documentPurgeRefused', count, error: describeError(error) })
   }

@@ -4,7 +4,7 @@ import { explainRefusal, isRefused, whereRefused } from '../db/failure.ts'
 import { describeError } from '../db/pool.ts'
 import { stackOf } from '../edge/log.ts'
 import type { Metrics } from '../edge/metrics.ts'
-import { refusalEveryMs, Seldom } from '../edge/seldom.ts'
+import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
 import type { Page, PageCache } from '../hub/page-cache.ts'
 import { Replica } from '../hub/replica.ts'
 import { Conflict, RoomClosed, type RoomHooks } from '../hub/room-rules.ts'
@@ -71,7 +71,7 @@ export class DocumentRoom implements DocumentClientRoom {
   readonly #replica: Replica<View, Fact, Audience, Fault, DocumentClient, Buffer>
   readonly #room: Room<View, Job, Write, null, Fact, Answer>
   readonly #instance = ++lastInstance
-  readonly #refusals: Seldom
+  readonly #refusals: LogThrottle
   /** The message with all keys for joining clients, cached until a key changes. */
   #keys: Message | null = null
   #readsFail = false
@@ -81,7 +81,7 @@ export class DocumentRoom implements DocumentClientRoom {
     this.id = id
     this.#deps = deps
     const { clock, metrics, retry } = deps
-    this.#refusals = new Seldom(refusalEveryMs, clock)
+    this.#refusals = new LogThrottle(refusalEveryMs, clock)
     this.#store = new DocumentStore({ ...deps, id })
     this.#replica = new Replica<View, Fact, Audience, Fault, DocumentClient, Buffer>(announcer, {
       clock,
@@ -326,7 +326,7 @@ export class DocumentRoom implements DocumentClientRoom {
   #refused(jobs: readonly Job[], error: unknown): void {
     const { onFailed, log } = this.#deps
     onFailed(error)
-    const count = this.#refusals.happened(jobs.length)
+    const count = this.#refusals.record(jobs.length)
     const told = { level: 'warn', event: 'documentWriteRefused', document: shortName(this.id) } as const
     if (count !== null) log({ ...told, count, error: describeError(error), ...whereRefused(error) })
     const length = this.#replica.view?.length ?? 0

@@ -80,7 +80,7 @@ export function decide(view: View, run: readonly Job[], limits: Limits): Documen
       cost += count * costOfKey
     }
   }
-  return { taken, write: writeOf(draft), facts: draft.facts, answers, regardless: null }
+  return { taken, write: writeOf(draft), facts: draft.facts, answers, fallbackFacts: null }
 }
 
 function writeOf(draft: Draft): Write | null {

@@ -4,9 +4,9 @@ import { describeError } from '../db/pool.ts'
 import { stackOf } from '../edge/log.ts'
 import { call, CallFailed } from '../edge/outgoing.ts'
 import type { Log } from './events.ts'
-import { refusalEveryMs, Seldom } from '../edge/seldom.ts'
+import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
 import { Mailbox } from '../hub/mailbox.ts'
-import { doInPortions } from '../hub/portion.ts'
+import { runInBatches } from '../hub/batch-limit.ts'
 import type { Store } from './store/documents.ts'
 import {
   endSessions,
@@ -48,7 +48,7 @@ export class Webhook {
   readonly #uses: Mailbox<{ number: string; used: boolean }>
   /** Keyed by document number. These documents get no further call until they are used again. */
   readonly #unsettled = new Map<string, Unsettled>()
-  readonly #refusals: Seldom
+  readonly #refusals: LogThrottle
   #timer: NodeJS.Timeout | null = null
   #begun: Promise<void> | null = null
   #closed = false
@@ -56,7 +56,7 @@ export class Webhook {
   constructor(options: WebhookOptions, deps: WebhookDeps) {
     this.#options = options
     this.#deps = deps
-    this.#refusals = new Seldom(refusalEveryMs, deps.clock)
+    this.#refusals = new LogThrottle(refusalEveryMs, deps.clock)
     this.#uses = new Mailbox({
       consume: (jobs) => this.#write([...jobs]),
       onError: (error) =>
@@ -86,7 +86,7 @@ export class Webhook {
     const { store, retry } = this.#deps
     try {
       await this.#begin()
-      await doInPortions(
+      await runInBatches(
         Array.from(last),
         (part) => {
           const numbersOf = (wanted: boolean): string[] =>
@@ -116,7 +116,7 @@ export class Webhook {
   async #endUsed(): Promise<void> {
     const { store, retry } = this.#deps
     const numbers = await retry(() => findUsedSessions(store.sql))
-    await doInPortions(
+    await runInBatches(
       numbers,
       (part) => retry(() => endSessions(store, part)),
       (_, error) => this.#logRefused(error),
@@ -177,7 +177,7 @@ export class Webhook {
 
   #logRefused(error: unknown): void {
     this.#deps.onFailed(error)
-    const count = this.#refusals.happened()
+    const count = this.#refusals.record()
     if (count !== null)
       this.#deps.log({ level: 'warn', event: 'webhookNotStored', count, error: describeError(error) })
   }

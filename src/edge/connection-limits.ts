@@ -26,7 +26,7 @@ type OnCut = (reason: Cut, cut: Readonly<{ listener: ListenerName; peer: string 
  * Timeout multiplier for clients with unread data: the kernel buffers megabytes for a slow reader, and
  * reports no progress until a third of them is gone.
  */
-const patienceWithReaders = 6
+const readerTimeoutFactor = 6
 
 export type Limits = Readonly<{
   /** Total number of websockets; 0 means no limit. */
@@ -175,7 +175,7 @@ export class ConnectionLimits {
     for (const [socket, { since, asking, progress }] of this.#pending) {
       if (now - since < requestTimeoutMs) return
       if (progress() === 'owed') continue
-      if (asking.writableLength === 0 || now - since >= patienceWithReaders * requestTimeoutMs)
+      if (asking.writableLength === 0 || now - since >= readerTimeoutFactor * requestTimeoutMs)
         this.#cut(socket, 'too slow')
     }
   }

@@ -4,11 +4,17 @@ import type { HttpBindings } from '@hono/node-server'
 import type { Context } from 'hono'
 import type { ConnectionLimits } from './connection-limits.ts'
 import type { Log } from './log.ts'
-import { mayWriteNow, type Pourer, pourLater, untilDrained, writeTogether } from './pour.ts'
+import {
+  mayWriteNow,
+  type ChunkWriter,
+  scheduleWrite,
+  untilDrained,
+  writeTogether,
+} from './write-scheduler.ts'
 import type { Caller } from './remote.ts'
 
 const maxUnread = 1024 * 1024
-const pourBytes = 64 * 1024
+const chunkBytes = 64 * 1024
 const lingerMs = 2000
 
 export type EventStreamDeps = Readonly<{
@@ -53,14 +59,14 @@ export function openEventStream(
  * An open-ended response of server-sent events. It writes to the socket without chunked encoding, so that all
  * clients can share the same bytes. It counts against the websocket limits.
  */
-export class EventStream implements Pourer {
+export class EventStream implements ChunkWriter {
   readonly remote: string
   readonly request: string
   readonly #net: NetSocket
   readonly #deps: EventStreamDeps
   readonly #waiting: Buffer[] = []
   #waitingBytes = 0
-  #whenPoured: (() => void)[] = []
+  #whenFlushed: (() => void)[] = []
   #open = true
 
   /** `response` must not have been written to. Its headers are sent at once. */
@@ -84,7 +90,7 @@ export class EventStream implements Pourer {
     this.#net.on('data', () => this.destroy())
     this.#net.once('close', () => {
       this.#open = false
-      this.#endPour()
+      this.#endBacklog()
       connectionLimits.closed(this.remote)
       deps.ended()
     })
@@ -101,30 +107,30 @@ export class EventStream implements Pourer {
       return this.destroy()
     }
     if (this.#waiting.length === 0 && mayWriteNow()) return writeTogether(this.#net, frames)
-    if (this.#waiting.length === 0) pourLater(this)
+    if (this.#waiting.length === 0) scheduleWrite(this)
     this.#waiting.push(...frames)
     for (const { length } of frames) this.#waitingBytes += length
   }
 
-  pour(): { bytes: number; again: boolean } {
+  writeChunk(): { bytes: number; again: boolean } {
     const net = this.#net
     if (net.destroyed) return { bytes: 0, again: false }
     if (net.writableNeedDrain) {
-      net.once('drain', () => pourLater(this))
+      net.once('drain', () => scheduleWrite(this))
       return { bytes: 0, again: false }
     }
     let bytes = 0
     let count = 0
-    while (bytes < pourBytes && count < this.#waiting.length) bytes += this.#waiting[count++]?.length ?? 0
+    while (bytes < chunkBytes && count < this.#waiting.length) bytes += this.#waiting[count++]?.length ?? 0
     this.#waitingBytes -= bytes
     writeTogether(this.#net, this.#waiting.splice(0, count))
     if (this.#waiting.length > 0) return { bytes, again: true }
-    this.#endPour()
+    this.#endBacklog()
     return { bytes, again: false }
   }
 
   async drained(): Promise<void> {
-    if (this.#waiting.length > 0) await new Promise<void>((resolve) => this.#whenPoured.push(resolve))
+    if (this.#waiting.length > 0) await new Promise<void>((resolve) => this.#whenFlushed.push(resolve))
     if (this.#open) await untilDrained(this.#net)
   }
 
@@ -132,7 +138,7 @@ export class EventStream implements Pourer {
   end(_code?: number | null): void {
     if (!this.#open) return
     this.#open = false
-    if (this.#waiting.length > 0) this.#whenPoured.push(() => this.#net.end())
+    if (this.#waiting.length > 0) this.#whenFlushed.push(() => this.#net.end())
     else this.#net.end()
     setTimeout(() => this.#net.destroy(), lingerMs).unref()
   }
@@ -142,9 +148,9 @@ export class EventStream implements Pourer {
     this.#net.destroy()
   }
 
-  #endPour(): void {
-    const done = this.#whenPoured
-    this.#whenPoured = []
+  #endBacklog(): void {
+    const done = this.#whenFlushed
+    this.#whenFlushed = []
     for (const call of done) call()
   }
 }

@@ -1,8 +1,8 @@
 import type { Context } from 'hono'
 import { readFile, stat } from 'node:fs/promises'
-import { answerInWords, notices } from './notice.ts'
+import { respondWithNotice, notices } from './notice.ts'
 import { type Markup, markup } from './markup.ts'
-import { Seldom } from './seldom.ts'
+import { LogThrottle } from './log-throttle.ts'
 
 const maxBytes = 64 * 1024
 const unreadableEveryMs = 60_000
@@ -17,16 +17,16 @@ export function homePage(
   clock: () => number,
   unreadable: (reason: string, count: number) => void,
 ): (c: Context) => Promise<Response> {
-  const failures = new Seldom(unreadableEveryMs, clock)
+  const failures = new LogThrottle(unreadableEveryMs, clock)
   return async function home(c) {
     let list: Markup | null = null
     try {
       if (file !== null) list = listOf(await readBounded(file))
     } catch (error) {
-      const count = failures.happened()
+      const count = failures.record()
       if (count !== null) unreadable(error instanceof Error ? error.message : String(error), count)
     }
-    return answerInWords(c, 200, notices.home, 'Plenum', {}, list)
+    return respondWithNotice(c, 200, notices.home, 'Plenum', {}, list)
   }
 }
 

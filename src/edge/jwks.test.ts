@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { type TestContext, test } from 'node:test'
 import { sign } from 'hono/jwt'
 import { Jwks, KeyUnknown } from './jwks.ts'
-import { importJwk, importKey, readEd25519, verifyJwt, wasBefore } from './jwt.ts'
+import { importJwk, importKey, readEd25519, verifyJwt, wasIssuedBefore } from './jwt.ts'
 
 type Algorithm = 'EdDSA' | 'ES256' | 'RS256'
 
@@ -131,7 +131,7 @@ test('a JWT of the second in which rights were changed has been issued after tha
   const changedAt = 1_800_000_000.7
   assert.deepEqual(
     [0, 1_799_999_999, 1_800_000_000, 1_800_000_001, 1_800_000_000.6, 1_800_000_000.8].map((issuedAt) =>
-      wasBefore(issuedAt, changedAt),
+      wasIssuedBefore(issuedAt, changedAt),
     ),
     [true, true, false, false, true, false],
   )

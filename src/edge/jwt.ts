@@ -80,7 +80,7 @@ export const isJwt = (text: string): boolean => /^[\w-]+\.[\w-]+\.[\w-]+$/.test(
  * Whether a JWT was issued before a change (Unix seconds). A whole-second `iat` in the same second counts as
  * after, because applications change rights first and then issue a new token.
  */
-export function wasBefore(issuedAt: number, changedAt: number): boolean {
+export function wasIssuedBefore(issuedAt: number, changedAt: number): boolean {
   return issuedAt < (Number.isInteger(issuedAt) ? Math.floor(changedAt) : changedAt)
 }
 

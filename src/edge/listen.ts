@@ -54,7 +54,7 @@ export async function listen(
     })
   }).catch(async (error: unknown) => {
     // The runtimes report a missing folder as a permission error.
-    const seen = place.type === 'passed' ? null : await obstacle(place)
+    const seen = place.type === 'passed' ? null : await findListenProblem(place)
     throw new ListenError(`${flag}: ${seen ?? explain(error, place)}`, { cause: error })
   })
   if (ours) await chmod(ours, socketMode)
@@ -83,7 +83,7 @@ function addressOf(server: Server, place: Place): string {
 export class ListenError extends Error {}
 
 /** Checks, without binding, whether listening at `address` would fail. Returns the reason, or null. */
-export async function obstacle(address: ListenAddress): Promise<string | null> {
+export async function findListenProblem(address: ListenAddress): Promise<string | null> {
   if (address.type !== 'unix') return null
   try {
     await access(dirname(address.path), constants.W_OK | constants.X_OK)

@@ -165,11 +165,11 @@ export function refuseRequest(
   text: string,
   headers: Readonly<Record<string, string>> = {},
 ): Response {
-  return answerInWords(c, status, notices[status], text, headers)
+  return respondWithNotice(c, status, notices[status], text, headers)
 }
 
 /** Like `refuseRequest`, for any status; `more` is shown below the text. */
-export function answerInWords(
+export function respondWithNotice(
   c: Context,
   status: Exclude<keyof typeof notices, 'home'> | 200,
   told: InLanguages,

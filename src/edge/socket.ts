@@ -4,7 +4,7 @@ import { idsOfNode } from './connection-id.ts'
 import type { ConnectionLimits } from './connection-limits.ts'
 import { frameEnd } from './frame.ts'
 import type { Keepalive } from './keepalive.ts'
-import { mayWriteNow, pourLater, untilDrained, writeTogether } from './pour.ts'
+import { mayWriteNow, scheduleWrite, untilDrained, writeTogether } from './write-scheduler.ts'
 import { receiverOf, takeInParts } from './receiver.ts'
 
 /** How a connection ended: the client said goodbye (close frame without a code or with 1000), or anything else. */
@@ -67,7 +67,7 @@ const maxUnread = 1024 * 1024
 const lingerMs = 2000
 /** Larger writes are chunked, and interleaved with those of other sockets. */
 const maxAtOnce = 16 * 1024
-const pourBytes = 64 * 1024
+const chunkBytes = 64 * 1024
 /** Bytes processed from one client before yielding. Each frame counts as at least `minFrame`. */
 const maxInTurn = 64 * 1024
 const minFrame = 4 * 1024
@@ -95,12 +95,12 @@ export class Connection extends WebSocket {
   }
 
   /** Starts the closing handshake from our side. */
-  farewell(code: number): void {
+  sendClose(code: number): void {
     super.close(code)
   }
 }
 
-type Pour = { frames: Buffer[]; bytes: number; whenDone: (() => void)[] }
+type Backlog = { frames: Buffer[]; bytes: number; whenDone: (() => void)[] }
 
 let lastId = 0
 
@@ -132,7 +132,7 @@ export class LiveSocket implements Socket {
   #granted = 0
   #inTurn = 0
   /** A chunked write in progress and the frames queued behind it, or null. */
-  #poured: Pour | null = null
+  #backlog: Backlog | null = null
 
   /** Construct it in the connection's 'open' event, and call `handle` in the same event. */
   constructor(raw: Connection, caller: { address: string; request: string }, deps: SocketDeps) {
@@ -151,7 +151,7 @@ export class LiveSocket implements Socket {
   }
 
   get unsentBytes(): number {
-    return this.#net.writableLength + (this.#poured?.bytes ?? 0)
+    return this.#net.writableLength + (this.#backlog?.bytes ?? 0)
   }
 
   handle(handlers: SocketHandlers): void {
@@ -191,48 +191,48 @@ export class LiveSocket implements Socket {
     this.#granted = 0
     let bytes = 0
     for (const { length } of frames) bytes += length
-    const poured = this.#poured
-    if (poured) {
-      poured.frames.push(...frames)
-      poured.bytes += bytes
+    const backlog = this.#backlog
+    if (backlog) {
+      backlog.frames.push(...frames)
+      backlog.bytes += bytes
     } else if (bytes <= maxAtOnce && mayWriteNow()) writeTogether(this.#net, frames)
     else {
-      this.#poured = { frames: [...frames], bytes, whenDone: [] }
-      pourLater(this)
+      this.#backlog = { frames: [...frames], bytes, whenDone: [] }
+      scheduleWrite(this)
     }
   }
 
   /** Writes the next chunk. It must end on a frame boundary, because `ws` may write between chunks. */
-  pour(): { bytes: number; again: boolean } {
-    const poured = this.#poured
+  writeChunk(): { bytes: number; again: boolean } {
+    const backlog = this.#backlog
     const net = this.#net
-    if (!poured || net.destroyed) return { bytes: 0, again: false }
+    if (!backlog || net.destroyed) return { bytes: 0, again: false }
     if (net.writableNeedDrain) {
-      net.once('drain', () => pourLater(this))
+      net.once('drain', () => scheduleWrite(this))
       return { bytes: 0, again: false }
     }
     const part: Buffer[] = []
     let bytes = 0
-    while (bytes < pourBytes) {
-      const [first] = poured.frames
+    while (bytes < chunkBytes) {
+      const [first] = backlog.frames
       if (!first) break
-      let end = bytes + first.length <= pourBytes ? first.length : 0
-      while (end < first.length && bytes + end < pourBytes) end = frameEnd(first, end)
+      let end = bytes + first.length <= chunkBytes ? first.length : 0
+      while (end < first.length && bytes + end < chunkBytes) end = frameEnd(first, end)
       part.push(end === first.length ? first : first.subarray(0, end))
       bytes += end
-      if (end < first.length) poured.frames[0] = first.subarray(end)
-      else poured.frames.shift()
+      if (end < first.length) backlog.frames[0] = first.subarray(end)
+      else backlog.frames.shift()
     }
-    poured.bytes -= bytes
+    backlog.bytes -= bytes
     writeTogether(this.#net, part)
-    if (poured.frames.length > 0) return { bytes, again: true }
-    this.#endPour()
+    if (backlog.frames.length > 0) return { bytes, again: true }
+    this.#endBacklog()
     return { bytes, again: false }
   }
 
-  #endPour(): void {
-    const { whenDone = [] } = this.#poured ?? {}
-    this.#poured = null
+  #endBacklog(): void {
+    const { whenDone = [] } = this.#backlog ?? {}
+    this.#backlog = null
     for (const done of whenDone) done()
   }
 
@@ -241,8 +241,8 @@ export class LiveSocket implements Socket {
   }
 
   async drained(): Promise<void> {
-    const poured = this.#poured
-    if (poured) await new Promise<void>((resolve) => poured.whenDone.push(resolve))
+    const backlog = this.#backlog
+    if (backlog) await new Promise<void>((resolve) => backlog.whenDone.push(resolve))
     if (this.#open) await untilDrained(this.#net)
   }
 
@@ -251,9 +251,9 @@ export class LiveSocket implements Socket {
     this.#open = false
     const end = (): void => {
       if (code === null) this.#net.end()
-      else this.#raw.farewell(code)
+      else this.#raw.sendClose(code)
     }
-    if (this.#poured) this.#poured.whenDone.push(end)
+    if (this.#backlog) this.#backlog.whenDone.push(end)
     else end()
     setTimeout(() => this.#raw.terminate(), lingerMs).unref()
   }
@@ -292,7 +292,7 @@ export class LiveSocket implements Socket {
 
   #close(code: number): void {
     this.#open = false
-    this.#endPour()
+    this.#endBacklog()
     this.#deps.keepalive.remove(this)
     this.#deps.connectionLimits.closed(this.remote)
     const how = code === closeNormal || code === closeWithoutCode ? 'left' : 'lost'

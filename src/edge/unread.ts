@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import process from 'node:process'
-import { GrowingBuffer } from './growing.ts'
+import { GrowingBuffer } from './growing-buffer.ts'
 
 /**
  * Delay before closing, so that a TCP reset does not overtake the response while the body is still arriving.

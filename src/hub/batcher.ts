@@ -1,4 +1,4 @@
-import { doInPortions } from './portion.ts'
+import { runInBatches } from './batch-limit.ts'
 
 type Asked<Question, Answer> = Readonly<{
   question: Question
@@ -41,7 +41,7 @@ export class Batcher<Question, Answer> {
     while (this.#waiting.length > 0) {
       const batch = this.#waiting.splice(0, this.#max)
       try {
-        await doInPortions(
+        await runInBatches(
           batch,
           (part) => this.#answer(part),
           ({ failed }, error) => failed(error),

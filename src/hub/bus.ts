@@ -5,11 +5,11 @@
 export type BusMessage = Readonly<{ seq: number; body: string }>
 
 /** `seq` is null if the publisher does not number its messages; gaps cannot be detected then. */
-export type HeardMessage = Readonly<{ seq: number | null; body: string }>
+export type ReceivedMessage = Readonly<{ seq: number | null; body: string }>
 
 /** The callbacks of a topic's subscriber. None of them may throw. */
 export type BusSubscriber = {
-  heard: (message: HeardMessage) => void
+  heard: (message: ReceivedMessage) => void
   /**
    * Delivery is complete from now on; earlier messages may have been missed and must be looked up. Called before the
    * first message, and again after each loss.

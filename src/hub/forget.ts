@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
 import type { Retry } from '../db/contention.ts'
-import { doInPortions } from './portion.ts'
+import { runInBatches } from './batch-limit.ts'
 
 /** Rows deleted at a time, so that a deletion does not block the insertion of new keys for long. */
 const maxForgotten = 10_000
@@ -15,15 +15,15 @@ export type ForgetOptions = {
 }
 
 /** How many keys the database refused to delete, and the last error. */
-export type Unforgotten = { count: number; error: unknown }
+export type PurgeFailure = { count: number; error: unknown }
 
 /**
  * Deletes expired idempotency keys. Returns a summary of those that the database refused to delete, or null if there
  * were none. Rejects on an error that is not specific to a row.
  */
-export async function forgetCommands(sql: ISql, options: ForgetOptions): Promise<Unforgotten | null> {
+export async function forgetCommands(sql: ISql, options: ForgetOptions): Promise<PurgeFailure | null> {
   const { rememberedMs, retry, isClosed } = options
-  let refused: Unforgotten | null = null
+  let refused: PurgeFailure | null = null
   const table = sql(options.table)
   const isOld = sql`done_at < now() - ${rememberedMs}::float8 * interval '1 ms'`
   for (let after: string | undefined = '(0,0)'; after !== undefined && !isClosed();) {
@@ -40,7 +40,7 @@ export async function forgetCommands(sql: ISql, options: ForgetOptions): Promise
         async () => await sql`delete from ${table} where ctid = any(${rows}::text[]::tid[]) and ${isOld}`,
       )
     }
-    await doInPortions(found, remove, (_, error) => {
+    await runInBatches(found, remove, (_, error) => {
       refused = { count: (refused?.count ?? 0) + 1, error }
     })
     after = found.length === maxForgotten ? found.at(-1)?.row : undefined

@@ -1,5 +1,5 @@
 /** Chooses the waiting jobs that move to the front, now that `done` is done. */
-export type Overtaking<Job> = (done: Job, waiting: readonly Job[]) => readonly Job[]
+export type Prioritizer<Job> = (done: Job, waiting: readonly Job[]) => readonly Job[]
 
 /**
  * A serial queue. Its consumer is handed all queued jobs and returns how many it took from the front, so that one
@@ -10,7 +10,7 @@ export class Mailbox<Job> {
   #jobs: Job[] = []
   readonly #consume: (jobs: readonly Job[]) => Promise<number>
   readonly #onError: (error: unknown) => void
-  readonly #overtaking: Overtaking<Job> | undefined
+  readonly #prioritize: Prioritizer<Job> | undefined
   readonly #limit: number
   /** Pending until the end of the turn in which the consumer was last called. */
   #turn: Promise<void> | null = null
@@ -26,12 +26,12 @@ export class Mailbox<Job> {
     consume: (jobs: readonly Job[]) => Promise<number>
     onError: (error: unknown) => void
     limit: number
-    overtaking?: Overtaking<Job>
+    prioritize?: Prioritizer<Job>
   }) {
     this.#consume = deps.consume
     this.#onError = deps.onError
     this.#limit = deps.limit
-    this.#overtaking = deps.overtaking
+    this.#prioritize = deps.prioritize
   }
 
   /** Whether callers should refuse new jobs. Jobs that must not be lost (a departure, a timer) are pushed anyway. */
@@ -62,8 +62,8 @@ export class Mailbox<Job> {
     return this.#jobs.splice(0)
   }
 
-  #letOvertake(done: Job): void {
-    const first = this.#overtaking?.(done, this.#jobs)
+  #applyPriority(done: Job): void {
+    const first = this.#prioritize?.(done, this.#jobs)
     if (!first?.length) return
     const moved = new Set(first)
     this.#jobs = [...first, ...this.#jobs.filter((job) => !moved.has(job))]
@@ -80,7 +80,7 @@ export class Mailbox<Job> {
         this.#turn = this.#nextTurn()
         const taken = await this.#consume(this.#jobs)
         const done = this.#jobs.splice(0, taken).at(-1)
-        if (done !== undefined) this.#letOvertake(done)
+        if (done !== undefined) this.#applyPriority(done)
       }
     } catch (error) {
       this.#onError(error)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Pace, RateLimit } from './rate.ts'
+import { TokenBucket, RateLimit } from './rate.ts'
 
 test('a burst passes, then as many as the rate allows', () => {
   const limit = new RateLimit(3, () => 2)
@@ -27,7 +27,7 @@ test('a new rate counts from then on', () => {
 })
 
 test('a pace: what goes beyond the burst has to wait for as long as it takes', () => {
-  const pace = new Pace(100, 50)
+  const pace = new TokenBucket(100, 50)
   assert.deepEqual(
     [
       [60, 0],

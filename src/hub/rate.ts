@@ -28,7 +28,7 @@ export class RateLimit {
 }
 
 /** A token bucket that delays a client instead of refusing it: `burst` at once, then `perSecond`. */
-export class Pace {
+export class TokenBucket {
   readonly #burst: number
   readonly #perSecond: number
   #left: number

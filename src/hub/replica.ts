@@ -1,14 +1,14 @@
 import { Broadcaster, type Entry, sharesOf } from './broadcaster.ts'
 import { recover } from './recovery.ts'
 import type { Recent } from './tail.ts'
-import type { Greeting, Lasting, Listening, Millis, Telling, ToAll } from './telling.ts'
+import type { Greeting, Sized, Listening, Millis, Telling, ToAll } from './telling.ts'
 import { Throttle } from './throttle.ts'
 
 /** `upTo`: where the record ended before the commit by which they join. */
 type Joining<One> = Greeting & { one: One; upTo: number; arrival: string }
 
 /** The rules that a door supplies for the listening half of its rooms. */
-export type ReplicaRules<View, Fact, Audience extends string, Word, One, Item extends Lasting = string> = {
+export type ReplicaRules<View, Fact, Audience extends string, Word, One, Item extends Sized = string> = {
   /** The only way in which a view changes. */
   apply: (view: View, fact: Fact, now: Millis) => void
   /** A subscriber's audiences. Subscribers with equal audiences must get the identical array. */
@@ -36,7 +36,7 @@ export type ReplicaRules<View, Fact, Audience extends string, Word, One, Item ex
 /** A part of the record from the database; `last`: the position that it goes up to. */
 type Page = { frame: Buffer; last: number }
 
-export type ReplicaDeps<One, Item extends Lasting = string> = {
+export type ReplicaDeps<One, Item extends Sized = string> = {
   clock: () => Millis
   /** Keeps the newest part of the record in memory. */
   tail: Recent<Item>
@@ -72,7 +72,7 @@ export class Replica<
   Audience extends string,
   Word,
   One extends Listening<Audience, Word>,
-  Item extends Lasting = string,
+  Item extends Sized = string,
 > {
   readonly #rules: ReplicaRules<View, Fact, Audience, Word, One, Item>
   readonly #deps: ReplicaDeps<One, Item>

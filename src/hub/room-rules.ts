@@ -1,6 +1,6 @@
 import type { Retry } from '../db/contention.ts'
-import type { Overtaking } from './mailbox.ts'
-import type { Portion } from './portion.ts'
+import type { Prioritizer } from './mailbox.ts'
+import type { BatchLimit } from './batch-limit.ts'
 import type { Postponed } from './postponement.ts'
 import type { Millis } from './telling.ts'
 
@@ -18,7 +18,7 @@ export type Decision<Write, Fact, Answer> = {
    * Facts that hold even if the database refuses the write: a connection has ended, the site has changed. If this is
    * null, a refused write rejects the jobs.
    */
-  regardless: readonly Fact[] | null
+  fallbackFacts: readonly Fact[] | null
 }
 
 /** Scheduled work that is due, and the names under which it is postponed if the database refuses it. */
@@ -29,16 +29,16 @@ export type RoomRules<View, Job, Write, Committed, Fact, Answer> = {
   /** How many jobs at the front can share a commit: one at least. */
   batch: (jobs: readonly Job[]) => number
   /** Without it jobs are done in the order in which they came. */
-  overtaking?: Overtaking<Job>
+  prioritize?: Prioritizer<Job>
   decide: (view: View, run: readonly Job[], now: Millis) => Decision<Write, Fact, Answer>
   /** All facts of a durable decision, including those that depend on the commit's result. */
   facts: (view: View, decision: Decision<Write, Fact, Answer>, committed: Committed | null) => readonly Fact[]
-  /** Scheduled work that is due and not postponed, limited by `portion`; null if there is none. */
+  /** Scheduled work that is due and not postponed, limited by `batchLimit`; null if there is none. */
   due: (
     view: View,
     now: Millis,
     postponed: Postponed,
-    portion: Pick<Portion, 'of'>,
+    batchLimit: Pick<BatchLimit, 'of'>,
   ) => Due<Write, Fact, Answer> | null
   /** When to call `due` next; null if nothing is scheduled. */
   nextDue: (view: View, postponed: Postponed) => Millis | null

@@ -40,13 +40,13 @@ function play(onUnknown: FailurePolicy, { view = [] as string[] | null, batch = 
   const room: Room<string[], string, string[], null, string, string> = new Room({
     rules: {
       batch: ({ length }) => Math.min(length, batch),
-      overtaking: (done, waiting) => waiting.filter((word) => done === 'slow' && word.startsWith('quick')),
+      prioritize: (done, waiting) => waiting.filter((word) => done === 'slow' && word.startsWith('quick')),
       decide: (_, run) => ({
         taken: run.length,
         write: [...run],
         facts: run,
         answers: run,
-        regardless: null,
+        fallbackFacts: null,
       }),
       facts: (_, { facts }) => facts,
       due: () => null,

@@ -3,7 +3,7 @@ import { isRefused } from '../db/failure.ts'
 import { codeOf } from '../db/pool.ts'
 import { fencedState, movedState, outdatedState } from '../db/schema.ts'
 import { Mailbox } from './mailbox.ts'
-import { Portion } from './portion.ts'
+import { BatchLimit } from './batch-limit.ts'
 import { Postponement } from './postponement.ts'
 import {
   Conflict,
@@ -41,7 +41,7 @@ export type RoomDeps<View, Job, Write, Committed, Fact, Answer> = {
 
 const retryMs = 1000
 /** After this many ticks a commit counts as stalled: new commands are refused until it ends. */
-const patienceTicks = 5
+const timeoutTicks = 5
 const tickMs = 1000
 
 /** Exclusive work: it is queued in order with the jobs, but never batched. It never rejects. */
@@ -73,8 +73,8 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
   readonly #retry: Retry
   #isInvalidated = false
   /** The batch sizes for jobs and for due work. */
-  readonly #portion = new Portion()
-  readonly #duePortion = new Portion()
+  readonly #batchLimit = new BatchLimit()
+  readonly #dueBatchLimit = new BatchLimit()
   readonly #postponement = new Postponement()
   #busyTicks = 0
   #timer: NodeJS.Timeout | null = null
@@ -88,8 +88,8 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
       consume: (jobs) => this.#consume(jobs),
       onError: (error) => deps.hooks.failed(error),
       limit: deps.maxQueued,
-      overtaking: (done, waiting) =>
-        done instanceof Alone ? [] : (deps.rules.overtaking?.(done, this.#jobsAtFront(waiting)) ?? []),
+      prioritize: (done, waiting) =>
+        done instanceof Alone ? [] : (deps.rules.prioritize?.(done, this.#jobsAtFront(waiting)) ?? []),
     })
     this.#retry = (transaction) =>
       deps.retry(async () => {
@@ -110,7 +110,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
 
   /** Whether a commit is taking so long that the database counts as unavailable. */
   get stalled(): boolean {
-    return this.#busyTicks >= patienceTicks
+    return this.#busyTicks >= timeoutTicks
   }
 
   get draining(): boolean {
@@ -216,15 +216,15 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     const jobs = this.#jobsAtFront(queued)
     const run = jobs.slice(0, this.#deps.rules.batch(jobs))
     for (;;) {
-      const part = this.#portion.of(run)
+      const part = this.#batchLimit.of(run)
       try {
         const done = await this.#tryTwice(part)
-        this.#portion.done()
+        this.#batchLimit.done()
         this.#deps.hooks.finished?.(part.slice(0, done))
         return done
       } catch (error) {
         // Split the batch: one refused job must not fail the others.
-        if (isRefused(error) && this.#canDecide && this.#portion.refused(part.length)) continue
+        if (isRefused(error) && this.#canDecide && this.#batchLimit.refused(part.length)) continue
         // If the view cannot be loaded, fail all queued jobs: each would wait for the same error in turn.
         const given = this.#canDecide ? part : frontOf(queued)
         this.#handleFailure(error, given)
@@ -264,7 +264,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
 
   async #carryOut(view: View, decision: Decision<Write, Fact, Answer>): Promise<void> {
     const { rules, hooks } = this.#deps
-    const { write, regardless } = decision
+    const { write, fallbackFacts } = decision
     try {
       const committed = write === null ? null : await this.#commit(view, write)
       const facts = rules.facts(view, decision, committed)
@@ -275,9 +275,9 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
       }
       this.publish(facts)
     } catch (error) {
-      if (regardless === null || !isRefused(error)) throw error
+      if (fallbackFacts === null || !isRefused(error)) throw error
       hooks.notStored(error)
-      this.publish(regardless)
+      this.publish(fallbackFacts)
     }
   }
 
@@ -307,15 +307,15 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
         const { view } = replica
         if (!view || !this.#holds || this.#closed) return
         const now = clock()
-        const next = rules.due(view, now, this.#postponement.at(now), this.#duePortion)
+        const next = rules.due(view, now, this.#postponement.at(now), this.#dueBatchLimit)
         if (!next) return
         try {
           await this.#carryOut(view, next.decision)
-          this.#duePortion.done()
+          this.#dueBatchLimit.done()
           this.#postponement.done(next.names)
         } catch (error) {
           if (!isRefused(error)) throw error
-          if (this.#duePortion.refused(next.names.length)) continue
+          if (this.#dueBatchLimit.refused(next.names.length)) continue
           hooks.notStored(error)
           this.#postponement.postpone(next.names, now)
         }

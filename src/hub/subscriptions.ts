@@ -1,4 +1,4 @@
-import { type BusSubscriber, checkTopic, type HeardMessage } from './bus.ts'
+import { type BusSubscriber, checkTopic, type ReceivedMessage } from './bus.ts'
 
 type Subscription = { readonly subscriber: BusSubscriber; state: 'new' | 'back' | 'lost' }
 
@@ -24,7 +24,7 @@ export class Subscriptions {
   }
 
   /** Delivers a message to the subscribers that have been told `back`. */
-  heard(topic: string, message: HeardMessage): void {
+  heard(topic: string, message: ReceivedMessage): void {
     for (const { subscriber, state } of this.#topics.get(topic) ?? [])
       if (state === 'back') subscriber.heard(message)
   }

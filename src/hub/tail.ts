@@ -1,4 +1,4 @@
-import type { Lasting } from './telling.ts'
+import type { Sized } from './telling.ts'
 
 const maxLength = 512 * 1024
 /** The count is limited too: small items cost more memory than their length. */
@@ -10,13 +10,13 @@ const maxItems = 10_000
 export const servedMs = 5000
 
 /** The newest part of a record, as rooms use it: lines by their ids (`Tail`), or bytes by their positions. */
-export type Recent<Item extends Lasting> = Pick<Tail<Item>, keyof Tail<Item>>
+export type Recent<Item extends Sized> = Pick<Tail<Item>, keyof Tail<Item>>
 
 /**
  * The newest lines of a record, without gaps and bounded. They are kept as texts: a small buffer would keep the larger one
  * alive that it was cut from.
  */
-export class Tail<Item extends Lasting> {
+export class Tail<Item extends Sized> {
   #items: { upTo: number; item: Item; at: number }[] = []
   readonly #clock: () => number
   #length = 0

@@ -3,7 +3,7 @@ import type { Subscriber } from './subscriber.ts'
 import type { Recent } from './tail.ts'
 
 /** A part of a record: a line's text, or bytes. */
-export type Lasting = { readonly length: number }
+export type Sized = { readonly length: number }
 
 /** Milliseconds of the process's monotonic clock. */
 export type Millis = number
@@ -35,7 +35,7 @@ export type ToAll<Audience extends string> = {
 }
 
 /** An instruction to the replica, derived from a fact. A subscriber is identified by its socket's id. */
-export type Telling<Audience extends string, Word, One, Item extends Lasting = string> =
+export type Telling<Audience extends string, Word, One, Item extends Sized = string> =
   | ({ type: 'all' } & ToAll<Audience>)
   /** A frame for one subscriber; null sends nothing. */
   | { type: 'one'; subscriber: number; stock: Buffer | null; v1: Buffer }

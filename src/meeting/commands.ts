@@ -6,7 +6,7 @@ import { agendaCommand } from './agenda-command.ts'
 import { assemblyCommands } from './assembly-commands.ts'
 import type { MeetingState } from './rules/view.ts'
 import {
-  allowEntry,
+  allowJoin,
   type Candidate,
   deleteBan,
   findMeeting,
@@ -84,7 +84,7 @@ const acts = {
       return no(`cannot enter meeting ${id}: it is finished, and only admins can enter it`)
     if (state === 'pending') return no(`needs no admission to meeting ${id}: it is not open yet`)
     if (member.allowRejoin) return no(`may enter meeting ${id} as it is`)
-    await allowEntry(sql, id, member.id)
+    await allowJoin(sql, id, member.id)
     return { text: `${nameOf(member)} may enter meeting ${id} now`, ok: true }
   },
 }

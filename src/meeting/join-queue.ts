@@ -4,7 +4,7 @@ import type { Retry } from '../db/contention.ts'
 import { isRefused } from '../db/failure.ts'
 import { describeError } from '../db/pool.ts'
 import type { AuthThrottle } from '../edge/auth-throttle.ts'
-import { Portion } from '../hub/portion.ts'
+import { BatchLimit } from '../hub/batch-limit.ts'
 import type { Log } from './events.ts'
 import type { Client } from './client.ts'
 import { closeCodes, disconnects } from './disconnects.ts'
@@ -44,7 +44,7 @@ export class JoinQueue {
   /** Meetings with a join batch in progress, each with its next batch. */
   readonly #busy = new Map<number, Joining[]>()
   #waiting: JoinRequest[] = []
-  readonly #portion = new Portion()
+  readonly #batchLimit = new BatchLimit()
   #looking = false
   #closed = false
 
@@ -68,7 +68,7 @@ export class JoinQueue {
   async #lookUp(): Promise<void> {
     this.#looking = true
     while (this.#waiting.length > 0) {
-      const requests = this.#portion.of(this.#waiting)
+      const requests = this.#batchLimit.of(this.#waiting)
       this.#waiting = this.#waiting.slice(requests.length)
       try {
         const { sql, retry } = this.#deps
@@ -78,7 +78,7 @@ export class JoinQueue {
             requests.map(({ meeting, key }) => ({ meeting, key })),
           ),
         )
-        this.#portion.done()
+        this.#batchLimit.done()
         const joining = new Map<number, Joining[]>()
         for (const [index, request] of requests.entries()) {
           const one = this.#judge(request, credentials[index] ?? null)
@@ -98,7 +98,7 @@ export class JoinQueue {
         }
       } catch (error) {
         // Split the batch: one client's failed lookup must not keep out the others.
-        if (isRefused(error) && this.#portion.refused(requests.length)) {
+        if (isRefused(error) && this.#batchLimit.refused(requests.length)) {
           this.#waiting.unshift(...requests)
           continue
         }

@@ -129,6 +129,6 @@ export async function insertOperatorsBan(sql: Sql, meeting: number, member: Memb
 }
 
 /** Allows a member to join a meeting that began without them. The permission is checked at each join. */
-export async function allowEntry(sql: Sql, meeting: number, member: MemberId): Promise<void> {
+export async function allowJoin(sql: Sql, meeting: number, member: MemberId): Promise<void> {
   await setAllowRejoin(sql, meeting, [member], true)
 }

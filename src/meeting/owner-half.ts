@@ -1,14 +1,14 @@
 import type { MemberId } from './rules/member.ts'
 import { openSealer, type SealerOptions } from './minutes/sealer.ts'
 import { nodeOf } from '../edge/connection-id.ts'
-import type { OwnerHalf, SharedHooks } from '../hub/nodes/crossing.ts'
+import type { OwnerHalf, SharedHooks } from '../hub/nodes/contracts.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
 import { SharedRoom } from '../hub/nodes/shared-room.ts'
 import type { Replica } from '../hub/replica.ts'
 import { Room, type RoomDeps } from '../hub/room.ts'
 import type { RoomRules } from '../hub/room-rules.ts'
 import type { Client } from './client.ts'
-import { joinAgain, meetingCrossing } from './crossing.ts'
+import { joinAgain, meetingCodec } from './codec.ts'
 import { type DisconnectWord, disconnects } from './disconnects.ts'
 import type { Audience } from './rules/announce.ts'
 import {
@@ -17,7 +17,7 @@ import {
   decideRun,
   decisionOf,
   type Job,
-  overtaking,
+  prioritize,
   type Timing,
 } from './rules/batch.ts'
 import { factsOf } from './rules/committed.ts'
@@ -79,7 +79,7 @@ export function openOwnerHalf(options: OwnerHalfOptions): OwnerHalf<Job> & { rea
     nodes,
     open,
     name: nameOf(meeting),
-    crossing: meetingCrossing,
+    codec: meetingCodec,
     missing: (view) => missing(view, replica, nodes.number),
     lost: (view, node) => lost(view, node, () => true),
     isEmpty: () => replica.isEmpty,
@@ -90,11 +90,11 @@ export function openOwnerHalf(options: OwnerHalfOptions): OwnerHalf<Job> & { rea
 function ownerRules(timing: Timing): RoomRules<Meeting, Job, Write, Committed, Fact, Answer> {
   return {
     batch,
-    overtaking,
+    prioritize,
     decide: (meeting, run, now) => decideRun(meeting, run, now, timing),
     facts: factsOf,
-    due(meeting, now, postponed, portion) {
-      const next = due(meeting, now, postponed, portion, timing.closeAfterMs)
+    due(meeting, now, postponed, batchLimit) {
+      const next = due(meeting, now, postponed, batchLimit, timing.closeAfterMs)
       return next && { names: next.names, decision: decisionOf(next.change) }
     },
     nextDue: (meeting, postponed) => nextDue(meeting, postponed, timing.closeAfterMs),

@@ -4,10 +4,10 @@ import { isRefused } from '../db/failure.ts'
 import { Outage } from '../db/outage.ts'
 import { describeError } from '../db/pool.ts'
 import type { Metrics } from '../edge/metrics.ts'
-import { Seldom } from '../edge/seldom.ts'
+import { LogThrottle } from '../edge/log-throttle.ts'
 import { forgetCommands } from '../hub/forget.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
-import { doInPortions } from '../hub/portion.ts'
+import { runInBatches } from '../hub/batch-limit.ts'
 import type { Log } from './events.ts'
 import type { MeetingRoom } from './room.ts'
 import { rememberedMs } from './rules/view.ts'
@@ -40,7 +40,7 @@ type PollerDeps = {
 export class Poller {
   readonly #deps: PollerDeps
   #timer: NodeJS.Timeout | null = null
-  readonly #unfollowed: Seldom
+  readonly #unfollowed: LogThrottle
   readonly #outage: Outage
   #forgotAt = -Infinity
   #closed = false
@@ -50,7 +50,7 @@ export class Poller {
 
   constructor(deps: PollerDeps) {
     this.#deps = deps
-    this.#unfollowed = new Seldom(unfollowedEveryMs, deps.clock)
+    this.#unfollowed = new LogThrottle(unfollowedEveryMs, deps.clock)
     this.#outage = new Outage({ ...deps, door: 'meetings' })
     this.ready = this.#look()
     void this.ready.then(() => this.#goOn())
@@ -117,7 +117,7 @@ export class Poller {
       looks.push(await retry(() => readSite(sql, part, known)))
     }
     // Split a refused query, so that one unreadable meeting does not block the others.
-    await doInPortions(watched, look, ({ id }, error) => this.#notFollowed(id, error))
+    await runInBatches(watched, look, ({ id }, error) => this.#notFollowed(id, error))
     // Even without a result for any room, ask which other meetings are in progress.
     if (looks.length === 0) await look([])
     return { ...(looks.at(-1) as SiteLook), reports: looks.flatMap(({ reports }) => reports) }
@@ -135,11 +135,11 @@ export class Poller {
       const credentials = await retry(() => findCredentials(sql, part))
       for (const [n, { room, client }] of part.entries()) room.followScreen(client, credentials[n] ?? null)
     }
-    await doInPortions(screens, look, ({ meeting }, error) => this.#notFollowed(meeting, error))
+    await runInBatches(screens, look, ({ meeting }, error) => this.#notFollowed(meeting, error))
   }
 
   #notFollowed(meeting: number, error: unknown): void {
-    const count = this.#unfollowed.happened()
+    const count = this.#unfollowed.record()
     if (count !== null)
       this.#deps.log({ level: 'warn', event: 'notFollowed', meeting, count, error: describeError(error) })
   }

@@ -1,9 +1,9 @@
 import { onOff, parseDecimal, wholeNumber } from '../config/flag.ts'
 import { maxSocketPathBytes, parseAddress } from '../edge/address.ts'
 import type { OwnFlag, StagedCommand } from '../hub/door.ts'
-import type { Asked } from './rehearsal/rehearse.ts'
+import type { RehearsalOptions } from './rehearsal/rehearse.ts'
 
-const flags: { readonly [Name in keyof Asked]: OwnFlag<Asked[Name]> } = {
+const flags: { readonly [Name in keyof RehearsalOptions]: OwnFlag<RehearsalOptions[Name]> } = {
   members: { ...wholeNumber(10, 500), default: '60', help: 'how many members there are' },
   minutes: {
     value: 'MINUTES',
@@ -48,7 +48,7 @@ const flags: { readonly [Name in keyof Asked]: OwnFlag<Asked[Name]> } = {
 /**
  * `plenum rehearse`: simulates a meeting on this machine with a temporary database, and cleans up afterwards.
  */
-export const rehearseCommand: StagedCommand<Asked> = {
+export const rehearseCommand: StagedCommand<RehearsalOptions> = {
   name: 'rehearse',
   args: '',
   help: 'play an evening on this machine, then say what is wrong',

@@ -3,9 +3,9 @@ import { isRefused, isSchemaFault, whereRefused } from '../db/failure.ts'
 import { describeError } from '../db/pool.ts'
 import { stackOf } from '../edge/log.ts'
 import type { Metrics } from '../edge/metrics.ts'
-import { refusalEveryMs, Seldom } from '../edge/seldom.ts'
+import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
 import type { Ending } from '../edge/socket.ts'
-import type { OwnerHalf } from '../hub/nodes/crossing.ts'
+import type { OwnerHalf } from '../hub/nodes/contracts.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
 import type { Page, PageCache } from '../hub/page-cache.ts'
 import { reject, type Rejection } from '../hub/rejection.ts'
@@ -14,7 +14,7 @@ import { Conflict, type RoomHooks } from '../hub/room-rules.ts'
 import { Tail } from '../hub/tail.ts'
 import type { Log } from './events.ts'
 import type { Client, ClientRoom } from './client.ts'
-import { explain } from './crossing.ts'
+import { explain } from './codec.ts'
 import type { MeetingConfig } from './flags.ts'
 import { closeCodes, type DisconnectWord, disconnects } from './disconnects.ts'
 import { isQuestion, messageFrame, messagesFrame, type Question } from './protocol.ts'
@@ -62,7 +62,7 @@ export type MeetingRoomDeps = Timing &
 
 const maxQueued = 20_000
 
-const isEntry = (job: Job): job is JoinJob | ScreenJob => job.type === 'join' || job.type === 'screen'
+const isJoin = (job: Job): job is JoinJob | ScreenJob => job.type === 'join' || job.type === 'screen'
 
 /** One meeting in this process. It connects the owner and listening halves to clients, store and log. */
 export class MeetingRoom implements ClientRoom {
@@ -73,7 +73,7 @@ export class MeetingRoom implements ClientRoom {
   readonly #room: OwnerHalf<Job> & { readonly isOwner?: boolean }
   readonly #server: Server
   readonly #screens = new Screens((subscriber, word) => this.#replica.end(subscriber, word))
-  readonly #refusals: Seldom
+  readonly #refusals: LogThrottle
   readonly #questions: Questions
   #readsFail = false
 
@@ -81,7 +81,7 @@ export class MeetingRoom implements ClientRoom {
     this.id = id
     this.#deps = deps
     const { sql, epoch, clock, retry, nodes, together } = deps
-    this.#refusals = new Seldom(refusalEveryMs, clock)
+    this.#refusals = new LogThrottle(refusalEveryMs, clock)
     this.#questions = new Questions({
       absent: () => deps.retryReading(() => readAbsent(sql, id)),
       present: (search, skip) => deps.retryReading(() => readPresent(sql, id, search, skip)),
@@ -257,7 +257,7 @@ export class MeetingRoom implements ClientRoom {
       // Joining clients are disconnected, and their pages retry.
       unavailable: (jobs) => this.#giveUp(jobs, unavailable),
       dropped: (jobs) => {
-        for (const job of jobs) if (isEntry(job)) this.#replica.forget(job.subscriber)?.close()
+        for (const job of jobs) if (isJoin(job)) this.#replica.forget(job.subscriber)?.close()
       },
       committed: (milliseconds, write, { lines }) =>
         // The metrics must not reveal when secret ballots arrive.
@@ -329,7 +329,7 @@ export class MeetingRoom implements ClientRoom {
 
   #refuseJoins(jobs: readonly Job[], text: DisconnectWord): void {
     for (const job of jobs) {
-      const client = isEntry(job) ? this.#replica.forget(job.subscriber) : undefined
+      const client = isJoin(job) ? this.#replica.forget(job.subscriber) : undefined
       if (client?.open) this.#refuse(client, text)
     }
   }
@@ -343,7 +343,7 @@ export class MeetingRoom implements ClientRoom {
   /** Fails jobs that were not done. */
   #giveUp(jobs: readonly Job[], rejection: Rejection): void {
     for (const job of jobs) {
-      if (isEntry(job)) this.#replica.forget(job.subscriber)?.close()
+      if (isJoin(job)) this.#replica.forget(job.subscriber)?.close()
       if (job.type === 'ended') this.#replica.end(job.subscriber, null)
       if (job.type !== 'command') continue
       const client = this.#replica.subscribers.get(job.subscriber)
@@ -380,7 +380,7 @@ export class MeetingRoom implements ClientRoom {
   #logRefused(error: unknown): void {
     const { log, metrics } = this.#deps
     if (isSchemaFault(error)) metrics.databaseFailed()
-    const count = this.#refusals.happened()
+    const count = this.#refusals.record()
     if (count === null) return
     const told = { level: 'warn', event: 'notStored', meeting: this.id, count } as const
     log({ ...told, error: describeError(error), ...whereRefused(error) })

@@ -15,11 +15,11 @@ import type { Metrics } from '../edge/metrics.ts'
 import { Conflict } from '../hub/room-rules.ts'
 import { Poller } from './poller.ts'
 import type { MeetingRoom } from './room.ts'
-import { allowEntry, deleteBan, insertOperatorsBan } from './operate.ts'
+import { allowJoin, deleteBan, insertOperatorsBan } from './operate.ts'
 import type { Write } from './rules/facts.ts'
 import { meetingSchema } from './schema.ts'
 import { commit } from './store/commit.ts'
-import { beginReading, type Fence, readMeeting } from './store/load.ts'
+import { nextGeneration, type Fence, readMeeting } from './store/load.ts'
 
 let pg: Postgres
 let sql: Sql
@@ -175,7 +175,7 @@ suite('what a trigger of the site leaves out without an error', () => {
     await sql`
       insert into membership_membermeetingkey (key, meeting_id, member_id)
       select ${meeting} || '-' || id, ${meeting}, id from unnest(${members}::bigint[]) id`
-    fence = await beginReading(sql, '1', meeting)
+    fence = await nextGeneration(sql, '1', meeting)
   })
 
   const write = (what: Write) => commit(sql, fence, what, null, performance.now.bind(performance))
@@ -249,14 +249,14 @@ suite('what a trigger of the site leaves out without an error', () => {
 
   test('of a reading is refused: what is decided on it could never be stored', async () => {
     const allow = await leaveOutRows(sql, 'update on plenum.lease')
-    await assert.rejects(beginReading(sql, '1', meeting), (error) => codeOf(error) === leftOutState)
+    await assert.rejects(nextGeneration(sql, '1', meeting), (error) => codeOf(error) === leftOutState)
     await allow()
-    await beginReading(sql, '1', meeting)
+    await nextGeneration(sql, '1', meeting)
   })
 
   test('of what an operator does is an error, and nothing of it is done', async () => {
     const key = 'update on membership_membermeetingkey'
-    await isRefusedWhole(key, () => allowEntry(sql, meeting, 1))
+    await isRefusedWhole(key, () => allowJoin(sql, meeting, 1))
     await isRefusedWhole('insert on plenum.ban', () => insertOperatorsBan(sql, meeting, 1))
     await isRefusedWhole('delete on plenum.ban', () => deleteBan(sql, meeting, 1), 'old.member_id = 1')
     await isRefusedWhole(key, () => insertOperatorsBan(sql, meeting, 1))

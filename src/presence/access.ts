@@ -1,5 +1,5 @@
 import type { Sql } from 'postgres'
-import { importJwk, importKey, type Verified, verifyJwt, wasBefore } from '../edge/jwt.ts'
+import { importJwk, importKey, type Verified, verifyJwt, wasIssuedBefore } from '../edge/jwt.ts'
 import { Jwks } from '../edge/jwks.ts'
 import { hashOf } from '../edge/secret.ts'
 import { Batcher } from '../hub/batcher.ts'
@@ -125,7 +125,7 @@ export const isCutOff = ({ domain, user, client, session, issuedAt }: Identity, 
   domain === cutoff.domain &&
   user === cutoff.user &&
   (cutoff.client === null || cutoff.client === client) &&
-  wasBefore(issuedAt, cutoff.at)
+  wasIssuedBefore(issuedAt, cutoff.at)
 
 /** Returns null for a missing claim. A malformed one allows nobody. */
 function readPatterns(claim: unknown): string[] | null {

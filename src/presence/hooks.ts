@@ -1,7 +1,7 @@
 import { createHmac } from 'node:crypto'
 import pLimit, { type LimitFunction } from 'p-limit'
 import { call, CallFailed } from '../edge/outgoing.ts'
-import { refusalEveryMs, Seldom } from '../edge/seldom.ts'
+import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
 import type { Log } from './events.ts'
 
 /**
@@ -25,7 +25,7 @@ const maxAtOnce = 100
 /** Calls the application. */
 export class Hooks {
   readonly #deps: HooksDeps
-  readonly #failures = new Map<string, Seldom>()
+  readonly #failures = new Map<string, LogThrottle>()
   readonly #limits = new Map<string, LimitFunction>()
 
   constructor(deps: HooksDeps) {
@@ -100,9 +100,9 @@ export class Hooks {
 
   #failed(hook: string, error: unknown): unknown {
     const { clock, log } = this.#deps
-    const seldom = this.#failures.get(hook) ?? new Seldom(refusalEveryMs, clock)
-    this.#failures.set(hook, seldom)
-    const count = seldom.happened()
+    const throttle = this.#failures.get(hook) ?? new LogThrottle(refusalEveryMs, clock)
+    this.#failures.set(hook, throttle)
+    const count = throttle.record()
     const text = error instanceof Error ? error.message : 'no answer'
     if (count !== null) log({ level: 'warn', event: 'presenceHookFailed', hook, count, error: text })
     return error

@@ -18,8 +18,8 @@ const fixture = new PresenceFixture()
 
 test('one page in a loop does not push out the others, and ends no more than itself', async (t) => {
   const service = await fixture.open(t)
-  const pages = await Promise.all(Array.from({ length: 50 }, () => Page.enter(service, 'ada')))
-  const more = await Page.enter(service, 'ada')
+  const pages = await Promise.all(Array.from({ length: 50 }, () => Page.join(service, 'ada')))
+  const more = await Page.join(service, 'ada')
   assert.deepEqual([more.frames[0]?.reason, more.socket.endedBy], ['crowded', 4522])
   assert.ok(pages.every(({ socket }) => socket.endedBy === undefined))
   const [{ seq } = { seq: 0 }] = await fixture.database.sql<{ seq: number }[]>`
@@ -29,7 +29,7 @@ test('one page in a loop does not push out the others, and ends no more than its
 
 test('who sends too much is told so, and what comes before the first word ends the connection', async (t) => {
   const service = await fixture.open(t, { ratePerSecond: 0.001 })
-  const ada = await Page.enter(service, 'ada')
+  const ada = await Page.join(service, 'ada')
   // To have got something is no wish.
   for (let n = 0; n < 100; n++) ada.say({ type: 'got', n })
   for (let n = 0; n < 25; n++) ada.say({ type: 'hello' })
@@ -66,14 +66,14 @@ test('one person has no more connections, and asks the application no more, than
   // Nor does one that comes and breaks off leave more behind.
   for (const { client } of coming) client.ended('lost')
   assert.equal(service.stats().lost, 50)
-  const again = await Page.enter(service, 'ada')
+  const again = await Page.join(service, 'ada')
   again.client.ended('lost')
   assert.equal(service.stats().lost, 50)
 })
 
 test('what others say costs nobody their connection, nor this process its memory', async (t) => {
   const service = await fixture.open(t, { graceMs: 600_000 })
-  const [ada, ben] = [await Page.enter(service, 'ada'), await Page.enter(service, 'ben')]
+  const [ada, ben] = [await Page.join(service, 'ada'), await Page.join(service, 'ben')]
   ada.say({ type: 'link', query: 'ben' })
   const introduced = (): Frame | undefined => [...ada.frames, ...ben.frames].find(({ init }) => init)
   await until('they are introduced', () => introduced() !== undefined)
@@ -89,7 +89,7 @@ test('what others say costs nobody their connection, nor this process its memory
   ben.client.ended('lost')
   for (let n = 0; n < 5; n++) signal()
   assert.equal(refused(), 4)
-  const back = await Page.enter(service, 'ben', { resume: { key: ben.frames[0]?.['resume'], n: 0 } })
+  const back = await Page.join(service, 'ben', { resume: { key: ben.frames[0]?.['resume'], n: 0 } })
   assert.equal(heard(back), 2)
 })
 
@@ -114,7 +114,7 @@ test('whoever comes and goes without end is slowed down', async (t) => {
   for (let n = 0; n < 100; n++) assert.equal((await come()).frames[0]?.type, 'welcome')
   const late = await come()
   assert.deepEqual([late.frames, late.socket.endedBy], [[], null])
-  assert.equal((await Page.enter(service, 'ben')).frames[0]?.type, 'welcome')
+  assert.equal((await Page.join(service, 'ben')).frames[0]?.type, 'welcome')
 })
 
 test('after a restart the application is not asked for everybody at once', async (t) => {
@@ -133,7 +133,7 @@ test('after a restart the application is not asked for everybody at once', async
 
 test('who has many connections may not ask for more links than others', async (t) => {
   const service = await fixture.open(t, { now: () => 0 })
-  const tabs = [await Page.enter(service, 'ada'), await Page.enter(service, 'ada')]
+  const tabs = [await Page.join(service, 'ada'), await Page.join(service, 'ada')]
   for (const tab of tabs) for (let n = 0; n < 15; n++) tab.say({ type: 'link', id: `${n}`, query: 'nobody' })
   const answers = (): unknown[] => tabs.flatMap(({ frames }) => frames.flatMap(({ msg = [] }) => msg))
   await until('all are answered', () => answers().length === 30)

@@ -47,12 +47,12 @@ export class Network<Message> {
   }
 
   /**
-   * Sends a request to all other nodes, or to one. `patienceMs` extends the timeout, and `silent` counts the
+   * Sends a request to all other nodes, or to one. `timeoutMs` extends the timeout, and `silent` counts the
    * nodes that did not answer in time. Nodes already unresponsive are not awaited, but may still receive it.
    */
   async ask(
     message: Message,
-    { patienceMs = 0, node = null as number | null } = {},
+    { timeoutMs = 0, node = null as number | null } = {},
   ): Promise<{ answers: unknown[]; silent: number }> {
     const asked = this.#others.filter(({ number }) => number === (node ?? number))
     const waitsFor = new Set(asked.flatMap(({ number, isHeard }) => (isHeard ? number : [])))
@@ -61,7 +61,7 @@ export class Network<Message> {
     if (asked.length === 0) return { answers, silent: 0 }
     const ask = ++this.#lastQuestion
     await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, answerWithinMs + patienceMs)
+      const timer = setTimeout(resolve, answerWithinMs + timeoutMs)
       const done = (): void => {
         clearTimeout(timer)
         resolve()

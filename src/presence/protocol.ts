@@ -105,7 +105,7 @@ const Id = v.object({
  * Whether a JSON text has too many values. Frames may be long to fit session descriptions, but parsing that
  * many bytes of small values would block the event loop.
  */
-export function isCrammed(text: string): boolean {
+export function isTooComplex(text: string): boolean {
   let count = 0
   // Count brackets too: nested arrays are the slowest to parse, and have no commas.
   for (const sign of ',[{')
@@ -116,7 +116,7 @@ export function isCrammed(text: string): boolean {
 
 /** Parses one text frame from a client. */
 export function parseRequest(text: string): Request {
-  if (isCrammed(text)) return { id: null, command: reject(`Too many values, at most ${maxValues}`) }
+  if (isTooComplex(text)) return { id: null, command: reject(`Too many values, at most ${maxValues}`) }
   const json = parseObject(text)
   if (isRejection(json)) return { id: null, command: json }
   const named = readFields(Id, json)

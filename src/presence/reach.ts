@@ -58,7 +58,7 @@ export class Reach {
     const sending = { ...event, id: `${this.#network.number}.${++this.sent}` }
     const [own, { answers, silent }] = await Promise.all([
       this.#send(sending),
-      this.#network.ask({ type: 'send', sending }, { patienceMs: sending.confirmMs ?? 0 }),
+      this.#network.ask({ type: 'send', sending }, { timeoutMs: sending.confirmMs ?? 0 }),
     ])
     const all = [own, ...(answers as Sent[])]
     const sum = (count: (sent: Sent) => number): number => all.reduce((total, sent) => total + count(sent), 0)

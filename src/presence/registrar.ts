@@ -3,8 +3,8 @@ import type { Retry } from '../db/contention.ts'
 import { isRefused } from '../db/failure.ts'
 import { codeOf, describeError } from '../db/pool.ts'
 import { fencedState } from '../db/schema.ts'
-import { refusalEveryMs, Seldom } from '../edge/seldom.ts'
-import { doInPortions } from '../hub/portion.ts'
+import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
+import { runInBatches } from '../hub/batch-limit.ts'
 import type { Log } from './events.ts'
 import {
   applyChanges,
@@ -75,7 +75,7 @@ export class Registrar {
   readonly #retry: Retry
   readonly #held = new Map<string, Held>()
   readonly #changed = new Set<Held>()
-  readonly #refusals: Seldom
+  readonly #refusals: LogThrottle
   /** Devices whose stored state is out of date because the database refused the write. */
   readonly #refusedOnes = new Set<Held>()
   readonly #timers: readonly NodeJS.Timeout[]
@@ -88,7 +88,7 @@ export class Registrar {
   constructor(deps: RegistrarDeps) {
     this.#deps = deps
     this.#retry = deps.retrier()
-    this.#refusals = new Seldom(refusalEveryMs, deps.clock)
+    this.#refusals = new LogThrottle(refusalEveryMs, deps.clock)
     this.#timers = [
       setInterval(() => void this.#sweep(), sweepMs),
       setInterval(() => this.#tryRefused(), refusedRetryMs),
@@ -159,7 +159,7 @@ export class Registrar {
       .slice(0, maxAtOnce)
     for (const held of batch) this.#changed.delete(held)
     try {
-      await doInPortions(
+      await runInBatches(
         batch,
         (part) => this.#commit(part),
         (held, error) => this.#refused(held, error),
@@ -249,7 +249,7 @@ export class Registrar {
 
   #tellFailed(error: unknown): void {
     this.#deps.onFailed(error)
-    const count = this.#refusals.happened()
+    const count = this.#refusals.record()
     if (count !== null)
       this.#deps.log({ level: 'warn', event: 'presenceNotStored', count, error: describeError(error) })
   }
@@ -320,7 +320,7 @@ export class Registrar {
   /** Records these departures. One that the database refuses is postponed, and does not block the others. */
   async #bury(me: number, domain: string, expired: readonly Departure[]): Promise<void> {
     const refused: Departure[] = []
-    await doInPortions(
+    await runInBatches(
       expired,
       (part) => this.#apply(me, domain, [], part),
       (departure, error) => {

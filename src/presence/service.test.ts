@@ -29,7 +29,7 @@ test('whom the database cannot name is refused, and nobody who comes with them',
   const latin = openPresenceDatabase(small.url)
   t.after(() => latin.sql.end({ timeout: 1 }))
   const service = await fixture.open(t, { database: latin })
-  const [ada, ren] = await Promise.all([Page.enter(service, 'Ünal'), Page.enter(service, '蓮')])
+  const [ada, ren] = await Promise.all([Page.join(service, 'Ünal'), Page.join(service, '蓮')])
   assert.deepEqual([ada.frames[0]?.type, ren.frames[0]?.reason], ['welcome', 'refused'])
 })
 
@@ -49,14 +49,14 @@ test('tabs that come to both sides of a link at the same time are introduced, ea
   const seed = Date.now() % 100_000
   const random = new Random(seed)
   const pages: Record<'ada' | 'ben', Page[]> = {
-    ada: [await Page.enter(service, 'ada')],
-    ben: [await Page.enter(service, 'ben')],
+    ada: [await Page.join(service, 'ada')],
+    ben: [await Page.join(service, 'ben')],
   }
   pages.ada[0]?.say({ type: 'link', query: 'ben' })
   for (let round = 0; round < 60; round++) {
     const coming = (['ada', 'ben'] as const).filter(() => random.chance(0.7))
     const came = await Promise.all(
-      coming.map(async (user) => [user, await Page.enter(service, user)] as const),
+      coming.map(async (user) => [user, await Page.join(service, user)] as const),
     )
     for (const [user, page] of came) pages[user].push(page)
     for (const user of ['ada', 'ben'] as const)
@@ -78,9 +78,9 @@ test('tabs that come to both sides of a link at the same time are introduced, ea
 test('of many who go at once each link is closed for its other side, and for nobody else', async (t) => {
   const service = await fixture.open(t)
   const count = 60
-  const enterAll = (name: string) =>
-    Promise.all(Array.from({ length: count }, (_, n) => Page.enter(service, `${name}${n}`)))
-  const [left, right] = [await enterAll('left'), await enterAll('right')]
+  const joinAll = (name: string) =>
+    Promise.all(Array.from({ length: count }, (_, n) => Page.join(service, `${name}${n}`)))
+  const [left, right] = [await joinAll('left'), await joinAll('right')]
   for (const [n, page] of left.entries()) page.say({ type: 'link', id: 'x', query: `right${n}` })
   const heard = (page: Page, word: string): number => page.frames.filter((frame) => word in frame).length
   await until('all are introduced', () =>
@@ -97,14 +97,14 @@ test('of many who go at once each link is closed for its other side, and for nob
 
 test('whom the next token does not let watch is watched no more', async (t) => {
   const service = await fixture.open(t)
-  const ada = await Page.enter(service, 'ada', { watch: ['ben', 'cleo'] })
+  const ada = await Page.join(service, 'ada', { watch: ['ben', 'cleo'] })
   const changes = (): unknown[] => ada.frames.flatMap(({ changes = [] }) => changes as unknown[])
   await until('they are told how things are', () => changes().length === 2)
   ada.say({ type: 'token', id: 'x', token: await tokenOf('ada', { watch: ['c*'] }) })
   const answer = (): Frame | undefined => ada.frames.find(({ id }) => id === 'x')
   await until('it is answered', () => answer() !== undefined)
   assert.deepEqual(answer()?.['unwatched'], ['ben'])
-  for (const user of ['ben', 'cleo']) await Page.enter(service, user)
+  for (const user of ['ben', 'cleo']) await Page.join(service, user)
   await until('somebody is seen', () => changes().length > 2)
   assert.deepEqual(changes().slice(2), [['cleo', true]])
 })
@@ -113,7 +113,7 @@ test('what was missed while the database was away is made up for: logouts, and l
   t.mock.timers.enable({ apis: ['setInterval'] })
   let now = 0
   const service = await fixture.open(t, { now: () => now })
-  const pages = await Promise.all(['ada', 'ben', 'cleo'].map((user) => Page.enter(service, user)))
+  const pages = await Promise.all(['ada', 'ben', 'cleo'].map((user) => Page.join(service, user)))
   const [ada, ben, cleo] = pages as [Page, Page, Page]
   ada.say({ type: 'link', query: 'ben' })
   await until('they are linked', () => [...ada.frames, ...ben.frames].some(({ init }) => init))
@@ -149,7 +149,7 @@ test('of many events that come before the welcome the last ones are told', async
   let coming: Promise<Page> | undefined
   await fixture.database.sql.begin(async (sql) => {
     await sql`lock table plenum.presence in access exclusive mode`
-    coming = Page.enter(service, 'ada')
+    coming = Page.join(service, 'ada')
     await until('they can be told', async () => (await send(0)).delivered === 1)
     for (let n = 1; n <= 300; n++) await send(n)
   })
@@ -169,7 +169,7 @@ test('while nobody knows the key of a token, whoever has it is to come again', a
 
 test('whoever cannot be let in for a fault of ours is not online', async (t) => {
   const service = await fixture.open(t)
-  const ben = await Page.enter(service, 'ben')
+  const ben = await Page.join(service, 'ben')
   await fixture.database.sql`
     insert into plenum.presence_link (token, domain, a_user, a_client, b_user, b_client, a_query, b_query)
     values ('t', 'default', 'ada', '', 'ben', '', 'no JSON', '1')`
@@ -198,7 +198,7 @@ test('the application is told all of a domain whose beginning nobody had told', 
   // By a process that was killed right then.
   await fixture.database.sql`
     insert into plenum.presence_event (domain, seq, at, kind, user_id) values ('new', 1, now(), 'userOnline', 'x')`
-  await Page.enter(service, 'ada', { token: await tokenOf('ada', { dom: 'new' }) })
+  await Page.join(service, 'ada', { token: await tokenOf('ada', { dom: 'new' }) })
   await until('all is told', () => seqs.length === 3)
   assert.deepEqual(seqs, [1, 2, 3])
 })
@@ -206,10 +206,10 @@ test('the application is told all of a domain whose beginning nobody had told', 
 test('whoever is kicked while their connection is lost hears of it when they come back', async (t) => {
   const service = await fixture.open(t, { graceMs: 600_000 })
   const comeBack = async (reason: 'kicked' | 'elsewhere'): Promise<Page> => {
-    const page = await Page.enter(service, 'ada')
+    const page = await Page.join(service, 'ada')
     page.client.ended('lost')
     assert.equal(service.hub.kick('default', [{ user: 'ada' }], reason), 1)
-    return await Page.enter(service, 'ada', { resume: { key: page.frames[0]?.['resume'], n: 0 } })
+    return await Page.join(service, 'ada', { resume: { key: page.frames[0]?.['resume'], n: 0 } })
   }
   assert.deepEqual((await comeBack('kicked')).frames, [{ type: 'bye', reason: 'kicked', again: false }])
   assert.equal((await comeBack('elsewhere')).frames[0]?.type, 'welcome')
@@ -217,18 +217,18 @@ test('whoever is kicked while their connection is lost hears of it when they com
 
 test('a page that comes back too late to go on does not count twice', async (t) => {
   const service = await fixture.open(t, { graceMs: 600_000 })
-  const first = await Page.enter(service, 'ada')
+  const first = await Page.join(service, 'ada')
   const event = { domain: 'default', targets: [{ user: 'ada' }], event: '["x"]', except: null, id: '' }
   for (let n = 0; n < 300; n++) service.hub.send({ ...event, confirmMs: null })
   const resume = { key: first.frames[0]?.['resume'], n: 1 }
-  const second = await Page.enter(service, 'ada', { resume })
+  const second = await Page.join(service, 'ada', { resume })
   assert.equal(second.frames[0]?.['resumed'], false)
   assert.equal(first.socket.endedBy, 4011)
 })
 
 /** Two who are linked; the one who is to make the offer comes first, and has made it. */
 async function link(service: PresenceService): Promise<{ token: string; one: Page; other: Page }> {
-  const [ada, ben] = [await Page.enter(service, 'ada'), await Page.enter(service, 'ben')]
+  const [ada, ben] = [await Page.join(service, 'ada'), await Page.join(service, 'ben')]
   ada.say({ type: 'link', query: 'ben' })
   const isAsked = ({ frames }: Page): boolean => frames.some(({ init }) => init)
   await until('they are introduced', () => isAsked(ada) || isAsked(ben))
@@ -250,7 +250,7 @@ test('a page that has to begin anew keeps its channels, if the others remember t
   for (let n = 0; n < 300; n++) service.hub.send({ ...event, id: '', confirmMs: null })
   const userOf = ({ frames }: Page): string => String(frames[0]?.['user'])
   const comeBack = (page: Page): Promise<Page> =>
-    Page.enter(service, userOf(page), { resume: { key: page.frames[0]?.['resume'], n: 1 } })
+    Page.join(service, userOf(page), { resume: { key: page.frames[0]?.['resume'], n: 1 } })
   const heard = (page: Page, word: string): unknown[] =>
     page.frames.filter((frame) => word in frame).map((frame) => [frame.from, frame[word]])
   // Both sides reconnect: the one that made the offer, and the one that got it.
@@ -268,9 +268,9 @@ test('a page that has to begin anew keeps its channels, if the others remember t
 
 test('a link that the next token does not allow ends, and one that the other side has asked for does not', async (t) => {
   const service = await fixture.open(t, { links: 'none' })
-  const enter = async (user: string, links: string[]): Promise<Page> =>
-    await Page.enter(service, user, { token: await tokenOf(user, { links }) })
-  const [ada, ben, cleo] = [await enter('ada', ['*']), await enter('ben', []), await enter('cleo', ['ada'])]
+  const join = async (user: string, links: string[]): Promise<Page> =>
+    await Page.join(service, user, { token: await tokenOf(user, { links }) })
+  const [ada, ben, cleo] = [await join('ada', ['*']), await join('ben', []), await join('cleo', ['ada'])]
   ada.say({ type: 'link', query: 'ben' })
   cleo.say({ type: 'link', query: 'ada' })
   await until('all are introduced', () => ada.frames.filter(({ init }) => init).length === 2)
@@ -281,7 +281,7 @@ test('a link that the next token does not allow ends, and one that the other sid
   await until('it is answered', () => ada.frames.some(({ id }) => id === 'x'))
   assert.deepEqual([closed(ada), closed(cleo)], [['ben'], []])
   // Another of their tabs has what its own token allows.
-  const other = await enter('ada', [])
+  const other = await join('ada', [])
   const { links = [] } = (other.frames[0] ?? {}) as { links?: unknown[] }
   assert.equal(links.length, 1)
 })
@@ -290,8 +290,8 @@ test('who comes to a side with many tabs is introduced to the youngest, and is t
   const service = await fixture.open(t)
   const { token } = await link(service)
   const tabs: Page[] = []
-  for (let n = 0; n < 13; n++) tabs.push(await Page.enter(service, 'ben'))
-  const ada = await Page.enter(service, 'ada')
+  for (let n = 0; n < 13; n++) tabs.push(await Page.join(service, 'ben'))
+  const ada = await Page.join(service, 'ada')
   const linksOf = (page: Page | undefined): unknown => page?.frames[0]?.['links']
   assert.deepEqual(linksOf(ada), [{ token, query: 'ben', crowd: true }])
   assert.deepEqual(linksOf(tabs[12]), [{ token, query: { user: 'ada' } }])
@@ -316,7 +316,7 @@ test('whoever breaks off while they come leaves nobody behind', async (t) => {
   )
   const { sql } = fixture.database
   // Behind all of them.
-  const last = await Page.enter(service, 'last')
+  const last = await Page.join(service, 'last')
   last.say({ type: 'leave' })
   await until(`nobody is left, seed ${seed}`, async () => {
     const rows = await sql`select from plenum.presence`
@@ -333,10 +333,10 @@ test('a connection ends with its credential, unless the next one is shown in tim
   const service = await fixture.open(t)
   const tokenFor = (seconds: number): Promise<string> =>
     tokenOf('ada', { exp: Math.floor(Date.now() / 1000) + seconds })
-  const renewed = await Page.enter(service, 'ada', { token: await tokenFor(5) })
+  const renewed = await Page.join(service, 'ada', { token: await tokenFor(5) })
   renewed.say({ type: 'token', id: 'x', token: await tokenFor(600) })
   await until('it is renewed', () => renewed.frames.some(({ id }) => id === 'x'))
-  const other = await Page.enter(service, 'ada', { token: await tokenFor(6) })
+  const other = await Page.join(service, 'ada', { token: await tokenFor(6) })
   await until('the other one has ended', () => other.socket.endedBy !== undefined, 10_000)
   assert.deepEqual([other.socket.endedBy, renewed.socket.endedBy], [4003, undefined])
 })

@@ -1,6 +1,6 @@
 import { readCluster } from '../db/claims.ts'
 import { describeError } from '../db/pool.ts'
-import { refusalEveryMs, Seldom } from '../edge/seldom.ts'
+import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
 import type { DoorHub, Node, Ownership } from '../hub/door.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
 import { Access } from './access.ts'
@@ -186,10 +186,10 @@ export class PresenceService implements DoorHub<PresenceStats> {
 /** Counts failures of the database, and logs one now and then. */
 function failureReporter({ log: write, clock, metrics }: Node): OnFailed {
   const log: Log = write
-  const failures = new Seldom(refusalEveryMs, clock)
+  const failures = new LogThrottle(refusalEveryMs, clock)
   return (error) => {
     metrics.databaseFailed()
-    const count = failures.happened()
+    const count = failures.record()
     if (count !== null) log({ level: 'warn', event: 'presenceStale', count, error: describeError(error) })
   }
 }

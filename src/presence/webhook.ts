@@ -3,7 +3,7 @@ import type { Sql } from 'postgres'
 import { CallFailed } from '../edge/outgoing.ts'
 import type { Hooks } from './hooks.ts'
 import { readEvents } from './store/log.ts'
-import { beginReading, findUnread, finishTurn, giveTurns, keepTurn, takeTurn } from './store/readers.ts'
+import { createCursors, findUnread, finishTurn, giveTurns, keepTurn, takeTurn } from './store/readers.ts'
 import type { PresenceEvent } from './store/store.ts'
 
 export type WebhookDeps = Readonly<{
@@ -57,7 +57,7 @@ export class Webhook {
 
   /** Starts delivering pending and future events. Rejects on database errors. */
   static async open(deps: WebhookDeps): Promise<Webhook> {
-    await beginReading(deps.sql, deps.defaultDomain)
+    await createCursors(deps.sql, deps.defaultDomain)
     return new Webhook(deps)
   }
 

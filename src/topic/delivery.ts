@@ -1,7 +1,7 @@
 import type { Audience } from './audience.ts'
 import { joinFrames, type Message } from './message.ts'
 import type { Reader, Wire } from './reader.ts'
-import { Slices } from './slices.ts'
+import { Scheduler } from './scheduler.ts'
 
 export type DeliveryDeps = {
   /** The cursor of a reader that has read up to this message. */
@@ -36,7 +36,7 @@ const writesAtOnce = 16
  */
 export class Delivery {
   readonly #deps: DeliveryDeps
-  readonly #slices: Slices
+  readonly #slices: Scheduler
   /** The audiences with queued messages. */
   #waiting: Audience<Reader>[] = []
   #current: { audience: Audience<Reader>; share: Share } | null = null
@@ -45,7 +45,7 @@ export class Delivery {
 
   constructor(deps: DeliveryDeps) {
     this.#deps = deps
-    this.#slices = new Slices(sliceMs, deps.onError)
+    this.#slices = new Scheduler(sliceMs, deps.onError)
   }
 
   /** The memory used by queued messages, in bytes. */

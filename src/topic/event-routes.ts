@@ -59,7 +59,7 @@ export function eventRoutes(deps: TopicRouteDeps): Hono {
   return app
 }
 
-type Beginning = Readonly<{
+type StartPosition = Readonly<{
   serving: TopicService
   rights: Rights
   patterns: readonly Pattern[]
@@ -68,7 +68,7 @@ type Beginning = Readonly<{
 
 function begin(
   c: Context,
-  { serving: { topics }, rights, patterns, headers }: Beginning,
+  { serving: { topics }, rights, patterns, headers }: StartPosition,
   deps: TopicRouteDeps,
 ): Response {
   const stream = openEventStream(c, headers, deps, () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { patternOf } from '../../test/support/topic-hub.ts'
-import { grantAnew, maxPatterns } from './grants.ts'
+import { regrant, maxPatterns } from './grants.ts'
 import type { Pattern } from './pattern.ts'
 
 test('a token that allows a thousand topics costs no more than what one can have of them', () => {
@@ -18,7 +18,7 @@ test('a token that allows a thousand topics costs no more than what one can have
     return { requested, pattern, since: n }
   })
   const allowed = Array.from({ length: 1000 }, (_, n) => patternOf(`${'a.'.repeat(10)}new${n}`))
-  const grants = grantAnew(held, allowed, 7)
+  const grants = regrant(held, allowed, 7)
   assert.equal(grants.length, maxPatterns)
   assert.ok(grants.every(({ since }) => since === 7))
   // contains() looks at it a few times.

@@ -57,7 +57,7 @@ export function grant(
 /**
  * Recomputes the grants from their original requests after `allowed` has changed. They may shrink or grow.
  */
-export function grantAnew(
+export function regrant(
   held: readonly Grant[],
   allowed: readonly Pattern[] | null,
   now: number,

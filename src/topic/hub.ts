@@ -4,7 +4,7 @@ import type { Metrics } from '../edge/metrics.ts'
 import { type Audience, Audiences } from './audience.ts'
 import { Delivery } from './delivery.ts'
 import type { Log } from './events.ts'
-import { type Grant, grant, grantAnew, patternsOf, revoke } from './grants.ts'
+import { type Grant, grant, regrant, patternsOf, revoke } from './grants.ts'
 import { matcherOf } from './index.ts'
 import { Intake } from './intake.ts'
 import { type BodyOptions, type Message, readBody } from './message.ts'
@@ -160,7 +160,7 @@ export class TopicHub implements Topics {
     reader.allowed = allowed
     const { recovery } = reader
     const now = recovery ? this.#timeline.position : reader.upTo
-    this.#become(reader, grantAnew(reader.grants, allowed, now))
+    this.#become(reader, regrant(reader.grants, allowed, now))
     const patterns = patternsOf(reader.grants)
     if (recovery && allowed) recovery.fresh = recovery.fresh.flatMap((pattern) => narrow(pattern, patterns))
     return patterns
@@ -198,13 +198,13 @@ export class TopicHub implements Topics {
   /** Flushes and closes all connections, spread over `spreadMs`. */
   async drain(spreadMs: number): Promise<void> {
     const readers = Array.from(this.#readers)
-    const portion = Math.ceil((readers.length * drainEveryMs) / Math.max(drainEveryMs, spreadMs))
-    for (let at = 0; at < readers.length; at += portion) {
-      for (const reader of readers.slice(at, at + portion)) {
+    const batchLimit = Math.ceil((readers.length * drainEveryMs) / Math.max(drainEveryMs, spreadMs))
+    for (let at = 0; at < readers.length; at += batchLimit) {
+      for (const reader of readers.slice(at, at + batchLimit)) {
         this.#delivery.settle(reader)
         reader.outlet.end(reader.wire === 'v1' ? closeCodes.stopping : null)
       }
-      if (at + portion < readers.length) await wait(drainEveryMs)
+      if (at + batchLimit < readers.length) await wait(drainEveryMs)
     }
   }
 

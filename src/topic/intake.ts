@@ -1,4 +1,4 @@
-import { Seldom } from '../edge/seldom.ts'
+import { LogThrottle } from '../edge/log-throttle.ts'
 import type { Log } from './events.ts'
 import { type Chunk, type Message, readTopic } from './message.ts'
 import type { SourceState } from './reader.ts'
@@ -21,7 +21,7 @@ const logEveryMs = 60_000
 /** Validates and counts incoming bus messages, and appends them to the timeline. */
 export class Intake implements SourceHandlers {
   readonly #deps: IntakeDeps
-  readonly #dropped: ReadonlyMap<Fault, Seldom>
+  readonly #dropped: ReadonlyMap<Fault, LogThrottle>
   readonly #messages = { matched: 0, unwanted: 0, bad: 0, large: 0 }
   #gaps = 0
   #lastGap = 0
@@ -32,7 +32,7 @@ export class Intake implements SourceHandlers {
     this.#deps = deps
     this.#downSince = deps.clock()
     const faults: readonly Fault[] = ['large', 'parts', 'topic', 'body', 'signature']
-    this.#dropped = new Map(faults.map((fault) => [fault, new Seldom(logEveryMs, deps.clock)]))
+    this.#dropped = new Map(faults.map((fault) => [fault, new LogThrottle(logEveryMs, deps.clock)]))
   }
 
   get counts(): Readonly<{
@@ -73,7 +73,7 @@ export class Intake implements SourceHandlers {
 
   dropped(fault: Fault, count: number): void {
     this.#messages[fault === 'large' ? 'large' : 'bad'] += count
-    const total = this.#dropped.get(fault)?.happened(count) ?? null
+    const total = this.#dropped.get(fault)?.record(count) ?? null
     if (total !== null) this.#deps.log({ level: 'warn', event: 'topicDropped', reason: fault, count: total })
   }
 

@@ -3,8 +3,8 @@ import type { Grant } from './grants.ts'
 import { matcherOf, PatternIndex } from './index.ts'
 import { type BodyOptions, joinFrames, type Message, readBody } from './message.ts'
 import type { Reader, Recovery } from './reader.ts'
-import type { Ring, Wants } from './ring.ts'
-import { Slices } from './slices.ts'
+import type { Ring, TopicFilter } from './ring.ts'
+import { Scheduler } from './scheduler.ts'
 
 export type RecoveryDeps = {
   ring: Ring
@@ -25,17 +25,17 @@ const step = { maxBytes: 256 * 1024, maxLooked: 500 }
 /** About 16 MB. */
 const maxPages = 64
 /** How long a recovering reader may make no progress. */
-const patienceMs = 60_000
+const timeoutMs = 60_000
 
 /** Replays messages from the ring to lagging readers, each at its own pace, within a shared time slice. */
 export class Recoveries {
   readonly #deps: RecoveryDeps
-  readonly #slices: Slices
+  readonly #slices: Scheduler
   readonly #pages = new LRUCache<string, Page>({ max: maxPages })
 
   constructor(deps: RecoveryDeps) {
     this.#deps = deps
-    this.#slices = new Slices(sliceMs, deps.onError)
+    this.#slices = new Scheduler(sliceMs, deps.onError)
   }
 
   /** Schedules other incremental work in the same time slice. */
@@ -52,7 +52,7 @@ export class Recoveries {
 
   /** Disconnects stalled readers. */
   sweep(readers: Iterable<Reader>): void {
-    const oldest = this.#deps.clock() - patienceMs
+    const oldest = this.#deps.clock() - timeoutMs
     for (const reader of readers)
       if (reader.recovery && reader.recovery.movedAt < oldest) this.#deps.tooSlow(reader)
   }
@@ -127,7 +127,7 @@ type Page = Readonly<{ frames: Buffer; count: number; upTo: number }>
  */
 type Part = {
   audience: Reader['audience']
-  wants: Wants
+  wants: TopicFilter
   hadAfter: (topic: string) => number
   end: number
 }

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { inOneGo } from '../../test/support/in-one-go.ts'
+import { runToEnd } from '../../test/support/run-to-end.ts'
 import { Random } from '../../test/support/random.ts'
 import type { Message } from './message.ts'
-import { Ring, type Wants } from './ring.ts'
+import { Ring, type TopicFilter } from './ring.ts'
 
 const all = { maxBytes: Infinity, maxLooked: Infinity }
 
@@ -21,8 +21,8 @@ const messageOf = (position: number, topic: string, bytes = 1): Message => ({
   frames: null,
 })
 
-const isLacking = (ring: Ring, position: number, wants: Wants): boolean =>
-  inOneGo(ring.isLacking(position, wants))
+const isLacking = (ring: Ring, position: number, wants: TopicFilter): boolean =>
+  runToEnd(ring.isLacking(position, wants))
 
 test('the ring never says that it is complete where something is missing, and rarely the other way', () => {
   let falseAlarms = 0
@@ -99,7 +99,7 @@ test('what is missing is looked for in steps, and found though it is lost betwee
   for (let steps = 0; steps < 2; steps++) assert.equal(search.next().done, false)
   // The first topic, which was looked at, loses its next one.
   ring.append(messageOf(10_001, 'another'))
-  assert.ok(inOneGo(search))
+  assert.ok(runToEnd(search))
 })
 
 test('what is read at once is bounded, and goes on where it was', () => {

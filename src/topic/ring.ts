@@ -9,7 +9,7 @@ type History = { kept: Message[]; begin: number; lost: number }
 const sizeOf = ({ kept, begin }: History): number => kept.length - begin
 
 /** A topic filter. */
-export type Wants = (topic: string) => boolean
+export type TopicFilter = (topic: string) => boolean
 
 /** The array's dead prefix is cut off only once it is longer than this. */
 const minDropped = 1000
@@ -100,7 +100,7 @@ export class Ring {
   }
 
   /** Checks incrementally whether any wanted topic may have lost messages after `position`. */
-  *isLacking(position: number, wants: Wants): Generator<undefined, boolean> {
+  *isLacking(position: number, wants: TopicFilter): Generator<undefined, boolean> {
     if (position >= this.#lost) return false
     let looked = 0
     this.#lookers++
@@ -122,7 +122,7 @@ export class Ring {
    */
   read(
     position: number,
-    wants: Wants,
+    wants: TopicFilter,
     { end = Infinity, maxBytes, maxLooked }: { end?: number; maxBytes: number; maxLooked: number },
   ): { messages: Message[]; upTo: number; isAll: boolean } {
     const messages: Message[] = []

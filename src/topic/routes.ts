@@ -6,7 +6,7 @@ import { isUpgrade } from '../edge/websocket.ts'
 import type { Rights } from './access.ts'
 import { TopicClient, type TopicClientDeps } from './client.ts'
 import { eventRoutes } from './event-routes.ts'
-import { Patience } from './patience.ts'
+import { Tarpit } from './tarpit.ts'
 import { closeCodes, subprotocol } from './protocol.ts'
 import { publishRoutes } from './publish-routes.ts'
 import { answer, countRefusal, type RefusalReason, tokenOf, type TopicRouteDeps } from './requests.ts'
@@ -41,7 +41,7 @@ type Handlers = [MiddlewareHandler, MiddlewareHandler, MiddlewareHandler]
 /** Refusals are delayed, because known clients reconnect at once and for ever. */
 function websocketRoute(deps: TopicRouteDeps): Handlers {
   const { service, connectionLimits } = deps
-  const patience = new Patience(() => connectionLimits.maxPending / 2)
+  const tarpit = new Tarpit(() => connectionLimits.maxPending / 2)
   /** The rights of requests that are being upgraded; null for a bad token. */
   const rights = new WeakMap<Request, Rights | null>()
   const clientDeps = sharedDeps(deps)
@@ -64,7 +64,7 @@ function websocketRoute(deps: TopicRouteDeps): Handlers {
       })
       if (isIn || !isUpgrade(c)) return response
       countRefusal(deps, reasonOf(response?.status, c, deps))
-      await waits(c, deps, patience)
+      await waits(c, deps, tarpit)
       return response
     },
     async function authorize(c, next) {
@@ -73,7 +73,7 @@ function websocketRoute(deps: TopicRouteDeps): Handlers {
       // v1 clients are refused with a close code instead, or may send a token later.
       if (!isV1 && (found === null || found.read?.length === 0)) {
         countRefusal(deps, 'token')
-        await waits(c, deps, patience)
+        await waits(c, deps, tarpit)
         return answer(c, 401, tokenWanted)
       }
       rights.set(c.req.raw, found)
@@ -117,8 +117,8 @@ function reasonOf(status: number | undefined, c: Context, deps: TopicRouteDeps):
 }
 
 /** Delays a refusal, exempting the connection from the request timeout. */
-async function waits(c: Context, { connectionLimits }: TopicRouteDeps, patience: Patience): Promise<void> {
+async function waits(c: Context, { connectionLimits }: TopicRouteDeps, tarpit: Tarpit): Promise<void> {
   const { socket } = (c.env as HttpBindings).incoming
   connectionLimits.requested(socket, () => 'owed')
-  await patience.wait((gone) => socket.once('close', gone))
+  await tarpit.wait((gone) => socket.once('close', gone))
 }

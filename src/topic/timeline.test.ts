@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { inOneGo } from '../../test/support/in-one-go.ts'
+import { runToEnd } from '../../test/support/run-to-end.ts'
 import { Random } from '../../test/support/random.ts'
 import { readBody } from './message.ts'
 import { Timeline } from './timeline.ts'
@@ -71,7 +71,7 @@ test('who changes nodes lacks nothing unless told so, though nodes hear publishe
       const read = random.below(one.heard.length)
       const letter = random.pick(['a', 'c', ''])
       const wants = (topic: string): boolean => topic.startsWith(letter)
-      const { from, replay } = inOneGo(other.timeline.place(one.cursors[read] ?? '', wants))
+      const { from, replay } = runToEnd(other.timeline.place(one.cursors[read] ?? '', wants))
       counts[replay]++
       if (replay === 'gap' || from === null) continue
       assert.equal(replay, 'overlap')

@@ -1,11 +1,11 @@
 import { type Cursor, cursorText, isSameOrigin, type Origin, parseCursor } from './cursor.ts'
 import { type BodyOptions, type Chunk, isDigest, isKey, keyOf, type Message, readBody } from './message.ts'
 import type { Replay } from './reader.ts'
-import { Ring, type Wants } from './ring.ts'
+import { Ring, type TopicFilter } from './ring.ts'
 import type { SourceMessage, SourceStream } from './source.ts'
 
 /** Where a reader starts: after position `from`, or with new messages if that is null. */
-export type Beginning = Readonly<{ from: number | null; replay: Exclude<Replay, 'live'> }>
+export type StartPosition = Readonly<{ from: number | null; replay: Exclude<Replay, 'live'> }>
 
 export type TimelineOptions = BodyOptions & {
   /** Messages retained per topic. */
@@ -126,7 +126,7 @@ export class Timeline {
    * Incrementally resolves the cursor `after` to a start position, and checks whether the wanted messages
    * since then are complete.
    */
-  *place(after: string, wants: Wants): Generator<undefined, Beginning> {
+  *place(after: string, wants: TopicFilter): Generator<undefined, StartPosition> {
     const cursor = parseCursor(after)
     if (cursor && isSameOrigin(cursor.origin, this.#origin)) {
       const from = this.#base + cursor.position
@@ -145,7 +145,7 @@ export class Timeline {
     return { from: null, replay: 'gap' }
   }
 
-  *#isComplete(position: number, wants: Wants): Generator<undefined, boolean> {
+  *#isComplete(position: number, wants: TopicFilter): Generator<undefined, boolean> {
     const isLacking = yield* this.ring.isLacking(position, wants)
     return !isLacking && !this.#lacksNext && position >= this.#gap.position
   }

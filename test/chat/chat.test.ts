@@ -6,7 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Sql } from 'postgres'
 import { ChatClient, type ChatLine, invite } from '../support/chat-client.ts'
 import { createCluster, createDatabase, createRole } from '../support/database.ts'
-import { slowness } from '../support/patience.ts'
+import { slowness } from '../support/timeouts.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { holdTables } from '../support/tables.ts'
@@ -30,7 +30,7 @@ async function join(
   room: number,
   options: { path?: string; query?: string } = {},
 ): Promise<ChatClient> {
-  return await new ChatClient(plenum, await invite(sql, user, room), options).entered()
+  return await new ChatClient(plenum, await invite(sql, user, room), options).joined()
 }
 
 /** As an application says something. */
@@ -75,7 +75,7 @@ suite('what clients of nodejschat know', () => {
 
   test('a key may be used several times at once', async () => {
     const key = await invite(sql, 'Twin', newRoom())
-    const both = await Promise.all([1, 2].map(() => new ChatClient(plenum, key).entered()))
+    const both = await Promise.all([1, 2].map(() => new ChatClient(plenum, key).joined()))
     both[0]?.say('to both')
     for (const one of both) await one.hears('to both')
   })
@@ -105,7 +105,7 @@ suite('what clients of nodejschat know', () => {
     early.ws.ping()
     await once(early.ws, 'pong')
     await release()
-    await early.entered()
+    await early.joined()
     early.say(0.125)
     early.say(7)
     early.ws.send(JSON.stringify({ message: 'x', session_key: key, user: 'Mallory', room: 999 }))
@@ -166,7 +166,7 @@ suite('what an application does in SQL', () => {
       new ChatClient(plenum, key),
       await join('Stays', room),
     ]
-    await Promise.all([one.entered(), two.entered()])
+    await Promise.all([one.joined(), two.joined()])
     await sql`delete from chat.sessions where key = ${key}`
     assert.deepEqual(await Promise.all([one.ended(), two.ended()]), [4401, 4401])
     assert.equal(await new ChatClient(plenum, key).ended(), 4401)
@@ -175,7 +175,7 @@ suite('what an application does in SQL', () => {
     assert.ok(!one.messages.includes('after'))
     // A key that has become somebody else's is another session.
     const moved = await invite(sql, 'Before', room)
-    const before = await new ChatClient(plenum, moved).entered()
+    const before = await new ChatClient(plenum, moved).joined()
     await sql`update chat.sessions set "user" = 'After' where key = ${moved}`
     assert.equal(await before.ended(), 4401)
     assert.equal(other.closeCode, null)
@@ -391,9 +391,9 @@ suite('the defects of the old server', () => {
       /^plenum_connections (\d+)$/m.exec((await plenum.get('/metrics')).body)?.[1]
     const before = plenum.logs.length
     await wait(400)
-    const entered = plenum.logs.slice(before).filter(({ event }) => event === 'chatEntered').length
+    const joined = plenum.logs.slice(before).filter(({ event }) => event === 'chatEntered').length
     const ended = () => plenum.logs.slice(before).filter(({ event }) => event === 'chatEnded').length
-    await until('all have ended', () => ended() >= entered)
+    await until('all have ended', () => ended() >= joined)
     assert.ok(Number(await rooms()) < 200)
   })
 
@@ -439,7 +439,7 @@ suite('the defects of the old server', () => {
       await server.logged(({ event }) => event === 'chatServing', 10_000)
       for (const one of [key, short]) {
         await invite(sql, 'Ann', room, { key: one })
-        const ann = await new ChatClient(server, one).entered()
+        const ann = await new ChatClient(server, one).joined()
         ann.say('nobody else hears this')
         await ann.hears('nobody else hears this')
         await server.get(`/?session_key=${one}`)
@@ -465,7 +465,7 @@ suite('the defects of the old server', () => {
       await server.logged(({ event }) => event === 'chatServing', 10_000)
       const key = await invite(sql, 'Ann', newRoom())
       let pings = 0
-      const ann = await new ChatClient(server, key).entered()
+      const ann = await new ChatClient(server, key).joined()
       ann.ws.on('ping', () => pings++)
       const silent = await openRawWebSocket(server.port, `/?session_key=${key}`)
       assert.ok(silent instanceof RawWebSocket)
@@ -512,7 +512,7 @@ suite('lines with an id of their speaker’s', () => {
     const room = newRoom()
     const key = await invite(sql, 'Alice', room)
     const [here, there] = await Promise.all(
-      [plenum, other].map((server) => new ChatClient(server, key, ids).entered()),
+      [plenum, other].map((server) => new ChatClient(server, key, ids).joined()),
     )
     for (let n = 0; n < 10; n++) for (const alice of [here, there, here]) alice?.say(`line ${n}`, `id-${n}`)
     await until('all is acknowledged', () => here?.acks.length === 20 && there?.acks.length === 10)
@@ -602,12 +602,12 @@ suite('tables', () => {
     const old = await startPlenum({ database: own.url, poll, flags: ['-chat', '-chat-schema', 'public'] })
     t.after(() => old.kill())
     const key = await invite(own.sql, 'Alice', 3, { schema: 'public' })
-    const alice = await new ChatClient(old, key).entered()
+    const alice = await new ChatClient(old, key).joined()
     await alice.hears('of old')
     alice.say('of today')
     const line = await alice.hears('of today')
     assert.ok(Math.abs(Date.parse(line.time) - Date.now()) < 60_000, `${line.time} is UTC`)
-    const other = await new ChatClient(old, key).entered()
+    const other = await new ChatClient(old, key).joined()
     await other.hears('of today')
     assert.deepEqual(other.lines, alice.lines)
     assert.deepEqual(await tables(), before)
@@ -648,7 +648,7 @@ suite('tables', () => {
     assert.equal(checked.code, 0, checked.stderr)
     const server = await startPlenum({ database: url, flags: ['-chat'] })
     t.after(() => server.kill())
-    const one = await new ChatClient(server, await invite(own.sql, 'Ann', 1)).entered()
+    const one = await new ChatClient(server, await invite(own.sql, 'Ann', 1)).joined()
     one.say('with these rights')
     await one.hears('with these rights')
   })
@@ -671,7 +671,7 @@ suite('the end, and what befalls the database', () => {
     t.after(() => server.kill())
     await server.logged(({ event }) => event === 'chatServing', 10_000)
     const room = newRoom()
-    const ann = await new ChatClient(server, await invite(sql, 'Ann', room)).entered()
+    const ann = await new ChatClient(server, await invite(sql, 'Ann', room)).joined()
     for (let n = 0; n < 200; n++) ann.say(`last words ${n}`)
     await until('some are told', () => ann.lines.length > 0)
     assert.equal(await server.stop(), 0)
@@ -688,7 +688,7 @@ suite('the end, and what befalls the database', () => {
       await cluster.remove()
     })
     const key = await invite(own.sql, 'Ann', 1)
-    const ann = await new ChatClient(server, key).entered()
+    const ann = await new ChatClient(server, key).joined()
     ann.say('before')
     await ann.hears('before')
     await cluster.postgres.stop('immediate')
@@ -706,7 +706,7 @@ suite('the end, and what befalls the database', () => {
       15_000,
     )
     assert.equal(ann.closeCode, null)
-    const bob = await new ChatClient(server, key).entered()
+    const bob = await new ChatClient(server, key).joined()
     await until('it has all', () => bob.lines.length === ann.lines.length)
     assert.deepEqual(bob.lines, ann.lines)
   })

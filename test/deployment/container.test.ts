@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url'
 import { freePort } from '../../demo/port.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { confined, limits, Podman } from '../support/podman.ts'
 import { currentRuntime, denoPermissions } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
@@ -48,8 +48,8 @@ async function serves(
 ): Promise<void> {
   await until('it is healthy', () => plenum.hasExited || healthy(), 20_000)
   assert.ok(!plenum.hasExited, plenum.stderr.join('\n'))
-  const meeting = await gather(db.sql, plenum, 2, { state: 1, allowrejoin: true })
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, { state: 1, allowrejoin: true })
+  const [chair, member] = await meeting.joinAll(0, 1)
   member.say('from a container')
   await chair.line('from a container')
   assert.ok((await meeting.texts()).includes('from a container'))

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
-import { gather, settle, serves } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, settle, serves } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
 suite('database address', { concurrency: 4 }, () => {
@@ -68,10 +68,10 @@ suite('database address', { concurrency: 4 }, () => {
         max = Math.max(max, row?.n ?? 0)
       }
     })()
-    const meetings = await Promise.all(Array.from({ length: 15 }, () => gather(sql, plenum, 4)))
+    const meetings = await Promise.all(Array.from({ length: 15 }, () => createMeetingFixture(sql, plenum, 4)))
     await Promise.all(
       meetings.map(async (meeting) => {
-        const members = await meeting.enterAll(0, 1, 2, 3)
+        const members = await meeting.joinAll(0, 1, 2, 3)
         for (let n = 0; n < 10; n++) for (const member of members) member.say(`line ${n}`)
         await settle(members[0])
       }),

@@ -10,7 +10,7 @@ import { connect } from '@nats-io/transport-node'
 import { launchChromium, noChromium } from '../support/browser.ts'
 import { type Haproxy, noHaproxy, startHaproxy } from '../support/haproxy.ts'
 import { hasNats, startNats } from '../support/nats-server.ts'
-import { slowness } from '../support/patience.ts'
+import { slowness } from '../support/timeouts.ts'
 import { currentRuntime, type Plenum, startPlenum } from '../support/server.ts'
 import { TopicReader } from '../support/topic-reader.ts'
 import { until } from '../support/until.ts'
@@ -67,12 +67,12 @@ suite('topics behind haproxy', { skip }, async () => {
     const [one, other] = [await startNode(t), await startNode(t)]
     const haproxy = await open(t, [one.listen, other.listen])
     const readers = Array.from({ length: 40 }, () => haproxy.read(['test.load.#']))
-    for (const reader of readers) await reader.entered()
+    for (const reader of readers) await reader.joined()
     const nodes = new Set(readers.flatMap(({ nodes }) => nodes))
     assert.equal(nodes.size, 2)
     const publisher = new TopicReader(other.socketUrl('/'), ['none'])
     t.after(() => publisher.close())
-    await publisher.entered()
+    await publisher.joined()
     const count = 600
     for (let n = 0; n < count; n++) {
       if (n === count / 3) void one.kill()
@@ -93,14 +93,14 @@ suite('topics behind haproxy', { skip }, async () => {
     const [one, other] = [await startNode(t), await startNode(t)]
     const haproxy = await open(t, [one.listen, other.listen])
     const readers = Array.from({ length: 6 }, () => haproxy.read(['test.reload']))
-    for (const reader of readers) await reader.entered()
+    for (const reader of readers) await reader.joined()
     const third = await startNode(t)
     await haproxy.reload([one.listen, other.listen, third.listen])
     const publisher = new TopicReader(third.socketUrl('/'), ['none'])
     t.after(() => publisher.close())
-    await publisher.entered()
+    await publisher.joined()
     const newcomers = Array.from({ length: 6 }, () => haproxy.read(['test.reload']))
-    for (const reader of newcomers) await reader.entered()
+    for (const reader of newcomers) await reader.joined()
     assert.ok(newcomers.some(({ nodes }) => nodes[0] === publisher.nodes[0]))
     await publisher.publish('test.reload', 'done')
     await until('all hear it', () => [...readers, ...newcomers].every(({ bodies }) => bodies[0] === 'done'))
@@ -126,7 +126,7 @@ suite('topics behind haproxy', { skip }, async () => {
     // Of a server that speaks at the latest after two seconds.
     const seconds = Math.ceil(5 * slowness())
     const haproxy = await open(t, [node.listen], (config) => config.replaceAll('75s', `${seconds}s`))
-    const reader = await haproxy.read(['test.quiet']).entered()
+    const reader = await haproxy.read(['test.quiet']).joined()
     const events = await ask(haproxy, '/topics/events?topic=quiet')
     t.after(() => events.destroy())
     let said = ''
@@ -172,7 +172,7 @@ suite('topics behind haproxy', { skip }, async () => {
       })
       assert.equal((await ask(haproxy, '/topics')).statusCode, 503)
       const again = await startNode(t, node.listen)
-      const publisher = await new TopicReader(again.socketUrl('/'), ['none']).entered()
+      const publisher = await new TopicReader(again.socketUrl('/'), ['none']).joined()
       t.after(() => publisher.close())
       await publisher.publish('test.away', 'back')
       await until('events go on', async () => (await heard()).join() === 'live,exact,back', 20_000)

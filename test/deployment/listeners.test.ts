@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { suite, test } from 'node:test'
 import type { TestContext } from 'node:test'
 import { freePort } from '../../demo/port.ts'
-import { gather, settle, serves } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, settle, serves } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import type { ServerFixture } from '../support/server-fixture.ts'
 import { UpgradeRefused } from '../support/meeting-client.ts'
@@ -138,7 +138,11 @@ suite('listeners', { concurrency: 4 }, () => {
       assert.equal((await fetchFrom(admin, path)).status, 200, path)
     }
     await serves(fixture.db.sql, plenum)
-    const meeting = await gather(fixture.db.sql, { socketUrl: (path) => `ws+unix://${admin}:${path}` }, 1)
+    const meeting = await createMeetingFixture(
+      fixture.db.sql,
+      { socketUrl: (path) => `ws+unix://${admin}:${path}` },
+      1,
+    )
     // The admin listener knows no upgrades: it answers as to any request for a page that it lacks.
     await assert.rejects(meeting.connect(0), new UpgradeRefused(404))
   })
@@ -151,7 +155,7 @@ suite('listeners', { concurrency: 4 }, () => {
     await untilServing(held)
     await assert.rejects(fetchFrom(listen, '/livez'), /ECONNREFUSED/)
     const target = { socketUrl: (path: string) => `ws://${held.address}${path}` }
-    await settle(await (await gather(fixture.db.sql, target, 1)).enter(0))
+    await settle(await (await createMeetingFixture(fixture.db.sql, target, 1)).join(0))
     assert.equal(await plenum.stop(), 0)
   })
 
@@ -172,7 +176,7 @@ suite('listeners', { concurrency: 4 }, () => {
     assert.deepEqual([await answer(listen), await answer(admin)], [404, 200])
     assert.equal(await answer(profile, '/'), 200)
     await until('it serves', async () => (await answer(admin, '/readyz')) === 200)
-    await settle(await (await gather(fixture.db.sql, member, 1)).enter(0))
+    await settle(await (await createMeetingFixture(fixture.db.sql, member, 1)).join(0))
     const { code, stderr } = await runPlenum(['health', '-listen', anyPort])
     assert.equal(code, 1)
     assert.match(stderr, /^no answer: with -listen 127\.0\.0\.1:0 the system chooses a port: .* "started"/)
@@ -211,8 +215,8 @@ suite('listeners', { concurrency: 4 }, () => {
     for (const held of [tcp, unix]) {
       assert.equal((await fetchFrom(held.address, '/readyz')).status, 404)
       const url = held === unix ? `ws+unix://${held.address}:` : `ws://${held.address}`
-      const meeting = await gather(fixture.db.sql, { socketUrl: (path) => `${url}${path}` }, 1)
-      await settle(await meeting.enter(0))
+      const meeting = await createMeetingFixture(fixture.db.sql, { socketUrl: (path) => `${url}${path}` }, 1)
+      await settle(await meeting.join(0))
     }
     assert.equal((await fetchFrom(admin.address, '/__meetingstatus')).status, 200)
     const { listen, adminlisten } = await plenum.logged(({ event }) => event === 'started')

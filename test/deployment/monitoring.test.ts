@@ -8,7 +8,7 @@ import { after, before, suite, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
-import { answerTo, gather, settle } from '../support/meeting-fixture.ts'
+import { answerTo, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { PresenceClient, presenceFlags } from '../support/presence-client.ts'
 import { startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
@@ -86,8 +86,8 @@ suite('monitoring', () => {
     stranger.say({ type: 'hello' })
     await db.sql`select pg_notify('nodes', 'by another program')`
     assert.equal((await plenum.get('/topics/events', { origin: 'https://other.example.org' })).status, 403)
-    const meeting = await gather(db.sql, plenum, 3, { state: 1, allowrejoin: true })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 3, { state: 1, allowrejoin: true })
+    const [chair, member] = await meeting.joinAll(0, 1)
     await settle(chair, member)
     member.send({ type: 'open' })
     await member.next('error')

@@ -12,7 +12,7 @@ import { ask } from '../support/nginx-request.ts'
 import type { Answer, Question } from '../support/nginx-request.ts'
 import { invite } from '../support/chat-client.ts'
 import { createDatabase } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { join } from '../support/meeting-client.ts'
 import { hasIpv6, hasNginx, startNginx } from '../support/nginx.ts'
 import type { Nginx } from '../support/nginx.ts'
@@ -112,7 +112,7 @@ suite('the logs of nginx', { concurrency: 2, skip: hasNginx ? false : 'there is 
     })
     const nginx = await start(t, `unix:${plenum.listen}`, slow)
     const limited = await start(t, `unix:${plenum.listen}`, strict)
-    const meeting = await gather(db.sql, nginx, 2)
+    const meeting = await createMeetingFixture(db.sql, nginx, 2)
     const chatKey = await invite(db.sql, 'Ada', 1, { key: randomBytes(30).toString('base64url') })
     const token = randomBytes(30).toString('base64url')
     const secrets = [meeting.key(0), meeting.key(1), chatKey, token]

@@ -11,7 +11,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { ask } from '../support/nginx-request.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
-import { gather, settle } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { join } from '../support/meeting-client.ts'
 import type { JoinOptions, Member } from '../support/meeting-client.ts'
@@ -54,7 +54,7 @@ async function open(
   return { db, plenum, nginx }
 }
 
-async function enter(
+async function joinAs(
   nginx: Nginx,
   meeting: MeetingFixture,
   index: number,
@@ -73,9 +73,9 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
   for (const unix of [true, false])
     test(`members meet over TLS, the server on ${unix ? 'a Unix socket' : 'a port'}`, async (t) => {
       const { db, nginx, plenum } = await open(t, { unix })
-      const meeting = await gather(db.sql, plenum, 2)
-      const chair = await enter(nginx, meeting, 0)
-      const member = await enter(nginx, meeting, 1)
+      const meeting = await createMeetingFixture(db.sql, plenum, 2)
+      const chair = await joinAs(nginx, meeting, 0)
+      const member = await joinAs(nginx, meeting, 1)
       await settle(chair, member)
       await settle(member, chair)
     })
@@ -84,15 +84,15 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     const { db, nginx, plenum } = await open(t, {
       change: (site) => site.replace(/proxy_http_version .*;/, ''),
     })
-    const meeting = await gather(db.sql, plenum, 2)
-    const chair = await enter(nginx, meeting, 0)
+    const meeting = await createMeetingFixture(db.sql, plenum, 2)
+    const chair = await joinAs(nginx, meeting, 0)
     await settle(chair)
   })
 
   test('the address is what nginx saw, and the id of the request its own, whatever a client claims', async (t) => {
     const { db, nginx, plenum } = await open(t, { unix: true })
-    const meeting = await gather(db.sql, plenum, 2)
-    await enter(nginx, meeting, 0, {
+    const meeting = await createMeetingFixture(db.sql, plenum, 2)
+    await joinAs(nginx, meeting, 0, {
       headers: { origin, 'x-forwarded-for': '203.0.113.9, 198.51.100.7', 'x-request-id': 'f00d' },
     })
     const { request } = await plenum.logged(({ event }) => event === 'entered')
@@ -106,8 +106,8 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
 
   test('a page of another site is refused, one without Upgrade told, plain HTTP led to TLS', async (t) => {
     const { db, nginx, plenum } = await open(t)
-    const meeting = await gather(db.sql, plenum, 2)
-    await assert.rejects(enter(nginx, meeting, 0, { headers: { origin: 'https://evil.example' } }), /403/)
+    const meeting = await createMeetingFixture(db.sql, plenum, 2)
+    await assert.rejects(joinAs(nginx, meeting, 0, { headers: { origin: 'https://evil.example' } }), /403/)
     const refused = await plenum.logged(({ event }) => event === 'originRefused')
     assert.equal(refused['origin'], 'https://evil.example')
     assert.equal(await statusOf(nginx, `/ws/meeting/${meeting.id}/${meeting.key(0)}/0`), 426)
@@ -127,7 +127,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
   test('each path of the server is passed on that is for everyone, and none that is the operator’s', async (t) => {
     const flags = await presenceFlags(['-chat', '-document', '-topic', 'local:'])
     const { nginx, db, plenum } = await open(t, { flags })
-    const meeting = await gather(db.sql, plenum, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 1)
     const { everyones, operators } = await allRoutes()
     const ballots = { poll: '1', file: '1.json' }
     const values = { meeting: String(meeting.id), key: meeting.key(0), first: '0', rest: '0', ...ballots }
@@ -153,7 +153,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
 
   test('over HTTP/2 pages and records are had, and a websocket’s path says 426 without ending the connection', async (t) => {
     const { nginx, db, plenum } = await open(t, { flags: ['-chat', '-document', '-topic', 'local:'] })
-    const meeting = await gather(db.sql, plenum, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 1)
     const base = `/meeting/${meeting.id}/${meeting.key(0)}`
     for (const path of [base, `${base}/record`, `${base}/record.json`, '/chat', '/document/demo', '/socket'])
       assert.equal((await ask(nginx, path, { http: '2' })).status, 200, path)
@@ -176,7 +176,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
 
   test('the page of a meeting is had, and no other below it', async (t) => {
     const { db, nginx, plenum } = await open(t, { unix: true })
-    const meeting = await gather(db.sql, plenum, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 1)
     assert.equal(await statusOf(nginx, `/meeting/${meeting.id}/${meeting.key(0)}`), 200)
     assert.equal(await statusOf(nginx, '/meeting/'), 404)
   })
@@ -209,9 +209,9 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
 
   test('silence of more than a minute ends nothing', { skip: currentRuntime() !== 'node' }, async (t) => {
     const { db, nginx, plenum } = await open(t, { unix: true })
-    const meeting = await gather(db.sql, plenum, 2)
-    const chair = await enter(nginx, meeting, 0)
-    const member = await enter(nginx, meeting, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 2)
+    const chair = await joinAs(nginx, meeting, 0)
+    const member = await joinAs(nginx, meeting, 1)
     await settle(chair, member)
     await wait(63_000)
     assert.equal(chair.isClosed || member.isClosed, false)
@@ -220,12 +220,12 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
 
   test('nginx is reloaded again and again under talk: nobody is cut, and each line comes once', async (t) => {
     const { db, nginx, plenum } = await open(t, { unix: true })
-    const meeting = await gather(db.sql, plenum, 6)
-    const chair = await enter(nginx, meeting, 0)
+    const meeting = await createMeetingFixture(db.sql, plenum, 6)
+    const chair = await joinAs(nginx, meeting, 0)
     const members = [chair]
     for (let index = 1; index < 6; index++) {
       await nginx.reload()
-      members.push(await enter(nginx, meeting, index))
+      members.push(await joinAs(nginx, meeting, index))
       for (let n = 0; n < 50; n++) members[n % members.length]?.say(`${index} ${n}`)
     }
     // Workers that are no longer to accept serve what they have.
@@ -253,15 +253,15 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
       for (const one of [first, second]) await one.kill()
       await db.drop()
     })
-    const meeting = await gather(db.sql, first, 2)
-    const chair = await enter(nginx, meeting, 0)
+    const meeting = await createMeetingFixture(db.sql, first, 2)
+    const chair = await joinAs(nginx, meeting, 0)
     chair.say('before')
     await chair.line('before')
     await first.kill()
     assert.equal((await chair.closed).code, 1006)
     let again: Member | null = null
     await until('they are back', async () => {
-      again = await enter(nginx, meeting, 0).catch(() => null)
+      again = await joinAs(nginx, meeting, 0).catch(() => null)
       return again !== null
     })
     await (again as unknown as Member).line('before')
@@ -271,26 +271,26 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     const { db, nginx, plenum } = await open(t, {
       change: (site) => site.replace('plenum_connections 1000', 'plenum_connections 2'),
     })
-    const meeting = await gather(db.sql, plenum, 3)
-    const chair = await enter(nginx, meeting, 0)
-    const member = await enter(nginx, meeting, 1)
-    await assert.rejects(enter(nginx, meeting, 2), /429/)
+    const meeting = await createMeetingFixture(db.sql, plenum, 3)
+    const chair = await joinAs(nginx, meeting, 0)
+    const member = await joinAs(nginx, meeting, 1)
+    await assert.rejects(joinAs(nginx, meeting, 2), /429/)
     member.ws.terminate()
     await until('there is room again', async () => {
-      const entered = await enter(nginx, meeting, 2).catch(() => null)
-      return entered !== null
+      const joined = await joinAs(nginx, meeting, 2).catch(() => null)
+      return joined !== null
     })
     await settle(chair)
   })
 
   test('headers of 60 KiB are passed on', async (t) => {
     const { db, nginx, plenum } = await open(t)
-    const meeting = await gather(db.sql, plenum, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 1)
     const headers = { origin, cookie: `sso=${'x'.repeat(60 * 1024)}` }
     const page = `/meeting/${meeting.id}/${meeting.key(0)}`
     for (const http of ['1', '2'] as const)
       assert.equal((await ask(nginx, page, { http, headers })).status, 200, http)
-    await enter(nginx, meeting, 0, { headers })
+    await joinAs(nginx, meeting, 0, { headers })
   })
 
   test('one client asks for so many a second, whatever of the server, and of IPv6 it is the /64 network', async (t) => {

@@ -3,7 +3,7 @@ import { suite, test, type TestContext } from 'node:test'
 import postgres, { type Sql } from 'postgres'
 import { refuseSharedSessions } from '../../src/db/pooler.ts'
 import { ChatClient, invite } from '../support/chat-client.ts'
-import { gather, settle } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { hasPgBouncer, startPgBouncer } from '../support/pgbouncer.ts'
 import type { PgBouncer } from '../support/pgbouncer.ts'
@@ -26,10 +26,10 @@ suite('PgBouncer before the database', { concurrency: 3, skip }, () => {
     const { sql } = fixture.db
     const { url } = await pool(t, fixture.db.url, 'session')
     const plenum = await fixture.start({ database: url, flags: ['-rate', '0', '-chat', '-document'] })
-    const meeting = await gather(sql, plenum, 2, { state: 1, allowrejoin: true })
-    const [ann, bob] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(sql, plenum, 2, { state: 1, allowrejoin: true })
+    const [ann, bob] = await meeting.joinAll(0, 1)
     await settle(ann, bob)
-    const chatter = await new ChatClient(plenum, await invite(sql, 'Ann', 1)).entered()
+    const chatter = await new ChatClient(plenum, await invite(sql, 'Ann', 1)).joined()
     await sql`select chat.new_message(1, now(), 'app', 'from elsewhere')`
     await chatter.hears('from elsewhere')
     const client = await new DocumentClient(plenum).opened()

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { freePort } from '../../demo/port.ts'
-import { gather, settle } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { currentRuntime, denoPermissions, fetchFrom } from '../support/server.ts'
 
@@ -41,8 +41,8 @@ test('-profilelisten serves profiles that Chrome DevTools opens, and -listen doe
   for (const seconds of ['0', '-1', 'x', '301'])
     assert.equal((await fetchFrom(profiles, `/debug/pprof/profile?seconds=${seconds}`)).status, 400)
   assert.equal((await plenum.get('/debug/pprof/heap')).status, 404)
-  const meeting = await gather(fixture.db.sql, plenum, 1)
-  await settle(await meeting.enter(0))
+  const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
+  await settle(await meeting.join(0))
 })
 
 test(

@@ -7,7 +7,7 @@ import type { TestContext } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { createDatabase } from '../support/database.ts'
-import { gather, settle } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { currentRuntime, denoPermissions, fetchFrom, runPlenum, startPlenum } from '../support/server.ts'
@@ -16,7 +16,7 @@ import { freePort } from '../../demo/port.ts'
 import { connect } from 'node:net'
 import { once } from 'node:events'
 import { until } from '../support/until.ts'
-import { patience } from '../support/patience.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 
 const ours = 'https://a.example'
 const other = 'https://b.example'
@@ -54,8 +54,8 @@ class ModelRunner {
     return said()
   }
 
-  enter(index: number, origin?: string): Promise<Member> {
-    return this.meeting.enter(index, origin === undefined ? {} : { headers: { origin } })
+  join(index: number, origin?: string): Promise<Member> {
+    return this.meeting.join(index, origin === undefined ? {} : { headers: { origin } })
   }
 }
 
@@ -81,7 +81,7 @@ async function open(
     await db.drop()
     await rm(folder, { recursive: true, force: true })
   })
-  const meeting = await gather(db.sql, plenum, options.size ?? 4)
+  const meeting = await createMeetingFixture(db.sql, plenum, options.size ?? 4)
   return new ModelRunner(plenum, file, meeting)
 }
 
@@ -96,18 +96,18 @@ suite('reload', { concurrency: 3 }, () => {
   test('an origin that is added may come in, one that is taken away may not, and who is in stays', async (t) => {
     const stage = await open(t, [`PLENUM_ORIGIN=${ours}`])
     const rest = await kept(stage)
-    const chair = await stage.enter(0, ours)
-    await assert.rejects(stage.enter(1, other), /403/)
+    const chair = await stage.join(0, ours)
+    await assert.rejects(stage.join(1, other), /403/)
     assert.deepEqual(await stage.reload(...rest, `PLENUM_ORIGIN="${ours},${other}"`), [
       { level: 'info', event: 'reloaded', settings: { origin: `${ours},${other}` } },
     ])
-    const member = await stage.enter(1, other)
+    const member = await stage.join(1, other)
     await settle(chair, member)
     assert.deepEqual(await stage.reload(...rest, `PLENUM_ORIGIN=${other}`), [
       { level: 'info', event: 'reloaded', settings: { origin: other } },
     ])
-    await assert.rejects(stage.enter(2, ours), /403/)
-    await stage.enter(2, other)
+    await assert.rejects(stage.join(2, ours), /403/)
+    await stage.join(2, other)
     await settle(chair, member)
     assert.deepEqual(await stage.signal(), [{ level: 'info', event: 'reloaded', settings: {} }])
   })
@@ -115,7 +115,7 @@ suite('reload', { concurrency: 3 }, () => {
   test('a limit holds for those who come, a rate for all, and what is left out has its default again', async (t) => {
     const stage = await open(t, ['PLENUM_ORIGIN=*', 'PLENUM_RATE=0.001'])
     const rest = [...(await kept(stage)), 'PLENUM_ORIGIN=*']
-    const [chair, member] = await stage.meeting.enterAll(0, 1)
+    const [chair, member] = await stage.meeting.joinAll(0, 1)
     const flood = (): void => {
       for (let n = 0; n < 40; n++) member.send({ type: 'nonsense' })
     }
@@ -133,30 +133,30 @@ suite('reload', { concurrency: 3 }, () => {
         .slice(from)
         .some((frame) => frame.type === 'error' && /too (fast|many)/i.test(frame.msg)),
     )
-    await assert.rejects(stage.enter(2), /503/)
+    await assert.rejects(stage.join(2), /503/)
     await settle(chair, member)
     assert.deepEqual(await stage.reload(...rest), [
       { level: 'info', event: 'reloaded', settings: { rate: '5', maxconnections: '20000' } },
     ])
-    await settle(await stage.enter(2), chair)
+    await settle(await stage.join(2), chair)
   })
 
   test('what may wait for a request, and for how long', async (t) => {
     const stage = await open(t, ['PLENUM_ORIGIN=*', 'PLENUM_REQUESTTIMEOUT=60'])
     const rest = [...(await kept(stage)), 'PLENUM_ORIGIN=*']
-    const chair = await stage.enter(0)
+    const chair = await stage.join(0)
     const silent = connect(stage.plenum.port, '127.0.0.1')
     silent.on('error', () => {}).resume()
     await once(silent, 'connect')
     await wait(1500)
     assert.equal(silent.destroyed, false)
-    const ended = once(silent, 'close', { signal: AbortSignal.timeout(patience(5000)) })
+    const ended = once(silent, 'close', { signal: AbortSignal.timeout(scaledTimeout(5000)) })
     await stage.reload(...rest, 'PLENUM_REQUESTTIMEOUT=1', 'PLENUM_MAXPENDING=1')
     await ended
     const first = connect(stage.plenum.port, '127.0.0.1')
     first.on('error', () => {}).resume()
     await once(first, 'connect')
-    const cut = once(first, 'close', { signal: AbortSignal.timeout(patience(700)) })
+    const cut = once(first, 'close', { signal: AbortSignal.timeout(scaledTimeout(700)) })
     await fetchFrom(stage.plenum.listen, '/livez')
     await cut
     await settle(chair)
@@ -165,7 +165,7 @@ suite('reload', { concurrency: 3 }, () => {
   test('a file with a mistake changes nothing, and the log names it', async (t) => {
     const stage = await open(t, [`PLENUM_ORIGIN=${ours}`])
     const rest = await kept(stage)
-    const chair = await stage.enter(0, ours)
+    const chair = await stage.join(0, ours)
     for (const [lines, pattern] of [
       [
         [`PLENUM_ORIGIN=${other}`, 'PLENUM_RATE=fast'],
@@ -185,7 +185,7 @@ suite('reload', { concurrency: 3 }, () => {
       assert.equal(line?.['level'], 'error')
       assert.match(String(line?.['error']), pattern)
       assert.ok(!JSON.stringify(line).includes('s3cret'))
-      await assert.rejects(stage.enter(1, other), /403/)
+      await assert.rejects(stage.join(1, other), /403/)
     }
     await unlink(stage.file)
     const [line] = await stage.signal()
@@ -194,7 +194,7 @@ suite('reload', { concurrency: 3 }, () => {
       /^-config takes .* cannot be read: it does not exist \(ENOENT\); nothing is changed$/,
     )
     await settle(chair)
-    await settle(await stage.enter(1, ours), chair)
+    await settle(await stage.join(1, ours), chair)
     assert.deepEqual(await stage.reload(...rest, `PLENUM_ORIGIN=${other}`), [
       { level: 'info', event: 'reloaded', settings: { origin: other } },
     ])
@@ -220,17 +220,17 @@ suite('reload', { concurrency: 3 }, () => {
     assert.deepEqual(said, [{ level: 'info', event: 'reloaded', settings: { maxperaddress: '7' } }, waits])
     assert.deepEqual(await stage.signal(), [{ level: 'info', event: 'reloaded', settings: {} }, waits])
     assert.ok(!stage.plenum.stderr.join().includes('s3cret'))
-    await settle(await stage.enter(0))
+    await settle(await stage.join(0))
   })
 
   test('a flag goes before the environment, and that before the file, also at a reload', async (t) => {
     const stage = await open(t, [`PLENUM_ORIGIN=${ours}`, 'PLENUM_RATE=0'], { flags: ['-origin', other] })
     const rest = await kept(stage)
-    await assert.rejects(stage.enter(0, ours), /403/)
+    await assert.rejects(stage.join(0, ours), /403/)
     const said = await stage.reload(...rest, 'PLENUM_ORIGIN=*', 'PLENUM_RATE=1')
     assert.deepEqual(said, [{ level: 'info', event: 'reloaded', settings: { rate: '1' } }])
-    await assert.rejects(stage.enter(0, ours), /403/)
-    await settle(await stage.enter(0, other))
+    await assert.rejects(stage.join(0, ours), /403/)
+    await settle(await stage.join(0, other))
   })
 
   test('without a file or a certificate there is nothing to read, and the server goes on', async (t) => {
@@ -240,8 +240,8 @@ suite('reload', { concurrency: 3 }, () => {
       await plenum.kill()
       await db.drop()
     })
-    const meeting = await gather(db.sql, plenum, 1)
-    const chair = await meeting.enter(0)
+    const meeting = await createMeetingFixture(db.sql, plenum, 1)
+    const chair = await meeting.join(0)
     for (let times = 1; times <= 3; times++) {
       plenum.signal('SIGHUP')
       await until(
@@ -255,7 +255,7 @@ suite('reload', { concurrency: 3 }, () => {
 
   test('reloads without end, under talk, disturb nobody', async (t) => {
     const stage = await open(t, ['PLENUM_ORIGIN=*', 'PLENUM_RATE=0'])
-    const [chair, member] = await stage.meeting.enterAll(0, 1)
+    const [chair, member] = await stage.meeting.joinAll(0, 1)
     for (let n = 0; n < 60; n++) {
       stage.plenum.signal('SIGHUP')
       chair.say(`line ${n}`)

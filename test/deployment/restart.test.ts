@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { suite, test } from 'node:test'
 import type { Sql } from 'postgres'
-import { farewell, gather } from '../support/meeting-fixture.ts'
+import { disconnectText, createMeetingFixture } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { assertShows, openServerFixture, openPages, returned } from '../support/server-fixture.ts'
@@ -14,7 +14,7 @@ import { currentRuntime } from '../support/server.ts'
 import type { StockPage } from '../support/stock-page.ts'
 import { meetingStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
-import { patience, slowness } from '../support/patience.ts'
+import { scaledTimeout, slowness } from '../support/timeouts.ts'
 
 const newPoll = { type: 'newpoll', question: 'Shall we?', answers: ['yes', 'no'], minutes: 5 }
 const open = { state: 1, allowrejoin: true } as const
@@ -72,7 +72,7 @@ suite('restart', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t, { grace: 6 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
-    const meeting = await gather(sql, plenum, 4, open)
+    const meeting = await createMeetingFixture(sql, plenum, 4, open)
     const pages = await openPages(t, meeting, plenum, [0, 1, 2, 3])
     const [chair, ann, bob, absent] = pages
     chair.send(newPoll)
@@ -119,7 +119,7 @@ suite('restart', { concurrency: 4 }, () => {
       const fixture = await openServerFixture(t, { grace: 6 })
       const plenum = await fixture.start()
       const { sql } = fixture.db
-      const meeting = await gather(sql, plenum, 3, open)
+      const meeting = await createMeetingFixture(sql, plenum, 3, open)
       const pages = await openPages(t, meeting, plenum, [0, 1, 2], 200)
       const [chair, ann] = pages
       chair.send(newPoll)
@@ -159,7 +159,7 @@ suite('restart', { concurrency: 4 }, () => {
       const fixture = await openServerFixture(t, { grace: 20 })
       const plenum = await fixture.start()
       const { sql } = fixture.db
-      const meeting = await gather(sql, plenum, 2, open)
+      const meeting = await createMeetingFixture(sql, plenum, 2, open)
       const pages = await openPages(t, meeting, plenum, [0, 1], 200)
       const [chair, ann] = pages
       chair.send(newPoll)
@@ -184,7 +184,7 @@ suite('restart', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t, { grace: 6 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
-    const meeting = await gather(sql, plenum, 4, open)
+    const meeting = await createMeetingFixture(sql, plenum, 4, open)
     const [chair, gone, banned, stays] = await openPages(t, meeting, plenum, [0, 1, 2, 3], 200)
     gone.disconnect()
     await chair.until(({ people }) => people.size === 3)
@@ -199,9 +199,9 @@ suite('restart', { concurrency: 4 }, () => {
     const ids = (people: { uid: number }[] = []) => new Set(people.map(({ uid }) => uid))
     assert.deepEqual(ids(status?.members), new Set([meeting.user(0), meeting.user(3)]))
     assert.deepEqual(ids(status?.disconnectedmembers), new Set([meeting.user(1), meeting.user(2)]))
-    assert.equal(await farewell(await meeting.connect(2)), 'You are not allowed to enter this meeting')
+    assert.equal(await disconnectText(await meeting.connect(2)), 'You are not allowed to enter this meeting')
     const before = await meeting.texts()
-    await meeting.enter(1)
+    await meeting.join(1)
     await saw([chair, stays], `Member ${meeting.name(1)} re-joined the meeting`)
     assert.deepEqual((await meeting.texts()).slice(before.length), [
       `Member ${meeting.name(1)} re-joined the meeting`,
@@ -214,7 +214,7 @@ suite('restart', { concurrency: 4 }, () => {
     async (t) => {
       const fixture = await openServerFixture(t, { grace: 1 })
       const plenum = await fixture.start()
-      const meeting = await gather(fixture.db.sql, plenum, 2, open)
+      const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
       const pages = await openPages(t, meeting, plenum, [0, 1])
       const [chair] = pages
       chair.send({ type: 'finish' })
@@ -234,7 +234,7 @@ suite('restart', { concurrency: 4 }, () => {
       const fixture = await openServerFixture(t, { grace: 0.5, closeAfter: 3600 })
       let plenum = await fixture.start()
       const target = { socketUrl: (path: string) => plenum.socketUrl(path) }
-      const meeting = await gather(fixture.db.sql, target, 2, open)
+      const meeting = await createMeetingFixture(fixture.db.sql, target, 2, open)
       const left = (n: number) => (texts: string[]) =>
         times(texts, `Member ${meeting.name(0)} left the meeting`) === n
       for (const [n, lose] of [
@@ -244,14 +244,14 @@ suite('restart', { concurrency: 4 }, () => {
           plenum = await fixture.restart(plenum)
         },
       ].entries()) {
-        const [chair, member] = await meeting.enterAll(0, 1)
+        const [chair, member] = await meeting.joinAll(0, 1)
         chair.send({ type: 'finish' })
         await chair.next('status', ({ data }) => data.isfinished)
         await member.close()
         await lose(chair)
         await until('the chair is given up', async () => left(2 * n + 1)(await meeting.texts()), 10_000)
         assert.equal(await meeting.state(), 2)
-        const back = await meeting.enter(0)
+        const back = await meeting.join(0)
         back.send({ type: 'open' })
         await until('it is open again', async () => (await meeting.state()) === 1)
         await back.close()
@@ -263,7 +263,7 @@ suite('restart', { concurrency: 4 }, () => {
   test('crash after crash under talk: everyone has each line of the record once, and nobody has come or gone', async (t) => {
     const fixture = await openServerFixture(t, { grace: 30 })
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 5, open)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 5, open)
     const pages = await openPages(t, meeting, plenum, [0, 1, 2, 3, 4], 200)
     const arrivals = await meeting.texts()
     const quiet = talk(pages)
@@ -289,7 +289,7 @@ suite('restart', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t, { grace: 30 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
-    const meeting = await gather(sql, plenum, 5, open)
+    const meeting = await createMeetingFixture(sql, plenum, 5, open)
     const pages = await openPages(t, meeting, plenum, [0, 1, 2, 3, 4])
     pages[0].send(newPoll)
     for (const page of pages) await page.until(({ poll }) => poll !== null)
@@ -343,8 +343,8 @@ suite('restart', { concurrency: 4 }, () => {
   test('SIGTERM with a database that does not answer: the end comes within 10 s all the same', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 2, open)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const held = await holdTransaction(fixture.db.url, (tx) => tx`lock table membership_meetingmessagelog`)
     member.say('this takes long')
     await held.waitedFor()
@@ -360,8 +360,8 @@ suite('restart', { concurrency: 4 }, () => {
   test('a second signal ends the server at once', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 2, open)
-    const [, member] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
+    const [, member] = await meeting.joinAll(0, 1)
     const held = await holdTransaction(fixture.db.url, (tx) => tx`lock table membership_meetingmessagelog`)
     member.say('this takes long')
     await held.waitedFor()
@@ -373,15 +373,15 @@ suite('restart', { concurrency: 4 }, () => {
     await held.rollback()
     assert.equal(code, 1)
     // An end in order would have waited for the write, for eight seconds.
-    assert.ok(lasted < patience(4000), `it took ${lasted} ms`)
+    assert.ok(lasted < scaledTimeout(4000), `it took ${lasted} ms`)
     assert.equal((await member.closed).code, 1006)
   })
 
   test('SIGINT ends the server as SIGTERM does', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 1)
-    const member = await meeting.enter(0)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
+    const member = await meeting.join(0)
     assert.equal(await plenum.stop('SIGINT', 10), 0)
     assert.equal((await member.closed).code, 1006)
     assert.deepEqual(await present(fixture.db.sql, meeting), [meeting.user(0)])
@@ -393,8 +393,8 @@ suite('restart', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t)
     const path = join(folder, 'socket')
     const plenum = await fixture.start({ listen: path })
-    const meeting = await gather(fixture.db.sql, plenum, 1)
-    const member = await meeting.enter(0)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
+    const member = await meeting.join(0)
     assert.equal(existsSync(path), true)
     assert.equal(await plenum.stop(), 0)
     assert.equal(existsSync(path), false)

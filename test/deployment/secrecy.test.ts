@@ -9,7 +9,7 @@ import { launchChromium, noChromium, openPage } from '../support/browser.ts'
 import { createCluster } from '../support/database.ts'
 import { FirefoxPage, noFirefox } from '../support/firefox.ts'
 import type { Member } from '../support/meeting-client.ts'
-import { gather, type MeetingFixture } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
 import { hasNginx, type Nginx, startNginx } from '../support/nginx.ts'
 import { ask as request } from '../support/nginx-request.ts'
 import { checkerOf, draw, secretMotion, secretPollOf, secretRules } from '../support/secret-vote.ts'
@@ -69,9 +69,9 @@ suite('the secrecy of a vote', { skip: hasNginx ? false : 'there is no nginx her
 
   /** A meeting of so many, who vote secretly. */
   async function begin(nginx: Nginx, size: number): Promise<{ meeting: MeetingFixture; chair: Member }> {
-    const meeting = await gather(sql, nginx, size, { allowrejoin: true })
+    const meeting = await createMeetingFixture(sql, nginx, size, { allowrejoin: true })
     await enroll(sql, meeting, Array.from(meeting.members.keys()))
-    const chair = await meeting.enter(0, { protocols: ['plenum.v1'] })
+    const chair = await meeting.join(0, { protocols: ['plenum.v1'] })
     for (const command of [{ type: 'rules', rules: secretRules }, { type: 'open' }])
       assert.equal(await ask(chair, command), 'done')
     return { meeting, chair }
@@ -82,7 +82,7 @@ suite('the secrecy of a vote', { skip: hasNginx ? false : 'there is no nginx her
     t.after(() => nginx.stop())
     const { meeting, chair } = await begin(nginx, 6)
     const others = await Promise.all(
-      [1, 2, 3, 4, 5].map((n) => meeting.enter(n, { protocols: ['plenum.v1'] })),
+      [1, 2, 3, 4, 5].map((n) => meeting.join(n, { protocols: ['plenum.v1'] })),
     )
     assert.equal(await ask(chair, secretMotion), 'done')
     const poll = await secretPollOf(chair)
@@ -186,7 +186,7 @@ suite('the secrecy of a vote', { skip: hasNginx ? false : 'there is no nginx her
       const nginx = await startNginx([plenum.listen], number, { http2: false })
       t.after(() => nginx.stop())
       const { meeting, chair } = await begin(nginx, 5)
-      const scripts = await Promise.all([3, 4].map((n) => meeting.enter(n, { protocols: ['plenum.v1'] })))
+      const scripts = await Promise.all([3, 4].map((n) => meeting.join(n, { protocols: ['plenum.v1'] })))
       const browser = await launchChromium()
       t.after(() => browser.close())
       const address = `https://localhost:${nginx.port}`

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { ask, enroll, houseRules } from '../support/assembly.ts'
 import type { Member } from '../support/meeting-client.ts'
-import { gather, type MeetingFixture } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
 import { runPlenum } from '../support/server.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { until } from '../support/until.ts'
@@ -39,10 +39,12 @@ test('a warm standby continues the chain: digests of both servers verify the min
   let active = await fixture.start()
   const standby = await fixture.start({ ready: false })
   await standby.logged(({ event, reason }) => event === 'waiting' && String(reason).includes('lock'), 15_000)
-  const meeting = await gather(sql, { socketUrl: (path) => active.socketUrl(path) }, 2, { allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, { socketUrl: (path) => active.socketUrl(path) }, 2, {
+    allowrejoin: true,
+  })
   await enroll(sql, meeting, [0, 1])
-  const chair = await meeting.enter(0, v1)
-  await meeting.enter(1)
+  const chair = await meeting.join(0, v1)
+  await meeting.join(1)
   await give(chair, { type: 'rules', rules: houseRules }, { type: 'open' })
   await give(chair, ...motion('Before?'), { type: 'endpoll' })
   await digests(meeting, 1)
@@ -52,7 +54,7 @@ test('a warm standby continues the chain: digests of both servers verify the min
   await active.kill()
   active = standby
   await until('the standby serves', async () => (await standby.get('/readyz')).status === 200, 15_000)
-  const again = await meeting.enter(0, v1)
+  const again = await meeting.join(0, v1)
   await give(again, { type: 'endpoll' })
   await digests(meeting, 2)
   await give(again, { type: 'finish' })

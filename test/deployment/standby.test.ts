@@ -6,7 +6,7 @@ import { suite, test } from 'node:test'
 import type { Sql } from 'postgres'
 import { lockSpace, locks } from '../../src/db/schema.ts'
 import { createDatabase } from '../support/database.ts'
-import { gather, settle } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { assertShows, openServerFixture, openPages, returned } from '../support/server-fixture.ts'
 import type { ServerFixture } from '../support/server-fixture.ts'
@@ -109,7 +109,7 @@ suite('warm standby', { concurrency: 4 }, () => {
     assert.equal((await standby.get('/healthz')).status, 503)
     assert.equal((await standby.get('/livez')).status, 200)
     assert.equal(await isReady(active), true)
-    const meeting = await gather(fixture.db.sql, standby, 1)
+    const meeting = await createMeetingFixture(fixture.db.sql, standby, 1)
     await assert.rejects(meeting.connect(0), new UpgradeRefused(503))
     assert.deepEqual(await meeting.texts(), [])
   })
@@ -117,7 +117,7 @@ suite('warm standby', { concurrency: 4 }, () => {
   test('when the one that serves is killed, the other one does within 5 s, and pages return by themselves', async (t) => {
     const fixture = await openServerFixture(t, { grace: 30 })
     const [first, second] = await openPair(fixture)
-    const meeting = await gather(fixture.db.sql, first, 4, open)
+    const meeting = await createMeetingFixture(fixture.db.sql, first, 4, open)
     const pages = await openPages(t, meeting, () => inTurn(first, second), [0, 1, 2, 3], 300)
     const arrivals = await meeting.texts()
     const quiet = talk(pages)
@@ -138,7 +138,7 @@ suite('warm standby', { concurrency: 4 }, () => {
   test('when the one that serves is told to stop, the other one takes over at once', async (t) => {
     const fixture = await openServerFixture(t, { grace: 30 })
     const [active, standby] = await openPair(fixture)
-    const meeting = await gather(fixture.db.sql, active, 3, open)
+    const meeting = await createMeetingFixture(fixture.db.sql, active, 3, open)
     const pages = await openPages(t, meeting, () => inTurn(active, standby), [0, 1, 2], 300)
     const arrivals = await meeting.texts()
     pages[1].say('before')
@@ -153,8 +153,8 @@ suite('warm standby', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const { sql } = fixture.db
-    const meeting = await gather(sql, plenum, 3, open)
-    const members = await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(sql, plenum, 3, open)
+    const members = await meeting.joinAll(0, 1, 2)
     for (let round = 1; round <= 3; round++) {
       const before = await lockHolder(sql)
       await endLockSession(sql)
@@ -180,7 +180,7 @@ suite('warm standby', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t, { grace: 30 })
     const [first, second] = await openPair(fixture)
     const { sql } = fixture.db
-    const meeting = await gather(sql, first, 3, open)
+    const meeting = await createMeetingFixture(sql, first, 3, open)
     const pages = await openPages(t, meeting, () => inTurn(first, second), [0, 1, 2], 200)
     const arrivals = await meeting.texts()
     const quiet = talk(pages)
@@ -226,8 +226,8 @@ suite('warm standby', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t, { grace: 30 })
     const [former, successor] = await openPair(fixture)
     const { sql } = fixture.db
-    const meeting = await gather(sql, former, 4, open)
-    const [chair, ann, bob] = await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(sql, former, 4, open)
+    const [chair, ann, bob] = await meeting.joinAll(0, 1, 2)
     chair.send({ type: 'newpoll', question: 'Shall we?', answers: ['yes', 'no'], minutes: 5 })
     await bob.next('poll', ({ data }) => data !== null)
 
@@ -257,7 +257,7 @@ suite('warm standby', { concurrency: 4 }, () => {
     // It is a standby like any other from now on.
     await successor.kill()
     await until('the former one serves again', () => isReady(former), 5000)
-    await meeting.enter(0)
+    await meeting.join(0)
   })
 
   test('one that waits again, after it has served, says so again', onNode, async (t) => {
@@ -283,8 +283,8 @@ suite('warm standby', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t, { database: url.href }, Promise.resolve(db))
     const [former, successor] = await openPair(fixture)
     const { sql } = fixture.db
-    const meeting = await gather(sql, former, 2, open)
-    const ann = await meeting.enter(1)
+    const meeting = await createMeetingFixture(sql, former, 2, open)
+    const ann = await meeting.join(1)
     // The foreign key is looked at when the write is committed, after the fence.
     const held = await holdTransaction(
       fixture.db.url,
@@ -312,8 +312,8 @@ suite('warm standby', { concurrency: 4 }, () => {
       const fixture = await openServerFixture(t, { grace: 1 })
       const { sql } = fixture.db
       const before = await fixture.start()
-      const meeting = await gather(sql, before, 2, open)
-      await meeting.enterAll(0, 1)
+      const meeting = await createMeetingFixture(sql, before, 2, open)
+      await meeting.joinAll(0, 1)
       // The rooms of this meeting are opened by each attempt, and have its people leave.
       await before.kill()
       const folder = await mkdtemp(joinPath(tmpdir(), 'plenum-fault-'))

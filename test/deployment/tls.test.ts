@@ -12,7 +12,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { connect, type TLSSocket } from 'node:tls'
 import { freePort } from '../../demo/port.ts'
 import { type CertificateKind, makeCertificate } from '../support/certificate.ts'
-import { gather, settle } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import type { ServerFixture } from '../support/server-fixture.ts'
@@ -20,7 +20,7 @@ import { fetchFrom, runPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { meetingStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
-import { patience } from '../support/patience.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 
 function folder(t: TestContext): string {
   const path = mkdtempSync(joinPath(tmpdir(), 'plenum-tls-'))
@@ -103,12 +103,12 @@ async function metric(admin: string, name: string): Promise<number> {
 async function endOf(socket: Socket): Promise<number> {
   const from = Date.now()
   socket.on('error', () => {}).resume()
-  await once(socket, 'close', { signal: AbortSignal.timeout(patience(10_000)) })
+  await once(socket, 'close', { signal: AbortSignal.timeout(scaledTimeout(10_000)) })
   return Date.now() - from
 }
 
-const enterWith = (plenum: Plenum, fixture: ServerFixture, size = 2): Promise<MeetingFixture> =>
-  gather(fixture.db.sql, plenum, size)
+const joinWith = (plenum: Plenum, fixture: ServerFixture, size = 2): Promise<MeetingFixture> =>
+  createMeetingFixture(fixture.db.sql, plenum, size)
 
 /** The one line of an end with status 2. */
 async function complaint(args: string[]): Promise<string> {
@@ -127,8 +127,8 @@ suite('TLS', { concurrency: 3 }, () => {
       pair.renew(kind)
       const fixture = await openServerFixture(t)
       const plenum = await fixture.start({ flags: ['-rate', '0', ...pair.flags], certificate: pair.pem })
-      const meeting = await enterWith(plenum, fixture)
-      const [chair, member] = await meeting.enterAll(0, 1)
+      const meeting = await joinWith(plenum, fixture)
+      const [chair, member] = await meeting.joinAll(0, 1)
       await settle(chair, member)
       await settle(member, chair)
       await member.reset()
@@ -140,8 +140,8 @@ suite('TLS', { concurrency: 3 }, () => {
     const pair = new Pair(folder(t))
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start({ flags: [...pair.flags], certificate: pair.pem })
-    const meeting = await enterWith(plenum, fixture)
-    await meeting.enter(0, { headers: { 'x-forwarded-for': '203.0.113.9' } })
+    const meeting = await joinWith(plenum, fixture)
+    await meeting.join(0, { headers: { 'x-forwarded-for': '203.0.113.9' } })
     const status = await meetingStatus(plenum, meeting.id)
     assert.deepEqual(
       status?.members.map(({ remote }) => remote),
@@ -203,13 +203,13 @@ suite('TLS', { concurrency: 3 }, () => {
       const answer = await fetchFrom(`127.0.0.1:${port}`, '/readyz', {}, pair.pem).catch(() => null)
       return answer?.status === 200
     })
-    await settle(await (await gather(fixture.db.sql, target, 1)).enter(0))
+    await settle(await (await createMeetingFixture(fixture.db.sql, target, 1)).join(0))
   })
 
   test('SIGHUP takes a new certificate for new connections, and those who are there stay', async (t) => {
     const { fixture, pair, plenum } = await open(t)
-    const meeting = await enterWith(plenum, fixture)
-    const chair = await meeting.enter(0)
+    const meeting = await joinWith(plenum, fixture)
+    const chair = await meeting.join(0)
     const before = pair.fingerprint
     assert.equal(await shownAt(plenum.port), before)
     for (const kind of ['ec', 'rsa'] as const) {
@@ -224,8 +224,8 @@ suite('TLS', { concurrency: 3 }, () => {
     const line = await plenum.logged(({ event }) => event === 'reloaded')
     assert.match(String(line['certificate']), /^valid until 2\d{3}-/)
     const target = { socketUrl: (path: string) => plenum.socketUrl(path), certificate: pair.pem }
-    const later = await gather(fixture.db.sql, target, 1)
-    await settle(await later.enter(0))
+    const later = await createMeetingFixture(fixture.db.sql, target, 1)
+    await settle(await later.join(0))
     assert.equal(chair.isClosed, false)
   })
 
@@ -312,8 +312,8 @@ suite('TLS', { concurrency: 3 }, () => {
   test('who does not finish the handshake, or asks for nothing after it, is pending and then cut', async (t) => {
     // Two handshakes have to be done within it, on a busy machine too.
     const { fixture, plenum, admin } = await open(t, ['-requesttimeout', '5'])
-    const meeting = await enterWith(plenum, fixture)
-    const chair = await meeting.enter(0)
+    const meeting = await joinWith(plenum, fixture)
+    const chair = await meeting.join(0)
     const silent = connectPlain(plenum.port, '127.0.0.1')
     const half = connectPlain(plenum.port, '127.0.0.1')
     half.write(Buffer.from('16030100c8010000c40303', 'hex'))
@@ -322,7 +322,8 @@ suite('TLS', { concurrency: 3 }, () => {
     partly.write('GET /readyz HTTP/1.1\r\nHost: x\r\n')
     const ends = [silent, half, done, partly].map((socket) => endOf(socket))
     assert.equal(await metric(admin, 'plenum_connections_pending'), 4)
-    for (const took of await Promise.all(ends)) assert.ok(took > 600 && took < patience(8000), `${took} ms`)
+    for (const took of await Promise.all(ends))
+      assert.ok(took > 600 && took < scaledTimeout(8000), `${took} ms`)
     assert.equal(await metric(admin, 'plenum_connections_pending'), 0)
     await settle(chair)
     assert.equal(await metric(admin, 'plenum_connections'), 1)
@@ -349,8 +350,8 @@ suite('TLS', { concurrency: 3 }, () => {
 
   test('plain HTTP, garbage and resets at any moment end nothing, and are logged once a kind', async (t) => {
     const { fixture, plenum, pair, admin } = await open(t)
-    const meeting = await enterWith(plenum, fixture)
-    const chair = await meeting.enter(0)
+    const meeting = await joinWith(plenum, fixture)
+    const chair = await meeting.join(0)
     const from = plenum.stderr.length
     await assert.rejects(fetchFrom(plenum.listen, '/readyz'))
     for (const bytes of ['GET / HTTP/1.1\r\nHost: x\r\n\r\n', '\0', '\x16\x03\x01', '\xff'.repeat(70_000)]) {
@@ -404,8 +405,8 @@ suite('TLS', { concurrency: 3 }, () => {
 
   test('who does not read is cut past 1 MiB', async (t) => {
     const { fixture, plenum, admin } = await open(t)
-    const meeting = await enterWith(plenum, fixture)
-    const [chair, slow] = await meeting.enterAll(0, 1)
+    const meeting = await joinWith(plenum, fixture)
+    const [chair, slow] = await meeting.joinAll(0, 1)
     slow.ws.pause()
     const line = 'x'.repeat(9000)
     for (let n = 0; n < 4000 && !plenum.logs.some(({ event }) => event === 'slowReader'); n++) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { openNodes } from '../support/nodes.ts'
 import { Random } from '../support/random.ts'
 import { ScriptedMeeting } from '../support/scripted-meeting.ts'
@@ -9,7 +9,7 @@ import { openPages } from '../support/server-fixture.ts'
 test('three nodes are replaced one after the other while members talk and vote: nothing is lost, and nobody has left', async (t) => {
   const house = await openNodes(t, ['node', 'deno', 'node'], { grace: 60 })
   const { sql } = house.fixture.db
-  const meeting = await gather(sql, house, 4, { state: 1, allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, house, 4, { state: 1, allowrejoin: true })
   const pages = await openPages(t, meeting, house, [0, 1, 2, 3])
   const script = new ScriptedMeeting(sql, meeting, pages, { random: new Random(1) })
   t.after(() => script.pause())

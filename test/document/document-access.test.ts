@@ -6,7 +6,7 @@ import { after, suite, test } from 'node:test'
 import type { TestContext } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { createDatabase } from '../support/database.ts'
-import { slowness } from '../support/patience.ts'
+import { slowness } from '../support/timeouts.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { manage } from '../support/manage.ts'
 import type { Fields, ManageAnswer, ManageOptions } from '../support/manage.ts'
@@ -88,8 +88,8 @@ const inFuture = (seconds: number): string => new Date(Date.now() + seconds * 10
 
 /** The fields of a token that is good for an hour. */
 function tokenFields(fields: Fields): Fields {
-  const usual = { method: 'addToken', userID: newId(), permissions: 'rw', expiration: inFuture(3600) }
-  return { ...usual, ...fields }
+  const defaults = { method: 'addToken', userID: newId(), permissions: 'rw', expiration: inFuture(3600) }
+  return { ...defaults, ...fields }
 }
 
 async function newToken(fields: Fields, to: Plenum = plenum): Promise<string> {
@@ -228,10 +228,10 @@ suite('the management', () => {
     clients.push(slow)
     await slow.opened()
     slow.ws.pause()
-    const isEntry = ({ event }: LogLine): boolean => event === 'documentEntered'
-    const entries = plenum.logs.filter(isEntry).length
+    const isJoin = ({ event }: LogLine): boolean => event === 'documentEntered'
+    const entries = plenum.logs.filter(isJoin).length
     slow.send(initMessage(documentID, { mode: 1 }))
-    await until('it is being sent', () => plenum.logs.filter(isEntry).length > entries)
+    await until('it is being sent', () => plenum.logs.filter(isJoin).length > entries)
     // Until the network takes no more.
     await wait(200)
     assert.equal((await ask({ method: 'deleteDocument', documentID })).status, 200)
@@ -639,16 +639,16 @@ suite('guessing', () => {
     assert.equal(answers.filter((code) => code === 4).length, 10)
     assert.equal(answers.filter((code) => code === null).length, 50, 'without a word: they come back')
     assert.equal(await guess(short), null)
-    const enter = async (id: string, address: string): Promise<void> => {
+    const join = async (id: string, address: string): Promise<void> => {
       const client = new DocumentClient(to, from(address))
       clients.push(client)
       await client.opened()
       client.send(initMessage(id))
       await client.hears('append')
     }
-    await enter(short, '203.0.113.2')
-    await enter(long, '203.0.113.1')
-    await enter(jwt({ sub: 'x', u: 'x', p: 'rw', exp: now() + 3600 }), '203.0.113.1')
+    await join(short, '203.0.113.2')
+    await join(long, '203.0.113.1')
+    await join(jwt({ sub: 'x', u: 'x', p: 'rw', exp: now() + 3600 }), '203.0.113.1')
   })
 })
 

@@ -13,7 +13,7 @@ import type { Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 import { appendMessage, initMessage, setKeyMessage, DocumentClient } from '../support/document-client.ts'
 import type { InitOptions } from '../support/document-client.ts'
-import { patience } from '../support/patience.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 
 const newId = (): string => randomBytes(9).toString('base64url')
 
@@ -194,8 +194,8 @@ suite('the life of a document', { concurrency: true }, () => {
     for (const call of calls)
       assert.deepEqual([call.event, call.authorization], ['idle-session', authorization])
     const [early = 0, late = 0] = of(failing).map(({ at }) => at - begun)
-    assert.ok(early >= 9500 && early < patience(14_000), `first after ${early} ms`)
-    assert.ok(late - early >= 9500 && late - early < patience(13_000), `again after ${late - early} ms`)
+    assert.ok(early >= 9500 && early < scaledTimeout(14_000), `first after ${early} ms`)
+    assert.ok(late - early >= 9500 && late - early < scaledTimeout(13_000), `again after ${late - early} ms`)
     assert.ok((of(gone)[0]?.at ?? 0) - dies >= 9500)
     await second.logged(({ event }) => event === 'webhookFailed')
     for (const server of [first, second])

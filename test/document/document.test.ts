@@ -19,7 +19,7 @@ import {
   setKeyMessage,
   DocumentClient,
 } from '../support/document-client.ts'
-import type { Heard, InitOptions } from '../support/document-client.ts'
+import type { ServerMessage, InitOptions } from '../support/document-client.ts'
 
 const db = await createDatabase()
 const { sql } = db
@@ -313,7 +313,7 @@ suite('entering', () => {
 })
 
 /** What a client has, from appends alone; fails where there is a gap or an overlap. */
-function bytesOf({ heard }: { heard: readonly Heard[] }): Buffer {
+function bytesOf({ heard }: { heard: readonly ServerMessage[] }): Buffer {
   const parts: Buffer[] = []
   let end: number | null = null
   for (const message of heard) {
@@ -358,7 +358,7 @@ suite('what comes later', () => {
       const append = await client.hears('append', 2)
       assert.deepEqual([append.offset, append.data.toString()], [0, text])
       // What they lack has come before they hear that they were too late.
-      assert.ok(client.heard.indexOf(append) < client.heard.indexOf(answers[n] as Heard))
+      assert.ok(client.heard.indexOf(append) < client.heard.indexOf(answers[n] as ServerMessage))
     }
   })
 

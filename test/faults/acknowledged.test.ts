@@ -5,7 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { ResendingMembers } from '../support/resending-members.ts'
 import { faultsOf } from '../support/history.ts'
 import { isLong } from '../support/long-form.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { Random } from '../support/random.ts'
 import type { Plenum } from '../support/server.ts'
@@ -20,7 +20,7 @@ test(`${kills} times kill -9 and lost sessions of the database: what is sent aga
   const fixture = await openServerFixture(t, { grace: 60 })
   const { sql } = fixture.db
   let server: Plenum = await fixture.start()
-  const meeting = await gather(sql, server, memberCount, { state: 1, allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, server, memberCount, { state: 1, allowrejoin: true })
   const members = new ResendingMembers(sql, meeting, random)
   t.after(() => members.leave())
   members.resume()

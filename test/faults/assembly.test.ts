@@ -5,7 +5,7 @@ import { checkMinutes } from '../../src/meeting/minutes/verify.ts'
 import { enroll, houseRules } from '../support/assembly.ts'
 import { KilledServer } from '../support/killed-server.ts'
 import { isLong } from '../support/long-form.ts'
-import { gather, type MeetingFixture } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
 import { Random } from '../support/random.ts'
 import { Resender } from '../support/resender.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
@@ -15,7 +15,7 @@ const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 const kills = isLong ? 100 : 6
 const members = 5
 const maxLifeMs = 1500
-const patienceMs = 60_000
+const timeoutMs = 60_000
 const names = ['Ada', 'Ben', 'Cy']
 
 /** People who go through an agenda, and send each command until it is answered. */
@@ -41,7 +41,7 @@ class Evening {
       assert.ok(person)
       return { person, command, id: person.send(command) }
     })
-    await until('all is answered', () => sent.every(({ person, id }) => !person.isPending(id)), patienceMs)
+    await until('all is answered', () => sent.every(({ person, id }) => !person.isPending(id)), timeoutMs)
     for (const { person, command, id } of sent)
       assert.equal(person.rejected.get(id), undefined, JSON.stringify(command))
   }
@@ -71,7 +71,7 @@ class Evening {
     await this.all(...papers.map((vote, by) => [by, { type: 'vote', question, vote }] as const))
     this.tallies.push(names.map((_, name) => papers.filter((paper) => paper[name] === 1).length))
     const [chair] = this.#people
-    await until('the election is over', () => chair?.result?.question === question, patienceMs)
+    await until('the election is over', () => chair?.result?.question === question, timeoutMs)
     assert.deepEqual(chair?.result?.tally, this.tallies.at(-1))
   }
 }
@@ -81,7 +81,7 @@ test(`${kills} times kill -9 in agenda, floor, elections and sealing: all that w
   const fixture = await openServerFixture(t, { grace: 600 })
   const { sql } = fixture.db
   const first = await fixture.start()
-  const meeting = await gather(sql, first, members, { allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, first, members, { allowrejoin: true })
   const indexes = meeting.members.map((_, index) => index)
   await enroll(sql, meeting, indexes)
   const server = new KilledServer(fixture, first, {
@@ -89,7 +89,7 @@ test(`${kills} times kill -9 in agenda, floor, elections and sealing: all that w
   })
   const people = indexes.map((index) => new Resender(meeting, index))
   t.after(() => Promise.all(people.map((person) => person.leave())))
-  await until('all are here', () => people.every(({ isHere }) => isHere), patienceMs)
+  await until('all are here', () => people.every(({ isHere }) => isHere), timeoutMs)
   const evening = new Evening(meeting, people, new Random(seed + 1))
   await evening.all([0, { type: 'rules', rules: houseRules }], [0, { type: 'open' }])
   const killing = server.run()

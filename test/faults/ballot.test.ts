@@ -8,7 +8,7 @@ import type { Ballot } from '../../src/meeting/ballot/texts.ts'
 import { enroll } from '../support/assembly.ts'
 import { KilledServer } from '../support/killed-server.ts'
 import { isLong } from '../support/long-form.ts'
-import { gather, type MeetingFixture } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
 import { Random } from '../support/random.ts'
 import { Resender } from '../support/resender.ts'
 import { checkerOf, makePaper, post, secretMotion, secretRules } from '../support/secret-vote.ts'
@@ -21,7 +21,7 @@ const present = 40
 const holders = 10
 /** Ballots gather for two seconds before they are stored: a server that never lives longer stores none. */
 const maxLifeMs = 5000
-const patienceMs = 60_000
+const timeoutMs = 60_000
 
 /** Members who vote secretly, some for somebody else too, and do not give up. */
 class SecretVoters {
@@ -52,7 +52,7 @@ class SecretVoters {
   /** Has the chair do it; a refusal has to be `mayBe`. */
   async order(command: object, mayBe?: string): Promise<void> {
     const id = this.chair.send(command)
-    await until(JSON.stringify(command), () => !this.chair.isPending(id), patienceMs)
+    await until(JSON.stringify(command), () => !this.chair.isPending(id), timeoutMs)
     const refused = this.chair.rejected.get(id)
     if (refused !== undefined) assert.equal(refused, mayBe)
   }
@@ -73,7 +73,7 @@ class SecretVoters {
     await until(
       'all know the question',
       () => this.clients.every(({ poll }) => poll?.question === question),
-      patienceMs,
+      timeoutMs,
     )
     const checker = await checkerOf(
       this.#meeting.id,
@@ -83,7 +83,7 @@ class SecretVoters {
     await this.order({ type: 'openurn' }, 'The urn is open')
     const stamps = await this.#cast(checker.vote.poll, ballots)
     const { poll } = checker.vote
-    await until('the vote is over', () => this.chair.result?.id === poll, patienceMs)
+    await until('the vote is over', () => this.chair.result?.id === poll, timeoutMs)
     const checked = await checkBallots(await this.#list(poll))
     assert.ok(checked?.list)
     assert.deepEqual(
@@ -106,11 +106,7 @@ class SecretVoters {
         return { ...paper, signed: () => by.papers.get(`${poll} ${principal}`) }
       }),
     )
-    await until(
-      'all have their papers',
-      () => drawn.every(({ signed }) => signed() !== undefined),
-      patienceMs,
-    )
+    await until('all have their papers', () => drawn.every(({ signed }) => signed() !== undefined), timeoutMs)
     return await Promise.all(
       drawn.map(async ({ signed, unblind }) => {
         const write = await unblind(signed() ?? '')
@@ -135,7 +131,7 @@ class SecretVoters {
       }
     }
     const casting = Promise.all(voting.map(cast))
-    await until('enough have voted', () => stamps.size >= enough, patienceMs)
+    await until('enough have voted', () => stamps.size >= enough, timeoutMs)
     await this.order({ type: 'endpoll' }, 'There is no active poll')
     await casting
     return stamps
@@ -157,7 +153,7 @@ test(`${kills} times kill -9 in secret votes of ${present} who hold ${holders} v
   const fixture = await openServerFixture(t, { grace: 600 })
   const { sql } = fixture.db
   const first = await fixture.start()
-  const meeting = await gather(sql, first, present + holders, { allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, first, present + holders, { allowrejoin: true })
   await enroll(
     sql,
     meeting,
@@ -168,7 +164,7 @@ test(`${kills} times kill -9 in secret votes of ${present} who hold ${holders} v
   })
   const voters = new SecretVoters(meeting, server, new Random(seed + 1))
   t.after(() => Promise.all(voters.clients.map((client) => client.leave())))
-  await until('all are here', () => voters.clients.every(({ isHere }) => isHere), patienceMs)
+  await until('all are here', () => voters.clients.every(({ isHere }) => isHere), timeoutMs)
   await voters.open()
   const killing = server.run()
   const counted: number[] = []

@@ -14,7 +14,7 @@ import { lockSpace, locks } from '../../src/db/schema.ts'
 import { administrator, connect, createCluster } from '../support/database.ts'
 import { forStandby, openStandby } from '../support/standby.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
-import { farewell, gather, MeetingFixture, settle } from '../support/meeting-fixture.ts'
+import { disconnectText, createMeetingFixture, MeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { assertShows, openServerFixture } from '../support/server-fixture.ts'
 import type { Member } from '../support/meeting-client.ts'
@@ -22,7 +22,7 @@ import { runPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { holdTables } from '../support/tables.ts'
 import { until } from '../support/until.ts'
-import { patience } from '../support/patience.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 
 const run = promisify(execFile)
 
@@ -49,7 +49,7 @@ async function goesOn(t: TestContext, speaker: Member, ...others: Member[]): Pro
   const since = performance.now()
   const isTold = () => speaker.texts().some((text) => text.startsWith('at last'))
   for (let n = 1; !isTold(); n++) {
-    assert.ok(performance.now() - since < patience(5000), 'it does not go on within 5 s')
+    assert.ok(performance.now() - since < scaledTimeout(5000), 'it does not go on within 5 s')
     speaker.say(`at last ${n}`)
     await wait(50)
   }
@@ -58,7 +58,7 @@ async function goesOn(t: TestContext, speaker: Member, ...others: Member[]): Pro
 }
 
 /** Has `speaker` say a line again and again until they are not refused, and waits until it is told. */
-async function insist(speaker: Member, text: string): Promise<void> {
+async function clickAndConfirm(speaker: Member, text: string): Promise<void> {
   let refused = -1
   await until(`'${text}' is told`, () => {
     if (speaker.texts().includes(text)) return true
@@ -113,8 +113,8 @@ suite('faults of the database', { concurrency: 4 }, () => {
   test('a lock on the record that is held for 5 s: what is said meanwhile is done after it, in its order', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 4, open)
-    const members = await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 4, open)
+    const members = await meeting.joinAll(0, 1, 2)
     const [chair, ann, bob] = members
     await settle(chair, ann, bob)
     const before = await meeting.texts()
@@ -149,11 +149,11 @@ suite('faults of the database', { concurrency: 4 }, () => {
   test('a lock on votes that is held for 5 s stops the meeting that votes, and no other', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 3, open)
-    const members = await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 3, open)
+    const members = await meeting.joinAll(0, 1, 2)
     const [chair, ann, bob] = members
-    const others = await gather(fixture.db.sql, plenum, 2, open)
-    const elsewhere = await others.enterAll(0, 1)
+    const others = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
+    const elsewhere = await others.joinAll(0, 1)
     chair.send(newPoll)
     for (const member of members) await member.next('poll', ({ data }) => data !== null)
     await settle(chair, ann, bob)
@@ -180,8 +180,8 @@ suite('faults of the database', { concurrency: 4 }, () => {
   test('a lock on keys that is held for 5 s while somebody enters: who is in talks on', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 4, open)
-    const members = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 4, open)
+    const members = await meeting.joinAll(0, 1)
     const release = await holdTables(fixture.db.sql, ['membership_membermeetingkey'])
     const [late, later] = [await meeting.connect(2), await meeting.connect(3)]
     for (const until = Date.now() + 5000; Date.now() < until; await wait(250)) await settle(...members)
@@ -203,8 +203,8 @@ suite('faults of the database', { concurrency: 4 }, () => {
     const plenum = await fixture.start({
       database: urlWith(fixture.db.url, { parameters: { statement_timeout: '1000', lock_timeout: '0' } }),
     })
-    const meeting = await gather(fixture.db.sql, plenum, 3, open)
-    const members = await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 3, open)
+    const members = await meeting.joinAll(0, 1, 2)
     const [chair, ann, bob] = members
     await settle(bob, chair, ann)
     const before = await meeting.texts()
@@ -238,8 +238,8 @@ suite('faults of the database', { concurrency: 4 }, () => {
         const { sql } = fixture.db
         const { name, url } = await createRole(t, sql, fixture.db.url)
         const plenum = await fixture.start({ database: url })
-        const meeting = await gather(sql, plenum, 4, open)
-        const members = await meeting.enterAll(0, 1, 2)
+        const meeting = await createMeetingFixture(sql, plenum, 4, open)
+        const members = await meeting.joinAll(0, 1, 2)
         const [chair, ann, bob] = members
         chair.send(newPoll)
         for (const member of members) await member.next('poll', ({ data }) => data !== null)
@@ -258,11 +258,11 @@ suite('faults of the database', { concurrency: 4 }, () => {
           )
         assert.deepEqual(await meeting.texts(), before)
         if (object !== 'plenum.vote')
-          assert.match(await farewell(await meeting.connect(3)), /refuses to let you in/)
+          assert.match(await disconnectText(await meeting.connect(3)), /refuses to let you in/)
 
         await sql.unsafe(`grant ${right} on ${object} to "${name}"`)
         await goesOn(t, bob, chair, ann)
-        await meeting.enter(3)
+        await meeting.join(3)
         ann.send(voteFor(1))
         for (const member of members) await member.line(`${meeting.name(1)} voted no`)
         await settle(bob, chair, ann)
@@ -276,8 +276,8 @@ suite('faults of the database', { concurrency: 4 }, () => {
     t.after(() => cluster.remove())
     const { sql, url } = fixture.db
     const plenum = await fixture.start()
-    const meeting = await gather(sql, plenum, 3, open)
-    const members = await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(sql, plenum, 3, open)
+    const members = await meeting.joinAll(0, 1, 2)
     const [chair, ann, bob] = members
     const admin = await sql.reserve()
     const crowd: Sql[] = []
@@ -333,12 +333,12 @@ suite('faults of the database', { concurrency: 4 }, () => {
         await chown(disk.folder, uid, gid)
         const { sql } = fixture.db
         const plenum = await fixture.start()
-        const meeting = await gather(sql, plenum, 3, open)
-        const other = await gather(sql, plenum, 1, open)
+        const meeting = await createMeetingFixture(sql, plenum, 3, open)
+        const other = await createMeetingFixture(sql, plenum, 1, open)
         await sql.unsafe(`create tablespace small location '${disk.folder}'`)
         const table = what === 'votes' ? 'plenum.vote' : 'membership_meetingmessagelog'
         await sql.unsafe(`alter table ${table} set tablespace small`)
-        const members = await meeting.enterAll(0, 1, 2)
+        const members = await meeting.joinAll(0, 1, 2)
         const [chair, ann, bob] = members
         chair.send(newPoll)
         for (const member of members) await member.next('poll', ({ data }) => data !== null)
@@ -393,8 +393,8 @@ suite('faults of the database', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t, {}, Promise.resolve(db))
     t.after(() => Promise.all([first.remove(), second.remove()]))
     const plenum = await fixture.start({ database: url })
-    const meeting = await gather(db.sql, plenum, 3, open)
-    const members = await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(db.sql, plenum, 3, open)
+    const members = await meeting.joinAll(0, 1, 2)
     const [chair, ann, bob] = members
     chair.send({ ...newPoll, minutes: 1 })
     for (const member of members) await member.next('poll', ({ data }) => data !== null)
@@ -423,7 +423,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
     bob.send(voteFor(0))
     for (const member of members) await member.line('Poll has completed', 15_000)
     const ended = (performance.now() - opened) / 1000
-    assert.ok(ended > 14 && ended < patience(17), `the poll was to last 15 s, not ${ended}`)
+    assert.ok(ended > 14 && ended < scaledTimeout(17), `the poll was to last 15 s, not ${ended}`)
     await settle(bob, chair, ann)
     const sql = connect(second.url(db.name))
     const copy = new MeetingFixture(sql, plenum, meeting.members, {
@@ -475,8 +475,8 @@ suite('faults of the database', { concurrency: 4 }, () => {
         parameters: { lock_timeout: '0', ...parameters },
       })
       const plenum = await fixture.start({ database })
-      const meeting = await gather(sql, plenum, 4, open)
-      const members = await meeting.enterAll(0, 1, 2)
+      const meeting = await createMeetingFixture(sql, plenum, 4, open)
+      const members = await meeting.joinAll(0, 1, 2)
       members[0].send(newPoll)
       for (const member of members) await member.next('poll', ({ data }) => data !== null)
       await settle(...members)
@@ -522,7 +522,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
       const [speaker] = members
       assert.ok(speaker)
       // One who had been told of the last line comes back: what is older will never be asked for again.
-      const newcomer = await meeting.enter(3, { first: speaker.lines().at(-1)?.id ?? 0 })
+      const newcomer = await meeting.join(3, { first: speaker.lines().at(-1)?.id ?? 0 })
       const all = [...members, newcomer]
       await settle(speaker, ...all.slice(1))
       for (const member of all) member.send(voteFor(1))
@@ -552,7 +552,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
         await held.waitedFor()
         cut()
         assert.equal((await ann.next('error')).msg, unavailable)
-        const said = insist(bob, 'said after it')
+        const said = clickAndConfirm(bob, 'said after it')
         await wait(1500)
         await held.rollback()
         await said
@@ -574,7 +574,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
         await wait(100) // it lies before the halted session
         cut()
         assert.equal((await ann.next('error')).msg, unavailable)
-        await insist(bob, 'said after it')
+        await clickAndConfirm(bob, 'said after it')
         for (const member of members) await member.line('said after it')
         await letSessionsEnd()
         await settle(bob, chair, ann)
@@ -589,15 +589,15 @@ suite('faults of the database', { concurrency: 4 }, () => {
         statement_timeout: '1000',
       })
       const [chair, ann, bob] = members
-      const others = await gather(fixture.db.sql, plenum, 2, open)
-      const elsewhere = await others.enterAll(0, 1)
+      const others = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
+      const elsewhere = await others.joinAll(0, 1)
       const held = await holdLinesOf(1)
       ann.say('late')
       await held.waitedFor()
       cut()
       assert.equal((await ann.next('error')).msg, unavailable)
       // The cut has met them too.
-      await insist(elsewhere[0], 'still here')
+      await clickAndConfirm(elsewhere[0], 'still here')
       for (let round = 1; round <= 3; round++) {
         bob.say(`bob ${round}`)
         chair.send({ type: 'abortpoll' })

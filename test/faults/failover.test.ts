@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createCluster, createDatabase } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { openNodes } from '../support/nodes.ts'
 import { forStandby, openStandby } from '../support/standby.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
@@ -20,8 +20,8 @@ test('a standby that lacks what was told last takes over: all else holds, and wh
     await Promise.all([way.close(), log.close()])
     await Promise.all([first.remove(), standby.remove()])
   })
-  const meeting = await gather(sql, house, 3, { state: 1, allowrejoin: true })
-  const members = await meeting.enterAll(0, 1, 2)
+  const meeting = await createMeetingFixture(sql, house, 3, { state: 1, allowrejoin: true })
+  const members = await meeting.joinAll(0, 1, 2)
   const [chair, ann, bob] = members
   const vote = (answer: number) => ({ type: 'vote', question: 'Tea?', vote: answer })
   chair.send({ type: 'newpoll', question: 'Tea?', answers: ['Yes', 'No'], minutes: 5 })
@@ -59,7 +59,7 @@ test('a standby that lacks what was told last takes over: all else holds, and wh
   for (const node of house.nodes) {
     house.out.clear()
     for (const other of house.nodes) if (other !== node) house.out.add(other)
-    const again = await meeting.enter(2)
+    const again = await meeting.join(2)
     await until('they have the record', () => again.texts().includes('Answer "Yes": 3 votes'))
     assert.deepEqual(again.texts().slice(0, record.length), record)
   }

@@ -4,9 +4,9 @@ import { test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { isLong } from '../support/long-form.ts'
 import { ScriptedMeeting } from '../support/scripted-meeting.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture, openPages } from '../support/server-fixture.ts'
-import { slowness } from '../support/patience.ts'
+import { slowness } from '../support/timeouts.ts'
 import { Random } from '../support/random.ts'
 import type { Plenum } from '../support/server.ts'
 
@@ -25,7 +25,7 @@ test(`${kills} times kill -9 at any moment: nothing that was told is lost, doubl
   const fixture = await openServerFixture(t, { grace: graceSeconds })
   const { sql } = fixture.db
   let server: Plenum = await fixture.start()
-  const meeting = await gather(sql, server, members, { state: 1, allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, server, members, { state: 1, allowrejoin: true })
   const indexes = Array.from({ length: members }, (_, index) => index)
   const pages = await openPages(t, meeting, server, indexes, 100)
   const script = new ScriptedMeeting(sql, meeting, pages, { random: new Random(seed + 1) })

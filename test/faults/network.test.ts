@@ -7,7 +7,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { freePort } from '../../demo/port.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
-import { gather, settle } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { startPlenum } from '../support/server.ts'
@@ -65,8 +65,8 @@ function converse(speaker: Member, listener: Member): () => Promise<{ lines: num
 suite('connections that ask for nothing', { concurrency: 3 }, () => {
   test('who sends no request, or never finishes one, is cut after the time for it; who is in stays', async (t) => {
     const { db, plenum } = await open(t, ['-requesttimeout', '1'])
-    const meeting = await gather(db.sql, plenum, 2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 2)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const silent = await openRaw(plenum.port)
     const half = await openRaw(plenum.port)
     half.write('GET /livez HTTP/1.1\r\nHost: local')
@@ -97,12 +97,12 @@ suite('connections that ask for nothing', { concurrency: 3 }, () => {
 
   test('of too many only the newest are kept, and members enter between them', async (t) => {
     const { db, plenum } = await open(t, ['-maxpending', '50', '-requesttimeout', '60'])
-    const meeting = await gather(db.sql, plenum, 4)
-    const [chair] = await meeting.enterAll(0)
+    const meeting = await createMeetingFixture(db.sql, plenum, 4)
+    const [chair] = await meeting.joinAll(0)
     const idle: RawConnection[] = []
     for (let index = 1; index < 4; index++) {
       for (let n = 0; n < 100; n++) idle.push(await openRaw(plenum.port))
-      await meeting.enter(index)
+      await meeting.join(index)
     }
     await until('all but fifty are cut', () => stillOpen(idle) <= 50)
     assert.ok(stillOpen(idle.slice(-40)) === 40, 'the newest are kept')
@@ -120,8 +120,8 @@ suite('connections that ask for nothing', { concurrency: 3 }, () => {
 
   test('three thousand of them, and as many half requests, do not hold up those who talk', async (t) => {
     const { db, plenum } = await open(t, ['-requesttimeout', '2'])
-    const meeting = await gather(db.sql, plenum, 2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 2)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const before = converse(chair, member)
     await wait(1500)
     const quiet = await before()
@@ -145,8 +145,8 @@ suite('connections that ask for nothing', { concurrency: 3 }, () => {
 suite('websockets are bounded', { concurrency: 3 }, () => {
   test('in all: one more is told so, and let in when somebody has gone', async (t) => {
     const { db, plenum } = await open(t, ['-maxconnections', '3', '-grace', '0'])
-    const meeting = await gather(db.sql, plenum, 4)
-    const [chair, second] = await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(db.sql, plenum, 4)
+    const [chair, second] = await meeting.joinAll(0, 1, 2)
     const refused = await openRaw(plenum.port)
     refused.write(upgradeRequest(path(meeting, 3)))
     await refused.ended
@@ -156,28 +156,28 @@ suite('websockets are bounded', { concurrency: 3 }, () => {
     )
     second.ws.terminate()
     await chair.next('removeuser')
-    await meeting.enter(3)
+    await meeting.join(3)
   })
 
   test('from one address, as our proxy names it, and from one network of IPv6', async (t) => {
     const { db, plenum } = await open(t, ['-maxperaddress', '2', '-behindproxy'])
-    const meeting = await gather(db.sql, plenum, 9)
+    const meeting = await createMeetingFixture(db.sql, plenum, 9)
     for (const [first, another, elsewhere, base] of [
       ['192.0.2.1', '192.0.2.1', '192.0.2.2', 0],
       ['2001:db8::1', '2001:db8::2:3', '2001:db8:0:1::1', 3],
     ] as const) {
-      await meeting.enter(base, from(first))
-      const second = await meeting.enter(base + 1, from(another))
-      await assert.rejects(meeting.enter(base + 2, from(first)), /503/)
-      await meeting.enter(base + 2, from(elsewhere))
+      await meeting.join(base, from(first))
+      const second = await meeting.join(base + 1, from(another))
+      await assert.rejects(meeting.join(base + 2, from(first)), /503/)
+      await meeting.join(base + 2, from(elsewhere))
       second.ws.terminate()
       await until('there is room again', async () => {
-        const entered = await meeting.enter(base + 1, from(first)).catch(() => null)
-        return entered !== null
+        const joined = await meeting.join(base + 1, from(first)).catch(() => null)
+        return joined !== null
       })
     }
     // Without a word of the proxy it is this machine, which may be many.
-    for (const index of [6, 7, 8]) await meeting.enter(index)
+    for (const index of [6, 7, 8]) await meeting.join(index)
   })
 
   test('from one address without a proxy, and connections that ask for nothing too', async (t) => {
@@ -190,7 +190,7 @@ suite('websockets are bounded', { concurrency: 3 }, () => {
       listen: `0.0.0.0:${port}`,
       readyAt: `127.0.0.1:${port}`,
     })
-    const meeting = await gather(db.sql, plenum, 4)
+    const meeting = await createMeetingFixture(db.sql, plenum, 4)
     const answers: string[] = []
     for (const index of [0, 1, 2, 3]) {
       const socket = connect(port, own)
@@ -220,8 +220,8 @@ suite('websockets are bounded', { concurrency: 3 }, () => {
 suite('bad networks', { concurrency: 3 }, () => {
   test('a member whose bytes come one at a time is understood', async (t) => {
     const { db, plenum } = await open(t, [])
-    const meeting = await gather(db.sql, plenum, 2)
-    const [chair] = await meeting.enterAll(0)
+    const meeting = await createMeetingFixture(db.sql, plenum, 2)
+    const [chair] = await meeting.joinAll(0)
     const slow = await openRaw(plenum.port)
     const bytes = Buffer.concat([
       upgradeRequest(path(meeting, 1)),
@@ -236,8 +236,8 @@ suite('bad networks', { concurrency: 3 }, () => {
 
   test('a line that stops in the middle for two seconds goes on, and holds nobody up', async (t) => {
     const { db, plenum } = await open(t, [])
-    const meeting = await gather(db.sql, plenum, 3)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 3)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const stalled = await openRawWebSocket(plenum.port, path(meeting, 2))
     const frame = clientFrame({ type: 'message', message: 'after a pause' })
     stalled.connection.write(frame.subarray(0, 20))
@@ -250,18 +250,18 @@ suite('bad networks', { concurrency: 3 }, () => {
 
   test('a peer that is gone without a word is away, then has left; one that answers pings is not', async (t) => {
     const { db, plenum } = await open(t, ['-ping', '0.5', '-grace', '1'])
-    const meeting = await gather(db.sql, plenum, 3)
-    const [chair] = await meeting.enterAll(0)
-    await meeting.enter(1)
-    await meeting.enter(2, { autoPong: false })
+    const meeting = await createMeetingFixture(db.sql, plenum, 3)
+    const [chair] = await meeting.joinAll(0)
+    await meeting.join(1)
+    await meeting.join(2, { autoPong: false })
     await chair.line(`Member ${meeting.name(2)} left the meeting`, 8000)
     assert.ok(!(await meeting.texts()).some((text) => text === `Member ${meeting.name(1)} left the meeting`))
   })
 
   test('resets at every moment of an entry leave nothing behind and disturb nobody', async (t) => {
     const { db, plenum } = await open(t, ['-grace', '0'])
-    const meeting = await gather(db.sql, plenum, 3)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 3)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const talk = converse(chair, member)
     for (let n = 0; n < 150; n++) {
       const one = await openRaw(plenum.port)

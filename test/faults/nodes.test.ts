@@ -6,7 +6,7 @@ import { ResendingMembers } from '../support/resending-members.ts'
 import { FaultyNodes } from '../support/faulty-nodes.ts'
 import { faultsOf } from '../support/history.ts'
 import { isLong } from '../support/long-form.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { hasNetworks } from '../support/network.ts'
 import { Random } from '../support/random.ts'
 import { ScriptedMeeting } from '../support/scripted-meeting.ts'
@@ -30,11 +30,11 @@ test(`${rounds} times something happens to three nodes, their bus or their datab
   // One meeting by Plenum's own protocol, and one by the pages of the site.
   const members = new ResendingMembers(
     sql,
-    await gather(sql, house, 3, { state: 1, allowrejoin: true }),
+    await createMeetingFixture(sql, house, 3, { state: 1, allowrejoin: true }),
     new Random(seed + 2),
   )
   t.after(() => members.leave())
-  const meeting = await gather(sql, house, 3, { state: 1, allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, house, 3, { state: 1, allowrejoin: true })
   const pages = await openPages(t, meeting, house, [0, 1, 2])
   const script = new ScriptedMeeting(sql, meeting, pages, { random: new Random(seed + 1), paceMs })
   t.after(() => script.pause())

@@ -11,7 +11,7 @@ import { cpuSeconds } from '../support/heap-count.ts'
 import { createCluster } from '../support/database.ts'
 import { isLong } from '../support/long-form.ts'
 import { ScriptedMeeting } from '../support/scripted-meeting.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { openServerFixture, openPages } from '../support/server-fixture.ts'
@@ -23,7 +23,7 @@ import { serverStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
 import { openRaw } from '../support/raw-connection.ts'
 import type { RawConnection } from '../support/raw-connection.ts'
-import { patience } from '../support/patience.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 
 const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 
@@ -42,7 +42,7 @@ interface Talk {
 
 async function beginTalk(t: TestContext, fixture: ServerFixture, plenum: Plenum, paceMs = 5): Promise<Talk> {
   t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
-  const meeting = await gather(fixture.db.sql, plenum, 5, open)
+  const meeting = await createMeetingFixture(fixture.db.sql, plenum, 5, open)
   const pages = await openPages(t, meeting, plenum, [0, 1, 2, 3], 200)
   const script = new ScriptedMeeting(fixture.db.sql, meeting, pages, { random: new Random(seed), paceMs })
   t.after(() => script.pause())
@@ -87,7 +87,7 @@ suite('what befalls the process', { concurrency: 3 }, () => {
       await wait(random.below(500))
       const begun = Date.now()
       assert.equal(await server.stop('SIGTERM', 10), 0)
-      assert.ok(Date.now() - begun < patience(10_000))
+      assert.ok(Date.now() - begun < scaledTimeout(10_000))
       await until('all have noticed', () => script.pages.every(({ state }) => state !== 'open'))
       script.pause()
       await script.check()
@@ -121,8 +121,8 @@ suite('what befalls the process', { concurrency: 3 }, () => {
   test('what is said while the process is halted in the middle of a commit is not refused', async (t) => {
     const fixture = await openServerFixture(t, { grace: 60 })
     const server = await fixture.start()
-    const meeting = await gather(fixture.db.sql, server, 2, open)
-    const [ann, bob] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(fixture.db.sql, server, 2, open)
+    const [ann, bob] = await meeting.joinAll(0, 1)
     const held = await holdTransaction(
       fixture.db.url,
       (tx) => tx`select from membership_meeting where id = ${meeting.id} for update`,
@@ -176,8 +176,8 @@ suite('what befalls the process', { concurrency: 3 }, () => {
     t.after(() => clearInterval(watch))
 
     const beginPoll = async (): Promise<{ meeting: MeetingFixture; chair: Member }> => {
-      const meeting = await gather(sql, server, 2, open)
-      const [chair] = await meeting.enterAll(0, 1)
+      const meeting = await createMeetingFixture(sql, server, 2, open)
+      const [chair] = await meeting.joinAll(0, 1)
       chair.send({ type: 'newpoll', question: 'Shall we?', answers: ['yes', 'no'], minutes: 1 })
       await chair.next('poll', ({ data }) => data !== null)
       return { meeting, chair }
@@ -212,7 +212,7 @@ suite('what befalls the process', { concurrency: 3 }, () => {
     const lasted = gaps.reduce((sum, gap) => sum + gap, 0)
     // An hour more is no reason for thousands of them, an hour less none for silence.
     assert.ok(
-      pings.length > 40 && pings.length < lasted / 1000 + 3 && Math.max(...gaps) < patience(3000),
+      pings.length > 40 && pings.length < lasted / 1000 + 3 && Math.max(...gaps) < scaledTimeout(3000),
       `between pings: ${gaps.map((gap) => Math.round(gap)).join()}`,
     )
     const [times] = await sql<{ oldest: number; newest: number }[]>`
@@ -245,7 +245,7 @@ suite('what befalls the process', { concurrency: 3 }, () => {
     await grows(talk, 100)
     assert.equal(server.hasExited, false)
     await siege.lift()
-    const late = await meeting.enter(4)
+    const late = await meeting.join(4)
     late.say('at last')
     await late.line('at last')
     script.pause()

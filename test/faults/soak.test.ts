@@ -10,7 +10,7 @@ import { freePort } from '../../demo/port.ts'
 import { countable, kinds, residentMiB, countHeap, settledHeap } from '../support/heap-count.ts'
 import { isLong } from '../support/long-form.ts'
 import { ScriptedMeeting } from '../support/scripted-meeting.ts'
-import { answerTo, elsewhere, gather } from '../support/meeting-fixture.ts'
+import { answerTo, elsewhere, createMeetingFixture } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { hostileFrames, hostileRequest } from '../support/hostile.ts'
 import { openServerFixture, openPages } from '../support/server-fixture.ts'
@@ -20,7 +20,7 @@ import { Random } from '../support/random.ts'
 import type { Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 import { clientFrame, opcodes, openRaw, openRawWebSocket } from '../support/raw-connection.ts'
-import { patience } from '../support/patience.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 
 const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 const seconds = Number(process.env['PLENUM_SOAK_SECONDS'] ?? (isLong ? 1800 : 30))
@@ -30,7 +30,7 @@ const guests = [5, 6, 7, 8, 9]
 const slowReaders = [10, 11]
 const paceMs = isLong ? 400 : 40
 /** Enough for a page to come back on a machine as slow as this one. */
-const graceSeconds = Math.ceil(patience(5000) / 1000)
+const graceSeconds = Math.ceil(scaledTimeout(5000) / 1000)
 /** The pool opens connections, and closes them, as it likes. */
 const poolConnections = 12
 /** Beyond a tenth, in MiB: what a short run has not warmed up yet. */
@@ -119,7 +119,7 @@ async function readNothing(scene: Scene, index: number, over: () => boolean): Pr
 }
 
 function gatherHostiles({ sql, plenum }: Pick<Scene, 'sql' | 'plenum'>): Promise<MeetingFixture> {
-  return gather(sql, plenum, 3, { state: 1, allowrejoin: true, admins: 2 })
+  return createMeetingFixture(sql, plenum, 3, { state: 1, allowrejoin: true, admins: 2 })
 }
 
 /** An admin of another meeting who sends what nobody should. */
@@ -246,7 +246,7 @@ test(`everything at once for ${seconds} s: nobody misses anything, and nothing s
   const { sql } = fixture.db
   const plenum = await fixture.start()
   const size = speakers.length + guests.length + slowReaders.length
-  const meeting = await gather(sql, plenum, size, { state: 1, allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, plenum, size, { state: 1, allowrejoin: true })
   const hostiles = await gatherHostiles({ sql, plenum })
   const pages = await openPages(t, meeting, plenum, speakers, 200)
   const random = new Random(seed)

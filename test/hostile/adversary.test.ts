@@ -7,7 +7,13 @@ import { freePort } from '../../demo/port.ts'
 import { countable, settledHeap } from '../support/heap-count.ts'
 import type { HeapCount } from '../support/heap-count.ts'
 import { createAssociation, createDatabase, createMeeting } from '../support/database.ts'
-import { elsewhere, farewell, gather, settle, toldDuring } from '../support/meeting-fixture.ts'
+import {
+  elsewhere,
+  disconnectText,
+  createMeetingFixture,
+  settle,
+  toldDuring,
+} from '../support/meeting-fixture.ts'
 import type { MeetingFixture, MeetingFixtureOptions } from '../support/meeting-fixture.ts'
 import { join } from '../support/meeting-client.ts'
 import type { Frame, Member } from '../support/meeting-client.ts'
@@ -16,7 +22,7 @@ import { rawConnection } from '../support/raw-request.ts'
 import { startPlenum } from '../support/server.ts'
 import { meetingStatus, serverStatus } from '../support/status.ts'
 import { clientFrame, upgradeRequest } from '../support/raw-connection.ts'
-import { patience, slowness } from '../support/patience.ts'
+import { scaledTimeout, slowness } from '../support/timeouts.ts'
 
 const origin = 'https://www.domain.example'
 const notAllowed = 'You are not allowed to enter this meeting'
@@ -52,7 +58,7 @@ const heard: string[] = []
 const guessed: string[] = []
 
 const inMeeting = (size: number, options: MeetingFixtureOptions = {}): Promise<MeetingFixture> =>
-  gather(db.sql, plenum, size, { allowrejoin: true, ...options })
+  createMeetingFixture(db.sql, plenum, size, { allowrejoin: true, ...options })
 
 const pathOf = (meeting: MeetingFixture, index = 0): string =>
   `/ws/meeting/${meeting.id}/${meeting.key(index)}/0`
@@ -96,7 +102,7 @@ interface Talk {
 /** Three members of a meeting talk while it goes on. They miss nothing; says how long their lines took (ms). */
 async function whileOthersTalk(action: () => Promise<void>): Promise<Talk> {
   const meeting = await inMeeting(3, { state: 1 })
-  const members = await meeting.enterAll(0, 1, 2)
+  const members = await meeting.joinAll(0, 1, 2)
   const froms = members.map(({ frames }) => frames.length)
   const took: number[] = []
   const said: string[] = []
@@ -177,7 +183,7 @@ suite('commands of a member who is no admin', () => {
 
   test('forged ones are refused and change nothing, for them and for anybody after them', async () => {
     const meeting = await inMeeting(3)
-    const [chair, member, other] = await meeting.enterAll(0, 1, 2)
+    const [chair, member, other] = await meeting.joinAll(0, 1, 2)
     const told = await toldDuring(chair, other, async () => {
       for (const forge of forged) {
         const [text, error] = forge(meeting.user(0), meeting.user(2))
@@ -193,7 +199,7 @@ suite('commands of a member who is no admin', () => {
 
   test('of a name that comes twice the last one counts, and the sender is who sent it', async () => {
     const meeting = await inMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     member.send('{"type":"open","message":"first","type":"message","message":"last"}')
     member.send(
       `{"type":"message","message":"as chair","from":${meeting.user(0)},"fromname":"","color":"sys","id":1}`,
@@ -272,7 +278,7 @@ suite('values of other types in commands of an admin', () => {
 
   test('each is refused by the error that names the field', async () => {
     const meeting = await inMeeting(2, { state: 1 })
-    const [chair, other] = await meeting.enterAll(0, 1)
+    const [chair, other] = await meeting.joinAll(0, 1)
     const told = await toldDuring(chair, other, async () => {
       for (const [fields, error] of commands) {
         chair.send(`{"type":${fields}}`)
@@ -284,7 +290,7 @@ suite('values of other types in commands of an admin', () => {
 
   test('a vote for answer -0 is one for the first answer, once', async () => {
     const meeting = await inMeeting(3, { state: 1 })
-    const [chair, member] = await meeting.enterAll(0, 1, 2)
+    const [chair, member] = await meeting.joinAll(0, 1, 2)
     chair.send({ type: 'newpoll', question: 'Which?', answers: ['a', 'b'], minutes: 5 })
     await member.next('poll', ({ data }) => data !== null)
     for (const vote of ['-0', '0', '0.0', '-0e5'])
@@ -326,7 +332,7 @@ test('60 KiB of brackets, names, digits or escapes are an error, and hold up nob
     `{"type":"message","message":"${'x'.repeat(10_001)}"}`,
   ]
   const meeting = await inMeeting(1, { state: 1 })
-  const chair = await meeting.enter(0)
+  const chair = await meeting.join(0)
   const rounds = 10
   const talk = await whileOthersTalk(async () => {
     for (let round = 0; round < rounds; round++)
@@ -338,7 +344,7 @@ test('60 KiB of brackets, names, digits or escapes are an error, and hold up nob
   })
   assert.equal(chair.isClosed, false)
   t.diagnostic(`others' lines meanwhile, ms: ${JSON.stringify(talk)}`)
-  assert.ok(talk.p99 < patience(bearableMs))
+  assert.ok(talk.p99 < scaledTimeout(bearableMs))
 })
 
 // The record
@@ -406,7 +412,7 @@ suite('lines that look like those of the system', () => {
   for (const mark of marks)
     test(`no form of '${mark}' is said`, async () => {
       const meeting = await inMeeting(2)
-      const [chair, member] = await meeting.enterAll(0, 1)
+      const [chair, member] = await meeting.joinAll(0, 1)
       const told = await toldDuring(chair, chair, async () => {
         for (const disguise of disguises(mark)) {
           member.say(disguise)
@@ -422,7 +428,7 @@ suite('lines that look like those of the system', () => {
 
   test('what only looks like them has its sender, live and in history', async () => {
     const meeting = await inMeeting(4, { state: 1 })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     // They are never there, so that the system says nothing of them.
     const name = meeting.name(3)
     const imitations = [
@@ -452,7 +458,7 @@ suite('lines that look like those of the system', () => {
       assert.deepEqual({ from, fromname }, { from: meeting.user(1), fromname: meeting.name(1) })
       assert.match(color, /^\d$/)
     }
-    const late = await meeting.enter(2)
+    const late = await meeting.join(2)
     for (const text of imitations) {
       const { from, fromname } = await late.line(text)
       assert.deepEqual({ from, fromname }, { from: meeting.user(1), fromname: meeting.name(1) })
@@ -488,7 +494,7 @@ test('a key opens its own meeting as its own member, and nothing that is like it
   ]
   for (const [meeting, like] of attempts) {
     guessed.push(like)
-    assert.equal(await farewell(await join(plenum, meeting, like, elsewhere())), notAllowed)
+    assert.equal(await disconnectText(await join(plenum, meeting, like, elsewhere())), notAllowed)
     assert.equal(await meetingStatus(plenum, meeting), undefined)
   }
   const member = await join(plenum, one.id, key, elsewhere())
@@ -623,7 +629,7 @@ suite('headers', () => {
   })
 
   test('with -trustedhops 2 the address is the last entry but one, and nothing else that is claimed', async () => {
-    const meeting = await gather(hopsDb.sql, hopsPlenum, 6)
+    const meeting = await createMeetingFixture(hopsDb.sql, hopsPlenum, 6)
     const claims: [string, string][] = [
       ['10.0.0.1, 198.51.100.1, 192.0.2.1', '198.51.100.1'],
       ['198.51.100.2, 192.0.2.1', '198.51.100.2'],
@@ -633,7 +639,7 @@ suite('headers', () => {
       ['198.51.100.4, , 192.0.2.1', '127.0.0.1'],
     ]
     for (const [index, [claim]] of claims.entries())
-      await meeting.enter(index, { headers: { 'x-forwarded-for': claim } })
+      await meeting.join(index, { headers: { 'x-forwarded-for': claim } })
     const status = await meetingStatus(hopsPlenum, meeting.id)
     assert.deepEqual(
       status?.members.map(({ remote }) => remote),
@@ -648,7 +654,7 @@ suite('headers', () => {
     for (let n = 0; n < tries; n++) {
       const began = performance.now()
       const headers = { 'x-forwarded-for': `10.1.${n}.7, 203.0.113.200` }
-      assert.equal(await farewell(await join(plenum, meeting.id, guess(), { headers })), notAllowed)
+      assert.equal(await disconnectText(await join(plenum, meeting.id, guess(), { headers })), notAllowed)
       took.push(performance.now() - began)
     }
     const times = took.map(Math.round).join()
@@ -731,7 +737,7 @@ const [crowded, wrongKeys] = isLong ? [1000, 10_000] : [150, 1000]
 test(`of ${crowded} connections with one key one is left, and nobody else is disturbed`, async (t) => {
   const count = crowded
   const meeting = await inMeeting(3, { state: 1 })
-  const [chair, other] = await meeting.enterAll(0, 1)
+  const [chair, other] = await meeting.joinAll(0, 1)
   const froms = [chair, other].map(({ frames }) => frames.length)
   const crowd: Member[] = []
   const began = performance.now()
@@ -769,7 +775,7 @@ test(`of ${crowded} connections with one key one is left, and nobody else is dis
   assert.equal(status?.members.length, 3)
   assert.deepEqual(status?.disconnectedmembers, [])
   t.diagnostic(`${seconds.toFixed(1)} s, ${re} lines of return; others' lines, ms: ${JSON.stringify(talk)}`)
-  assert.ok(talk.p99 < patience(bearableMs))
+  assert.ok(talk.p99 < scaledTimeout(bearableMs))
 })
 
 suite('guessing', () => {
@@ -779,9 +785,9 @@ suite('guessing', () => {
   /** Requests that are refused, by what is wrong with them. */
   async function strangers(): Promise<Record<string, () => string>> {
     const live = await inMeeting(3, { state: 1 })
-    const [chair, banned] = await live.enterAll(0, 1)
+    const [chair, banned] = await live.joinAll(0, 1)
     chair.send({ type: 'kick', user: live.user(1), canrejoin: false })
-    await farewell(banned)
+    await disconnectText(banned)
     const irc = await inMeeting(1, { meetingtype: 0 })
     const empty = await inMeeting(1)
     return {
@@ -834,7 +840,7 @@ suite('guessing', () => {
 
   test(`${wrongKeys} wrong keys from as many addresses leave nothing behind, while members talk`, async (t) => {
     const meeting = await inMeeting(2, { state: 1 })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const attack = async (count: number): Promise<void> => {
       let left = count
       const guesser = async (): Promise<void> => {
@@ -860,7 +866,7 @@ suite('guessing', () => {
       `${seconds.toFixed(1)} s; memory ${before.MiB.toFixed(1)} + ${grown.toFixed(1)} MiB; others' lines, ms: ${JSON.stringify(talk)}`,
     )
     assert.ok(grown < 4, `the memory grew by ${grown} MiB`)
-    assert.ok(talk.p99 < patience(bearableMs))
+    assert.ok(talk.p99 < scaledTimeout(bearableMs))
     assert.deepEqual(
       (await meeting.texts()).filter((text) => !text.endsWith(' joined the meeting')),
       [],

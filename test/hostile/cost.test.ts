@@ -3,8 +3,8 @@ import { after, suite, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { invite } from '../support/chat-client.ts'
 import { createDatabase } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
-import { maxTurnMs, pour, startWatched, turnLimit } from '../support/loop.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
+import { maxTurnMs, flood, startWatched, turnLimit } from '../support/loop.ts'
 import { manage } from '../support/manage.ts'
 import { clientFrame, opcodes, openRaw, openRawWebSocket } from '../support/raw-connection.ts'
 import type { RawWebSocket } from '../support/raw-connection.ts'
@@ -19,9 +19,9 @@ const { plenum, loop } = await startWatched({
   flags: ['-chat', '-document', '-document-user', 'app', '-document-password', password],
   grace: 0,
 })
-const seated: RawWebSocket[] = []
+const connected: RawWebSocket[] = []
 after(async () => {
-  await Promise.all(seated.map(({ connection }) => connection.reset()))
+  await Promise.all(connected.map(({ connection }) => connection.reset()))
   await plenum.kill()
   await db.drop()
 })
@@ -30,7 +30,7 @@ const holdsUp = turnLimit(loop)
 
 const text = (value: unknown): Buffer => clientFrame(Buffer.from(JSON.stringify(value)))
 const line = (message: string): Buffer => text({ type: 'message', message })
-async function entered(path: string, sign: string): Promise<RawWebSocket> {
+async function joined(path: string, sign: string): Promise<RawWebSocket> {
   const raw = await openRawWebSocket(plenum.port, path)
   while (!raw.texts.some((text) => text.includes(sign))) {
     assert.ok(await raw.reachesServer(), 'it is in')
@@ -53,7 +53,7 @@ const get = (path: string, headers = ''): string =>
 
 suite('the meeting door', async () => {
   const size = 40
-  const meeting = await gather(sql, plenum, size + 1)
+  const meeting = await createMeetingFixture(sql, plenum, size + 1)
   await sql`
     insert into membership_meetingmessagelog (meeting_id, sender_id, message, t)
     select ${meeting.id}, ${meeting.user(1)},
@@ -61,10 +61,10 @@ suite('the meeting door', async () => {
       now() - interval '1 hour' + n * interval '1 ms'
     from generate_series(1, 5000) n`
   const path = (n: number, first = 1e9): string => `/ws/meeting/${meeting.id}/${meeting.key(n)}/${first}`
-  const enter = (): Promise<RawWebSocket> => entered(path(0), '"messages"')
+  const join = (): Promise<RawWebSocket> => joined(path(0), '"messages"')
 
   test('bursts of frames, and what takes long to look at', async () => {
-    for (let n = 1; n < size; n++) seated.push(await entered(path(n), '"messages"'))
+    for (let n = 1; n < size; n++) connected.push(await joined(path(n), '"messages"'))
     for (const [what, frame] of Object.entries({
       'frames of a byte': clientFrame(Buffer.from('x')),
       pings: clientFrame(Buffer.alloc(0), { opcode: opcodes.ping }),
@@ -82,12 +82,12 @@ suite('the meeting door', async () => {
         answers: Array(15_000).fill('a'),
       }),
     }))
-      await holdsUp(what, () => pour(enter, frame))
+      await holdsUp(what, () => flood(join, frame))
   })
 
   test('entry with a history of 5,000 lines; the record, in all its forms', async () => {
     await holdsUp('entry', async () => {
-      const raw = await entered(path(0, 0), 'words 5000')
+      const raw = await joined(path(0, 0), 'words 5000')
       await raw.connection.reset()
     })
     for (const form of ['record', 'record.csv', 'record.json']) {
@@ -105,33 +105,33 @@ suite('the chat door', () => {
       select 1, 'Bob', repeat('words ', 20) || n, now() from generate_series(1, 20000) n`
     const path = `/ws/chat?session_key=${key}`
     await holdsUp('entry', async () => {
-      const raw = await entered(path, 'words 20000')
+      const raw = await joined(path, 'words 20000')
       await raw.connection.reset()
     })
-    const enter = (): Promise<RawWebSocket> => entered(`${path}&limit=1`, '"authenticated"')
+    const join = (): Promise<RawWebSocket> => joined(`${path}&limit=1`, '"authenticated"')
     for (const [what, frame] of Object.entries({
       'frames of a byte': clientFrame(Buffer.from('x')),
       lines: text({ message: 'hello' }),
       'long lines': text({ message: 'x'.repeat(9990) }),
       marks: text({ message: '\u0000\u0085\ud800'.repeat(3300) }),
     }))
-      await holdsUp(what, () => pour(enter, frame))
+      await holdsUp(what, () => flood(join, frame))
   })
 })
 
 test('a line for thousands of people', async () => {
   const size = 3500
   const key = await invite(sql, 'Ann', 2)
-  const enter = (): Promise<RawWebSocket> =>
-    entered(`/ws/chat?session_key=${key}&limit=0&ids=1`, '"authenticated"')
-  while (seated.length < size) seated.push(...(await Promise.all(Array.from({ length: 100 }, enter))))
-  const [speaker] = seated.slice(-1)
+  const join = (): Promise<RawWebSocket> =>
+    joined(`/ws/chat?session_key=${key}&limit=0&ids=1`, '"authenticated"')
+  while (connected.length < size) connected.push(...(await Promise.all(Array.from({ length: 100 }, join))))
+  const [speaker] = connected.slice(-1)
   assert.ok(speaker)
   let said = 0
   await holdsUp('a line', async () => {
     const message = `line ${++said}.`
     speaker.connection.write(text({ message }))
-    for (const { connection } of seated.slice(-size))
+    for (const { connection } of connected.slice(-size))
       await connection.until(() => connection.received.includes(message))
   })
 })

@@ -14,7 +14,7 @@ import {
 import type { HeapCount } from '../support/heap-count.ts'
 import { BehavedMembers } from '../support/behaved-members.ts'
 import { createAssociation, createDatabase, createMeeting } from '../support/database.ts'
-import type { Database, Fellow, TestMeeting } from '../support/database.ts'
+import type { Database, TestUser, TestMeeting } from '../support/database.ts'
 import { hostileFrames, hostileRequest } from '../support/hostile.ts'
 import { isLong } from '../support/long-form.ts'
 import { Random } from '../support/random.ts'
@@ -23,7 +23,7 @@ import { currentRuntime, startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { clientFrame, opcodes, openRaw, openRawWebSocket } from '../support/raw-connection.ts'
 import type { RawConnection, RawWebSocket } from '../support/raw-connection.ts'
-import { patience } from '../support/patience.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 
 const seed = Number(process.env['PLENUM_FUZZ_SEED'] ?? randomInt(2 ** 31))
 
@@ -39,7 +39,7 @@ const requesters = 16
 const hostilesPerMeeting = 5
 /** How much is sent between two looks whether the server still reads. */
 const batch = 100
-const patienceMs = 30_000
+const timeoutMs = 30_000
 /** Many times what a round takes on a quiet machine. */
 const roundMs = 100_000
 /** In a row. Nobody kicks and ends that often. */
@@ -60,7 +60,7 @@ const maxGrowth = { live: 2, resident: 128 }
 let db: Database
 let plenum: Plenum
 let profileListen: string
-let hostiles: Fellow[]
+let hostiles: TestUser[]
 /** Everyone behaves here. */
 let calm: BehavedMembers
 /** The hostiles are plain members here. */
@@ -75,20 +75,23 @@ before(async () => {
   db = await createDatabase()
   profileListen = `127.0.0.1:${await freePort()}`
   plenum = await startPlenum({ database: db.url, grace: 1, ...countable(profileListen, ['-rate', '0']) })
-  const fellows = await createAssociation(db.sql, 4)
+  const testUsers = await createAssociation(db.sql, 4)
   hostiles = await createAssociation(db.sql, hostilesPerMeeting)
   await db.sql`
     update membership_member set paiduntil = '2999-12-31'
     where user_id = any(${hostiles.map(({ id }) => id)}::bigint[])`
-  const settings = { admins: fellows.slice(0, 1), state: 1, allowrejoin: true } as const
-  calm = await BehavedMembers.gather(
+  const settings = { admins: testUsers.slice(0, 1), state: 1, allowrejoin: true } as const
+  calm = await BehavedMembers.createMeetingFixture(
     plenum,
-    await createMeeting(db.sql, { ...settings, members: fellows }),
-    fellows,
-    patienceMs,
+    await createMeeting(db.sql, { ...settings, members: testUsers }),
+    testUsers,
+    timeoutMs,
   )
-  const meeting = await createMeeting(db.sql, { ...settings, members: [...fellows, ...hostiles] })
-  shared = { meeting, company: await BehavedMembers.gather(plenum, meeting, fellows.slice(0, 2), patienceMs) }
+  const meeting = await createMeeting(db.sql, { ...settings, members: [...testUsers, ...hostiles] })
+  shared = {
+    meeting,
+    company: await BehavedMembers.createMeetingFixture(plenum, meeting, testUsers.slice(0, 2), timeoutMs),
+  }
   wild = await createWildMeeting()
   quiet = await countHeap(profileListen)
   quietConnections = await connectionsOf(plenum)
@@ -110,7 +113,7 @@ async function createWildMeeting(): Promise<TestMeeting> {
   return meeting
 }
 
-function pathOf(meeting: TestMeeting, { id }: Fellow): string {
+function pathOf(meeting: TestMeeting, { id }: TestUser): string {
   return `/ws/meeting/${meeting.id}/${meeting.keys.get(id)}/${beyondAllIds}`
 }
 
@@ -134,7 +137,7 @@ async function sendRequests(random: Random, count: number, complaints: string[])
     const timer = setTimeout(() => {
       complaints.push(`no answer to ${JSON.stringify(bytes.toString('latin1').slice(0, 2000))}`)
       connection.socket.destroy()
-    }, patience(patienceMs))
+    }, scaledTimeout(timeoutMs))
     await connection.until(() => next === 'wait' && connection.received.length > 0)
     clearTimeout(timer)
     const answer = connection.received.subarray(0, 12).toString('latin1')
@@ -148,7 +151,7 @@ async function sendRequests(random: Random, count: number, complaints: string[])
 /** Enters, sends hostile frames until the connection is ended for it, and begins again. */
 async function sendFrames(
   random: Random,
-  fellow: Fellow,
+  testUser: TestUser,
   isWild: boolean,
   count: number,
   complaints: string[],
@@ -161,7 +164,7 @@ async function sendFrames(
     // Half of them as the site's own page does.
     const isAssembly = isWild && random.chance(0.5)
     const headers: Record<string, string> = isAssembly ? { 'Sec-WebSocket-Protocol': 'plenum.v1' } : {}
-    const client = await openRawWebSocket(plenum.port, pathOf(meeting, fellow), { headers }).catch(
+    const client = await openRawWebSocket(plenum.port, pathOf(meeting, testUser), { headers }).catch(
       (error: Error) => {
         complaints.push(error.message)
       },
@@ -195,7 +198,7 @@ async function sendFrames(
         const what = fatal ? 'end' : 'answer'
         complaints.push(`no ${what} after ${JSON.stringify(parts.at(-1)?.toString('latin1').slice(0, 2000))}`)
         client.connection.socket.destroy()
-      }, patience(patienceMs))
+      }, scaledTimeout(timeoutMs))
       if (fatal) await client.untilEnded()
       isIn = !fatal && (await client.reachesServer())
       clearTimeout(timer)
@@ -223,16 +226,16 @@ async function runRound(round: number): Promise<string[]> {
     complaints.unshift(`the round was not over in time; ${remain}`)
     await plenum.kill()
   }
-  const watchdog = setTimeout(() => void giveUp(), patience(roundMs))
+  const watchdog = setTimeout(() => void giveUp(), scaledTimeout(roundMs))
   const attack = Promise.allSettled([
     ...Array.from({ length: requesters }, (_, n) =>
       sendRequests(new Random(seed + round * 1000 + n), requests / requesters, complaints),
     ),
     ...[true, false].flatMap((isWild, half) =>
-      hostiles.map((fellow, n) =>
+      hostiles.map((testUser, n) =>
         sendFrames(
           new Random(seed + round * 1000 + 100 + half * 10 + n),
-          fellow,
+          testUser,
           isWild,
           frames / hostilesPerMeeting / 2,
           complaints,
@@ -267,7 +270,7 @@ type Memory = { live: number; resident: number }
 
 /** Waits until nothing of the hostile connections is left; says how much memory (MiB) is then in use. */
 async function settle(): Promise<Memory> {
-  const { MiB } = await settledHeap(profileListen, patienceMs, remains)
+  const { MiB } = await settledHeap(profileListen, timeoutMs, remains)
   return { live: MiB, resident: await residentMiB(plenum.pid) }
 }
 
@@ -317,7 +320,7 @@ test('hostile input is no error of the server, and brings no key into its log', 
   assert.deepEqual(plenum.stderr.filter((line) => /[\w-]{54}/.test(line)).slice(0, 3), [])
 })
 
-async function enterShared(): Promise<RawWebSocket> {
+async function joinShared(): Promise<RawWebSocket> {
   const client = await openRawWebSocket(plenum.port, pathOf(shared.meeting, hostiles[0]!))
   await client.firstText()
   return client
@@ -326,7 +329,7 @@ async function enterShared(): Promise<RawWebSocket> {
 const slowReaders = (): number => plenum.logs.filter(({ event }) => event === 'slowReader').length
 
 test('ten thousand pings are answered to whoever reads the answers; who does not is cut off', async () => {
-  const client = await enterShared()
+  const client = await joinShared()
   const pings = (count: number): Buffer =>
     Buffer.concat(Array.from({ length: count }, () => clientFrame('p'.repeat(125), { opcode: opcodes.ping })))
   const burst = 1000
@@ -351,7 +354,7 @@ test('ten thousand pings are answered to whoever reads the answers; who does not
 test('whoever does not read what is said is cut off without a close frame, and the others go on', async () => {
   const before = slowReaders()
   const resident = await residentMiB(plenum.pid)
-  const client = await enterShared()
+  const client = await joinShared()
   client.connection.socket.pause()
   const speaker = await openRawWebSocket(plenum.port, pathOf(shared.meeting, hostiles[1]!))
   await speaker.firstText()
@@ -373,7 +376,7 @@ test('whoever does not read what is said is cut off without a close frame, and t
 
 test('a text of stacked accents costs no more than any other', async () => {
   const cpuOf = async (message: string): Promise<number> => {
-    const client = await enterShared()
+    const client = await joinShared()
     const before = await cpuSeconds(plenum.pid)
     for (let n = 0; n < 20; n++)
       client.connection.write(clientFrame(JSON.stringify({ type: 'message', message })))

@@ -1,6 +1,6 @@
 import { after, test } from 'node:test'
 import { createDatabase } from '../support/database.ts'
-import { pour, startWatched, turnLimit } from '../support/loop.ts'
+import { flood, startWatched, turnLimit } from '../support/loop.ts'
 import { presenceFlags, tokenOf } from '../support/presence-client.ts'
 import { clientFrame, openRawWebSocket, type RawWebSocket } from '../support/raw-connection.ts'
 
@@ -18,7 +18,7 @@ after(async () => {
 const holdsUp = turnLimit(loop)
 
 let count = 0
-const enter = async (): Promise<RawWebSocket> => {
+const join = async (): Promise<RawWebSocket> => {
   const headers = { 'Sec-WebSocket-Protocol': 'plenum.v1' }
   const socket = await openRawWebSocket(plenum.port, '/ws/presence', { headers })
   socket.connection.write(clientFrame({ type: 'hello', token: await tokenOf(`user-${++count}`) }))
@@ -46,5 +46,5 @@ test('whatever somebody asks for, others go on', async () => {
     'too much': { type: 'link', query: Array.from({ length: 60_000 }, () => ({})) },
     'a first word once more': { type: 'hello', watch: users },
   }
-  for (const [what, value] of Object.entries(cases)) await holdsUp(what, () => pour(enter, command(value)))
+  for (const [what, value] of Object.entries(cases)) await holdsUp(what, () => flood(join, command(value)))
 })

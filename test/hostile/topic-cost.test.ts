@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { after, test } from 'node:test'
 import { WebSocket } from 'ws'
-import { pour, startWatched, turnLimit } from '../support/loop.ts'
+import { flood, startWatched, turnLimit } from '../support/loop.ts'
 import { clientFrame, openRawWebSocket } from '../support/raw-connection.ts'
 import type { RawWebSocket } from '../support/raw-connection.ts'
 import { TopicClient } from '../support/topic-client.ts'
@@ -16,7 +16,7 @@ const { plenum, loop } = await startWatched({
 after(() => plenum.kill())
 const holdsUp = turnLimit(loop)
 
-const enter = (): Promise<RawWebSocket> =>
+const join = (): Promise<RawWebSocket> =>
   openRawWebSocket(plenum.port, '/ws/topics', { headers: { 'Sec-WebSocket-Protocol': 'plenum.v1' } })
 const command = (value: object): Buffer => clientFrame({ id: 'x', ...value })
 
@@ -29,13 +29,13 @@ const long = Array.from({ length: 100 }, (_, index) => `${'*.b.'.repeat(15)}${in
 test('patterns that take long to look at, and come and go', async () => {
   for (const [what, topics] of Object.entries({ stars, long }))
     for (const type of ['subscribe', 'unsubscribe'])
-      await holdsUp(`${type} ${what}`, () => pour(enter, command({ type, topics })))
+      await holdsUp(`${type} ${what}`, () => flood(join, command({ type, topics })))
   await holdsUp('coming and going', () =>
-    pour(enter, Buffer.concat(['subscribe', 'unsubscribe'].map((type) => command({ type, topics: stars })))),
+    flood(join, Buffer.concat(['subscribe', 'unsubscribe'].map((type) => command({ type, topics: stars })))),
   )
   const old = (): Promise<RawWebSocket> => openRawWebSocket(plenum.port, '/')
   await holdsUp("Moksha's patterns", () =>
-    pour(old, clientFrame({ topic: '__topic_subscribe__', body: '*.a'.repeat(10) })),
+    flood(old, clientFrame({ topic: '__topic_subscribe__', body: '*.a'.repeat(10) })),
   )
 })
 
@@ -49,7 +49,7 @@ test('to catch up with all that is kept, of 100,000 topics', async () => {
     await publisher.isHeard()
   }
   const elsewhere = `n.other.1-${Date.now().toString(36)}.unknown`
-  for (const [what, wish] of Object.entries({
+  for (const [what, request] of Object.entries({
     everything: { topics: ['#'], after },
     nothing: { topics: ['*.nothing.*', 'b'], after },
     'much of it': { topics: stars.map((text) => `${text}.#`), prefixes: ['a.topic.of.1'], after },
@@ -60,7 +60,7 @@ test('to catch up with all that is kept, of 100,000 topics', async () => {
       await once(ws, 'open')
       let isThrough = false
       ws.on('message', (data: Buffer) => (isThrough ||= data.includes('"id":"end"')))
-      for (let count = 0; count < 5; count++) ws.send(JSON.stringify({ type: 'subscribe', ...wish }))
+      for (let count = 0; count < 5; count++) ws.send(JSON.stringify({ type: 'subscribe', ...request }))
       ws.send('{"type":"unsubscribe","id":"end"}')
       await until('all is answered', () => isThrough, 30_000)
       ws.terminate()

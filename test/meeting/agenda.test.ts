@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import type { AgendaData } from '../../src/meeting/agenda/data.ts'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { runPlenum } from '../support/server.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
@@ -15,12 +15,12 @@ test('a secretary is appointed and prepares the agenda; an amendment is carried,
   const fixture = await openServerFixture(t, { grace: 30 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
-  const meeting = await gather(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 3, {
+  const meeting = await createMeetingFixture(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 3, {
     allowrejoin: true,
   })
   await enroll(sql, meeting, [0, 1, 2])
-  const chair = await meeting.enter(0, v1)
-  const ben = await meeting.enter(1, v1)
+  const chair = await meeting.join(0, v1)
+  const ben = await meeting.join(1, v1)
   const appoint = (index: number, role: string, changes: object = {}): object => ({
     ...{ type: 'appoint', user: meeting.user(index), role },
     ...changes,
@@ -78,8 +78,8 @@ test('a secretary is appointed and prepares the agenda; an amendment is carried,
 
   await plenum.kill()
   plenum = await fixture.restart(plenum)
-  const stock = await meeting.enter(2)
-  const again = await meeting.enter(1, v1)
+  const stock = await meeting.join(2)
+  const again = await meeting.join(1, v1)
   assert.deepEqual(await toldOf(again, 'offices'), officers)
   const common = {
     ...{ text: '', mover: '', proposed: false, voted: false, amended: false, parent: null, candidates: [] },
@@ -105,7 +105,7 @@ test('a secretary is appointed and prepares the agenda; an amendment is carried,
   assert.equal(await ask(again, put('Shall we?', 2)), 'Permission denied')
   assert.equal(await ask(again, confirm), 'done')
   await again.line('The text of item 2 is confirmed as amended')
-  const second = await meeting.enter(0, v1)
+  const second = await meeting.join(0, v1)
   const board = { kind: 'election', election: { method: 'single', seats: 1 }, answers: ['Grace Hopper'] }
   assert.equal(await ask(second, { ...put('Who?', 4), ...board }), 'Grace Hopper does not stand for election')
   assert.equal(await ask(second, put('Shall we?', 2)), 'done')

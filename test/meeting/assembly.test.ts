@@ -7,7 +7,7 @@ import { parseRules } from '../../src/meeting/assembly/rules.ts'
 import { parseRequest } from '../../src/meeting/protocol.ts'
 import { ask, enroll, houseRules } from '../support/assembly.ts'
 import type { Frame, FrameOf, Member } from '../support/meeting-client.ts'
-import { gather, shown } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, shown } from '../support/meeting-fixture.ts'
 import { runPlenum } from '../support/server.ts'
 import { createRole } from '../support/database.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
@@ -48,15 +48,15 @@ test('an evening by rules: no quorum, then one; carried, not carried, tied, hidd
   const { sql } = fixture.db
   let plenum = await fixture.start()
   // Ten may vote; the last one is a guest.
-  const meeting = await gather(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 11, {
+  const meeting = await createMeetingFixture(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 11, {
     allowrejoin: true,
   })
   await enroll(sql, meeting, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9])
   const name = (index: number): string => meeting.name(index)
-  const chair = await meeting.enter(0, v1)
-  const ben = await meeting.enter(1, v1)
-  const stock = await meeting.enter(2)
-  const guest = await meeting.enter(10, v1)
+  const chair = await meeting.join(0, v1)
+  const ben = await meeting.join(1, v1)
+  const stock = await meeting.join(2)
+  const guest = await meeting.join(10, v1)
   const census = (member: Member, is: (data: FrameOf<'assembly'>['data']) => boolean) =>
     member.next('assembly', ({ data }) => is(data))
 
@@ -103,7 +103,7 @@ test('an evening by rules: no quorum, then one; carried, not carried, tied, hidd
   }
   assert.equal(await ask(chair, letter), 'done')
   await stock.line(`${name(5)} gave ${name(1)} a proxy (recorded by ${name(0)}: letter of 3 March)`)
-  const late = await meeting.enter(3, v1)
+  const late = await meeting.join(3, v1)
   await census(ben, ({ quorate, represented }) => quorate && represented === 1)
 
   // Carried: 3 of 5, with a vote for somebody who is absent, and one from the stock page.
@@ -210,7 +210,7 @@ test('an evening by rules: no quorum, then one; carried, not carried, tied, hidd
   assert.doesNotMatch(record, /Most votes/)
   await plenum.kill()
   plenum = await fixture.restart(plenum)
-  const [again, benAgain] = [await meeting.enter(0, v1), await meeting.enter(1, v1)]
+  const [again, benAgain] = [await meeting.join(0, v1), await meeting.join(1, v1)]
   const votes = await benAgain.next('votes')
   assert.deepEqual(
     votes.data.votes.map((one) => [one.for, one.state, one.answer]),
@@ -254,7 +254,7 @@ test('the operator sets rules and records a proxy on the command line, and who i
   const fixture = await openServerFixture(t)
   const { sql, url } = fixture.db
   const plenum = await fixture.start()
-  const meeting = await gather(sql, plenum, 3)
+  const meeting = await createMeetingFixture(sql, plenum, 3)
   await enroll(sql, meeting, [0, 1, 2])
   const runAt = async (dburl: string, ...args: string[]): Promise<string> => {
     const { code, stdout, stderr } = await runPlenum([...args, '-dburl', dburl])
@@ -262,7 +262,7 @@ test('the operator sets rules and records a proxy on the command line, and who i
   }
   const run = (...args: string[]): Promise<string> => runAt(url, ...args)
   const id = String(meeting.id)
-  const chair = await meeting.enter(0, v1)
+  const chair = await meeting.join(0, v1)
   const narrow = await createRole(fixture.db)
   await sql.unsafe(`grant usage on schema plenum to ${narrow.role};
     grant all on all tables in schema plenum to ${narrow.role};
@@ -308,7 +308,7 @@ test('the operator sets rules and records a proxy on the command line, and who i
   let next = plenum
   for (let time = 1; time <= 2; time++) {
     next = await fixture.restart(next)
-    const back = await meeting.enter(0, v1)
+    const back = await meeting.join(0, v1)
     await back.next('mandates', ({ data }) => data[0]?.principal === meeting.user(2))
     for (const line of lines) await back.line(line)
     await next.stop()

@@ -3,12 +3,12 @@ import { createHash, randomBytes } from 'node:crypto'
 import { after, suite, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { createDatabase } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { startPlenum } from '../support/server.ts'
 import { clientFrame, opcodes, openRaw, readServerFrames, upgradeRequest } from '../support/raw-connection.ts'
 import type { FrameOptions, RawConnection } from '../support/raw-connection.ts'
-import { patience } from '../support/patience.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 
 // The cases of RFC 6455 that are a server's; numbers in names are its sections.
 
@@ -20,7 +20,7 @@ after(async () => {
   await db.drop()
 })
 
-const patienceMs = 10_000
+const timeoutMs = 10_000
 /** A server that ends a connection has no reason to wait for anything; one that waited for the client took five seconds. */
 const endsWithinMs = 4000
 const largest = 65_536
@@ -34,7 +34,7 @@ class Exchange {
   readonly errors: string[] = []
   readonly pongs: string[] = []
   readonly closes: string[] = []
-  #entered = false
+  #joined = false
   #rest: Buffer
 
   constructor(connection: RawConnection, early: Buffer) {
@@ -43,19 +43,22 @@ class Exchange {
   }
 
   /** Waits until `done` says so; false when the connection has ended before, or after so long. */
-  async until(done: () => boolean, milliseconds = patienceMs): Promise<boolean> {
+  async until(done: () => boolean, milliseconds = timeoutMs): Promise<boolean> {
     const timeout = new AbortController()
     const came = this.connection.until(() => {
       this.#read()
       return done()
     })
-    const result = await Promise.race([came, wait(patience(milliseconds), false, { signal: timeout.signal })])
+    const result = await Promise.race([
+      came,
+      wait(scaledTimeout(milliseconds), false, { signal: timeout.signal }),
+    ])
     timeout.abort()
     return result
   }
 
-  async entered(): Promise<void> {
-    assert.ok(await this.until(() => this.#entered), 'they are let in')
+  async joined(): Promise<void> {
+    assert.ok(await this.until(() => this.#joined), 'they are let in')
   }
 
   async ended(): Promise<void> {
@@ -81,7 +84,7 @@ class Exchange {
   }
 
   #take({ type, msg, data }: Told): void {
-    if (type === 'messages') this.#entered = true
+    if (type === 'messages') this.#joined = true
     if (type === 'error') this.errors.push(msg)
     if (type === 'message' && data.from > 0) this.said.push(data.message)
   }
@@ -89,13 +92,13 @@ class Exchange {
 
 type Told = { type: string; msg: string; data: { from: number; message: string } }
 
-async function enter(meeting: MeetingFixture): Promise<Exchange> {
+async function join(meeting: MeetingFixture): Promise<Exchange> {
   const connection = await openRaw(plenum.port)
   connection.write(upgradeRequest(`/ws/meeting/${meeting.id}/${meeting.key(0)}/0`))
   await connection.until(() => connection.received.includes('\r\n\r\n'))
   const answer = connection.take()
   const exchange = new Exchange(connection, answer.subarray(answer.indexOf('\r\n\r\n') + 4))
-  await exchange.entered()
+  await exchange.joined()
   return exchange
 }
 
@@ -510,8 +513,8 @@ for (const [section, cases] of sections)
       for (const [delivery, deliver] of Object.entries(deliveries)) {
         if (delivery === 'byte by byte' && bytes > 2000) continue
         test(`${name}, ${delivery}`, async () => {
-          const meeting = await gather(db.sql, plenum, 1)
-          const exchange = await enter(meeting)
+          const meeting = await createMeetingFixture(db.sql, plenum, 1)
+          const exchange = await join(meeting)
           const whole: Buffer[] = []
           for (const part of send) {
             if (typeof part !== 'string') whole.push(part)
@@ -524,7 +527,7 @@ for (const [section, cases] of sections)
           if (end !== undefined) await exchange.ended()
 
           // Commands are done in their order: when this one is, those before it are.
-          const last = end === undefined ? exchange : await enter(meeting)
+          const last = end === undefined ? exchange : await join(meeting)
           last.connection.write(say('still here'))
           const answered = await last.until(() => last.said.includes('still here'))
           assert.ok(answered, `the connection stays; close frames: ${exchange.closes.join()}`)
@@ -545,8 +548,8 @@ for (const [section, cases] of sections)
   })
 
 test('5.2 frames that are cut at any byte border are the same frames', async () => {
-  const meeting = await gather(db.sql, plenum, 1)
-  const exchange = await enter(meeting)
+  const meeting = await createMeetingFixture(db.sql, plenum, 1)
+  const exchange = await join(meeting)
   const said: string[] = []
   // Lengths in 7, 16 and 64 bits, a fragment, a control frame between two, and a character across a border.
   const shape = (text: string): Buffer =>
@@ -718,7 +721,7 @@ const handshakes: Handshake[] = [
 async function shakeHands(bytes: Buffer): Promise<{ status: number; headers: Map<string, string> }> {
   const connection = await openRaw(plenum.port)
   connection.write(bytes)
-  const timer = setTimeout(() => connection.socket.destroy(), patience(patienceMs))
+  const timer = setTimeout(() => connection.socket.destroy(), scaledTimeout(timeoutMs))
   await connection.until(() => connection.received.includes('\r\n\r\n'))
   clearTimeout(timer)
   const [head = ''] = connection.received.toString('latin1').split('\r\n\r\n')
@@ -734,7 +737,7 @@ async function shakeHands(bytes: Buffer): Promise<{ status: number; headers: Map
 suite('4.2 the opening handshake', { concurrency: 8 }, () => {
   for (const { name, headers = {}, request, status } of handshakes)
     test(`${name}: ${status}`, async () => {
-      const meeting = await gather(db.sql, plenum, 1)
+      const meeting = await createMeetingFixture(db.sql, plenum, 1)
       const path = `/ws/meeting/${meeting.id}/${meeting.key(0)}/0`
       const answer = await shakeHands(
         request ? Buffer.from(request(path)) : upgradeRequest(path, { headers }),
@@ -759,7 +762,7 @@ suite('4.2 the opening handshake', { concurrency: 8 }, () => {
   })
 
   test('the accept value is that of the key, for the example of the RFC and for any other', async () => {
-    const meeting = await gather(db.sql, plenum, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 1)
     assert.equal(acceptFor(key), 's3pPLMBiTxaQ9kYGzzhZRbK+xOo=')
     for (const own of [key, ...Array.from({ length: 20 }, () => keyOf(16))]) {
       const headers = { 'Sec-WebSocket-Key': own }
@@ -770,7 +773,7 @@ suite('4.2 the opening handshake', { concurrency: 8 }, () => {
   })
 
   test('a request in single bytes is the same request', async () => {
-    const meeting = await gather(db.sql, plenum, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 1)
     const connection = await openRaw(plenum.port)
     await deliveries['byte by byte']!(
       connection,

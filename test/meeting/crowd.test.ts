@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Member } from '../support/meeting-client.ts'
-import { gather, type MeetingFixture, settle } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, type MeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
 const v1 = { protocols: ['plenum.v1'] }
@@ -27,8 +27,8 @@ function seenBy({ frames }: Member, meeting: MeetingFixture): string[] {
 test('in a crowd arrivals, departures and votes of members are told to admins alone, and the record has all', async (t) => {
   const fixture = await openServerFixture(t, { grace: 0, flags: ['-rate', '0', '-crowd', '3'] })
   const server = await fixture.start()
-  const meeting = await gather(fixture.db.sql, server, 7, { state: 1, allowrejoin: true })
-  const [chair, second, third] = await meeting.enterAll(0, 1, 2)
+  const meeting = await createMeetingFixture(fixture.db.sql, server, 7, { state: 1, allowrejoin: true })
+  const [chair, second, third] = await meeting.joinAll(0, 1, 2)
   await settle(chair, second, third)
   assert.deepEqual(seenBy(second, meeting), ['0', '1', '2'], 'three are no crowd')
 

@@ -5,7 +5,7 @@ import { checkBallots } from '../../src/meeting/ballot/published.ts'
 import { checkMinutes } from '../../src/meeting/minutes/verify.ts'
 import { ask, enroll } from '../support/assembly.ts'
 import type { Member } from '../support/meeting-client.ts'
-import { gather, shown } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, shown } from '../support/meeting-fixture.ts'
 import { checkerOf, draw, post, secretPollOf, secretRules } from '../support/secret-vote.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
@@ -34,11 +34,11 @@ test('three of five are elected: a crash, equal votes for the last seat, a hidde
   const { sql } = fixture.db
   let plenum = await fixture.start()
   const target = { socketUrl: (path: string) => plenum.socketUrl(path) }
-  const meeting = await gather(sql, target, 7, { allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, target, 7, { allowrejoin: true })
   await enroll(sql, meeting, [0, 1, 2, 3, 4, 5])
-  const enterAll = () => Promise.all([0, 1, 2, 3, 4, 5].map((index) => meeting.enter(index, v1)))
-  let members = await enterAll()
-  const stock = await meeting.enter(6)
+  const joinAll = () => Promise.all([0, 1, 2, 3, 4, 5].map((index) => meeting.join(index, v1)))
+  let members = await joinAll()
+  const stock = await meeting.join(6)
   const chairOf = ([chair]: Member[]): Member => chair ?? assert.fail()
   let chair = chairOf(members)
   assert.equal(await ask(chair, { type: 'rules', rules: secretRules }), 'done')
@@ -82,7 +82,7 @@ test('three of five are elected: a crash, equal votes for the last seat, a hidde
   await stock.line(`${meeting.name(0)} changed their vote to Ann, Ben, Cy`)
   await plenum.kill()
   plenum = await fixture.restart(plenum)
-  members = await enterAll()
+  members = await joinAll()
   chair = chairOf(members)
   const { data: votes } = await chair.next('votes')
   assert.deepEqual(votes.votes[0]?.answer, paper('ABC'))
@@ -176,14 +176,14 @@ test('three of five are elected: a crash, equal votes for the last seat, a hidde
   // The record has all three, as does whoever comes after a restart.
   await plenum.kill()
   plenum = await fixture.restart(plenum)
-  const back = await meeting.enter(1, v1)
+  const back = await meeting.join(1, v1)
   const { result } = (await back.next('welcome')).data
   assert.deepEqual((result as unknown as Ended | null)?.outcome, third.outcome)
   const page = await plenum.get(`/meeting/${meeting.id}/${meeting.key(1)}/record`)
   assert.match(page.body, /Elected by lot: Dan, by 3 of 6 \(50\.0 %\)/)
 
   // So have the minutes, and whoever checks them counts the same.
-  assert.equal(await ask(await meeting.enter(0, v1), { type: 'finish' }), 'done')
+  assert.equal(await ask(await meeting.join(0, v1), { type: 'finish' }), 'done')
   const minutes = await plenum.get(`/meeting/${meeting.id}/${meeting.key(1)}/minutes.json`)
   const checks = await checkMinutes(JSON.parse(minutes.body) as object, null)
   assert.deepEqual(

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import type { FloorData } from '../../src/meeting/floor/data.ts'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import type { Member } from '../support/meeting-client.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { Random } from '../support/random.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
@@ -27,15 +27,15 @@ test('fifty people see the same list at all times, also after a crash', async (t
   const fixture = await openServerFixture(t, { grace: 60 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
-  const meeting = await gather(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 51, {
+  const meeting = await createMeetingFixture(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 51, {
     allowrejoin: true,
   })
   const indexes = meeting.members.map((_, index) => index)
   await enroll(sql, meeting, indexes)
-  const enterAll = () => Promise.all(indexes.slice(0, 50).map((index) => meeting.enter(index, v1)))
-  let people = await enterAll()
+  const joinAll = () => Promise.all(indexes.slice(0, 50).map((index) => meeting.join(index, v1)))
+  let people = await joinAll()
   const [chair, ben] = people as [Member, Member]
-  const stock = await meeting.enter(50)
+  const stock = await meeting.join(50)
 
   const raise = { type: 'raise', kind: 'speak' }
   assert.equal(await ask(chair, raise), 'This meeting has no rules')
@@ -94,7 +94,7 @@ test('fifty people see the same list at all times, also after a crash', async (t
 
   await plenum.kill()
   plenum = await fixture.restart(plenum)
-  people = await enterAll()
+  people = await joinAll()
   // Each entry has changed nothing: who was not back yet has kept their place.
   assert.equal(await ask(people[0] as Member, { type: 'hands', question: 'Again?' }), 'done')
   for (const member of people) {

@@ -3,7 +3,7 @@ import { after, suite, test } from 'node:test'
 import { createDatabase } from '../support/database.ts'
 import { connect } from '../support/meeting-client.ts'
 import type { Frame, Member } from '../support/meeting-client.ts'
-import { elsewhere, gather, settle, toldDuring } from '../support/meeting-fixture.ts'
+import { elsewhere, createMeetingFixture, settle, toldDuring } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { startPlenum } from '../support/server.ts'
 import { meetingStatus } from '../support/status.ts'
@@ -23,7 +23,7 @@ suite('a big screen', async () => {
   })
 
   const opened = (size: number): Promise<MeetingFixture> =>
-    gather(db.sql, plenum, size, { state: 1, allowrejoin: true })
+    createMeetingFixture(db.sql, plenum, size, { state: 1, allowrejoin: true })
   const connectScreen = (meeting: MeetingFixture, index: number, key = meeting.key(index)): Promise<Member> =>
     connect(plenum, `/ws/meeting/${meeting.id}/${key}/hall/0`, { protocols: ['plenum.v1'], ...elsewhere() })
   const showOn = async (meeting: MeetingFixture, index: number): Promise<Member> => {
@@ -35,13 +35,13 @@ suite('a big screen', async () => {
 
   test('it shows state, number, sums and result, and is sent no line and no name', async () => {
     const meeting = await opened(3)
-    const [chair, bob] = await meeting.enterAll(0, 1)
+    const [chair, bob] = await meeting.joinAll(0, 1)
     const screen = await showOn(meeting, 1)
     assert.deepEqual(typesOf(screen.frames), ['welcome', 'here', 'status', 'poll', 'messages'])
     const { data } = await screen.next('welcome')
     assert.deepEqual([data.you, data.vote, data.meeting.state], [null, null, 'open'])
     assert.equal((await screen.next('here')).data.count, 2)
-    const eve = await meeting.enter(2)
+    const eve = await meeting.join(2)
     await screen.next('here', ({ data }) => data.count === 3)
     chair.send(tea)
     await screen.next('poll', ({ data }) => data?.question === tea.question)
@@ -62,7 +62,7 @@ suite('a big screen', async () => {
 
   test('nobody hears of it, nothing is written of it, and its member stays where they are', async () => {
     const meeting = await opened(2)
-    const chair = await meeting.enter(0)
+    const chair = await meeting.join(0)
     const before = await meeting.texts()
     const told = await toldDuring(chair, chair, async () => {
       for (const index of [0, 1]) {
@@ -76,7 +76,7 @@ suite('a big screen', async () => {
     assert.deepEqual(present, [meeting.user(0)])
     assert.deepEqual(await meeting.texts(), before)
     // Nor the other way round.
-    await meeting.enter(1)
+    await meeting.join(1)
     await screen.next('here', ({ data }) => data.count === 2)
     assert.equal(screen.isClosed, false)
   })
@@ -101,9 +101,9 @@ suite('a big screen', async () => {
   })
 
   test('it may be set up, and come back, at any time until the meeting is closed', async () => {
-    const meeting = await gather(db.sql, plenum, 2)
+    const meeting = await createMeetingFixture(db.sql, plenum, 2)
     const screen = await showOn(meeting, 1)
-    const chair = await meeting.enter(0)
+    const chair = await meeting.join(0)
     chair.send({ type: 'open' })
     await screen.next('meeting', ({ data }) => data.state === 'open')
     // Its member was not in before the opening, and could not enter any more.
@@ -124,14 +124,14 @@ suite('a big screen', async () => {
 
   test('it ends with its key, with a ban of its member, and where a fifth one comes', async () => {
     const meeting = await opened(4)
-    const chair = await meeting.enter(0)
+    const chair = await meeting.join(0)
     const unknown = await connectScreen(meeting, 0, 'x'.repeat(54))
     assert.equal((await unknown.next('disconnect')).data.message, notAllowed)
     const [one, two, three] = [await showOn(meeting, 1), await showOn(meeting, 2), await showOn(meeting, 3)]
     await db.sql`update membership_membermeetingkey set key = ${'y'.repeat(54)} where key = ${meeting.key(1)}`
     assert.equal((await one.next('disconnect')).data.message, notAllowed)
-    const two2 = await meeting.enter(2)
-    await meeting.enter(3)
+    const two2 = await meeting.join(2)
+    await meeting.join(3)
     chair.send({ type: 'kick', user: meeting.user(3), canrejoin: true })
     chair.send({ type: 'kick', user: meeting.user(2), canrejoin: false })
     const kicked = 'You have been forcibly disconnected from this meeting'

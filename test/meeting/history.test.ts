@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createCluster, createDatabase } from '../support/database.ts'
-import { farewell, gather, settle } from '../support/meeting-fixture.ts'
+import { disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import type { Frame, Member } from '../support/meeting-client.ts'
 import { startPlenum } from '../support/server.ts'
@@ -34,7 +34,7 @@ async function said(
 }
 
 /** Enters, and reads nothing of what they are told until `resume`. */
-async function enterPaused(meeting: MeetingFixture, index: number): Promise<Member> {
+async function joinPaused(meeting: MeetingFixture, index: number): Promise<Member> {
   const member = await meeting.connect(index)
   member.ws.pause()
   await until(`${index} is in`, async () =>
@@ -56,9 +56,9 @@ for (const [count, length] of [
   [100, 9000],
 ] as const)
   test(`of ${count} lines of ${length} characters each comes once and in order, in parts`, async () => {
-    const meeting = await gather(db.sql, plenum, 2)
+    const meeting = await createMeetingFixture(db.sql, plenum, 2)
     await said(db.sql, meeting, count, length)
-    const member = await meeting.enter(1)
+    const member = await meeting.join(1)
     const joined = await member.next('message')
     const history = parts(member)
     const record = ids(await meeting.record())
@@ -74,24 +74,24 @@ for (const [count, length] of [
     )
     // From any line on it is the rest.
     const from = Math.floor(count / 2)
-    const again = await meeting.enter(1, { first: record[from] ?? 0 })
+    const again = await meeting.join(1, { first: record[from] ?? 0 })
     await again.line(`Member ${meeting.name(1)} re-joined the meeting`)
     assert.deepEqual(ids(parts(again).flat()), record.slice(from + 1))
   })
 
 test('a reader of a long history is in the meeting like anyone, and misses nothing', async () => {
-  const meeting = await gather(db.sql, plenum, 4, { allowrejoin: true })
+  const meeting = await createMeetingFixture(db.sql, plenum, 4, { allowrejoin: true })
   await said(db.sql, meeting, 30_000, 150)
   const before = ids(await meeting.record())
-  const [chair] = await meeting.enterAll(0)
-  const slow = await enterPaused(meeting, 2)
+  const [chair] = await meeting.joinAll(0)
+  const slow = await joinPaused(meeting, 2)
   slow.say('I am still reading')
   await chair.line('I am still reading')
   chair.send({ type: 'open' })
   for (let n = 0; n < 300; n++) chair.say(`meanwhile ${n}`)
   chair.send({ type: 'newpoll', question: 'Done?', answers: ['Yes', 'No'], minutes: 1 })
   await chair.next('poll', ({ data }) => data !== null)
-  await meeting.enter(3)
+  await meeting.join(3)
   await settle(chair)
   slow.ws.resume()
   chair.say('the end')
@@ -112,22 +112,22 @@ test('a reader of a long history is in the meeting like anyone, and misses nothi
 })
 
 test('who is kicked while they read gets the word, and nothing after it', async () => {
-  const meeting = await gather(db.sql, plenum, 3)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3)
   await said(db.sql, meeting, 30_000, 150)
-  const [chair] = await meeting.enterAll(0)
-  const slow = await enterPaused(meeting, 2)
+  const [chair] = await meeting.joinAll(0)
+  const slow = await joinPaused(meeting, 2)
   chair.send({ type: 'kick', user: meeting.user(2), canrejoin: true })
   await chair.next('removeuser')
   slow.ws.resume()
-  assert.match(await farewell(slow), /forcibly/)
+  assert.match(await disconnectText(slow), /forcibly/)
   const got = ids(slow.lines())
   assert.deepEqual(got, ids(await meeting.record()).slice(0, got.length))
 })
 
 test('a line is the same, told when it was said and read later', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
   await said(db.sql, meeting, 3, 10)
-  const chair = await meeting.enter(0)
+  const chair = await meeting.join(0)
   const texts = [
     '"quoted" \\ and / back',
     'tab\tand\nnewline',
@@ -138,7 +138,7 @@ test('a line is the same, told when it was said and read later', async () => {
   for (const text of texts) chair.say(text)
   await settle(chair)
   const live = chair.frames.flatMap((frame) => (frame.type === 'message' ? [frame.data] : []))
-  const later = await meeting.enter(1)
+  const later = await meeting.join(1)
   const read = parts(later).flat()
   assert.deepEqual(read.slice(-live.length), live)
   assert.deepEqual(
@@ -152,9 +152,9 @@ test('a database that goes away while somebody reads is waited for', async () =>
   const own = await cluster.createDatabase()
   const server = await startPlenum({ database: own.url, poll: 0.5 })
   try {
-    const meeting = await gather(own.sql, server, 2)
+    const meeting = await createMeetingFixture(own.sql, server, 2)
     await said(own.sql, meeting, 30_000, 150)
-    const slow = await enterPaused(meeting, 1)
+    const slow = await joinPaused(meeting, 1)
     await cluster.postgres.stop('immediate')
     slow.ws.resume()
     await server.logged(({ event }) => event === 'readFailed')

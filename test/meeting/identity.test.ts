@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { newKey } from '../../src/meeting/rehearsal/association.ts'
 import { createDatabase } from '../support/database.ts'
-import { farewell, gather, settle, toldDuring } from '../support/meeting-fixture.ts'
+import { disconnectText, createMeetingFixture, settle, toldDuring } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { join } from '../support/meeting-client.ts'
 import { rawConnection } from '../support/raw-request.ts'
@@ -31,20 +31,20 @@ async function assignProxy(meeting: MeetingFixture, index: number, proxyname: st
 }
 
 test('a line is the same in history as it was live, its sender included', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [first, second] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [first, second] = await meeting.joinAll(0, 1)
   second.say('hello')
   const live = await first.line('hello')
   assert.equal(live.from, meeting.user(1))
   await second.close()
-  const again = await meeting.enter(1, { first: live.id - 1 })
+  const again = await meeting.join(1, { first: live.id - 1 })
   assert.deepEqual(await again.line('hello'), live)
 })
 
 test('a member has one id everywhere, and it is their user id', async () => {
-  const meeting = await gather(db.sql, plenum, 3, { state: 1, allowrejoin: true })
+  const meeting = await createMeetingFixture(db.sql, plenum, 3, { state: 1, allowrejoin: true })
   assert.notEqual(meeting.user(1), meeting.keyId(1))
-  const [chair, member, other] = await meeting.enterAll(0, 1, 2)
+  const [chair, member, other] = await meeting.joinAll(0, 1, 2)
   const { users } = (await member.next('users')).data
   assert.deepEqual(
     users.map(({ id }) => id),
@@ -57,14 +57,14 @@ test('a member has one id everywhere, and it is their user id', async () => {
   assert.deepEqual(data?.voted, [meeting.user(1)])
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: true })
   assert.equal((await other.next('removeuser')).data.id, meeting.user(1))
-  await farewell(member)
+  await disconnectText(member)
 })
 
 test('a second session of a member takes over without anybody seeing them go', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [chair, old] = await meeting.enterAll(0, 1)
-  const session = await meeting.enter(1)
-  assert.match(await farewell(old), /^You have connected from a different session/)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [chair, old] = await meeting.joinAll(0, 1)
+  const session = await meeting.join(1)
+  assert.match(await disconnectText(old), /^You have connected from a different session/)
   await settle(chair, session)
   // The old server removed them when the older connection ended, which need not be at once.
   await session.quiet(1500, 'removeuser', 'message')
@@ -76,22 +76,25 @@ test('a second session of a member takes over without anybody seeing them go', a
 })
 
 test('a second session that is refused does not disturb the first', async () => {
-  const meeting = await gather(db.sql, plenum, 2, { state: 1, allowrejoin: true })
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, { state: 1, allowrejoin: true })
+  const [chair, member] = await meeting.joinAll(0, 1)
   chair.send({ type: 'finish' })
   await member.line('This meeting is now finished')
   const told = await toldDuring(member, chair, async () => {
     const second = await meeting.connect(1)
-    assert.equal(await farewell(second), 'This meeting is already finished and can no longer be joined.')
+    assert.equal(
+      await disconnectText(second),
+      'This meeting is already finished and can no longer be joined.',
+    )
   })
   assert.deepEqual(told, [])
 })
 
 test('a takeover is one line in the record and no change of the list', async () => {
-  const meeting = await gather(db.sql, plenum, 3)
-  const [chair, , other] = await meeting.enterAll(0, 1, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3)
+  const [chair, , other] = await meeting.joinAll(0, 1, 2)
   const told = await toldDuring(chair, other, async () => {
-    for (let n = 0; n < 3; n++) await meeting.enter(1)
+    for (let n = 0; n < 3; n++) await meeting.join(1)
   })
   const text = `Member ${meeting.name(1)} re-joined the meeting`
   assert.deepEqual(
@@ -101,11 +104,11 @@ test('a takeover is one line in the record and no change of the list', async () 
 })
 
 test('a kick takes somebody off the list once and says so once', async () => {
-  const meeting = await gather(db.sql, plenum, 3)
-  const [chair, member, other] = await meeting.enterAll(0, 1, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3)
+  const [chair, member, other] = await meeting.joinAll(0, 1, 2)
   const told = await toldDuring(chair, other, async () => {
     chair.send({ type: 'kick', user: meeting.user(1), canrejoin: true })
-    await farewell(member)
+    await disconnectText(member)
   })
   await other.quiet(1500)
   assert.deepEqual(
@@ -115,8 +118,8 @@ test('a kick takes somebody off the list once and says so once', async () => {
 })
 
 test('who comes with the new key of a member takes their place, and both have one vote together', async () => {
-  const meeting = await gather(db.sql, plenum, 2, { state: 1, allowrejoin: true })
-  const [chair, old] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, { state: 1, allowrejoin: true })
+  const [chair, old] = await meeting.joinAll(0, 1)
   chair.send(poll)
   old.send({ type: 'vote', question: poll.question, vote: 0 })
   await chair.line(`${meeting.name(1)} voted yes`)
@@ -127,38 +130,38 @@ test('who comes with the new key of a member takes their place, and both have on
     users.map(({ id }) => id),
     [meeting.user(0), meeting.user(1)],
   )
-  await farewell(old)
+  await disconnectText(old)
   proxy.send({ type: 'vote', question: poll.question, vote: 1 })
   chair.send({ type: 'vote', question: poll.question, vote: 1 })
   await chair.line('All attendees have voted, poll has completed.')
   await chair.line('Answer "yes": 0 votes')
   await chair.line('Answer "no": 2 votes')
-  assert.equal(await farewell(await meeting.connect(1)), 'You are not allowed to enter this meeting')
+  assert.equal(await disconnectText(await meeting.connect(1)), 'You are not allowed to enter this meeting')
 })
 
 test('a key that the site has replaced stops working for who is in with it', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [chair, old] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [chair, old] = await meeting.joinAll(0, 1)
   await assignProxy(meeting, 1, 'Prudence')
-  assert.equal(await farewell(old), 'You are not allowed to enter this meeting')
+  assert.equal(await disconnectText(old), 'You are not allowed to enter this meeting')
   assert.equal((await chair.next('removeuser')).data.id, meeting.user(1))
 })
 
 test('a kick reaches the connection that a member has now', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [chair] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [chair] = await meeting.joinAll(0, 1)
   const proxy = await join(plenum, meeting.id, await assignProxy(meeting, 1, 'Prudence'))
   await proxy.next('messages')
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: true })
-  assert.equal(await farewell(proxy), 'You have been forcibly disconnected from this meeting')
+  assert.equal(await disconnectText(proxy), 'You have been forcibly disconnected from this meeting')
 })
 
 test('the list has the same order for everyone, every time', async () => {
-  const meeting = await gather(db.sql, plenum, 12)
+  const meeting = await createMeetingFixture(db.sql, plenum, 12)
   const indexes = [7, 2, 9, 0, 4, 11, 1, 10, 3, 8, 6, 5]
-  for (const index of indexes) await meeting.enter(index)
+  for (const index of indexes) await meeting.join(index)
   for (const index of [4, 4, 7, 0]) {
-    const { users } = (await (await meeting.enter(index)).next('users')).data
+    const { users } = (await (await meeting.join(index)).next('users')).data
     assert.deepEqual(
       users.map(({ id }) => id),
       indexes.map((each) => meeting.user(each)),
@@ -167,8 +170,8 @@ test('the list has the same order for everyone, every time', async () => {
 })
 
 test("a proxy speaks under the member's name, and the line of their entry names them", async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const chair = await meeting.join(0)
   const proxy = await join(plenum, meeting.id, await assignProxy(meeting, 1, 'Prudence'))
   await chair.line(`Member ${meeting.name(1)} joined the meeting (through proxy Prudence)`)
   assert.equal((await chair.next('adduser')).data.name, meeting.name(1))
@@ -177,8 +180,8 @@ test("a proxy speaks under the member's name, and the line of their entry names 
 })
 
 test('what the system says is colored sys, live and in history', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const chair = await meeting.join(0)
   chair.send({ type: 'open' })
   const live = await chair.line('This meeting is now open')
   assert.deepEqual(
@@ -186,12 +189,12 @@ test('what the system says is colored sys, live and in history', async () => {
     { color: 'sys', from: -1, fromname: '' },
   )
   await chair.close()
-  assert.deepEqual(await (await meeting.enter(0)).line('This meeting is now open'), live)
+  assert.deepEqual(await (await meeting.join(0)).line('This meeting is now open'), live)
 })
 
 test('a connection that a client ends half is ended whole', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const chair = await meeting.join(0)
   const { socket, ended } = rawConnection(plenum.port, [
     upgradeRequest(`/ws/meeting/${meeting.id}/${meeting.key(1)}/0`),
     clientFrame({ type: 'message', message: 'and goodbye' }),
@@ -203,14 +206,14 @@ test('a connection that a client ends half is ended whole', async () => {
 })
 
 test("a member's color outlives the server", async () => {
-  const meeting = await gather(db.sql, plenum, 3)
-  const [, member] = await meeting.enterAll(2, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3)
+  const [, member] = await meeting.joinAll(2, 1)
   member.say('before')
   const { color } = await member.line('before')
   await plenum.stop()
   plenum = await startPlenum({ ...options, listen: plenum.listen })
   // The other way round: the old server dealt out colors in the order in which people appeared.
-  const [again] = await meeting.enterAll(1, 0)
+  const [again] = await meeting.joinAll(1, 0)
   await until('who was not back in time has left', async () =>
     (await meeting.texts()).includes(`Member ${meeting.name(2)} left the meeting`),
   )

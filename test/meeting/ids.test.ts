@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import type { Sql } from 'postgres'
 import { ChatClient, invite } from '../support/chat-client.ts'
-import { farewell, gather } from '../support/meeting-fixture.ts'
+import { disconnectText, createMeetingFixture } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import type { Member } from '../support/meeting-client.ts'
@@ -43,7 +43,7 @@ const isNumber = (value: unknown): boolean => typeof value === 'number'
 
 /** A meeting from its opening to its end; everything that has an id has a number. */
 async function holdTransaction(sql: Sql, plenum: Plenum, meeting: MeetingFixture): Promise<void> {
-  const [chair, member, kicked] = await meeting.enterAll(0, 1, 2)
+  const [chair, member, kicked] = await meeting.joinAll(0, 1, 2)
   chair.send({ type: 'open' })
   await member.line('This meeting is now open')
   for (let n = 0; n < 14; n++) member.say(`line ${n}`)
@@ -53,14 +53,14 @@ async function holdTransaction(sql: Sql, plenum: Plenum, meeting: MeetingFixture
   member.send({ type: 'vote', question: 'Shall we?', vote: 0 })
   await chair.next('poll', ({ data }) => data?.voted?.includes(meeting.user(1)) === true)
   chair.send({ type: 'kick', user: meeting.user(2), canrejoin: false })
-  assert.match(await farewell(kicked), /forcibly/)
+  assert.match(await disconnectText(kicked), /forcibly/)
   // What the poller sees.
   await sql`
     insert into membership_meeting_meetingadmins (meeting_id, member_id) values (${meeting.id}, ${meeting.user(1)})`
   await member.next('poll', ({ data }) => Array.isArray(data?.voted))
   chair.send({ type: 'finish' })
   await member.line('This meeting is now finished')
-  const again = await meeting.enter(0)
+  const again = await meeting.join(0)
   for (const { frames } of [chair, member, again])
     for (const frame of frames) {
       if (!('data' in frame) || !frame.data) continue
@@ -104,7 +104,7 @@ suite('ids of the site as bigint', { concurrency: 2 }, () => {
     await widen(sql)
     await goBeyondIntegers(sql)
     const plenum = await fixture.start()
-    const meeting = await gather(sql, plenum, 3)
+    const meeting = await createMeetingFixture(sql, plenum, 3)
     assert.ok(meeting.id > 2 ** 31)
     await holdTransaction(sql, plenum, meeting)
     assert.deepEqual(distrusted(plenum), [])
@@ -122,9 +122,9 @@ suite('ids of the site as bigint', { concurrency: 2 }, () => {
     const fixture = await openServerFixture(t)
     const { sql } = fixture.db
     const plenum = await fixture.start()
-    const before = await gather(sql, plenum, 3, open)
-    const later = await gather(sql, plenum, 3)
-    const [speaker, other] = await before.enterAll(0, 1)
+    const before = await createMeetingFixture(sql, plenum, 3, open)
+    const later = await createMeetingFixture(sql, plenum, 3)
+    const [speaker, other] = await before.joinAll(0, 1)
     speaker.say('before')
     await other.line('before')
     await widen(sql)
@@ -139,11 +139,11 @@ suite('ids of the site as bigint', { concurrency: 2 }, () => {
     const { sql } = fixture.db
     await widen(sql)
     const plenum = await fixture.start()
-    const meeting = await gather(sql, plenum, 2, open)
+    const meeting = await createMeetingFixture(sql, plenum, 2, open)
     await sql`
       insert into membership_meetingmessagelog (id, t, message, meeting_id)
       values (9007199254740993, now(), 'far', ${meeting.id})`
-    assert.match(await farewell(await meeting.connect(0)), /refuses to let you in/)
+    assert.match(await disconnectText(await meeting.connect(0)), /refuses to let you in/)
     await sql`alter table membership_meetingmessagelog alter id drop identity if exists`
     await sql`alter table membership_meetingmessagelog alter id type text`
     const { code, stderr } = await runPlenum([
@@ -167,11 +167,11 @@ suite('ids of the site as bigint', { concurrency: 2 }, () => {
       `do $$ begin execute replace(pg_get_functiondef('chat.new_message'::regproc), 'id integer', 'id bigint'); end $$`,
     )
     const plenum = await fixture.start()
-    const talker = await new ChatClient(plenum, await invite(sql, 'Ada', 1), { query: 'ids=1' }).entered()
+    const talker = await new ChatClient(plenum, await invite(sql, 'Ada', 1), { query: 'ids=1' }).joined()
     talker.say('far')
     await until('it is said', () => talker.messages.length === 1)
     assert.ok((talker.lines[0]?.id ?? 0) > 2 ** 31)
-    const reader = await new ChatClient(plenum, await invite(sql, 'Bea', 1), { query: 'ids=1' }).entered()
+    const reader = await new ChatClient(plenum, await invite(sql, 'Bea', 1), { query: 'ids=1' }).joined()
     await until('the history has come', () => reader.messages.length === 1)
   })
 })

@@ -3,7 +3,14 @@ import { after, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { newKey } from '../../src/meeting/rehearsal/association.ts'
 import { createDatabase } from '../support/database.ts'
-import { answerTo, elsewhere, farewell, gather, settle, toldDuring } from '../support/meeting-fixture.ts'
+import {
+  answerTo,
+  elsewhere,
+  disconnectText,
+  createMeetingFixture,
+  settle,
+  toldDuring,
+} from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { openPages, returned } from '../support/server-fixture.ts'
@@ -37,39 +44,41 @@ async function finish(chair: Member): Promise<void> {
 }
 
 test('who asks for a meeting that does not exist or is closed is told so, and not by an HTTP status', async () => {
-  const closed = await gather(db.sql, plenum, 1, { state: 3, allowrejoin: true })
-  assert.equal(await farewell(await closed.connect(0, elsewhere())), texts.finished)
+  const closed = await createMeetingFixture(db.sql, plenum, 1, { state: 3, allowrejoin: true })
+  assert.equal(await disconnectText(await closed.connect(0, elsewhere())), texts.finished)
   for (const id of [0, 999_999, '2147483648', '9'.repeat(40)])
-    assert.equal(await farewell(await join(plenum, id, newKey(), elsewhere())), texts.notAllowed)
+    assert.equal(await disconnectText(await join(plenum, id, newKey(), elsewhere())), texts.notAllowed)
 })
 
 test('a request that cannot become a connection starts nothing', async () => {
-  const meetings = await Promise.all(Array.from({ length: 20 }, () => gather(db.sql, plenum, 1)))
+  const meetings = await Promise.all(
+    Array.from({ length: 20 }, () => createMeetingFixture(db.sql, plenum, 1)),
+  )
   const foreign = { headers: { origin: 'https://example.org' } }
   for (const meeting of meetings) {
     for (const key of [newKey(), meeting.key(0)]) {
       assert.equal((await plenum.get(`/ws/meeting/${meeting.id}/${key}/0`)).status, 426)
       await assert.rejects(join(plenum, meeting.id, key, foreign), new UpgradeRefused(403))
     }
-    await farewell(await join(plenum, meeting.id, newKey(), elsewhere()))
+    await disconnectText(await join(plenum, meeting.id, newKey(), elsewhere()))
   }
   const live = new Set((await serverStatus(plenum)).meetings.map(({ id }) => id))
   assert.ok(meetings.every(({ id }) => !live.has(id)))
 })
 
 test('a key for an IRC meeting opens nothing, a key for any time of a web meeting does', async () => {
-  const irc = await gather(db.sql, plenum, 1, { meetingtype: 0 })
-  assert.equal(await farewell(await irc.connect(0, elsewhere())), texts.notAllowed)
+  const irc = await createMeetingFixture(db.sql, plenum, 1, { meetingtype: 0 })
+  assert.equal(await disconnectText(await irc.connect(0, elsewhere())), texts.notAllowed)
   for (const days of [-400, 400]) {
     const dateandtime = new Date(Date.now() + days * 86_400_000)
-    const meeting = await gather(db.sql, plenum, 2, { dateandtime })
-    await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 2, { dateandtime })
+    await meeting.joinAll(0, 1)
   }
 })
 
 test('a meeting that was never opened cannot be finished', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [chair, member] = await meeting.joinAll(0, 1)
   const told = await toldDuring(chair, member, async () => {
     chair.send({ type: 'finish' })
     assert.equal((await chair.next('error')).msg, 'Meeting is not open')
@@ -79,8 +88,8 @@ test('a meeting that was never opened cannot be finished', async () => {
 })
 
 test('an opening that the database refuses has not happened, for anybody', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [chair, member] = await meeting.joinAll(0, 1)
   const before = await meeting.texts()
   const allow = await refuseWrites(db.sql, 'update on membership_meeting', `new.id = ${meeting.id}`)
   chair.send({ type: 'open' })
@@ -96,11 +105,11 @@ test('an opening that the database refuses has not happened, for anybody', async
 })
 
 test('a finished meeting lets back in who was away for a moment, and can be re-opened', async () => {
-  const meeting = await gather(db.sql, plenum, 2, opened)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
+  const [chair, member] = await meeting.joinAll(0, 1)
   await finish(chair)
   await member.reset()
-  const back = await meeting.enter(1)
+  const back = await meeting.join(1)
   chair.send({ type: 'open' })
   await back.next('status', ({ data }) => data.isopen)
   await settle(back)
@@ -112,12 +121,12 @@ test('a finished meeting lets back in who was away for a moment, and can be re-o
 })
 
 test('a lost connection of the last one does not close a finished meeting', async () => {
-  const meeting = await gather(db.sql, plenum, 1, opened)
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 1, opened)
+  const chair = await meeting.join(0)
   await finish(chair)
   await chair.reset('rst')
   await wait(500)
-  const back = await meeting.enter(0)
+  const back = await meeting.join(0)
   await back.quiet(2500)
   assert.equal(await meeting.state(), 2)
   await back.close()
@@ -128,8 +137,8 @@ test('a lost connection of the last one does not close a finished meeting', asyn
 async function finishedMeetings(count: number, ...indexes: number[]) {
   const made: { meeting: MeetingFixture; people: Member[] }[] = []
   const make = async () => {
-    const meeting = await gather(db.sql, plenum, 3, { ...opened, admins: 2 })
-    const people = await meeting.enterAll(...indexes)
+    const meeting = await createMeetingFixture(db.sql, plenum, 3, { ...opened, admins: 2 })
+    const people = await meeting.joinAll(...indexes)
     const [chair] = people
     if (chair) await finish(chair)
     made.push({ meeting, people })
@@ -158,7 +167,7 @@ test('two who leave a finished meeting at the same moment close it, 200 times of
   await Promise.all(all.flatMap(({ people }) => people.map((member) => member.close())))
   await assertClosed(all.map(({ meeting }) => meeting))
   const [one] = all
-  if (one) assert.equal(await farewell(await one.meeting.connect(0, elsewhere())), texts.finished)
+  if (one) assert.equal(await disconnectText(await one.meeting.connect(0, elsewhere())), texts.finished)
 })
 
 test('who enters at the moment when a meeting closes is let in or told so, 300 times of 300', async () => {
@@ -178,8 +187,8 @@ test('who enters at the moment when a meeting closes is let in or told so, 300 t
 })
 
 test('a closing that the database refuses is tried again until it is done', async () => {
-  const meeting = await gather(db.sql, plenum, 1, opened)
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 1, opened)
+  const chair = await meeting.join(0)
   await finish(chair)
   const allow = await refuseWrites(
     db.sql,
@@ -194,12 +203,12 @@ test('a closing that the database refuses is tried again until it is done', asyn
 })
 
 test('who was kicked without return before the opening stays out in every state', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [chair, kicked] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [chair, kicked] = await meeting.joinAll(0, 1)
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
-  assert.equal(await farewell(kicked), texts.kicked)
+  assert.equal(await disconnectText(kicked), texts.kicked)
   const assertOut = async () => {
-    assert.equal(await farewell(await meeting.connect(1, elsewhere())), texts.notAllowed)
+    assert.equal(await disconnectText(await meeting.connect(1, elsewhere())), texts.notAllowed)
     const [row] = await db.sql`
       select allowrejoin from membership_membermeetingkey where id = ${meeting.keyId(1)}`
     assert.equal(row?.['allowrejoin'], false)
@@ -213,8 +222,8 @@ test('who was kicked without return before the opening stays out in every state'
 })
 
 test('a kick that the database refuses has not happened', async () => {
-  const meeting = await gather(db.sql, plenum, 2, opened)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
+  const [chair, member] = await meeting.joinAll(0, 1)
   const allow = await refuseWrites(db.sql, 'insert on plenum.ban', `new.meeting_id = ${meeting.id}`)
   const kick = { type: 'kick', user: meeting.user(1), canrejoin: false }
   chair.send(kick)
@@ -232,11 +241,11 @@ test('a kick that the database refuses has not happened', async () => {
   }
   await settle(member, chair)
   chair.send(kick)
-  assert.equal(await farewell(member), texts.kicked)
+  assert.equal(await disconnectText(member), texts.kicked)
 })
 
 test('after a restart in an open meeting everyone is back, and nobody has joined or left', async (t) => {
-  const meeting = await gather(db.sql, plenum, 3)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3)
   const pages = await openPages(t, meeting, plenum, [0, 1, 2], 50)
   pages[0].send({ type: 'open' })
   for (const page of pages) await page.until(({ status }) => status?.isopen === true)
@@ -253,7 +262,7 @@ test('after a restart in an open meeting everyone is back, and nobody has joined
 })
 
 test('a failing database while somebody enters ends their connection without a word, so that they try again', async () => {
-  const meeting = await gather(db.sql, plenum, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 1)
   const keys = await holdTransaction(
     db.url,
     (tx) => tx`lock table membership_membermeetingkey in access exclusive mode`,
@@ -269,39 +278,39 @@ test('a failing database while somebody enters ends their connection without a w
   await keys.rollback()
   assert.deepEqual(member.frames, [])
   assert.equal((await member.closed).code, 1006)
-  await meeting.enter(0)
+  await meeting.join(0)
 })
 
 test('a meeting that the site closes is told, and can no longer be entered', async () => {
-  const meeting = await gather(db.sql, plenum, 2, opened)
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
+  const chair = await meeting.join(0)
   await db.sql`update membership_meeting set state = 3 where id = ${meeting.id}`
   await chair.next('status', ({ data }) => !data.isopen && !data.isfinished)
-  assert.equal(await farewell(await meeting.connect(1, elsewhere())), texts.finished)
+  assert.equal(await disconnectText(await meeting.connect(1, elsewhere())), texts.finished)
 })
 
 test('a meeting that the site deletes ends for those who are in it', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const members = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const members = await meeting.joinAll(0, 1)
   await db.sql.begin(async (tx) => {
     for (const table of ['meeting_meetingadmins', 'membermeetingkey', 'meetingmessagelog'])
       await tx`delete from ${tx(`membership_${table}`)} where meeting_id = ${meeting.id}`
     await tx`delete from membership_meeting where id = ${meeting.id}`
   })
-  for (const member of members) assert.equal(await farewell(member), 'This meeting no longer exists')
+  for (const member of members) assert.equal(await disconnectText(member), 'This meeting no longer exists')
 })
 
 test('the texts of refusals and farewells are those that members know', async () => {
-  const meeting = await gather(db.sql, plenum, 4)
-  const [chair, member, kicked] = await meeting.enterAll(0, 1, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 4)
+  const [chair, member, kicked] = await meeting.joinAll(0, 1, 2)
   chair.send({ type: 'open' })
   await chair.line('This meeting is now open')
-  assert.equal(await farewell(await join(plenum, meeting.id, newKey(), elsewhere())), texts.notAllowed)
-  assert.equal(await farewell(await meeting.connect(3, elsewhere())), texts.inProgress)
-  await meeting.enter(1)
-  assert.equal(await farewell(member), texts.takenOver)
+  assert.equal(await disconnectText(await join(plenum, meeting.id, newKey(), elsewhere())), texts.notAllowed)
+  assert.equal(await disconnectText(await meeting.connect(3, elsewhere())), texts.inProgress)
+  await meeting.join(1)
+  assert.equal(await disconnectText(member), texts.takenOver)
   chair.send({ type: 'kick', user: meeting.user(2), canrejoin: true })
-  assert.equal(await farewell(kicked), texts.kicked)
+  assert.equal(await disconnectText(kicked), texts.kicked)
   await finish(chair)
-  assert.equal(await farewell(await meeting.connect(2, elsewhere())), texts.finished)
+  assert.equal(await disconnectText(await meeting.connect(2, elsewhere())), texts.finished)
 })

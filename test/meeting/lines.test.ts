@@ -1,7 +1,13 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createDatabase } from '../support/database.ts'
-import { farewell, gather, linesOf, settle, toldDuring } from '../support/meeting-fixture.ts'
+import {
+  disconnectText,
+  createMeetingFixture,
+  linesOf,
+  settle,
+  toldDuring,
+} from '../support/meeting-fixture.ts'
 import { UpgradeRefused } from '../support/meeting-client.ts'
 import type { Line, Member } from '../support/meeting-client.ts'
 import { StockPage } from '../support/stock-page.ts'
@@ -27,8 +33,8 @@ const ids = (lines: readonly { id: number }[]): number[] => lines.map(({ id }) =
 
 for (const length of [10, 6000])
   test(`a reader who pauses for 1500 lines of ${length} characters gets them all, or is dropped and resumes`, async () => {
-    const meeting = await gather(db.sql, plenum, 3)
-    const [speaker, other, slow] = await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(db.sql, plenum, 3)
+    const [speaker, other, slow] = await meeting.joinAll(0, 1, 2)
     slow.ws.pause()
     for (let n = 0; n < 1500; n++) {
       speaker.say(`${n} `.padEnd(length, '.'))
@@ -47,7 +53,7 @@ for (const length of [10, 6000])
     if (slow.isClosed) {
       assert.equal((await slow.closed).code, 1006)
       assert.ok(!slow.frames.some(({ type }) => type === 'disconnect'))
-      const again = await meeting.enter(2, { first: got.at(-1)?.id ?? 0 })
+      const again = await meeting.join(2, { first: got.at(-1)?.id ?? 0 })
       // A long history comes in parts.
       await until('they have the rest', () => again.texts().includes('the last one'), 20_000)
       got.push(...again.lines())
@@ -63,16 +69,16 @@ for (const length of [10, 6000])
   })
 
 test('characters that the database does not take are removed, and the rest is said', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [speaker, other] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [speaker, other] = await meeting.joinAll(0, 1)
   speaker.say('nu\u0000ll \ud800 half')
   await other.line('null \ufffd half')
   assert.deepEqual((await meeting.texts()).at(-1), 'null \ufffd half')
 })
 
 test('a line that the database refuses is an error for who said it, and nobody is told of it', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [speaker, other] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [speaker, other] = await meeting.joinAll(0, 1)
   const allow = await refuseWrites(
     db.sql,
     'insert on membership_meetingmessagelog',
@@ -88,8 +94,8 @@ test('a line that the database refuses is an error for who said it, and nobody i
 })
 
 test('a message is trimmed, an empty one ignored, and what is no text is an error', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [speaker, other] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [speaker, other] = await meeting.joinAll(0, 1)
   const told = await toldDuring(speaker, other, async () => {
     for (const text of ['', ' ', '\n\t ', '\u00a0']) speaker.say(text)
     speaker.say('  to the point \n')
@@ -106,8 +112,8 @@ test('a message is trimmed, an empty one ignored, and what is no text is an erro
 })
 
 test('a message may have 10,000 characters of any kind; a longer one is an error and ends nothing', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [speaker, other] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [speaker, other] = await meeting.joinAll(0, 1)
   for (const text of ['x'.repeat(10_000), '日'.repeat(10_000), '😀'.repeat(10_000)]) {
     speaker.say(text)
     await other.line(text)
@@ -118,7 +124,7 @@ test('a message may have 10,000 characters of any kind; a longer one is an error
 })
 
 test('after a frame beyond all limits the stock page comes back by itself', async () => {
-  const meeting = await gather(db.sql, plenum, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 1)
   const page = new StockPage(plenum, { meetingId: meeting.id, key: meeting.key(0), retryAfter: 50 })
   await page.until((page) => page.lines.length === 1)
   page.say('x'.repeat(70_000))
@@ -131,8 +137,8 @@ test('after a frame beyond all limits the stock page comes back by itself', asyn
 
 /** Sends what is no command and returns the answer; nobody else hears of it. */
 async function answerToNonsense(send: (member: Member) => void): Promise<string> {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [speaker, other] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [speaker, other] = await meeting.joinAll(0, 1)
   let answer = ''
   const told = await toldDuring(speaker, other, async () => {
     send(speaker)
@@ -175,23 +181,23 @@ test('a text frame that is not UTF-8 is an error, and the connection stays', asy
 })
 
 test('history comes for any number that a client may have, and for nothing but a number', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const chair = await meeting.join(0)
   for (const first of ['2147483647', '2147483648', '9'.repeat(16), '9'.repeat(40)]) {
     const member = await meeting.connect(1, { first })
     assert.deepEqual((await member.next('messages')).data, [])
     chair.say(`after ${first}`)
     await member.line(`after ${first}`)
   }
-  const padded = await meeting.enter(1, { first: `${'0'.repeat(20)}1` })
+  const padded = await meeting.join(1, { first: `${'0'.repeat(20)}1` })
   assert.ok(padded.lines().length > 4)
   for (const first of ['1x', '1/', '1.5', '-1', '', '%30x', '1%00', '+1'])
     await assert.rejects(meeting.connect(1, { first }), new UpgradeRefused(404), first)
 })
 
 test('history begins after the line that the client has', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [chair, member] = await meeting.joinAll(0, 1)
   for (const text of ['one', 'two', 'three']) chair.say(text)
   const three = await member.line('three')
   const two = await member.line('two')
@@ -213,8 +219,8 @@ test('history begins after the line that the client has', async () => {
 const readAsUtc = ({ date, time }: Line): number => Date.parse(`${date}T${time}Z`) / 1000
 
 test("all frames tell the time of one zone, the database's", async () => {
-  const meeting = await gather(db.sql, plenum, 3)
-  const [chair, kicked, other] = await meeting.enterAll(0, 1, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3)
+  const [chair, kicked, other] = await meeting.joinAll(0, 1, 2)
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
   const told = (await kicked.next('disconnect')).data
   const line = await other.line(`User ${meeting.name(1)} has been disconnected by ${meeting.name(0)}`)
@@ -233,11 +239,11 @@ test("all frames tell the time of one zone, the database's", async () => {
 })
 
 test('a clock that was set back does not change the order of the record', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
   await db.sql`
     insert into membership_meetingmessagelog (t, message, meeting_id)
     values (now() + interval '1 hour', 'from the future', ${meeting.id})`
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const [chair, member] = await meeting.joinAll(0, 1)
   for (let n = 0; n < 20; n++) (n % 2 ? chair : member).say(`line ${n}`)
   await settle(chair, member)
   await settle(member, chair)
@@ -254,8 +260,8 @@ test('a clock that was set back does not change the order of the record', async 
 })
 
 test('what is said before the opening and after the end stays, and who enters later can read it', async () => {
-  const meeting = await gather(db.sql, plenum, 2, { allowrejoin: true })
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, { allowrejoin: true })
+  const chair = await meeting.join(0)
   chair.say('before')
   chair.send({ type: 'open' })
   chair.send({ type: 'finish' })
@@ -268,11 +274,11 @@ test('what is said before the opening and after the end stays, and who enters la
 })
 
 test("who has entered may rejoin by the site's list, who was refused may not", async () => {
-  const meeting = await gather(db.sql, plenum, 3)
-  const [chair] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3)
+  const [chair] = await meeting.joinAll(0, 1)
   chair.send({ type: 'open' })
   await chair.line('This meeting is now open')
-  await farewell(await meeting.connect(2))
+  await disconnectText(await meeting.connect(2))
   const rows = await db.sql<{ member: number }[]>`
     select member_id as member from membership_membermeetingkey
     where meeting_id = ${meeting.id} and allowrejoin order by member_id`
@@ -285,13 +291,13 @@ test("who has entered may rejoin by the site's list, who was refused may not", a
 test('nothing that a member sends is done after the line that says they were kicked', async () => {
   await Promise.all(
     Array.from({ length: 10 }, async () => {
-      const meeting = await gather(db.sql, plenum, 2)
-      const [chair, flooder] = await meeting.enterAll(0, 1)
+      const meeting = await createMeetingFixture(db.sql, plenum, 2)
+      const [chair, flooder] = await meeting.joinAll(0, 1)
       for (let n = 0; n < 30; n++) {
         flooder.say(`flood ${n}`)
         if (n === 5) chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
       }
-      await farewell(flooder)
+      await disconnectText(flooder)
       await settle(chair)
       const record = await meeting.record()
       const kick = record.findIndex(({ text }) => text.startsWith('User '))
@@ -307,8 +313,8 @@ test('nothing that a member sends is done after the line that says they were kic
 test('what a member says before they leave stands before the line that they left', async () => {
   await Promise.all(
     Array.from({ length: 10 }, async () => {
-      const meeting = await gather(db.sql, plenum, 2)
-      const [chair, member] = await meeting.enterAll(0, 1)
+      const meeting = await createMeetingFixture(db.sql, plenum, 2)
+      const [chair, member] = await meeting.joinAll(0, 1)
       const words = Array.from({ length: 20 }, (_, n) => `word ${n}`)
       for (const word of words) member.say(word)
       await member.close()
@@ -321,8 +327,8 @@ test('what a member says before they leave stands before the line that they left
 })
 
 test('lines of several members have one order for all of them', async () => {
-  const meeting = await gather(db.sql, plenum, 6)
-  const members = await meeting.enterAll(0, 1, 2, 3, 4, 5)
+  const meeting = await createMeetingFixture(db.sql, plenum, 6)
+  const members = await meeting.joinAll(0, 1, 2, 3, 4, 5)
   for (let n = 0; n < 50; n++) for (const [index, member] of members.entries()) member.say(`${index}: ${n}`)
   for (const member of members) await settle(member, ...members)
   const record = await meeting.record()
@@ -337,8 +343,8 @@ test('lines of several members have one order for all of them', async () => {
 })
 
 test('an error is a type and a text, and a line has a message', async () => {
-  const meeting = await gather(db.sql, plenum, 1)
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 1)
+  const chair = await meeting.join(0)
   chair.send({ type: 'finish' })
   assert.deepEqual(await chair.next('error'), { type: 'error', msg: 'Meeting is not open' })
   chair.say('hello')

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { digestText } from '../../src/meeting/ballot/texts.ts'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { runPlenum } from '../support/server.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
@@ -20,10 +20,12 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
   const fixture = await openServerFixture(t, { grace: 30, flags })
   const { sql } = fixture.db
   let plenum = await fixture.start()
-  const meeting = await gather(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 4, { allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 4, {
+    allowrejoin: true,
+  })
   await enroll(sql, meeting, [0, 1, 2, 3])
-  const chair = await meeting.enter(0, v1)
-  const stock = await meeting.enter(1)
+  const chair = await meeting.join(0, v1)
+  const stock = await meeting.join(1)
   assert.equal(await ask(chair, { type: 'rules', rules: houseRules }), 'done')
   assert.equal(await ask(chair, { type: 'open' }), 'done')
   await toldOf(chair, 'seal')
@@ -43,7 +45,7 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
     sql`update membership_meetingmessagelog set message = ${text} where id = ${last.id}`
   await change('Carried: 2 of 2')
   plenum = await fixture.restart(plenum)
-  const again = await meeting.enter(0, v1)
+  const again = await meeting.join(0, v1)
   await again.line(`The record does not match its digest of line ${seal.line}`)
   await plenum.logged(({ event }) => event === 'recordChanged')
   const read = async (name: string, index = 1): Promise<string> => {
@@ -100,7 +102,7 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
     assert.ok((await read(name)).length > 3, name)
 
   // A meeting without rules has none of it.
-  const plain = await gather(sql, plenum, 1, { state: 3 })
+  const plain = await createMeetingFixture(sql, plenum, 1, { state: 3 })
   await sql`
     insert into membership_meetingmessagelog (t, message, meeting_id)
     values (now(), 'This meeting is now open', ${plain.id})`

@@ -2,17 +2,17 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import * as fc from 'fast-check'
 import { createAssociation, createDatabase } from '../support/database.ts'
-import type { Fellow } from '../support/database.ts'
+import type { TestUser } from '../support/database.ts'
 import { always } from '../support/concurrently.ts'
 import { factsAsJson } from '../support/facts-as-json.ts'
 import { isLong } from '../support/long-form.ts'
 import type { Model } from '../support/model.ts'
 import { runScripts } from '../support/member-scripts.ts'
-import type { Deed } from '../support/member-scripts.ts'
+import type { ScriptStep } from '../support/member-scripts.ts'
 import { startPlenum } from '../support/server.ts'
 import { ModelRunner } from '../support/model-runner.ts'
 import type { Setting, World } from '../support/model-runner.ts'
-import { describe, entrance, resolve, steps } from '../support/steps.ts'
+import { describe, joinStep, resolve, steps } from '../support/steps.ts'
 import { Difference } from '../support/frame-oracle.ts'
 
 // Many steps in few meetings: to open a meeting costs as much as several steps.
@@ -76,7 +76,7 @@ async function openWorld(forgiving: boolean): Promise<World> {
     await plenum.stop()
     await database.drop()
   })
-  return { plenum, sql: database.sql, fellows: await createAssociation(database.sql, 6), forgiving }
+  return { plenum, sql: database.sql, testUsers: await createAssociation(database.sql, 6), forgiving }
 }
 
 const beginning = {
@@ -90,18 +90,18 @@ type Beginning = { grace: 'long' | 'none'; open: boolean; invited: number[] }
 /** Runs `body` in a meeting; a difference is reported with how it began and what was done, as `body` has written down. */
 async function inMeeting(
   { grace, open, invited }: Beginning,
-  body: (world: World, setting: Omit<Setting, 'patienceMs'>, done: string[]) => Promise<void>,
+  body: (world: World, setting: Omit<Setting, 'timeoutMs'>, done: string[]) => Promise<void>,
 ): Promise<void> {
   const world = worlds[grace]
-  const guests = invited.map((index) => world.fellows[index]!)
+  const guests = invited.map((index) => world.testUsers[index]!)
   const done: string[] = []
   try {
     await body(world, { open, invited: guests }, done)
   } catch (error) {
     if (!(error instanceof Difference)) throw error
-    const names = (fellows: Fellow[]): string => fellows.map(({ name }) => name).join(', ') || 'nobody'
+    const names = (testUsers: TestUser[]): string => testUsers.map(({ name }) => name).join(', ') || 'nobody'
     done.unshift(
-      `grace time: ${grace}; meeting: ${open ? 'open' : 'pending'}; admins: ${names(world.fellows.slice(0, 2))}; invited: ${names(guests)}`,
+      `grace time: ${grace}; meeting: ${open ? 'open' : 'pending'}; admins: ${names(world.testUsers.slice(0, 2))}; invited: ${names(guests)}`,
     )
     throw new Difference(`${done.join('\n  ')}\n${error.message}`)
   }
@@ -130,13 +130,13 @@ test('whatever members do one after another, each is told exactly what the model
     there: fc.shuffledSubarray([0, 1, 2, 3, 4, 5]),
     list: fc.array(steps, { minLength: 1, maxLength: 45, size: 'max' }),
   })
-  const isWhole = await always('steps', counts.steps, plays, ({ there, list, ...play }, patienceMs) =>
+  const isWhole = await always('steps', counts.steps, plays, ({ there, list, ...play }, timeoutMs) =>
     inMeeting(play, async (world, setting, done) => {
-      const stage = await ModelRunner.open(world, { ...setting, patienceMs })
+      const stage = await ModelRunner.open(world, { ...setting, timeoutMs })
       // For the model no poll is old, but after ten seconds the server takes its question again.
       const until = Date.now() + 8000
       try {
-        for (const step of [...there.map(entrance), ...list]) {
+        for (const step of [...there.map(joinStep), ...list]) {
           const action = Date.now() < until ? resolve(step, stage.model) : null
           if (!action) continue
           const how = 'how' in step ? step.how : 'no code'
@@ -158,44 +158,49 @@ test('whatever members do one after another, each is told exactly what the model
 
 test('whatever members do at the same time, the record can be explained by the model, and all else agrees with it', async () => {
   const who = fc.nat(5)
-  const deed = (weight: number, deed: Record<string, fc.Arbitrary<unknown>>) => ({
+  const scriptStep = (weight: number, scriptStep: Record<string, fc.Arbitrary<unknown>>) => ({
     weight,
-    arbitrary: fc.record(deed) as fc.Arbitrary<unknown> as fc.Arbitrary<Deed>,
+    arbitrary: fc.record(scriptStep) as fc.Arbitrary<unknown> as fc.Arbitrary<ScriptStep>,
   })
   const endings = fc.constantFrom('no code', 1000, 1001, 'fin', 'rst')
-  const deeds: fc.Arbitrary<Deed> = fc.oneof(
-    deed(6, { do: fc.constant('say') }),
-    deed(8, { do: fc.constant('vote'), poll: fc.oneof(fc.constant(0), fc.nat(3)), answer: fc.nat(2) }),
-    deed(4, { do: fc.constant('newpoll'), poll: fc.nat(5) }),
-    deed(3, {
+  const scriptSteps: fc.Arbitrary<ScriptStep> = fc.oneof(
+    scriptStep(6, { do: fc.constant('say') }),
+    scriptStep(8, { do: fc.constant('vote'), poll: fc.oneof(fc.constant(0), fc.nat(3)), answer: fc.nat(2) }),
+    scriptStep(4, { do: fc.constant('newpoll'), poll: fc.nat(5) }),
+    scriptStep(3, {
       do: fc.constant('reenter'),
       how: fc.oneof(endings, fc.constant('takeover')),
       having: fc.constantFrom('all', 'nothing'),
     }),
-    deed(1, { do: fc.constant('leave'), how: endings }),
-    deed(1, { do: fc.constant('kick'), user: who, canrejoin: fc.boolean() }),
-    deed(2, { do: fc.constantFrom('open', 'finish', 'abortpoll', 'pause', 'pause', 'pause') }),
+    scriptStep(1, { do: fc.constant('leave'), how: endings }),
+    scriptStep(1, { do: fc.constant('kick'), user: who, canrejoin: fc.boolean() }),
+    scriptStep(2, { do: fc.constantFrom('open', 'finish', 'abortpoll', 'pause', 'pause', 'pause') }),
   )
-  const six = (list: fc.Arbitrary<Deed[]>): fc.Arbitrary<Deed[][]> =>
+  const six = (list: fc.Arbitrary<ScriptStep[]>): fc.Arbitrary<ScriptStep[][]> =>
     fc.array(list, { minLength: 6, maxLength: 6 })
-  const mixed = fc.array(deeds, { maxLength: 12, size: 'max' })
-  const vote = (answer: number): Deed[] => [{ do: 'vote', poll: 0, answer }, { do: 'pause' }]
+  const mixed = fc.array(scriptSteps, { maxLength: 12, size: 'max' })
+  const vote = (answer: number): ScriptStep[] => [{ do: 'vote', poll: 0, answer }, { do: 'pause' }]
   const votes = fc
     .array(fc.nat(1), { minLength: 1, maxLength: 6, size: 'max' })
     .map((all) => all.flatMap(vote))
   const rushes = fc.oneof(
-    { arbitrary: fc.record({ ...beginning, hasPoll: fc.boolean(), deeds: six(mixed) }), weight: 3 },
+    { arbitrary: fc.record({ ...beginning, hasPoll: fc.boolean(), scriptSteps: six(mixed) }), weight: 3 },
     // All do nothing but vote: their poll ends while more votes wait to be taken.
-    { arbitrary: fc.record({ ...beginning, hasPoll: fc.constant(true), deeds: six(votes) }), weight: 1 },
+    {
+      arbitrary: fc.record({ ...beginning, hasPoll: fc.constant(true), scriptSteps: six(votes) }),
+      weight: 1,
+    },
   )
-  await always('rush', counts.rushes, rushes, ({ deeds, hasPoll, ...play }, patienceMs) =>
+  await always('rush', counts.rushes, rushes, ({ scriptSteps, hasPoll, ...play }, timeoutMs) =>
     inMeeting(play, async (world, setting, done) => {
-      const names = world.fellows.map(({ name }) => name)
+      const names = world.testUsers.map(({ name }) => name)
       if (hasPoll) done.push('with a poll under way')
       done.push(
-        ...deeds.map((list, index) => `${names[index]}: ${list.map((one) => JSON.stringify(one)).join(' ')}`),
+        ...scriptSteps.map(
+          (list, index) => `${names[index]}: ${list.map((one) => JSON.stringify(one)).join(' ')}`,
+        ),
       )
-      await runScripts(world, { ...setting, patienceMs }, { deeds, hasPoll })
+      await runScripts(world, { ...setting, timeoutMs }, { scriptSteps, hasPoll })
     }),
   )
 })

@@ -3,7 +3,7 @@ import { suite, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { ChatClient, invite } from '../support/chat-client.ts'
 import { createDatabase } from '../support/database.ts'
-import { gather, settle, shown } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, settle, shown } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { join } from '../support/meeting-client.ts'
@@ -22,7 +22,7 @@ suite('names that turn text around', { concurrency: 3 }, () => {
     const fixture = await openServerFixture(t)
     const { sql } = fixture.db
     const plenum = await fixture.start()
-    const meeting = await gather(sql, plenum, 3, { name: `Assembly${turned}` })
+    const meeting = await createMeetingFixture(sql, plenum, 3, { name: `Assembly${turned}` })
     const name = `${turned}שם${turned}`
     await sql`update membership_member set fullname = ${name} where user_id = ${meeting.user(1)}`
     await sql`update membership_membermeetingkey set proxyname = ${`P${turned}`}, proxyaccesskey = 'x'
@@ -30,7 +30,7 @@ suite('names that turn text around', { concurrency: 3 }, () => {
     await sql`
       insert into membership_meetingmessagelog (t, message, meeting_id)
       values (now(), ${`${name} voted Yes`}, ${meeting.id})`
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     chair.send({ type: 'open' })
     await chair.line('This meeting is now open')
     chair.send({
@@ -51,7 +51,7 @@ suite('names that turn text around', { concurrency: 3 }, () => {
     chair.send({ type: 'finish' })
     await chair.line('This meeting is now finished')
 
-    const again = await meeting.enter(0)
+    const again = await meeting.join(0)
     await settle(again)
     for (const { frames } of [chair, member, again])
       for (const frame of frames) {
@@ -86,8 +86,8 @@ suite('names that turn text around', { concurrency: 3 }, () => {
   test('are read in a database that has no such mark', async (t) => {
     const fixture = await openServerFixture(t, {}, createDatabase({ encoding: 'LATIN1' }))
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 2, open)
-    const [chair] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
+    const [chair] = await meeting.joinAll(0, 1)
     chair.say('Bär')
     await chair.line('Bär')
     const member = await join(plenum, meeting.id, meeting.key(1))
@@ -98,8 +98,8 @@ suite('names that turn text around', { concurrency: 3 }, () => {
 test('a new name on the site is followed while its member is in', async (t) => {
   const fixture = await openServerFixture(t)
   const plenum = await fixture.start()
-  const meeting = await gather(fixture.db.sql, plenum, 2, open)
-  const [watcher, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
+  const [watcher, member] = await meeting.joinAll(0, 1)
   await fixture.db.sql`update membership_member set fullname = 'Ada New' where user_id = ${meeting.user(1)}`
   const { data } = await watcher.next('users', ({ data }) =>
     data.users.some(({ name }) => name === 'Ada New'),
@@ -117,24 +117,24 @@ test('what is deleted or corrected in a record is not told to those who come lat
   const { sql } = fixture.db
   const plenum = await fixture.start()
   // One is read in pages, the other one was heard by this process from its beginning.
-  const long = await gather(sql, plenum, 3, open)
+  const long = await createMeetingFixture(sql, plenum, 3, open)
   await sql`
     insert into membership_meetingmessagelog (t, message, meeting_id)
     select now(), 'old ' || n, ${long.id} from generate_series(1, 1200) n`
-  const short = await gather(sql, plenum, 3, open)
+  const short = await createMeetingFixture(sql, plenum, 3, open)
   for (const meeting of [long, short]) {
-    const [speaker] = [await meeting.enter(0)]
+    const [speaker] = [await meeting.join(0)]
     for (const text of ['delete me', 'correct me']) speaker.say(text)
     await speaker.line('correct me')
-    await meeting.enter(1)
+    await meeting.join(1)
   }
   // A whole page of it is there as somebody has read it.
   await sql`
     insert into chat.log (room, "time", "user", message)
     select 2, now()::timestamp, 'Past', 'old ' || n from generate_series(1, 2500) n`
-  const first = await new ChatClient(plenum, await invite(sql, 'Ada', 2)).entered()
+  const first = await new ChatClient(plenum, await invite(sql, 'Ada', 2)).joined()
   await first.hears('old 2500')
-  const talker = await new ChatClient(plenum, await invite(sql, 'Ada', 1)).entered()
+  const talker = await new ChatClient(plenum, await invite(sql, 'Ada', 1)).joined()
   for (const text of ['delete me', 'keep me']) talker.say(text)
   await until('both are said', () => talker.messages.length === 2)
 
@@ -145,7 +145,7 @@ test('what is deleted or corrected in a record is not told to those who come lat
   await sql`delete from chat.log where message in ('delete me', 'old 100')`
   await wait(5100)
   for (const meeting of [long, short]) {
-    const later = await meeting.enter(2)
+    const later = await meeting.join(2)
     await later.line('corrected')
     await settle(later)
     const wrong = ['old 100', 'old 101', 'delete me', 'correct me']
@@ -154,10 +154,10 @@ test('what is deleted or corrected in a record is not told to those who come lat
       [],
     )
   }
-  const reader = await new ChatClient(plenum, await invite(sql, 'Bea', 1)).entered()
+  const reader = await new ChatClient(plenum, await invite(sql, 'Bea', 1)).joined()
   await until('the history has come', () => reader.messages.length > 0)
   assert.deepEqual(reader.messages, ['keep me'])
-  const second = await new ChatClient(plenum, await invite(sql, 'Bea', 2)).entered()
+  const second = await new ChatClient(plenum, await invite(sql, 'Bea', 2)).joined()
   await second.hears('old 2500')
   assert.deepEqual([first.messages.includes('old 100'), second.messages.includes('old 100')], [true, false])
 })
@@ -166,11 +166,11 @@ test('what was read of a record before its meeting is read anew is told to nobod
   const fixture = await openServerFixture(t, { flags: ['-rate', '0'] })
   const { sql } = fixture.db
   const plenum = await fixture.start()
-  const meeting = await gather(sql, plenum, 2, open)
+  const meeting = await createMeetingFixture(sql, plenum, 2, open)
   await sql`
     insert into membership_meetingmessagelog (t, message, meeting_id)
     select now(), 'old ' || n, ${meeting.id} from generate_series(1, 1200) n`
-  const first = await meeting.enter(0)
+  const first = await meeting.join(0)
   await first.line('old 1200')
   // As after a failover to a standby that lacks it: its pages are in memory, and a commit fails.
   await sql`delete from membership_meetingmessagelog where message = 'old 100'`
@@ -182,7 +182,7 @@ test('what was read of a record before its meeting is read anew is told to nobod
   await held.cutWaiting()
   await held.rollback()
   await plenum.logged(({ event }) => event === 'viewReadAnew')
-  const second = await meeting.enter(1)
+  const second = await meeting.join(1)
   await second.line('old 1200')
   assert.deepEqual([first.texts().includes('old 100'), second.texts().includes('old 100')], [true, false])
 })

@@ -4,7 +4,7 @@ import { after, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { createAssociation, createDatabase, createMeeting } from '../support/database.ts'
-import type { Fellow, TestMeeting } from '../support/database.ts'
+import type { TestUser, TestMeeting } from '../support/database.ts'
 import { join } from '../support/meeting-client.ts'
 import type { Line, Member } from '../support/meeting-client.ts'
 import { Random } from '../support/random.ts'
@@ -15,29 +15,29 @@ import { until } from '../support/until.ts'
 const talkers = 20
 const linesEach = 50
 const latecomers = 5
-const patienceMs = 30_000
+const timeoutMs = 30_000
 
 const db = await createDatabase()
 after(() => db.drop())
 
 /** Someone who comes back after each loss of the connection, and says which lines they have. */
 class Visitor {
-  readonly fellow: Fellow
+  readonly testUser: TestUser
   /** What a page would show: all lines that came, on all connections since they came without any. */
   lines: Line[] = []
   readonly #plenum: Plenum
   readonly #meeting: TestMeeting
   #member: Member | undefined
 
-  constructor(fellow: Fellow, plenum: Plenum, meeting: TestMeeting) {
-    this.fellow = fellow
+  constructor(testUser: TestUser, plenum: Plenum, meeting: TestMeeting) {
+    this.testUser = testUser
     this.#plenum = plenum
     this.#meeting = meeting
   }
 
-  async enter(): Promise<void> {
+  async join(): Promise<void> {
     const first = this.lines.at(-1)?.id ?? 0
-    const key = this.#meeting.keys.get(this.fellow.id)
+    const key = this.#meeting.keys.get(this.testUser.id)
     const member = await join(this.#plenum, this.#meeting.id, key, { first })
     let taken = 0
     const take = (): void => {
@@ -61,26 +61,26 @@ class Visitor {
   }
 
   own(): string[] {
-    return this.lines.flatMap(({ from, message }) => (from === this.fellow.id ? [message] : []))
+    return this.lines.flatMap(({ from, message }) => (from === this.testUser.id ? [message] : []))
   }
 }
 
 /** Talks until enough has come back, and loses the connection again and again, at any moment. */
 async function talk(visitor: Visitor, random: Random): Promise<void> {
-  await visitor.enter()
+  await visitor.join()
   for (let said = 0; ;) {
     for (let burst = 1 + random.below(8); burst > 0; burst--) visitor.say(`I say ${++said}`)
     // What was sent right before a loss may never arrive.
-    const patience = random.pick(['none', 'some', 'all'])
-    if (patience === 'some') await wait(random.below(10))
-    if (patience === 'all') {
+    const scaledTimeout = random.pick(['none', 'some', 'all'])
+    if (scaledTimeout === 'some') await wait(random.below(10))
+    if (scaledTimeout === 'all') {
       const last = `I say ${said}`
-      await until(`'${last}' comes back`, () => visitor.own().at(-1) === last, patienceMs)
+      await until(`'${last}' comes back`, () => visitor.own().at(-1) === last, timeoutMs)
       if (visitor.own().length >= linesEach) return
     }
     await visitor.lose(random.pick(['fin', 'rst']))
     if (random.chance(0.3)) await wait(random.below(30))
-    await visitor.enter()
+    await visitor.join()
   }
 }
 
@@ -89,11 +89,11 @@ async function comeLate(visitor: Visitor, talker: Visitor): Promise<Line[][]> {
   const visits: Line[][] = []
   for (const part of [0.2, 0.4, 0.6]) {
     const enough = part * talkers * linesEach
-    await until(`${enough} lines are there`, () => talker.lines.length > enough, patienceMs)
+    await until(`${enough} lines are there`, () => talker.lines.length > enough, timeoutMs)
     if (visits.length > 0) await visitor.lose('fin')
     visitor.lines = []
     visits.push(visitor.lines)
-    await visitor.enter()
+    await visitor.join()
   }
   return visits
 }
@@ -130,7 +130,7 @@ for (const { grace, losses } of [
     t.after(() => plenum.stop())
     const members = await createAssociation(db.sql, talkers + latecomers)
     const meeting = await createMeeting(db.sql, { members })
-    const visitors = members.map((fellow) => new Visitor(fellow, plenum, meeting))
+    const visitors = members.map((testUser) => new Visitor(testUser, plenum, meeting))
     const early = visitors.slice(0, talkers)
     const late = visitors.slice(talkers)
 
@@ -145,27 +145,27 @@ for (const { grace, losses } of [
         record = await readRecord(meeting)
         return visitors.every(({ lines }) => lines.at(-1)?.id === record.at(-1)?.id)
       },
-      patienceMs,
+      timeoutMs,
     )
 
-    for (const { fellow, lines } of visitors)
-      assertSame(lines, record, `${fellow.name}'s lines and the record`)
+    for (const { testUser, lines } of visitors)
+      assertSame(lines, record, `${testUser.name}'s lines and the record`)
     for (const [index, shown] of visits.entries())
       for (const lines of shown)
         assertSame(
           lines,
           record.slice(0, lines.length),
-          `an earlier visit of ${late[index]!.fellow.name} and the record`,
+          `an earlier visit of ${late[index]!.testUser.name} and the record`,
         )
-    for (const { fellow } of early) {
+    for (const { testUser } of early) {
       const said = record.flatMap(({ from, message }) =>
-        from === fellow.id ? [Number(message.slice(6))] : [],
+        from === testUser.id ? [Number(message.slice(6))] : [],
       )
-      assert.ok(said.length >= linesEach, `${fellow.name} has ${said.length} lines`)
+      assert.ok(said.length >= linesEach, `${testUser.name} has ${said.length} lines`)
       assert.deepEqual(
         said,
         [...new Set(said)].toSorted((a, b) => a - b),
-        `${fellow.name}'s own order`,
+        `${testUser.name}'s own order`,
       )
     }
   })

@@ -2,7 +2,13 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { newKey } from '../../src/meeting/rehearsal/association.ts'
 import { createDatabase } from '../support/database.ts'
-import { elsewhere, farewell, gather, settle, toldDuring } from '../support/meeting-fixture.ts'
+import {
+  elsewhere,
+  disconnectText,
+  createMeetingFixture,
+  settle,
+  toldDuring,
+} from '../support/meeting-fixture.ts'
 import { connect, join, UpgradeRefused } from '../support/meeting-client.ts'
 import type { FrameOf } from '../support/meeting-client.ts'
 import { rawConnection } from '../support/raw-request.ts'
@@ -30,8 +36,8 @@ const reserved = ['This meeting is now open', 'This meeting is now finished']
 const poll = { type: 'newpoll', question: 'Shall we?', answers: ['yes', 'no'], minutes: 5 }
 
 test("a plain member's open, finish, newpoll, abortpoll and kick do nothing", async () => {
-  const meeting = await gather(db.sql, plenum, 3)
-  const [chair, member, other] = await meeting.enterAll(0, 1, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3)
+  const [chair, member, other] = await meeting.joinAll(0, 1, 2)
   const commands = [
     { type: 'open' },
     { type: 'finish' },
@@ -59,10 +65,10 @@ test("a plain member's open, finish, newpoll, abortpoll and kick do nothing", as
 })
 
 test('what a stranger sends right after the upgrade is never done', async () => {
-  const pending = await gather(db.sql, plenum, 2)
-  const open = await gather(db.sql, plenum, 2, { state: 1, allowrejoin: true })
-  const [watcher] = await pending.enterAll(0, 1)
-  const [chair, member] = await open.enterAll(0, 1)
+  const pending = await createMeetingFixture(db.sql, plenum, 2)
+  const open = await createMeetingFixture(db.sql, plenum, 2, { state: 1, allowrejoin: true })
+  const [watcher] = await pending.joinAll(0, 1)
+  const [chair, member] = await open.joinAll(0, 1)
   chair.send(poll)
   chair.send({ type: 'vote', question: poll.question, vote: 0 })
   await member.next('poll', ({ data }) => data?.tally[0] === 1)
@@ -91,10 +97,10 @@ test('what a stranger sends right after the upgrade is never done', async () => 
 })
 
 test('a member who is refused cannot speak, however early they do', async () => {
-  const meeting = await gather(db.sql, plenum, 3, { state: 1, allowrejoin: true })
-  const [chair, banned] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3, { state: 1, allowrejoin: true })
+  const [chair, banned] = await meeting.joinAll(0, 1)
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
-  await farewell(banned)
+  await disconnectText(banned)
   await db.sql`
     update membership_membermeetingkey set allowrejoin = false where id = ${meeting.keyId(2)}`
   const told = await toldDuring(chair, chair, () =>
@@ -115,45 +121,45 @@ test('a member who is refused cannot speak, however early they do', async () => 
 })
 
 test('those inside see nothing of a stranger who fails to enter', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [chair, member] = await meeting.joinAll(0, 1)
   const told = await toldDuring(chair, member, async () => {
     for (let n = 0; n < 20; n++) {
       const stranger = await join(plenum, meeting.id, newKey(), elsewhere())
-      assert.equal(await farewell(stranger), 'You are not allowed to enter this meeting')
+      assert.equal(await disconnectText(stranger), 'You are not allowed to enter this meeting')
     }
   })
   assert.deepEqual(told, [])
 })
 
 test('a member who is refused leaves no line in the record, however often they try', async () => {
-  const meeting = await gather(db.sql, plenum, 2, { state: 1 })
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, { state: 1 })
+  const chair = await meeting.join(0)
   const before = await meeting.texts()
   const told = await toldDuring(chair, chair, async () => {
-    for (let n = 0; n < 60; n++) await farewell(await meeting.connect(1, elsewhere()))
+    for (let n = 0; n < 60; n++) await disconnectText(await meeting.connect(1, elsewhere()))
   })
   assert.deepEqual(told, [])
   assert.deepEqual(await meeting.texts(), before)
 })
 
 test('after a restart a stranger cannot close a finished meeting before its admin is back', async () => {
-  const meeting = await gather(db.sql, plenum, 1, { state: 1 })
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 1, { state: 1 })
+  const chair = await meeting.join(0)
   chair.send({ type: 'finish' })
   await chair.line('This meeting is now finished')
   await plenum.kill()
   plenum = await startPlenum({ ...options, listen: plenum.listen })
   plenums.push(plenum)
-  await farewell(await join(plenum, meeting.id, newKey(), elsewhere()))
+  await disconnectText(await join(plenum, meeting.id, newKey(), elsewhere()))
   assert.equal(await meeting.state(), 2)
-  const returned = await meeting.enter(0)
+  const returned = await meeting.join(0)
   assert.deepEqual((await returned.next('status')).data, { isopen: false, isfinished: true })
 })
 
 test('two newpoll in a row leave the process alive, whoever sends them', async () => {
-  const meeting = await gather(db.sql, plenum, 3, { state: 1, allowrejoin: true })
-  const [chair, member, other] = await meeting.enterAll(0, 1, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3, { state: 1, allowrejoin: true })
+  const [chair, member, other] = await meeting.joinAll(0, 1, 2)
   for (let n = 0; n < 2; n++) member.send({ ...poll, question: `Member's ${n}` })
   for (let n = 0; n < 2; n++) assert.equal((await member.next('error')).msg, 'Permission denied')
   for (let n = 0; n < 2; n++) chair.send({ ...poll, question: `Chair's ${n}` })
@@ -163,8 +169,8 @@ test('two newpoll in a row leave the process alive, whoever sends them', async (
 })
 
 test('kicking somebody who has left, again and again, is an error and freezes nobody', async () => {
-  const meeting = await gather(db.sql, plenum, 3)
-  const [chair, gone, other] = await meeting.enterAll(0, 1, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3)
+  const [chair, gone, other] = await meeting.joinAll(0, 1, 2)
   await gone.close()
   await chair.next('removeuser')
   for (let n = 0; n < 6; n++) {
@@ -175,8 +181,8 @@ test('kicking somebody who has left, again and again, is an error and freezes no
 })
 
 test('a client that sends 145,000 bad votes and reads nothing is dropped, and the others go on', async () => {
-  const meeting = await gather(db.sql, plenum, 3)
-  const [chair, flooder, other] = await meeting.enterAll(0, 1, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3)
+  const [chair, flooder, other] = await meeting.joinAll(0, 1, 2)
   flooder.ws.pause()
   for (let n = 0; n < 10; n++) {
     for (let m = 0; m < 14_500; m++) flooder.send({ type: 'vote', question: 'Which?', vote: 7 })
@@ -194,8 +200,8 @@ test('a client that sends 145,000 bad votes and reads nothing is dropped, and th
 })
 
 test('a client that drowns in errors and goes leaves no ghost in the list', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [chair, flooder] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [chair, flooder] = await meeting.joinAll(0, 1)
   flooder.ws.pause()
   for (let n = 0; n < 20_000; n++) flooder.send('no JSON')
   flooder.ws.terminate()
@@ -209,7 +215,7 @@ test('a client that drowns in errors and goes leaves no ghost in the list', asyn
 })
 
 test('an origin is compared as an origin, not letter by letter', async () => {
-  const meeting = await gather(db.sql, plenum, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 1)
   const allowed = [
     'https://www.domain.com',
     'https://WWW.Domain.COM',
@@ -217,8 +223,8 @@ test('an origin is compared as an origin, not letter by letter', async () => {
     'http://localhost',
     'http://localhost:80',
   ]
-  for (const origin of allowed) await (await meeting.enter(0, { headers: { origin } })).close()
-  await (await meeting.enter(0)).close()
+  for (const origin of allowed) await (await meeting.join(0, { headers: { origin } })).close()
+  await (await meeting.join(0)).close()
   const foreign = [
     'http://www.domain.com',
     'https://domain.com',
@@ -232,7 +238,7 @@ test('an origin is compared as an origin, not letter by letter', async () => {
 })
 
 test('the address that is shown is what our own proxy wrote, not what the client claims', async () => {
-  const meeting = await gather(db.sql, plenum, 4)
+  const meeting = await createMeetingFixture(db.sql, plenum, 4)
   const claims = [
     '198.51.100.7',
     '10.9.9.9, 198.51.100.8',
@@ -240,7 +246,7 @@ test('the address that is shown is what our own proxy wrote, not what the client
     `10.9.9.9, ${'z'.repeat(5000)}`,
   ]
   for (const [index, claim] of claims.entries())
-    await meeting.enter(index, { headers: { 'x-forwarded-for': claim } })
+    await meeting.join(index, { headers: { 'x-forwarded-for': claim } })
   const status = await meetingStatus(plenum, meeting.id)
   assert.deepEqual(
     status?.members.map(({ remote }) => remote),
@@ -249,8 +255,8 @@ test('the address that is shown is what our own proxy wrote, not what the client
 })
 
 test('a member cannot post the lines that bound the official record', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [chair, member] = await meeting.joinAll(0, 1)
   const attempt = async () => {
     for (const text of reserved)
       for (const disguise of [text, ` ${text} `, text.toUpperCase(), text.replaceAll(' ', ' \u00a0\t')]) {
@@ -271,8 +277,8 @@ test('a member cannot post the lines that bound the official record', async () =
 })
 
 test('who is an admin follows the site while people are in the meeting', async () => {
-  const meeting = await gather(db.sql, plenum, 2, { state: 1, allowrejoin: true })
-  const [former, next] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, { state: 1, allowrejoin: true })
+  const [former, next] = await meeting.joinAll(0, 1)
   former.send(poll)
   const isPoll = ({ data }: FrameOf<'poll'>) => data !== null
   const asAdmin = (frame: FrameOf<'poll'>) => isPoll(frame) && frame.data?.voted !== null
@@ -291,17 +297,17 @@ test('who is an admin follows the site while people are in the meeting', async (
 })
 
 test('an admin who was kicked without return is out like anybody', async () => {
-  const meeting = await gather(db.sql, plenum, 2, { admins: 2 })
-  const [chair, second] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, { admins: 2 })
+  const [chair, second] = await meeting.joinAll(0, 1)
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
-  assert.equal(await farewell(second), 'You have been forcibly disconnected from this meeting')
+  assert.equal(await disconnectText(second), 'You have been forcibly disconnected from this meeting')
   const again = await meeting.connect(1, elsewhere())
-  assert.equal(await farewell(again), 'You are not allowed to enter this meeting')
+  assert.equal(await disconnectText(again), 'You are not allowed to enter this meeting')
 })
 
 test('nobody can kick themselves', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const [chair, other] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const [chair, other] = await meeting.joinAll(0, 1)
   const told = await toldDuring(chair, other, async () => {
     for (const canrejoin of [true, false]) {
       chair.send({ type: 'kick', user: meeting.user(0), canrejoin })
@@ -312,17 +318,17 @@ test('nobody can kick themselves', async () => {
 })
 
 test('no key is ever logged', async () => {
-  const meeting = await gather(db.sql, plenum, 2, { state: 1 })
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, { state: 1 })
+  const chair = await meeting.join(0)
   const strange = newKey()
-  await farewell(await meeting.connect(1, elsewhere()))
-  await farewell(await join(plenum, meeting.id, strange, elsewhere()))
+  await disconnectText(await meeting.connect(1, elsewhere()))
+  await disconnectText(await join(plenum, meeting.id, strange, elsewhere()))
   await assert.rejects(connect(plenum, `/ws/meeting/${meeting.id}/${meeting.key(1)}x/0`))
   await assert.rejects(meeting.connect(1, { headers: { origin: 'https://example.org' } }))
   chair.send('no JSON')
   chair.send('x'.repeat(70_000))
   await until('too large a frame ends the connection', () => chair.isClosed)
-  await meeting.enter(0)
+  await meeting.join(0)
   await plenum.logged(({ event, meeting: id }) => event === 'refused' && id === meeting.id)
   const keys = await db.sql<{ key: string }[]>`select key from membership_membermeetingkey`
   const logged = plenums.flatMap(({ stdout, stderr }) => [...stdout, ...stderr]).join('\n')

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Sql } from 'postgres'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import type { Frame, Member, Target } from '../support/meeting-client.ts'
 import { connect, UpgradeRefused } from '../support/meeting-client.ts'
 import type { Plenum } from '../support/server.ts'
-import { slowness } from '../support/patience.ts'
+import { slowness } from '../support/timeouts.ts'
 import { until } from '../support/until.ts'
 
 const v1 = { protocols: ['plenum.v1'] }
@@ -53,13 +53,13 @@ suite('plenum.v1', { concurrency: 4 }, () => {
   test('it is spoken with those who ask for it, among whatever else, and with nobody else', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 2)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2)
     for (const [protocols, spoken] of [
       [['plenum.v1'], 'plenum.v1'],
       [['chat', 'plenum.v1'], 'plenum.v1'],
       [['plenum.v1', 'plenum.v2'], 'plenum.v1'],
     ] as const) {
-      const member = await meeting.enter(0, { protocols: [...protocols] })
+      const member = await meeting.join(0, { protocols: [...protocols] })
       assert.equal(member.ws.protocol, spoken)
       assert.equal(member.frames[0]?.type, 'welcome')
       member.ws.terminate()
@@ -67,9 +67,9 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     // `ws` fails a connection whose server accepts none of what it offered: that is its reading of RFC 6455.
     for (const protocols of ['plenum.v2', 'plenum.v11', 'PLENUM.V1', 'plenum.v1;x', ',', ' '])
       await plainWith(plenum, meeting, protocols)
-    const stock = await meeting.enter(1)
+    const stock = await meeting.join(1)
     assert.equal(stock.ws.protocol, '')
-    const chair = await meeting.enter(0, v1)
+    const chair = await meeting.join(0, v1)
     await ask(chair, 'a', { type: 'open' })
     await ask(chair, 'b', draft)
     await ask(chair, 'c', { type: 'abortpoll' })
@@ -91,9 +91,9 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t, { grace: 7, flags: ['-rate', '3', '-timezone', 'Asia/Tokyo'] })
     const plenum = await fixture.start()
     const { sql } = fixture.db
-    const meeting = await gather(sql, plenum, 2, open)
+    const meeting = await createMeetingFixture(sql, plenum, 2, open)
     const before = Date.now()
-    const chair = await meeting.enter(0, v1)
+    const chair = await meeting.join(0, v1)
     const { data: welcome } = await chair.next('welcome')
     const { now, ...others } = welcome
     assert.ok(before - 1000 <= now && now <= Date.now() + 1000)
@@ -123,10 +123,10 @@ suite('plenum.v1', { concurrency: 4 }, () => {
       chair.frames.slice(0, 5).map(({ type }) => type),
       ['welcome', 'users', 'status', 'poll', 'messages'],
     )
-    const guest = await meeting.enter(1, v1)
+    const guest = await meeting.join(1, v1)
     await ask(chair, 'p', draft)
     await ask(guest, 'v', { type: 'vote', question: draft.question, vote: 1 })
-    const back = await meeting.enter(1, v1)
+    const back = await meeting.join(1, v1)
     assert.equal((await back.next('welcome')).data.vote, 1)
     assert.deepEqual(await back.next('welcome', () => true, 10).catch(() => null), null)
   })
@@ -135,12 +135,12 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t, { grace: 0 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
-    const meeting = await gather(sql, plenum, 3, { admins: 2 })
-    const chair = await meeting.enter(0, v1)
-    const watcher = await meeting.enter(2, v1)
+    const meeting = await createMeetingFixture(sql, plenum, 3, { admins: 2 })
+    const chair = await meeting.join(0, v1)
+    const watcher = await meeting.join(2, v1)
     const told = (predicate: (data: object) => boolean) =>
       watcher.next('meeting', ({ data }) => predicate(data))
-    const second = await meeting.enter(1)
+    const second = await meeting.join(1)
     await told(
       (data) => 'admins' in data && String(data.admins) === String([meeting.user(0), meeting.user(1)]),
     )
@@ -167,8 +167,8 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t, { grace: 0 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
-    const meeting = await gather(sql, plenum, 4)
-    const [chair, guest] = [await meeting.enter(0, v1), await meeting.enter(1, v1)]
+    const meeting = await createMeetingFixture(sql, plenum, 4)
+    const [chair, guest] = [await meeting.join(0, v1), await meeting.join(1, v1)]
     const named = (...indexes: number[]) =>
       indexes.map((index) => ({ id: meeting.user(index), name: meeting.name(index) }))
     const answer = async (id: string) => {
@@ -180,19 +180,19 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     await chair.next('removeuser')
     await sql`insert into plenum.ban (meeting_id, member_id, banned_by) values (${meeting.id}, ${meeting.user(3)}, ${meeting.user(0)})`
     assert.deepEqual(await answer('a2'), { count: 2, people: named(1, 2) })
-    const many = await gather(sql, plenum, 150)
-    const other = await many.enter(0, v1)
+    const many = await createMeetingFixture(sql, plenum, 150)
+    const other = await many.join(0, v1)
     other.send({ type: 'absent' })
     const { count, people } = (await other.next('absent')).data
     assert.deepEqual([count, people.length], [149, 100])
-    const member = await many.enter(1, v1)
+    const member = await many.join(1, v1)
     assert.deepEqual(await ask(member, 'm', { type: 'absent' }), {
       type: 'error',
       msg: 'Permission denied',
       id: 'm',
     })
     // Those who speak the old protocol are told what they always were.
-    const old = await meeting.enter(0)
+    const old = await meeting.join(0)
     old.send({ type: 'absent' })
     assert.equal((await old.next('error')).msg, 'Unknown command')
   })
@@ -200,9 +200,9 @@ suite('plenum.v1', { concurrency: 4 }, () => {
   test('a command is answered once: done, after what tells of it, or not done', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 2, open)
-    const chair = await meeting.enter(0, v1)
-    const guest = await meeting.enter(1, v1)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
+    const chair = await meeting.join(0, v1)
+    const guest = await meeting.join(1, v1)
     assert.deepEqual(await ask(guest, 'one', { type: 'message', message: 'hear' }), acked('one'))
     const order = guest.frames.map((frame) =>
       frame.type === 'message' ? frame.data.message : frame.type === 'ack' ? frame.data.id : '',
@@ -249,9 +249,9 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t)
     let plenum: Plenum = await fixture.start()
     const { sql } = fixture.db
-    const meeting = await gather(sql, plenum, 2, open)
-    const chair = await meeting.enter(0, v1)
-    let guest = await meeting.enter(1, v1)
+    const meeting = await createMeetingFixture(sql, plenum, 2, open)
+    const chair = await meeting.join(0, v1)
+    let guest = await meeting.join(1, v1)
     const line = { type: 'message', message: 'just once', id: 'l' }
     for (let n = 0; n < 5; n++) guest.send(line)
     await until('five answers', () => answersTo(guest, 'l').length === 5)
@@ -273,12 +273,12 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     }
     await again()
     guest.ws.terminate()
-    guest = await meeting.enter(1, v1)
+    guest = await meeting.join(1, v1)
     await again()
     await plenum.kill()
     plenum = await fixture.restart(plenum)
-    guest = await meeting.enter(1, v1)
-    const chairAgain = await meeting.enter(0, v1)
+    guest = await meeting.join(1, v1)
+    const chairAgain = await meeting.join(0, v1)
     await again()
     assert.deepEqual(await ask(chairAgain, 'p', draft), acked('p'))
     assert.equal(await said(meeting, 'A new poll has been posted for Shall we?'), 1)
@@ -291,14 +291,14 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const { sql } = fixture.db
-    const meeting = await gather(sql, plenum, 1, open)
+    const meeting = await createMeetingFixture(sql, plenum, 1, open)
     const line = { type: 'message', message: 'hourly' }
-    const before = await meeting.enter(0, v1)
+    const before = await meeting.join(0, v1)
     await ask(before, 'l', line)
     await plenum.kill()
     await sql`update plenum.command set done_at = now() - interval '61 minutes'`
     await fixture.restart(plenum)
-    const after = await meeting.enter(0, v1)
+    const after = await meeting.join(0, v1)
     assert.deepEqual(await ask(after, 'l', line), acked('l'))
     assert.deepEqual(await ask(after, 'l', line), acked('l'))
     assert.equal(await said(meeting, 'hourly'), 2)
@@ -308,9 +308,9 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const { sql } = fixture.db
-    const meeting = await gather(sql, plenum, 2, open)
-    const chair = await meeting.enter(0, v1)
-    const guest = await meeting.enter(1, v1)
+    const meeting = await createMeetingFixture(sql, plenum, 2, open)
+    const chair = await meeting.join(0, v1)
+    const guest = await meeting.join(1, v1)
     await ask(chair, 'p', draft)
     const { data: poll } = await guest.next('poll', ({ data }) => data !== null)
     const voting = { type: 'vote', question: draft.question, vote: 1 }
@@ -328,9 +328,9 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t)
     let plenum: Plenum = await fixture.start()
     const { sql } = fixture.db
-    const meeting = await gather(sql, plenum, 2, open)
-    let chair = await meeting.enter(0, v1)
-    let guest = await meeting.enter(1, v1)
+    const meeting = await createMeetingFixture(sql, plenum, 2, open)
+    let chair = await meeting.join(0, v1)
+    let guest = await meeting.join(1, v1)
     const results: unknown[] = []
     const ended = async (): Promise<void> => {
       const { data } = await guest.next('pollend')
@@ -361,8 +361,8 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     await plenum.kill()
     await sql`update plenum.poll set closes_at = now() + ${4 * slowness()} * interval '1 second' where ended_at is null`
     plenum = await fixture.restart(plenum)
-    chair = await meeting.enter(0, v1)
-    guest = await meeting.enter(1, v1)
+    chair = await meeting.join(0, v1)
+    guest = await meeting.join(1, v1)
     assert.equal((await guest.next('welcome')).data.vote, 0)
     await ended()
     await newPoll('finished')
@@ -381,7 +381,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
         await plenum.kill()
         plenum = await fixture.restart(plenum)
       }
-      const back = await meeting.enter(0, v1)
+      const back = await meeting.join(0, v1)
       const { id: _, ...result } = (await back.next('welcome')).data.result!
       assert.deepEqual(result, results[3])
     }
@@ -391,8 +391,8 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const { sql, url } = fixture.db
-    const meeting = await gather(sql, plenum, 1, open)
-    const member = await meeting.enter(0, v1)
+    const meeting = await createMeetingFixture(sql, plenum, 1, open)
+    const member = await meeting.join(0, v1)
     // Its commit is under way and its connection is lost: nobody knows whether it was stored.
     const held = await holdTransaction(
       url,
@@ -414,7 +414,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     const fixture = await openServerFixture(t, { grace: 30 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
-    const meeting = await gather(sql, plenum, 4, { ...open, admins: 1 })
+    const meeting = await createMeetingFixture(sql, plenum, 4, { ...open, admins: 1 })
     const ends = async (member: Member, code: number): Promise<void> => {
       await until(`the connection ends by ${code}`, () => member.isClosed)
       const { code: seen, reason } = await member.closed
@@ -424,9 +424,9 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     }
     await ends(await connect(plenum, `/ws/meeting/${meeting.id}/${'x'.repeat(54)}/0`, v1), 4500)
 
-    const chair = await meeting.enter(0, v1)
-    const guest = await meeting.enter(1, v1)
-    const second = await meeting.enter(1, v1)
+    const chair = await meeting.join(0, v1)
+    const guest = await meeting.join(1, v1)
+    const second = await meeting.join(1, v1)
     await ends(guest, 4504)
     await ask(chair, 'k', { type: 'kick', user: meeting.user(1), canrejoin: true })
     await ends(second, 4505)
@@ -437,8 +437,8 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     await ask(chair, 'f', { type: 'finish' })
     await ends(await meeting.connect(2, v1), 4501)
 
-    const doomed = await gather(sql, plenum, 1, open)
-    const last = await doomed.enter(0, v1)
+    const doomed = await createMeetingFixture(sql, plenum, 1, open)
+    const last = await doomed.join(0, v1)
     // At once, as the site does: a look between two of them would have a line written.
     await sql.begin(async (tx) => {
       await tx`delete from membership_meetingmessagelog where meeting_id = ${doomed.id}`
@@ -448,15 +448,15 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     })
     await ends(last, 4506)
 
-    const early = await gather(sql, plenum, 2, { state: 0 })
-    const waiting = await early.enter(0, v1)
+    const early = await createMeetingFixture(sql, plenum, 2, { state: 0 })
+    const waiting = await early.join(0, v1)
     // As if another process had taken over: the fence refuses the next write.
     await sql`update plenum.lease set epoch = epoch + 1 where door = 'meetings'`
     waiting.say('to nobody')
     await ends(waiting, 4000)
     await ends(chair, 4000)
     await until('it serves again', async () => (await plenum.get('/readyz')).status === 200)
-    const late = await early.enter(1, v1)
+    const late = await early.join(1, v1)
     const stopped = plenum.stop()
     await ends(late, 1012)
     assert.equal(await stopped, 0)

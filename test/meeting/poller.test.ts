@@ -4,7 +4,13 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { newKey } from '../../src/meeting/rehearsal/association.ts'
 import { createCluster, createDatabase } from '../support/database.ts'
-import { farewell, gather, settle, shown, toldDuring } from '../support/meeting-fixture.ts'
+import {
+  disconnectText,
+  createMeetingFixture,
+  settle,
+  shown,
+  toldDuring,
+} from '../support/meeting-fixture.ts'
 import type { MeetingFixture, MeetingFixtureOptions } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { join } from '../support/meeting-client.ts'
@@ -35,7 +41,7 @@ const open: Frame = { type: 'status', data: { isopen: true, isfinished: false } 
 const finished: Frame = { type: 'status', data: { isopen: false, isfinished: true } }
 
 const meet = (size: number, options: MeetingFixtureOptions = {}): Promise<MeetingFixture> =>
-  gather(sql, plenum, size, { allowrejoin: true, ...options })
+  createMeetingFixture(sql, plenum, size, { allowrejoin: true, ...options })
 
 const byNumber = (a: number, b: number): number => a - b
 const isStatus = ({ type }: Frame): boolean => type === 'status'
@@ -71,7 +77,7 @@ async function removeMeeting({ id }: MeetingFixture, from = sql): Promise<void> 
 suite('what the site changes', { concurrency: 6 }, () => {
   test('a state that was changed elsewhere is told to all, and nothing is written', async () => {
     const meeting = await meet(2)
-    const pages = await meeting.enterAll(0, 1)
+    const pages = await meeting.joinAll(0, 1)
     for (const page of pages) await showsStatus(page, pending)
     const before = await meeting.texts()
     for (const [state, status] of [
@@ -102,7 +108,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
   ] as const)
     test(`a poll ends with its result when the site sets the open meeting to state ${state}`, async () => {
       const meeting = await meet(3, { state: 1 })
-      const [chair, voter, member] = await meeting.enterAll(0, 1, 2)
+      const [chair, voter, member] = await meeting.joinAll(0, 1, 2)
       await post(chair, voter, member)
       voter.send({ type: 'vote', question: 'Accept the report?', vote: 1 })
       await shown(member, ({ tally }) => tally[1] === 1)
@@ -128,7 +134,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
 
   test('a new admin is one from then on, and who is no longer one may no more', async () => {
     const meeting = await meet(3, { state: 1 })
-    const [chair, member, voter] = await meeting.enterAll(0, 1, 2)
+    const [chair, member, voter] = await meeting.joinAll(0, 1, 2)
     await post(chair, member, voter)
     voter.send({ type: 'vote', question: 'Accept the report?', vote: 0 })
     assert.equal((await shown(member, ({ tally }) => tally[0] === 1)).voted, null)
@@ -141,7 +147,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     assert.deepEqual((await shown(member)).voted, [meeting.user(2)])
     assert.equal((await meetingStatus(plenum, meeting.id))?.members.filter(({ admin }) => admin).length, 2)
     member.send({ type: 'kick', user: meeting.user(0), canrejoin: true })
-    assert.equal(await farewell(chair), 'You have been forcibly disconnected from this meeting')
+    assert.equal(await disconnectText(chair), 'You have been forcibly disconnected from this meeting')
 
     await sql`
       delete from membership_meeting_meetingadmins
@@ -158,13 +164,13 @@ suite('what the site changes', { concurrency: 6 }, () => {
 
   test('who has lost their key is out, and the others see them leave', async () => {
     const meeting = await meet(3)
-    const [chair, member, away] = await meeting.enterAll(0, 1, 2)
+    const [chair, member, away] = await meeting.joinAll(0, 1, 2)
     await away.reset()
     const from = chair.frames.length
     await sql`
       delete from membership_membermeetingkey
       where meeting_id = ${meeting.id} and member_id <> ${meeting.user(0)}`
-    assert.equal(await farewell(member), notAllowed)
+    assert.equal(await disconnectText(member), notAllowed)
     await chair.line(left(meeting, 1))
     await chair.line(left(meeting, 2))
     await settle(chair)
@@ -175,7 +181,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
         .sort(byNumber),
       [meeting.user(1), meeting.user(2)],
     )
-    assert.equal(await farewell(await meeting.connect(1)), notAllowed)
+    assert.equal(await disconnectText(await meeting.connect(1)), notAllowed)
     const inside = await sql<{ member_id: number }[]>`
       select member_id from plenum.attendance where meeting_id = ${meeting.id} and left_at is null`
     assert.deepEqual(
@@ -193,7 +199,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
   }
   const proxyJoined = (meeting: MeetingFixture): string =>
     `Member ${meeting.name(1)} re-joined the meeting (through proxy Pat Proxy)`
-  const enterWith = async (meeting: MeetingFixture, key: string): Promise<Member> => {
+  const joinWith = async (meeting: MeetingFixture, key: string): Promise<Member> => {
     const member = await join(plenum, meeting.id, key)
     await member.next('messages')
     return member
@@ -201,27 +207,27 @@ suite('what the site changes', { concurrency: 6 }, () => {
 
   test('who has got another key is out, and their proxy comes in by the new one', async () => {
     const meeting = await meet(2, { state: 1 })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const key = await assignProxy(meeting, 1)
-    assert.equal(await farewell(member), notAllowed)
+    assert.equal(await disconnectText(member), notAllowed)
     await chair.line(left(meeting, 1))
-    const proxy = await enterWith(meeting, key)
+    const proxy = await joinWith(meeting, key)
     await chair.line(proxyJoined(meeting))
     const [list] = proxy.frames
     assert.deepEqual(list?.type === 'users' && list.data.users.map(({ id }) => id).sort(byNumber), [
       meeting.user(0),
       meeting.user(1),
     ])
-    assert.equal(await farewell(await meeting.connect(1)), notAllowed)
+    assert.equal(await disconnectText(await meeting.connect(1)), notAllowed)
     await settle(proxy, chair)
   })
 
   test('a proxy who comes in before the change was noticed takes over and stays', async () => {
     const meeting = await meet(2, { state: 1 })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const key = await assignProxy(meeting, 1)
-    const proxy = await enterWith(meeting, key)
-    await farewell(member)
+    const proxy = await joinWith(meeting, key)
+    await disconnectText(member)
     await chair.line(proxyJoined(meeting))
     // The next change is noticed after this one.
     await setState(meeting, 2)
@@ -236,14 +242,14 @@ suite('what the site changes', { concurrency: 6 }, () => {
 
   test('who may not return to an open meeting any more is out, but for admins', async () => {
     const meeting = await meet(3, { state: 1 })
-    const [chair, member, other] = await meeting.enterAll(0, 1, 2)
+    const [chair, member, other] = await meeting.joinAll(0, 1, 2)
     await sql`
       update membership_membermeetingkey set allowrejoin = false
       where meeting_id = ${meeting.id} and member_id <> ${meeting.user(2)}`
-    assert.equal(await farewell(member), notAllowed)
+    assert.equal(await disconnectText(member), notAllowed)
     await chair.line(left(meeting, 1))
     assert.equal(
-      await farewell(await meeting.connect(1)),
+      await disconnectText(await meeting.connect(1)),
       'This meeting is already in progress and can no longer be joined.',
     )
     await settle(chair, other)
@@ -253,7 +259,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
 
   test('a meeting that has not begun does not ask who may return', async () => {
     const meeting = await meet(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await showsStatus(chair, pending)
     await sql`update membership_membermeetingkey set allowrejoin = false where meeting_id = ${meeting.id}`
     // Noticed together with it or later.
@@ -265,7 +271,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
 
   test('a new name disturbs nobody', async () => {
     const meeting = await meet(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await settle(chair, member)
     const told = await toldDuring(chair, member, async () => {
       await sql`update membership_meeting set name = 'General Assembly' where id = ${meeting.id}`
@@ -284,12 +290,12 @@ suite('what the site changes', { concurrency: 6 }, () => {
   ] as const) {
     test(`a meeting that ${what} ends`, async () => {
       const meeting = await meet(2, { state: 1 })
-      const [chair, member] = await meeting.enterAll(0, 1)
+      const [chair, member] = await meeting.joinAll(0, 1)
       const before = await meeting.texts()
       await remove(meeting)
-      assert.equal(await farewell(chair), gone)
-      assert.equal(await farewell(member), gone)
-      assert.equal(await farewell(await meeting.connect(0)), notAllowed)
+      assert.equal(await disconnectText(chair), gone)
+      assert.equal(await disconnectText(member), gone)
+      assert.equal(await disconnectText(await meeting.connect(0)), notAllowed)
       await until(
         'the room is forgotten',
         async () => (await meetingStatus(plenum, meeting.id)) === undefined,
@@ -299,10 +305,10 @@ suite('what the site changes', { concurrency: 6 }, () => {
 
     test(`a meeting that ${what} during a poll is forgotten at once too`, async () => {
       const meeting = await meet(2, { state: 1 })
-      const [chair, member] = await meeting.enterAll(0, 1)
+      const [chair, member] = await meeting.joinAll(0, 1)
       await post(chair, member)
       await remove(meeting)
-      assert.equal(await farewell(member), gone)
+      assert.equal(await disconnectText(member), gone)
       await until(
         'the room is forgotten',
         async () => (await meetingStatus(plenum, meeting.id)) === undefined,
@@ -312,18 +318,18 @@ suite('what the site changes', { concurrency: 6 }, () => {
 
   test('a finished meeting that is no longer a web meeting is left as it is', async () => {
     const meeting = await meet(2, { state: 1 })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await setState(meeting, 2)
     await chair.next('status', ({ data }) => data.isfinished)
     await makeIrc(meeting)
-    assert.equal(await farewell(member), gone)
+    assert.equal(await disconnectText(member), gone)
     await until('the room is forgotten', async () => (await meetingStatus(plenum, meeting.id)) === undefined)
     assert.equal(await meeting.state(), 2)
   })
 
   test('a finished meeting is closed when the last one leaves', async () => {
     const meeting = await meet(2, { state: 1 })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     chair.send({ type: 'finish' })
     await member.next('status', ({ data }) => data.isfinished)
     await chair.close()
@@ -333,18 +339,18 @@ suite('what the site changes', { concurrency: 6 }, () => {
     await member.close()
     await until('the meeting is closed', async () => (await meeting.state()) === 3)
     assert.equal(
-      await farewell(await meeting.connect(0)),
+      await disconnectText(await meeting.connect(0)),
       'This meeting is already finished and can no longer be joined.',
     )
   })
 
   test('a finished meeting is not closed as long as its last one may come back', async () => {
     const meeting = await meet(1, { state: 1 })
-    const [chair] = await meeting.enterAll(0)
+    const [chair] = await meeting.joinAll(0)
     chair.send({ type: 'finish' })
     await chair.next('status', ({ data }) => data.isfinished)
     await chair.reset()
-    const again = await meeting.enter(0)
+    const again = await meeting.join(0)
     await wait((graceSeconds + 2 * pollSeconds) * 1000)
     assert.equal(await meeting.state(), 2)
     await settle(again)
@@ -376,8 +382,8 @@ suite('what the site changes', { concurrency: 6 }, () => {
       await own.drop()
     })
     const target: Target = { socketUrl: (path) => current.socketUrl(path) }
-    const meeting = await gather(own.sql, target, 2, { state: 1, allowrejoin: true })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(own.sql, target, 2, { state: 1, allowrejoin: true })
+    const [chair, member] = await meeting.joinAll(0, 1)
     chair.send({ type: 'finish' })
     await member.next('status', ({ data }) => data.isfinished)
     await current.kill()
@@ -389,7 +395,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
 
   test('the site opens the meeting while `open` is on its way: it is opened once', async () => {
     const meeting = await meet(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await showsStatus(member, pending)
     const before = await meeting.texts()
     const site = await holdTransaction(
@@ -407,7 +413,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
 
   test('a change of the site that is undone is none', async () => {
     const meeting = await meet(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await showsStatus(member, pending)
     const site = await holdTransaction(
       db.url,
@@ -423,7 +429,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
 
   test('the site closes the meeting while `finish` is on its way: it stays closed', async () => {
     const meeting = await meet(2, { state: 1 })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const before = await meeting.texts()
     const site = await holdTransaction(
       db.url,
@@ -442,7 +448,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     await Promise.all(
       Array.from({ length: 20 }, async (_, round) => {
         const meeting = await meet(2)
-        const [chair, member] = await meeting.enterAll(0, 1)
+        const [chair, member] = await meeting.joinAll(0, 1)
         await showsStatus(member, pending)
         const before = await meeting.texts()
         if (round % 2 === 0) chair.send({ type: 'open' })
@@ -474,7 +480,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
 
   test('a poll that is posted in the moment in which the site finishes the meeting does not stay', async () => {
     const meeting = await meet(2, { state: 1 })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await setState(meeting, 2)
     chair.send({ type: 'newpoll', question: 'Accept the report?', answers: ['Yes', 'No'], minutes: 10 })
     await member.next('status', ({ data }) => data.isfinished)
@@ -486,8 +492,8 @@ suite('what the site changes', { concurrency: 6 }, () => {
 
   test('the site deletes the meeting while a line is on its way: it ends', async () => {
     const [meeting, neighbour] = await Promise.all([meet(2, { state: 1 }), meet(1)])
-    const [chair, member] = await meeting.enterAll(0, 1)
-    const [other] = await neighbour.enterAll(0)
+    const [chair, member] = await meeting.joinAll(0, 1)
+    const [other] = await neighbour.joinAll(0)
     const site = await holdTransaction(db.url, async (tx) => {
       await tx`delete from membership_membermeetingkey where meeting_id = ${meeting.id}`
       await tx`delete from membership_meetingmessagelog where meeting_id = ${meeting.id}`
@@ -497,8 +503,8 @@ suite('what the site changes', { concurrency: 6 }, () => {
     member.say('Is anyone here?')
     await site.waitedFor()
     await site.commit()
-    assert.equal(await farewell(member), gone)
-    assert.equal(await farewell(chair), gone)
+    assert.equal(await disconnectText(member), gone)
+    assert.equal(await disconnectText(chair), gone)
     assert.ok(!chair.texts().includes('Is anyone here?'))
     await settle(other)
   })
@@ -506,13 +512,13 @@ suite('what the site changes', { concurrency: 6 }, () => {
   test('what the site changes is noticed while members come and go all the time', async () => {
     const visitors = 6
     const meeting = await meet(visitors + 2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await showsStatus(chair, pending)
     let visits = 0
     let over = false
     const visit = async (index: number): Promise<void> => {
       while (!over) {
-        const visitor = await meeting.enter(index)
+        const visitor = await meeting.join(index)
         await settle(visitor)
         await visitor.close()
         visits++
@@ -555,7 +561,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
 
   test('what happens here is not undone by a look that was begun before it', async () => {
     const meeting = await meet(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await showsStatus(member, pending)
     const from = member.frames.length
     const held = await holdTransaction(
@@ -585,8 +591,8 @@ suite('what the site changes', { concurrency: 6 }, () => {
       await server.stop()
       await own.drop()
     })
-    const meeting = await gather(own.sql, server, 3, { allowrejoin: true, state: 2 })
-    const [chair] = await meeting.enterAll(0)
+    const meeting = await createMeetingFixture(own.sql, server, 3, { allowrejoin: true, state: 2 })
+    const [chair] = await meeting.joinAll(0)
     await showsStatus(chair, finished)
     await own.sql`update membership_meeting set state = 0 where id = ${meeting.id}`
     await showsStatus(chair, pending)
@@ -594,7 +600,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     await own.sql`
       insert into membership_meeting_meetingadmins (meeting_id, member_id)
       values (${meeting.id}, ${meeting.user(2)})`
-    const [member, admin] = await Promise.all([meeting.enter(1), meeting.enter(2)])
+    const [member, admin] = await Promise.all([meeting.join(1), meeting.join(2)])
     admin.send({ type: 'open' })
     await showsStatus(chair, open)
     await own.sql.begin(async (tx) => {
@@ -607,8 +613,8 @@ suite('what the site changes', { concurrency: 6 }, () => {
       await tx`update membership_meeting set state = 0 where id = ${meeting.id}`
     })
     await showsStatus(chair, pending)
-    assert.equal(await farewell(member), notAllowed)
-    assert.equal(await farewell(admin), notAllowed)
+    assert.equal(await disconnectText(member), notAllowed)
+    assert.equal(await disconnectText(admin), notAllowed)
   })
 })
 
@@ -623,11 +629,11 @@ test('all meetings are looked at in one query, and a lost database is reported o
     await cluster.remove()
   })
   const meetings = await Promise.all(
-    Array.from({ length: 40 }, () => gather(own.sql, server, 1, { allowrejoin: true })),
+    Array.from({ length: 40 }, () => createMeetingFixture(own.sql, server, 1, { allowrejoin: true })),
   )
   const pages = await Promise.all(
     meetings.map(async (meeting) => {
-      const [page] = await meeting.enterAll(0)
+      const [page] = await meeting.joinAll(0)
       await showsStatus(page, pending)
       return page
     }),

@@ -3,13 +3,13 @@ import { after, suite, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { TransactionSql } from 'postgres'
 import { createDatabase } from '../support/database.ts'
-import { gather, settle, shown, toldDuring } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, settle, shown, toldDuring } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { type HeldTransaction, holdTransaction } from '../support/held-transaction.ts'
 import type { Frame, Line, Member, PollState, Target } from '../support/meeting-client.ts'
 import { startPlenum } from '../support/server.ts'
 import { meetingStatus } from '../support/status.ts'
-import { patience, slowness } from '../support/patience.ts'
+import { scaledTimeout, slowness } from '../support/timeouts.ts'
 import { until } from '../support/until.ts'
 
 const db = await createDatabase()
@@ -31,7 +31,7 @@ const tooSoon = 'This question was just asked, please word it differently or wai
 
 /** An open meeting in which members may come and go. */
 const openMeeting = (size: number, options: { admins?: number } = {}): Promise<MeetingFixture> =>
-  gather(db.sql, plenum, size, { ...options, state: 1, allowrejoin: true })
+  createMeetingFixture(db.sql, plenum, size, { ...options, state: 1, allowrejoin: true })
 
 const newPoll = (chair: Member, changes: object = {}): void =>
   chair.send({ type: 'newpoll', ...report, ...changes })
@@ -111,20 +111,20 @@ suite('polls', { concurrency: 8 }, () => {
       openMeeting(2),
       openMeeting(2),
     ])
-    const [abortingChair, abortingMember] = await abortedFirst.enterAll(0, 1)
+    const [abortingChair, abortingMember] = await abortedFirst.joinAll(0, 1)
     await post(abortingChair, [abortingMember], { minutes: 1 })
     abortingChair.send({ type: 'abortpoll' })
     await ended(abortingMember)
     await post(abortingChair, [abortingMember], { question: 'Another one?' })
 
-    const [votingChair, votingMember] = await votedFirst.enterAll(0, 1)
+    const [votingChair, votingMember] = await votedFirst.joinAll(0, 1)
     await post(votingChair, [votingMember], { minutes: 1 })
     vote(votingChair, 0)
     vote(votingMember, 0)
     await ended(votingMember)
     await post(votingChair, [votingMember], { question: 'Another one?' })
 
-    const [chair, member] = await timed.enterAll(0, 1)
+    const [chair, member] = await timed.joinAll(0, 1)
     await post(chair, [member], { minutes: 1 })
     vote(member, 1)
     await member.line(completed, 75_000)
@@ -136,7 +136,10 @@ suite('polls', { concurrency: 8 }, () => {
       select extract(epoch from ended_at - opened_at)::float8 seconds from plenum.poll where meeting_id = ${timed.id}`
     // The process counts by a clock of its own, from when it asks the database: a busy one is reached a little later.
     const { seconds = 0 } = length ?? {}
-    assert.ok(60 - seconds < patience(100) / 1000 && seconds - 60 < patience(4000) / 1000, String(seconds))
+    assert.ok(
+      60 - seconds < scaledTimeout(100) / 1000 && seconds - 60 < scaledTimeout(4000) / 1000,
+      String(seconds),
+    )
 
     for (const [meeting, speaker] of [
       [abortedFirst, abortingChair],
@@ -152,7 +155,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('the question of a poll that has just ended is refused for ten seconds', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     chair.send({ type: 'abortpoll' })
     await ended(chair)
@@ -173,7 +176,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('another question may be asked at once; then both are refused, however their polls ended', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     chair.send({ type: 'abortpoll' })
     await ended(chair)
@@ -190,7 +193,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a poll is shown with its question, its answers and no votes, and a line says so', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const toMember = await toldDuring(chair, member, () => post(chair))
     const { question, answers } = report
     assert.deepEqual(sorted(toMember), {
@@ -270,7 +273,7 @@ suite('polls', { concurrency: 8 }, () => {
   for (const [field, cases] of Object.entries(faults))
     test(`a poll with faulty ${field} is refused and nobody else hears of it`, async () => {
       const meeting = await openMeeting(2)
-      const [chair, member] = await meeting.enterAll(0, 1)
+      const [chair, member] = await meeting.joinAll(0, 1)
       const told = await toldDuring(chair, member, async () => {
         for (const [fault, changes, error] of cases) {
           newPoll(chair, changes)
@@ -294,7 +297,7 @@ suite('polls', { concurrency: 8 }, () => {
   ]
   test('a poll at its limits is taken', async () => {
     const meeting = await openMeeting(1)
-    const [chair] = await meeting.enterAll(0)
+    const [chair] = await meeting.joinAll(0)
     for (const [index, [limit, changes]] of limits.entries()) {
       const draft = { ...report, question: `Question ${index}?`, ...changes }
       newPoll(chair, draft)
@@ -320,7 +323,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('white space is folded, so that the text which the browser renders can be voted on', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const written = '  Tea  or\tcoffee,\n\n or\r\nwater? '
     const rendered = 'Tea or coffee, or water?'
     newPoll(chair, { question: written, answers: ['  Tea,\t please ', 'None \n of  these'] })
@@ -340,7 +343,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('control characters and halves of characters are no obstacle', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     chair.send(
       '{"type":"newpoll","question":"Fine\\u0000 \\u001b[31m\\ud83d?","answers":["\\u0007A","B"],"minutes":1}',
     )
@@ -352,7 +355,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('there is one poll at a time', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     const told = await toldDuring(chair, member, async () => {
       newPoll(chair, { question: 'Another one?' })
@@ -370,7 +373,7 @@ suite('polls', { concurrency: 8 }, () => {
   test('of two polls that are posted in the same moment one is taken and the other refused', async () => {
     for (let round = 0; round < 5; round++) {
       const meeting = await openMeeting(3, { admins: 2 })
-      const [first, second, member] = await meeting.enterAll(0, 1, 2)
+      const [first, second, member] = await meeting.joinAll(0, 1, 2)
       newPoll(first, { question: 'First?' })
       newPoll(second, { question: 'Second?' })
       const { question } = await shown(member)
@@ -390,8 +393,8 @@ suite('polls', { concurrency: 8 }, () => {
   })
 
   test('only an open meeting has polls', async () => {
-    const meeting = await gather(db.sql, plenum, 2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 2)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const refusePoll = async (): Promise<void> => {
       newPoll(chair)
       assert.equal(await refused(chair), 'Meeting is not open')
@@ -414,7 +417,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a first vote is stored, summed up and in the record', async () => {
     const meeting = await openMeeting(3)
-    const [chair, member, other] = await meeting.enterAll(0, 1, 2)
+    const [chair, member, other] = await meeting.joinAll(0, 1, 2)
     await post(chair, [member, other])
     const told = await toldDuring(chair, other, async () => {
       vote(member, 1)
@@ -432,7 +435,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a vote can be changed, and counts once', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     vote(member, 1)
     await shown(member, ({ tally }) => tally[1] === 1)
@@ -450,7 +453,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('the same vote again changes nothing and is told to nobody', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     vote(member, 1)
     await shown(member, ({ tally }) => tally[1] === 1)
@@ -470,7 +473,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('votes that are sent in one burst are done in their order', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     for (const answer of [0, 1, 1, 0, 1]) vote(member, answer)
     await settle(member)
@@ -490,7 +493,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a vote without a poll, or for another question, is refused', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const told = await toldDuring(member, chair, async () => {
       vote(member, 0)
       assert.equal(await refused(member), noPoll)
@@ -515,7 +518,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a vote that is not the index of an answer is refused', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     const told = await toldDuring(member, chair, async () => {
       for (const answer of [
@@ -549,7 +552,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('admins are told who has voted, others are not', async () => {
     const meeting = await openMeeting(4, { admins: 2 })
-    const [chair, deputy, member, other] = await meeting.enterAll(0, 1, 2, 3)
+    const [chair, deputy, member, other] = await meeting.joinAll(0, 1, 2, 3)
     await post(chair, [deputy, member, other])
     vote(member, 0)
     vote(deputy, 1)
@@ -569,14 +572,14 @@ suite('polls', { concurrency: 8 }, () => {
     // So it is also for those who enter later.
     await other.close()
     await chair.line(`Member ${meeting.name(3)} left the meeting`)
-    const again = await meeting.enter(3)
+    const again = await meeting.join(3)
     const { question, answers } = report
     assert.deepEqual(await shown(again), { question, answers, tally: [1, 1], voted: null })
   })
 
   test('who enters during a poll is shown null, then the poll as it stands', async () => {
     const meeting = await openMeeting(4, { admins: 2 })
-    const [chair, member] = await meeting.enterAll(0, 2)
+    const [chair, member] = await meeting.joinAll(0, 2)
     await post(chair, [member])
     vote(member, 1)
     await shown(chair, ({ tally }) => tally[1] === 1)
@@ -585,12 +588,12 @@ suite('polls', { concurrency: 8 }, () => {
       [1, [meeting.user(2)]],
       [3, null],
     ] as const) {
-      const entered = await meeting.enter(index)
+      const joined = await meeting.join(index)
       assert.deepEqual(
-        entered.frames.slice(0, 5).map(({ type }) => type),
+        joined.frames.slice(0, 5).map(({ type }) => type),
         ['users', 'status', 'poll', 'poll', 'messages'],
       )
-      assert.deepEqual(entered.frames.slice(2, 4), [
+      assert.deepEqual(joined.frames.slice(2, 4), [
         { type: 'poll', data: null },
         { type: 'poll', data: { question, answers, tally: [0, 1], voted } },
       ])
@@ -600,8 +603,8 @@ suite('polls', { concurrency: 8 }, () => {
   test('the sums of a burst of votes are told about ten times a second, the last one always', async () => {
     const voters = 60
     const meeting = await openMeeting(voters + 2)
-    const [chair, watcher] = await meeting.enterAll(0, 1)
-    const members = await Promise.all(Array.from({ length: voters }, (_, index) => meeting.enter(index + 2)))
+    const [chair, watcher] = await meeting.joinAll(0, 1)
+    const members = await Promise.all(Array.from({ length: voters }, (_, index) => meeting.join(index + 2)))
     await post(chair, [watcher, ...members])
 
     const from = watcher.frames.length
@@ -639,7 +642,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a poll ends as soon as all who attend have voted', async () => {
     const meeting = await openMeeting(3)
-    const [chair, one, other] = await meeting.enterAll(0, 1, 2)
+    const [chair, one, other] = await meeting.joinAll(0, 1, 2)
     await post(chair, [one, other], { answers: ['Yes', 'No', 'Abstain'] })
     vote(chair, 0)
     vote(one, 1)
@@ -664,11 +667,11 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('who comes in during a poll is waited for too', async () => {
     const meeting = await openMeeting(3)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     vote(member, 0)
     await shown(chair, ({ tally }) => tally[0] === 1)
-    const late = await meeting.enter(2)
+    const late = await meeting.join(2)
     vote(chair, 0)
     await settle(chair, late)
     assert.equal(await ending(meeting), null)
@@ -679,7 +682,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('who is away for less than the grace time is waited for', async () => {
     const meeting = await openMeeting(3)
-    const [chair, voter, missing] = await meeting.enterAll(0, 1, 2)
+    const [chair, voter, missing] = await meeting.joinAll(0, 1, 2)
     await post(chair, [voter, missing])
     await missing.reset()
     await isAway(meeting, 2)
@@ -687,7 +690,7 @@ suite('polls', { concurrency: 8 }, () => {
     vote(chair, 0)
     await settle(chair, voter)
     assert.equal(await ending(meeting), null)
-    const back = await meeting.enter(2)
+    const back = await meeting.join(2)
     vote(back, 1)
     await back.line(`${meeting.name(2)} voted No`)
     await back.line(allVoted)
@@ -699,7 +702,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('who voted and is away for less than the grace time is not waited for', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     vote(member, 1)
     await shown(chair, ({ tally }) => tally[1] === 1)
@@ -712,13 +715,13 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a poll ends when the last one who has not voted leaves; who left and came back may still vote', async () => {
     const meeting = await openMeeting(4)
-    const [chair, voter, leaver, away] = await meeting.enterAll(0, 1, 2, 3)
+    const [chair, voter, leaver, away] = await meeting.joinAll(0, 1, 2, 3)
     await post(chair, [voter, leaver, away])
     vote(leaver, 0)
     await leaver.line(`${meeting.name(2)} voted Yes`)
     await leaver.close()
     await chair.line(`Member ${meeting.name(2)} left the meeting`)
-    const returned = await meeting.enter(2)
+    const returned = await meeting.join(2)
     vote(returned, 1)
     await returned.line(`${meeting.name(2)} changed their vote to No`)
     await returned.close()
@@ -741,7 +744,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a poll ends when the last one who has not voted closes the connection', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     vote(chair, 0)
     await shown(chair, ({ tally }) => tally[0] === 1)
@@ -757,7 +760,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a poll ends when the last one who has not voted is kicked, and the votes of the kicked stay', async () => {
     const meeting = await openMeeting(4)
-    const [chair, voter, kickedVoter, silent] = await meeting.enterAll(0, 1, 2, 3)
+    const [chair, voter, kickedVoter, silent] = await meeting.joinAll(0, 1, 2, 3)
     await post(chair, [voter, kickedVoter, silent])
     vote(kickedVoter, 1)
     await shown(chair, ({ tally }) => tally[1] === 1)
@@ -776,7 +779,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a poll goes on when nobody is left, and ends when those who come have voted', async () => {
     const meeting = await openMeeting(3)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     vote(chair, 0)
     await shown(member, ({ tally }) => tally[0] === 1)
@@ -786,7 +789,7 @@ suite('polls', { concurrency: 8 }, () => {
     await member.close()
     const left = `Member ${meeting.name(1)} left the meeting`
     await until('nobody is in', async () => (await meeting.texts()).includes(left))
-    const late = await meeting.enter(2)
+    const late = await meeting.join(2)
     assert.deepEqual((await shown(late)).tally, [1, 0])
     assert.equal(await ending(meeting), null)
     vote(late, 0)
@@ -796,11 +799,11 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a second connection of a member takes their vote over', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     vote(member, 0)
     await shown(chair, ({ tally }) => tally[0] === 1)
-    const second = await meeting.enter(1)
+    const second = await meeting.join(1)
     vote(second, 1)
     assert.deepEqual((await shown(chair, ({ tally }) => tally[1] === 1)).tally, [0, 1])
     vote(chair, 1)
@@ -813,7 +816,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('an aborted poll has no result', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     vote(member, 0)
     await shown(chair, ({ tally }) => tally[0] === 1)
@@ -832,7 +835,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('finishing the meeting closes its poll first and tells the result', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     vote(member, 1)
     await shown(member, ({ tally }) => tally[1] === 1)
@@ -849,7 +852,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a poll is stored before anyone is told of it', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     // A poll of the same meeting that is neither committed nor undone: the server's own has to wait for it.
     const other = await holdTransaction(
       db.url,
@@ -871,7 +874,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a vote is stored before anyone is told of it', async () => {
     const meeting = await openMeeting(3)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     await toldOnlyAfter([chair, member], await holdTransaction(db.url, underWay(meeting)), () =>
       vote(member, 1),
@@ -882,7 +885,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('the end of a poll is stored before anyone is told of it', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     await toldOnlyAfter([chair, member], await holdTransaction(db.url, underWay(meeting)), () =>
       chair.send({ type: 'abortpoll' }),
@@ -893,7 +896,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a poll and the state of the meeting end together', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     const held = await holdTransaction(
       db.url,
@@ -911,7 +914,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a poll that was ended elsewhere takes no votes, and has no second end', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     vote(member, 0)
     await shown(chair, ({ tally }) => tally[0] === 1)
@@ -933,7 +936,7 @@ suite('polls', { concurrency: 8 }, () => {
       ['finish', 'This meeting is now finished'],
     ] as const) {
       const meeting = await openMeeting(2)
-      const [chair, member] = await meeting.enterAll(0, 1)
+      const [chair, member] = await meeting.joinAll(0, 1)
       await post(chair, [member])
       const elsewhere = await holdTransaction(
         db.url,
@@ -953,7 +956,7 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('a poll that was posted elsewhere is the one', async () => {
     const meeting = await openMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await db.sql`
       insert into plenum.poll (meeting_id, question, answers, opened_by, closes_at)
       values (${meeting.id}, 'Elsewhere?', '{Yes,No}', ${meeting.user(0)}, now() + interval '10 minutes')`
@@ -970,7 +973,7 @@ suite('polls', { concurrency: 8 }, () => {
     await Promise.all(
       Array.from({ length: rounds }, async (_, round) => {
         const meeting = await openMeeting(4, { admins: 2 })
-        const [chair, deputy, voter, watcher] = await meeting.enterAll(0, 1, 2, 3)
+        const [chair, deputy, voter, watcher] = await meeting.joinAll(0, 1, 2, 3)
         await post(chair, [deputy, voter, watcher])
         vote(chair, 0)
         vote(deputy, 0)
@@ -1004,8 +1007,8 @@ suite('polls', { concurrency: 8 }, () => {
     })
     /** A meeting of a chair and a member, with a poll in which the chair has voted Yes. */
     const polling = async (): Promise<MeetingFixture> => {
-      const meeting = await gather(own.sql, target, 3, { state: 1, allowrejoin: true })
-      const [chair, member] = await meeting.enterAll(0, 1)
+      const meeting = await createMeetingFixture(own.sql, target, 3, { state: 1, allowrejoin: true })
+      const [chair, member] = await meeting.joinAll(0, 1)
       await post(chair, [member])
       vote(chair, 0)
       await shown(member, ({ tally }) => tally[0] === 1)
@@ -1020,7 +1023,7 @@ suite('polls', { concurrency: 8 }, () => {
       polling(),
     ])
     const raced = await Promise.all(Array.from({ length: 8 }, polling))
-    const admin = await asked.enter(0)
+    const admin = await asked.join(0)
     admin.send({ type: 'abortpoll' })
     await admin.line(aborted)
     await current.kill()
@@ -1036,7 +1039,7 @@ suite('polls', { concurrency: 8 }, () => {
     await closeAt(9 * slowness(), timed, ...raced)
     current = await start()
     const return_ = async (meeting: MeetingFixture): Promise<[Member, Member]> =>
-      await Promise.all([meeting.enter(0), meeting.enter(1)])
+      await Promise.all([meeting.join(0), meeting.join(1)])
     const pages = new Map<MeetingFixture, [Member, Member]>(
       await Promise.all(
         [kept, overdue, timed, replaced, asked, ...raced].map(
@@ -1082,7 +1085,7 @@ suite('polls', { concurrency: 8 }, () => {
     })
 
     await t.test('it ends when nobody is left who has not voted and comes back in time', async () => {
-      const chair = await deserted.enter(0)
+      const chair = await deserted.join(0)
       await chair.line(allVoted)
       const texts = await deserted.texts()
       assert.ok(texts.indexOf(`Member ${deserted.name(1)} left the meeting`) < texts.indexOf(allVoted))

@@ -4,8 +4,8 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { createAssociation, createDatabase, createMeeting } from '../support/database.ts'
 import {
   answerTo,
-  farewell,
-  gather,
+  disconnectText,
+  createMeetingFixture,
   MeetingFixture,
   linesOf,
   settle,
@@ -44,9 +44,9 @@ after(async () => {
 })
 
 const inMeeting = (size: number, options?: MeetingFixtureOptions): Promise<MeetingFixture> =>
-  gather(db.sql, plenum, size, options)
+  createMeetingFixture(db.sql, plenum, size, options)
 const inStrictMeeting = (size: number, options?: MeetingFixtureOptions): Promise<MeetingFixture> =>
-  gather(strictDb.sql, strictPlenum, size, options)
+  createMeetingFixture(strictDb.sql, strictPlenum, size, options)
 
 const joined = (meeting: MeetingFixture, index: number): string =>
   `Member ${meeting.name(index)} joined the meeting`
@@ -107,14 +107,14 @@ test('the record of a meeting has these lines and no others, those of the system
   const system = (...texts: string[]): void => {
     for (const text of texts) expected.push({ text, sender: null })
   }
-  const chair = await meeting.enter(0)
+  const chair = await meeting.join(0)
   const recorded = (): Promise<void> =>
     until(`as many lines as ${expected.length}`, () => chair.texts().length >= expected.length)
 
   system(`Member ${a} joined the meeting`)
-  const second = await meeting.enter(1)
+  const second = await meeting.join(1)
   system(`Member ${b} joined the meeting`)
-  let third = await meeting.enter(2)
+  let third = await meeting.join(2)
   system(`Member ${c} joined the meeting (through proxy Petra Proxy)`)
   await recorded()
 
@@ -157,7 +157,7 @@ test('the record of a meeting has these lines and no others, those of the system
   await third.close()
   system(`Member ${c} left the meeting`)
   await recorded()
-  third = await meeting.enter(2)
+  third = await meeting.join(2)
   system(`Member ${c} re-joined the meeting (through proxy Petra Proxy)`)
   await recorded()
   chair.send(kick(meeting, 2, true))
@@ -196,7 +196,7 @@ for (const [what, table, act] of [
 ] as [string, string, (who: { meeting: MeetingFixture; chair: Member; member: Member }) => unknown][])
   test(`nobody is told of ${what} before it is stored`, async () => {
     const meeting = await inMeeting(3)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await settle(chair, member)
     const before = (await meeting.record()).length
     const told = chair.frames.length
@@ -213,7 +213,7 @@ for (const [what, table, act] of [
 
 test('lines go out as one message frame each, in the order of the record, also when many are said at once', async () => {
   const meeting = await inMeeting(2)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const [chair, member] = await meeting.joinAll(0, 1)
   const texts = Array.from({ length: 200 }, (_, index) => `line ${index}`)
   const told = await toldDuring(chair, chair, async () => {
     for (const text of texts) member.say(text)
@@ -230,7 +230,7 @@ test('lines go out as one message frame each, in the order of the record, also w
 
 test('a line has these fields, of the system as of members', async () => {
   const meeting = await inMeeting(1)
-  const chair = await meeting.enter(0)
+  const chair = await meeting.join(0)
   chair.say('hello')
   await chair.line('hello')
   const [system, own] = chair.lines() as [Line, Line]
@@ -255,7 +255,7 @@ test('a line has these fields, of the system as of members', async () => {
 
 test('a line is the same in history as it was live, in all its fields', async () => {
   const meeting = await inMeeting(3, { state: 1, allowrejoin: true })
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const [chair, member] = await meeting.joinAll(0, 1)
   for (const text of [
     'plain',
     '<b>"quotes" & \\ back\\nslash</b>',
@@ -269,7 +269,7 @@ test('a line is the same in history as it was live, in all its fields', async ()
   member.send(vote('Same?', 1))
   await member.close()
   await chair.line(left(meeting, 1))
-  const late = await meeting.enter(2)
+  const late = await meeting.join(2)
   await chair.line(joined(meeting, 2))
   const history = historyOf(late)
   assert.deepEqual(history, chair.lines().slice(0, -1))
@@ -285,7 +285,7 @@ for (const [what, sent, stored] of [
 ] as const)
   test(`a message loses ${what}`, async () => {
     const meeting = await inMeeting(1)
-    const member = await meeting.enter(0)
+    const member = await meeting.join(0)
     member.say(sent)
     await settle(member)
     assert.deepEqual(await meeting.texts(), [joined(meeting, 0), stored])
@@ -293,7 +293,7 @@ for (const [what, sent, stored] of [
 
 test('inside a message newline, tab and runs of spaces stay', async () => {
   const meeting = await inMeeting(1)
-  const member = await meeting.enter(0)
+  const member = await meeting.join(0)
   member.say('one\ttwo\n\nthree   four')
   await settle(member)
   assert.deepEqual(await meeting.texts(), [joined(meeting, 0), 'one\ttwo\n\nthree   four'])
@@ -301,7 +301,7 @@ test('inside a message newline, tab and runs of spaces stay', async () => {
 
 test('other control characters are removed from a message, NUL among them', async () => {
   const meeting = await inMeeting(1)
-  const member = await meeting.enter(0)
+  const member = await meeting.join(0)
   member.say('\u0000a\u0000b\u0007c\u001b[1md\re\u007ff\u0085g \u0000')
   const { message } = await member.next('message', ({ data }) => data.from !== -1).then(({ data }) => data)
   assert.equal(message, 'abc[1mdefg')
@@ -310,7 +310,7 @@ test('other control characters are removed from a message, NUL among them', asyn
 
 test('an empty message is ignored without an answer', async () => {
   const meeting = await inMeeting(1)
-  const member = await meeting.enter(0)
+  const member = await meeting.join(0)
   for (const text of ['', ' ', '\n\t ', '\u0000', ' \u0007\u001b ']) member.say(text)
   await settle(member)
   assert.deepEqual(await meeting.texts(), [joined(meeting, 0)])
@@ -323,7 +323,7 @@ for (const [what, character] of [
 ] as const) {
   test(`a message of 10,000 characters ${what} is stored whole, spaces around it not counted`, async () => {
     const meeting = await inMeeting(1)
-    const member = await meeting.enter(0)
+    const member = await meeting.join(0)
     const text = character.repeat(10_000)
     member.say(`   ${text} `)
     await member.line(text)
@@ -332,7 +332,7 @@ for (const [what, character] of [
 
   test(`a message of 10,001 characters ${what} is an error and not stored`, async () => {
     const meeting = await inMeeting(1)
-    const member = await meeting.enter(0)
+    const member = await meeting.join(0)
     member.say(character.repeat(10_001))
     const { msg } = await member.next('error')
     assert.match(msg, /too long/)
@@ -357,7 +357,7 @@ const reservedVariants: readonly ((text: string) => string)[] = [
 for (const text of [nowOpen, nowFinished])
   test(`nobody can say '${text}', in any case or spacing`, async () => {
     const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const told = await toldDuring(chair, chair, async () => {
       for (const speaker of [chair, member])
         for (const variant of reservedVariants) {
@@ -372,7 +372,7 @@ for (const text of [nowOpen, nowFinished])
 
 test('what only contains a reserved text may be said', async () => {
   const meeting = await inMeeting(1)
-  const member = await meeting.enter(0)
+  const member = await meeting.join(0)
   const texts = [`${nowOpen}?`, `Hear: ${nowFinished}`, `${nowOpen} ${nowOpen}`, 'This meeting is now']
   for (const text of texts) member.say(text)
   await settle(member)
@@ -383,7 +383,7 @@ test('what only contains a reserved text may be said', async () => {
 
 test('t grows with every id, also of lines that are said at once', async () => {
   const meeting = await inMeeting(3)
-  const members = await meeting.enterAll(0, 1, 2)
+  const members = await meeting.joinAll(0, 1, 2)
   for (let n = 0; n < 40; n++) for (const member of members) member.say(`line ${n}`)
   await settle(members[0], members[1], members[2])
   const [row] = await db.sql<{ wrong: number; lines: number }[]>`
@@ -400,7 +400,7 @@ test('t grows with every id also when the newest time in the record lies in the 
     values (now() + interval '1 hour', 'from the future', ${meeting.id}),
       (now(), 'from the present', ${meeting.id})
     returning (select max(id) + 2 from membership_meetingmessagelog) id`
-  const member = await meeting.enter(0)
+  const member = await meeting.join(0)
   for (let n = 0; n < 5; n++) member.say(`line ${n}`)
   await settle(member)
   assert.ok(last)
@@ -432,7 +432,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
   for (const [what, lose] of losses) {
     test(`who is back in time after ${what} leaves no trace, and gets what they missed`, async () => {
       const meeting = await inMeeting(3, { state: 1, allowrejoin: true })
-      const [chair, member, third] = await meeting.enterAll(0, 1, 2)
+      const [chair, member, third] = await meeting.joinAll(0, 1, 2)
       await settle(chair, member)
       let back: Member | undefined
       const told = await toldDuring(chair, chair, async () => {
@@ -441,7 +441,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
         chair.say('missed')
         await chair.line('missed')
         const first = Math.max(...member.lines().map(({ id }) => id))
-        back = await meeting.enter(1, { first })
+        back = await meeting.join(1, { first })
       })
       assert.deepEqual(typesOf(told), ['message'])
       assert.deepEqual(textsOf(told), ['missed'])
@@ -464,7 +464,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
 
     test(`who is not back in time after ${what} has left then, not before`, async () => {
       const meeting = await inMeeting(2)
-      const [chair, member] = await meeting.enterAll(0, 1)
+      const [chair, member] = await meeting.joinAll(0, 1)
       const lost = performance.now()
       await lose(member)
       const { data } = await chair.next('removeuser', () => true, 10_000)
@@ -486,7 +486,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
   ] as const)
     test(`a close frame ${what} is a departure at once`, async () => {
       const meeting = await inMeeting(3)
-      const [chair, member, lost] = await meeting.enterAll(0, 1, 2)
+      const [chair, member, lost] = await meeting.joinAll(0, 1, 2)
       await lost.reset()
       await awayOf(meeting, 1)
       await member.close(code)
@@ -497,11 +497,11 @@ suite('what takes the grace time', { concurrency: true }, () => {
 
   test('a second loss has a grace time of its own', async () => {
     const meeting = await inMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await member.reset()
     await awayOf(meeting, 1)
     await wait(graceSeconds * 500)
-    const back = await meeting.enter(1)
+    const back = await meeting.join(1)
     const lost = performance.now()
     await back.reset()
     await chair.next('removeuser', () => true, 10_000)
@@ -511,18 +511,18 @@ suite('what takes the grace time', { concurrency: true }, () => {
 
   test('a member who is back in time gets into a meeting that was finished meanwhile', async () => {
     const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await member.reset()
     await awayOf(meeting, 1)
     await finish(chair)
-    const back = await meeting.enter(1)
+    const back = await meeting.join(1)
     await settle(back, chair)
   })
 
   for (const canrejoin of [true, false])
     test(`who is away for less than the grace time can be kicked, ${canrejoin ? 'with' : 'without'} return`, async () => {
       const meeting = await inMeeting(3)
-      const [chair, victim, third] = await meeting.enterAll(0, 1, 2)
+      const [chair, victim, third] = await meeting.joinAll(0, 1, 2)
       await victim.reset()
       await awayOf(meeting, 1)
       const told = await toldDuring(chair, chair, async () => {
@@ -540,7 +540,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
       assert.deepEqual((await meeting.texts()).slice(3), [kickedBy(meeting, 1, 0), left(meeting, 2)])
       const again = await meeting.connect(1)
       if (canrejoin) await again.line(rejoined(meeting, 1))
-      else assert.equal(await farewell(again), 'You are not allowed to enter this meeting')
+      else assert.equal(await disconnectText(again), 'You are not allowed to enter this meeting')
     })
 
   const closed = (meeting: MeetingFixture): Promise<void> =>
@@ -548,7 +548,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
 
   test('a finished meeting is closed when the last one has left', async () => {
     const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await finish(chair)
     await chair.close()
     await member.line(left(meeting, 0))
@@ -556,16 +556,16 @@ suite('what takes the grace time', { concurrency: true }, () => {
     assert.equal(await meeting.state(), 2)
     await member.close()
     await closed(meeting)
-    assert.match(await farewell(await meeting.connect(0)), /already finished/)
+    assert.match(await disconnectText(await meeting.connect(0)), /already finished/)
   })
 
   test('a finished meeting whose last one was lost is closed after the grace time, if they do not return', async () => {
     const meeting = await inMeeting(1, { state: 1, allowrejoin: true })
-    const chair = await meeting.enter(0)
+    const chair = await meeting.join(0)
     await finish(chair)
     await chair.reset()
     await awayOf(meeting, 1)
-    const back = await meeting.enter(0)
+    const back = await meeting.join(0)
     await settle(back)
     assert.equal(await meeting.state(), 2)
     const lost = performance.now()
@@ -578,20 +578,20 @@ suite('what takes the grace time', { concurrency: true }, () => {
 
   test('an open meeting that nobody is in stays open', async () => {
     const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await member.close()
     await chair.reset()
     await until('all have left', async () => (await meeting.texts()).includes(left(meeting, 0)), 15_000)
     assert.equal(await meeting.state(), 1)
-    const again = await meeting.enter(1)
+    const again = await meeting.join(1)
     await settle(again)
   })
 
   test('a finished meeting is closed also when the last one left while no server was running', async () => {
     const ownDb = await createDatabase()
     const first = await startPlenum({ database: ownDb.url, grace: 1 })
-    const meeting = await gather(ownDb.sql, first, 2, { state: 1, allowrejoin: true })
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(ownDb.sql, first, 2, { state: 1, allowrejoin: true })
+    const [chair, member] = await meeting.joinAll(0, 1)
     await finish(chair)
     await settle(chair, member)
     await first.kill()
@@ -613,10 +613,10 @@ suite('what takes the grace time', { concurrency: true }, () => {
 
   test('who left and comes again has re-joined', async () => {
     const meeting = await inMeeting(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     await member.close()
     await chair.line(left(meeting, 1))
-    const told = await toldDuring(chair, chair, () => meeting.enter(1))
+    const told = await toldDuring(chair, chair, () => meeting.join(1))
     assert.deepEqual(typesOf(told), ['adduser', 'message'])
     assert.deepEqual(textsOf(told), [rejoined(meeting, 1)])
   })
@@ -624,7 +624,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
 
 test('with -grace 0 a lost connection is a departure at once', async () => {
   const meeting = await inStrictMeeting(2)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const [chair, member] = await meeting.joinAll(0, 1)
   await member.reset()
   await chair.next('removeuser')
   await chair.line(left(meeting, 1))
@@ -634,10 +634,10 @@ test('with -grace 0 a lost connection is a departure at once', async () => {
 
 test('who is kicked is told so and ended, the others see them go, and the record has one line of it', async () => {
   const meeting = await inMeeting(3)
-  const [chair, watcher, victim] = await meeting.enterAll(0, 1, 2)
+  const [chair, watcher, victim] = await meeting.joinAll(0, 1, 2)
   const told = await toldDuring(chair, watcher, async () => {
     chair.send(kick(meeting, 2, true))
-    assert.equal(await farewell(victim), kicked)
+    assert.equal(await disconnectText(victim), kicked)
   })
   assert.deepEqual(typesOf(told), ['removeuser', 'message'])
   assert.deepEqual(textsOf(told), [kickedBy(meeting, 2, 0)])
@@ -648,19 +648,19 @@ test('who is kicked is told so and ended, the others see them go, and the record
 
 test('who is kicked with return may come again, also into an open meeting', async () => {
   const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
-  const [chair, victim] = await meeting.enterAll(0, 1)
+  const [chair, victim] = await meeting.joinAll(0, 1)
   chair.send(kick(meeting, 1, true))
-  await farewell(victim)
-  const again = await meeting.enter(1)
+  await disconnectText(victim)
+  const again = await meeting.join(1)
   await again.line(rejoined(meeting, 1))
 })
 
 test('who is kicked without return may not come again, and is no attendee for the site', async () => {
   const meeting = await inMeeting(2)
-  const [chair, victim] = await meeting.enterAll(0, 1)
+  const [chair, victim] = await meeting.joinAll(0, 1)
   chair.send(kick(meeting, 1, false))
-  assert.equal(await farewell(victim), kicked)
-  assert.equal(await farewell(await meeting.connect(1)), 'You are not allowed to enter this meeting')
+  assert.equal(await disconnectText(victim), kicked)
+  assert.equal(await disconnectText(await meeting.connect(1)), 'You are not allowed to enter this meeting')
   const [row] =
     await db.sql`select allowrejoin from membership_membermeetingkey where id = ${meeting.keyId(1)}`
   assert.equal(row?.['allowrejoin'], false)
@@ -668,14 +668,14 @@ test('who is kicked without return may not come again, and is no attendee for th
 
 test('an admin can kick another admin', async () => {
   const meeting = await inMeeting(2, { admins: 2 })
-  const [chair, admin] = await meeting.enterAll(0, 1)
+  const [chair, admin] = await meeting.joinAll(0, 1)
   admin.send(kick(meeting, 0, true))
-  assert.equal(await farewell(chair), kicked)
+  assert.equal(await disconnectText(chair), kicked)
 })
 
 test('an admin cannot kick themselves', async () => {
   const meeting = await inMeeting(1)
-  const chair = await meeting.enter(0)
+  const chair = await meeting.join(0)
   for (const canrejoin of [true, false]) {
     chair.send(kick(meeting, 0, canrejoin))
     assert.notEqual((await chair.next('error')).msg, '')
@@ -686,19 +686,19 @@ test('an admin cannot kick themselves', async () => {
 
 test('who is not in the meeting cannot be kicked, nor kept out by it', async () => {
   const meeting = await inMeeting(3)
-  const [chair, gone] = await meeting.enterAll(0, 1)
+  const [chair, gone] = await meeting.joinAll(0, 1)
   await gone.close()
   await chair.line(left(meeting, 1))
   for (const user of [meeting.user(1), meeting.user(2), meeting.keyId(2), 999_999, -1, 0]) {
     chair.send({ type: 'kick', user, canrejoin: false })
     assert.equal((await chair.next('error')).msg, 'User to kick not found')
   }
-  for (const index of [1, 2]) await settle(await meeting.enter(index))
+  for (const index of [1, 2]) await settle(await meeting.join(index))
 })
 
 test('nothing of what a kicked member was saying stands behind the line of their kick', async () => {
   const meeting = await inMeeting(3)
-  const [chair, watcher, victim] = await meeting.enterAll(0, 1, 2)
+  const [chair, watcher, victim] = await meeting.joinAll(0, 1, 2)
   let sent = 0
   while (!victim.isClosed) {
     for (let n = 0; n < 20 && victim.ws.readyState === victim.ws.OPEN; n++) victim.say(`flood ${sent++}`)
@@ -719,23 +719,23 @@ test('nothing of what a kicked member was saying stands behind the line of their
 
 test('unban lets in again who was kicked without return', async () => {
   const meeting = await inMeeting(2)
-  const [chair, victim] = await meeting.enterAll(0, 1)
+  const [chair, victim] = await meeting.joinAll(0, 1)
   chair.send(kick(meeting, 1, false))
-  await farewell(victim)
+  await disconnectText(victim)
   await chair.close()
   await until('the meeting is forgotten', async () => !(await meetingStatus(plenum, meeting.id)))
   const args = ['unban', String(meeting.id), String(meeting.user(1)), '-dburl', db.url]
   assert.equal((await runPlenum(args)).code, 0)
-  const again = await meeting.enter(1)
+  const again = await meeting.join(1)
   await again.line(rejoined(meeting, 1))
   assert.equal((await runPlenum(args)).code, 1, 'there is no ban any more')
 })
 
 test('unban lets in again while the meeting is going on', async () => {
   const meeting = await inStrictMeeting(2, { state: 1, allowrejoin: true })
-  const [chair, victim] = await meeting.enterAll(0, 1)
+  const [chair, victim] = await meeting.joinAll(0, 1)
   chair.send(kick(meeting, 1, false))
-  await farewell(victim)
+  await disconnectText(victim)
   const args = ['unban', String(meeting.id), String(meeting.user(1)), '-dburl', strictDb.url]
   assert.equal((await runPlenum(args)).code, 0)
   await until('they are let in', async () => {
@@ -750,7 +750,7 @@ test('unban lets in again while the meeting is going on', async () => {
 
 test('opening, finishing and re-opening are stored, told by status and then by their lines', async () => {
   const meeting = await inMeeting(2)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const [chair, member] = await meeting.joinAll(0, 1)
   const states = [await meeting.state()]
   const told: [string, ...unknown[]][][] = []
   for (const type of ['open', 'finish', 'open', 'finish']) {
@@ -778,7 +778,7 @@ test('opening, finishing and re-opening are stored, told by status and then by t
 
 test('finishing closes a poll under way first, and its result is within the record', async () => {
   const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const [chair, member] = await meeting.joinAll(0, 1)
   chair.send(poll('Enough?'))
   member.send(vote('Enough?', 0))
   await chair.line(`${meeting.name(1)} voted yes`)
@@ -799,7 +799,7 @@ test('finishing closes a poll under way first, and its result is within the reco
 
 test('members may talk before the opening and after the end', async () => {
   const meeting = await inMeeting(2)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const [chair, member] = await meeting.joinAll(0, 1)
   member.say('before')
   await chair.line('before')
   await open(chair)
@@ -812,7 +812,7 @@ test('members may talk before the opening and after the end', async () => {
 
 test('what one connection sends is done in the order in which it was sent', async () => {
   const meeting = await inMeeting(2)
-  const [chair] = await meeting.enterAll(0, 1)
+  const [chair] = await meeting.joinAll(0, 1)
   for (const frame of [
     say('before'),
     { type: 'open' },
@@ -848,7 +848,7 @@ const states = ['pending', 'open', 'finished'] as const
 for (const [state, name] of states.entries())
   test(`a member's admin commands are refused and do nothing while the meeting is ${name}`, async () => {
     const meeting = await inMeeting(3, { state: 0 })
-    const [chair, member, third] = await meeting.enterAll(0, 1, 2)
+    const [chair, member, third] = await meeting.joinAll(0, 1, 2)
     if (state > 0) await open(chair)
     if (state > 1) await finish(chair)
     const texts = await meeting.texts()
@@ -879,7 +879,7 @@ for (const [state, name] of states.entries())
 
 test('a member cannot abort the poll of an admin', async () => {
   const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const [chair, member] = await meeting.joinAll(0, 1)
   chair.send(poll('Still?'))
   await member.next('poll', ({ data }) => data !== null)
   member.send({ type: 'abortpoll' })
@@ -903,7 +903,7 @@ for (const [state, command, text] of [
 ] as const)
   test(`an admin's ${JSON.stringify(command)} in a ${states[state]} meeting: ${text}`, async () => {
     const meeting = await inMeeting(1, { state })
-    const chair = await meeting.enter(0)
+    const chair = await meeting.join(0)
     chair.send(command)
     assert.equal((await chair.next('error')).msg, text)
     await settle(chair)
@@ -913,7 +913,7 @@ for (const [state, command, text] of [
 
 test('a second poll while one is under way: There is already an active poll', async () => {
   const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
-  const [chair] = await meeting.enterAll(0, 1)
+  const [chair] = await meeting.joinAll(0, 1)
   chair.send(poll('First?'))
   chair.send(poll('Second?'))
   assert.equal((await chair.next('error')).msg, 'There is already an active poll')
@@ -923,7 +923,7 @@ test('a second poll while one is under way: There is already an active poll', as
 
 test('votes that are none are refused: for the wrong question, and for what is no index of an answer', async () => {
   const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const [chair, member] = await meeting.joinAll(0, 1)
   chair.send(poll('Yes or no?'))
   await member.next('poll', ({ data }) => data !== null)
   const told = await toldDuring(chair, chair, async () => {
@@ -941,7 +941,7 @@ const long = (length: number): string => 'x'.repeat(length)
 
 test('a poll that is within all limits is opened', async () => {
   const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
-  const [chair] = await meeting.enterAll(0, 1)
+  const [chair] = await meeting.joinAll(0, 1)
   for (const fields of [
     { question: 'q', answers: ['a', 'b'], minutes: 1 },
     { question: long(500), answers: ['a', 'b', 'c', 'd', long(200)], minutes: 120 },
@@ -958,7 +958,7 @@ const draft = { type: 'newpoll', question: 'q', answers: ['a', 'b'], minutes: 5 
 
 test('a poll beyond any limit is an error and not opened', async () => {
   const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
-  const [chair] = await meeting.enterAll(0, 1)
+  const [chair] = await meeting.joinAll(0, 1)
   const told = await toldDuring(chair, chair, async () => {
     for (const fields of [
       { question: '' },
@@ -996,7 +996,7 @@ test('a poll beyond any limit is an error and not opened', async () => {
 
 test('a malformed frame is answered by one error that says what is wrong, and the connection stays', async () => {
   const meeting = await inMeeting(2)
-  const [chair, watcher] = await meeting.enterAll(0, 1)
+  const [chair, watcher] = await meeting.joinAll(0, 1)
   const frames = [
     '',
     ' ',
@@ -1054,7 +1054,7 @@ test('a malformed frame is answered by one error that says what is wrong, and th
 
 test('a binary frame is an error and not done, whatever it holds; the connection stays', async () => {
   const meeting = await inMeeting(1)
-  const member = await meeting.enter(0)
+  const member = await meeting.join(0)
   for (const bytes of [
     Buffer.from(JSON.stringify(say('binary'))),
     Buffer.alloc(0),
@@ -1080,7 +1080,7 @@ function padded(message: string, bytes: number): string {
 
 test('a frame of 64 KiB is done', async () => {
   const meeting = await inMeeting(1)
-  const member = await meeting.enter(0)
+  const member = await meeting.join(0)
   const frame = padded('big', 65_536)
   assert.equal(Buffer.byteLength(frame), 65_536)
   member.send(frame)
@@ -1089,11 +1089,11 @@ test('a frame of 64 KiB is done', async () => {
 
 test('a frame over 64 KiB ends the connection without a close frame, as a loss', async () => {
   const meeting = await inMeeting(2)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const [chair, member] = await meeting.joinAll(0, 1)
   const told = await toldDuring(chair, chair, async () => {
     member.send(padded('too big', 65_537))
     await endsWithoutCloseFrame(member)
-    const back = await meeting.enter(1)
+    const back = await meeting.join(1)
     await settle(back, chair)
   })
   assert.deepEqual(told, [])
@@ -1101,7 +1101,7 @@ test('a frame over 64 KiB ends the connection without a close frame, as a loss',
 
 test('a message in fragments of together over 64 KiB ends the connection without a close frame', async () => {
   const meeting = await inMeeting(1)
-  const member = await meeting.enter(0)
+  const member = await meeting.join(0)
   const frame = padded('too big', 65_537)
   member.ws.send(frame.slice(0, 40_000), { fin: false })
   member.ws.send(frame.slice(40_000), { fin: true })
@@ -1113,7 +1113,7 @@ test('a message in fragments of together over 64 KiB ends the connection without
 
 test('past 20 commands at once a connection is told that it is too fast, what it sent is not done, and others are not concerned', async () => {
   const meeting = await inStrictMeeting(2)
-  const [hasty, other] = await meeting.enterAll(0, 1)
+  const [hasty, other] = await meeting.joinAll(0, 1)
   const began = performance.now()
   for (let n = 0; n < 60; n++) hasty.say(`hasty ${n}`)
   await until('all are answered', () => {
@@ -1137,7 +1137,7 @@ test('past 20 commands at once a connection is told that it is too fast, what it
 
 test('a connection that was too fast may go on after a while', async () => {
   const meeting = await inStrictMeeting(1)
-  const hasty = await meeting.enter(0)
+  const hasty = await meeting.join(0)
   for (let n = 0; n < 25; n++) hasty.send('no command counts as well')
   await hasty.next('error', ({ msg }) => msg === 'You are sending too fast')
   await until('a line passes', async () => {
@@ -1149,7 +1149,7 @@ test('a connection that was too fast may go on after a while', async () => {
 
 test('with -rate 0 there is no limit', async () => {
   const meeting = await inMeeting(1)
-  const hasty = await meeting.enter(0)
+  const hasty = await meeting.join(0)
   for (let n = 0; n < 500; n++) hasty.say(`hasty ${n}`)
   await hasty.line('hasty 499')
   assert.deepEqual(errorsOf(hasty), [])

@@ -4,7 +4,7 @@ import { after, suite, test, type TestContext } from 'node:test'
 import { sign } from 'hono/jwt'
 import { ChatClient, invite } from '../support/chat-client.ts'
 import { createDatabase } from '../support/database.ts'
-import { elsewhere, farewell, gather, settle } from '../support/meeting-fixture.ts'
+import { elsewhere, disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
@@ -64,8 +64,8 @@ const viewChanges = (member: Member, from: number): string[] =>
 
 suite('what the database refuses of one', () => {
   test('is told to them alone, and the lines of others are said in their order', async () => {
-    const meeting = await gather(sql, plenum, 4, open)
-    const speakers = await meeting.enterAll(1, 2, 3)
+    const meeting = await createMeetingFixture(sql, plenum, 4, open)
+    const speakers = await meeting.joinAll(1, 2, 3)
     const [bad, good, watcher] = speakers
     const allow = await refuseWrites(
       sql,
@@ -106,8 +106,8 @@ suite('what the database refuses of one', () => {
   })
 
   test('without an error, by a trigger that leaves lines out or changes them, is told as it is', async () => {
-    const meeting = await gather(sql, plenum, 3, open)
-    const [bad, good] = await Promise.all([meeting.enter(1, v1), meeting.enter(2, v1)])
+    const meeting = await createMeetingFixture(sql, plenum, 3, open)
+    const [bad, good] = await Promise.all([meeting.join(1, v1), meeting.join(2, v1)])
     await sql.unsafe(`
       create function filter_lines() returns trigger language plpgsql as $$ begin
         if new.message like 'skipped%' then return null; end if;
@@ -142,8 +142,8 @@ suite('what the database refuses of one', () => {
   })
 
   test('is answered in plenum.v1 by an error without "again", and what follows is done', async () => {
-    const meeting = await gather(sql, plenum, 2, open)
-    const member = await meeting.enter(1, v1)
+    const meeting = await createMeetingFixture(sql, plenum, 2, open)
+    const member = await meeting.join(1, v1)
     await sql.unsafe(
       `alter table membership_meetingmessagelog add constraint short check (length(message) < 2000)`,
     )
@@ -165,9 +165,9 @@ suite('what the database refuses of one', () => {
   })
 
   test('of votes leaves the others, and the poll', async () => {
-    const meeting = await gather(sql, plenum, 4, open)
-    const chair = await meeting.enter(0)
-    const voters = await meeting.enterAll(1, 2, 3)
+    const meeting = await createMeetingFixture(sql, plenum, 4, open)
+    const chair = await meeting.join(0)
+    const voters = await meeting.joinAll(1, 2, 3)
     chair.send(draft)
     await voters[2].next('poll', ({ data }) => data !== null)
     const allow = await refuseWrites(sql, 'insert on plenum.vote', `new.member_id = ${meeting.user(2)}`)
@@ -189,8 +189,8 @@ suite('what the database refuses of one', () => {
   })
 
   test("of the chair's commands is told at once, and changes nothing", async () => {
-    const meeting = await gather(sql, plenum, 3)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(sql, plenum, 3)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const denied = async (what: string, command: object): Promise<void> => {
       for (const refuse of [() => refuseWrites(sql, what, 'true', '42501'), () => leaveOutRows(sql, what)]) {
         const allow = await refuse()
@@ -218,7 +218,7 @@ suite('what the database refuses of one', () => {
   })
 
   test('of an entry keeps out that one, with a word, and nobody who comes at the same time', async () => {
-    const meeting = await gather(sql, plenum, 6, open)
+    const meeting = await createMeetingFixture(sql, plenum, 6, open)
     const allow = await refuseWrites(
       sql,
       'insert on membership_meetingmessagelog',
@@ -227,15 +227,15 @@ suite('what the database refuses of one', () => {
     const [unwritten, ...others] = await Promise.all(
       [5, 0, 1, 2, 3, 4].map((n) => meeting.connect(n, elsewhere())),
     )
-    assert.equal(await farewell(unwritten!), keptOut)
+    assert.equal(await disconnectText(unwritten!), keptOut)
     for (const other of others) await other.next('messages')
     await allow()
-    await meeting.enter(5, elsewhere())
+    await meeting.join(5, elsewhere())
   })
 
   test('of a departure is tried again later, and others leave', async () => {
-    const meeting = await gather(sql, plenum, 4, open)
-    const [chair, stays, goes] = await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(sql, plenum, 4, open)
+    const [chair, stays, goes] = await meeting.joinAll(0, 1, 2)
     const allow = await refuseWrites(
       sql,
       'update on plenum.attendance',
@@ -248,7 +248,7 @@ suite('what the database refuses of one', () => {
     await chair.quiet(1200, 'users', 'removeuser', 'error')
     assert.ok(chair.frames.slice(from).every(({ type }) => type === 'message'))
     // Who is still in the list comes back as one who was away.
-    const back = await meeting.enter(1)
+    const back = await meeting.join(1)
     await settle(chair, back)
     assert.ok(!(await meeting.texts()).includes(`Member ${meeting.name(1)} left the meeting`))
     await allow()
@@ -257,8 +257,8 @@ suite('what the database refuses of one', () => {
   })
 
   test('holds up nobody whom the site sends away', async () => {
-    const meeting = await gather(sql, plenum, 3, open)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(sql, plenum, 3, open)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const allow = await refuseWrites(
       sql,
       'insert on membership_meetingmessagelog',
@@ -267,7 +267,7 @@ suite('what the database refuses of one', () => {
     await sql`
       delete from membership_membermeetingkey
       where meeting_id = ${meeting.id} and member_id = ${meeting.user(1)}`
-    assert.equal(await farewell(member), 'You are not allowed to enter this meeting')
+    assert.equal(await disconnectText(member), 'You are not allowed to enter this meeting')
     await settle(chair)
     await allow()
   })
@@ -275,12 +275,12 @@ suite('what the database refuses of one', () => {
 
 suite('what a trigger leaves out of the chat', () => {
   test('is told to its speaker, not remembered as said, and the lines of others are stored', async (t) => {
-    const enter = async (name: string): Promise<ChatClient> => {
+    const join = async (name: string): Promise<ChatClient> => {
       const chatter = new ChatClient(plenum, await invite(sql, name, 7), { query: 'ids=1' })
       t.after(() => chatter.leave())
-      return await chatter.entered()
+      return await chatter.joined()
     }
-    const [bad, good] = [await enter('Ada'), await enter('Bea')]
+    const [bad, good] = [await join('Ada'), await join('Bea')]
     const allowLines = await leaveOutRows(sql, 'insert on chat.log', `new."user" = 'Ada'`)
     t.after(allowLines)
     const held = await holdTransaction(db.url, (tx) => tx`lock chat.log in exclusive mode`)
@@ -325,8 +325,8 @@ suite('history that cannot be read', () => {
   const unexpected = (): number => plenum.logs.filter(({ event }) => event === 'unexpected').length
 
   test('of a meeting is told to who enters, who is out then; others stay, and it is asked for once', async (t) => {
-    const meeting = await gather(sql, plenum, 4, open)
-    const chair = await meeting.enter(0)
+    const meeting = await createMeetingFixture(sql, plenum, 4, open)
+    const chair = await meeting.join(0)
     await sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
       select now() + interval '1 second', 'by one who has no name', ${meeting.id}, ${meeting.user(3)}`
@@ -347,7 +347,7 @@ suite('history that cannot be read', () => {
     }
     t.after(restore)
     const late = await meeting.connect(1, elsewhere())
-    assert.equal(await farewell(late), keptOut)
+    assert.equal(await disconnectText(late), keptOut)
     const withCode = await meeting.connect(2, v1)
     assert.equal((await withCode.next('disconnect')).data.message, keptOut)
     assert.equal((await withCode.closed).code, 4507)
@@ -355,7 +355,7 @@ suite('history that cannot be read', () => {
     const failed = plenum.logs.filter(({ event, meeting: id }) => event === 'readFailed' && id === meeting.id)
     assert.match(String(failed[0]?.['error']), /^22012/)
     await restore()
-    await (await meeting.enter(1, elsewhere())).line('by one who has no name')
+    await (await meeting.join(1, elsewhere())).line('by one who has no name')
     assert.deepEqual([unexpected(), errorsOf(chair)], [0, []])
   })
 
@@ -364,7 +364,7 @@ suite('history that cannot be read', () => {
     const [{ id } = { id: 0 }] = await sql<{ id: number }[]>`select max(message_id) id from chat.log`
     const ann = new ChatClient(plenum, await invite(sql, 'Ann', 8), { query: `ids=1&after=${id}` })
     t.after(() => ann.leave())
-    await ann.entered()
+    await ann.joined()
     await sql.unsafe(`
       alter table chat.log rename to stored_log;
       create view chat.log as
@@ -380,21 +380,21 @@ suite('history that cannot be read', () => {
 
   test('of a document, where bytes of it are missing, is said, and ends no other connection', async (t) => {
     const id = 'bytes-are-missing'
-    const enter = async (fields: object): Promise<DocumentClient> => {
+    const join = async (fields: object): Promise<DocumentClient> => {
       const client = await new DocumentClient(plenum).opened()
       t.after(() => client.leave())
       client.send(initMessage(id, fields))
       return client
     }
-    const ann = await enter({})
+    const ann = await join({})
     await ann.hears('append')
     ann.send(appendMessage(0, 'what is there'))
     await ann.hears('answer')
     ann.leave()
     await sql`delete from plenum.document_part`
-    const bob = await enter({ offset: 13 })
+    const bob = await join({ offset: 13 })
     await bob.hears('append')
-    const late = await enter({})
+    const late = await join({})
     assert.deepEqual(await late.hears('error'), { type: 'error', code: 0, text: unopened })
     assert.equal(await late.ended(), 1006)
     assert.deepEqual([bob.closeCode, unexpected()], [null, 0])
@@ -414,7 +414,7 @@ suite('what the database refuses of a document', () => {
     return client
   }
 
-  async function enter(t: TestContext, id: string): Promise<DocumentClient> {
+  async function join(t: TestContext, id: string): Promise<DocumentClient> {
     const client = await connect(t, id)
     await client.hears('append')
     return client
@@ -422,7 +422,7 @@ suite('what the database refuses of a document', () => {
 
   test('is refused to its sender alone: others append in the same moment, and all stay', async (t) => {
     const id = newId()
-    const [bad, good, third] = [await enter(t, id), await enter(t, id), await enter(t, id)]
+    const [bad, good, third] = [await join(t, id), await join(t, id), await join(t, id)]
     const allow = await refuseWrites(sql, 'insert on plenum.document_part', containing('forbidden'))
     t.after(allow)
     const held = await holdTransaction(
@@ -461,7 +461,7 @@ suite('what the database refuses of a document', () => {
 
   test('of keys is answered by a no, also where a yes would not be', async (t) => {
     const id = newId()
-    const [one, other] = [await enter(t, id), await enter(t, id)]
+    const [one, other] = [await join(t, id), await join(t, id)]
     t.after(await refuseWrites(sql, 'insert on plenum.document_key', `new.name = 'bad'::bytea`, '42501'))
     const key = { old: 0, version: 0, value: 'v' }
     one.send(
@@ -488,7 +488,7 @@ suite('what the database refuses of a document', () => {
     const maker = await connect(t, id, 'forbidden')
     assert.deepEqual(await maker.hears('error'), { type: 'error', code: 0, text: unopened })
     assert.equal(await maker.ended(), 1006)
-    const reader = await enter(t, id)
+    const reader = await join(t, id)
     reader.send(appendMessage(0, 'what is there'))
     await reader.hears('answer')
     t.after(await refuseWrites(sql, 'update on plenum.document', `new.id = '${id}-closed'`))
@@ -525,7 +525,7 @@ suite('what the database refuses of a document', () => {
 test('a row that cannot be read keeps out its member, with a word, and nobody who is looked up with them', async (t) => {
   const fixture = await openServerFixture(t, options)
   const server = await fixture.start()
-  const meeting = await gather(fixture.db.sql, server, 8, open)
+  const meeting = await createMeetingFixture(fixture.db.sql, server, 8, open)
   await fixture.db.sql.unsafe(`
     alter table membership_member rename to stored_member;
     create view membership_member as
@@ -534,7 +534,7 @@ test('a row that cannot be read keeps out its member, with a word, and nobody wh
   const [unread, ...others] = await Promise.all(
     [3, 0, 1, 2, 4, 5, 6, 7].map((n) => meeting.connect(n, elsewhere())),
   )
-  assert.equal(await farewell(unread!), keptOut)
+  assert.equal(await disconnectText(unread!), keptOut)
   for (const other of others) await other.next('messages')
   const withCode = await meeting.connect(3, v1)
   assert.equal((await withCode.next('disconnect')).data.message, keptOut)
@@ -552,10 +552,10 @@ test('a meeting of which the database refuses to say what has changed keeps no o
   const fixture = await openServerFixture(t, { ...options, poll: 0.1 })
   const server = await fixture.start()
   const meetings = [
-    await gather(fixture.db.sql, server, 2, open),
-    await gather(fixture.db.sql, server, 2, open),
+    await createMeetingFixture(fixture.db.sql, server, 2, open),
+    await createMeetingFixture(fixture.db.sql, server, 2, open),
   ]
-  const chairs = [await meetings[0]!.enter(0), await meetings[1]!.enter(0)] as const
+  const chairs = [await meetings[0]!.join(0), await meetings[1]!.join(0)] as const
   const [unread, other] = meetings.map(({ id }) => id)
   await fixture.db.sql.unsafe(`
     alter table membership_meeting rename to stored_meeting;
@@ -587,8 +587,8 @@ suite('a database whose encoding lacks what is said', () => {
       await server.kill()
       await latin.drop()
     })
-    const meeting = await gather(latin.sql, server, 2, open)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(latin.sql, server, 2, open)
+    const [chair, member] = await meeting.joinAll(0, 1)
     for (const command of [
       { type: 'message', message: 'Děkuji 😀' },
       { ...draft, question: 'Děkuji?' },
@@ -601,8 +601,8 @@ suite('a database whose encoding lacks what is said', () => {
     await chair.line('naïve')
     assert.deepEqual(errorsOf(member), [])
 
-    const speaker = await new ChatClient(server, await invite(latin.sql, 'Ada', 1)).entered()
-    const other = await new ChatClient(server, await invite(latin.sql, 'Bea', 1)).entered()
+    const speaker = await new ChatClient(server, await invite(latin.sql, 'Ada', 1)).joined()
+    const other = await new ChatClient(server, await invite(latin.sql, 'Bea', 1)).joined()
     for (let n = 0; n < 5; n++) {
       speaker.say(`😀 ${n}`)
       other.say(`café ${n}`)

@@ -4,7 +4,7 @@ import { after, suite, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { newKey } from '../../src/meeting/rehearsal/association.ts'
 import { createDatabase } from '../support/database.ts'
-import { farewell, gather, settle } from '../support/meeting-fixture.ts'
+import { disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { join } from '../support/meeting-client.ts'
@@ -213,11 +213,14 @@ const table: Record<Command, Record<Role, Cell[]>> = {
 
 /** A meeting in this state with everyone in it but the barred one. */
 async function scene(state: State): Promise<{ meeting: MeetingFixture; pages: Member[] }> {
-  const meeting = await gather(db.sql, plenum, size, { admins: 2, state: state === 'pending' ? 0 : 1 })
+  const meeting = await createMeetingFixture(db.sql, plenum, size, {
+    admins: 2,
+    state: state === 'pending' ? 0 : 1,
+  })
   await db.sql`
     update membership_membermeetingkey set allowrejoin = true
     where meeting_id = ${meeting.id} and member_id <> ${meeting.user(barred)}`
-  const pages: Member[] = await meeting.enterAll(chair, admin, member, bystander, target)
+  const pages: Member[] = await meeting.joinAll(chair, admin, member, bystander, target)
   const [first] = pages
   if (state === 'polling') {
     first?.send(commands.newpoll(meeting))
@@ -297,7 +300,7 @@ function strangerIn(state: State, meeting: MeetingFixture): { key: string; told:
 async function intrude(meeting: MeetingFixture, key: string, command: object): Promise<string> {
   const intruder = await join(plenum, meeting.id, key, { headers: ownAddress() })
   intruder.send(command)
-  const text = await farewell(intruder)
+  const text = await disconnectText(intruder)
   assert.deepEqual(
     intruder.frames.map(({ type }) => type),
     ['disconnect'],
@@ -319,7 +322,7 @@ async function kickInMid(meeting: MeetingFixture, pages: Member[], command: obje
   if (command) second.send(command)
   await second.caughtUp()
   await held.rollback()
-  assert.equal(await farewell(second), 'You have been forcibly disconnected from this meeting')
+  assert.equal(await disconnectText(second), 'You have been forcibly disconnected from this meeting')
 }
 
 /** Does what the cell is about and gives what it is to bring. */
@@ -418,8 +421,8 @@ suite('what each role may do in each state of a meeting', { concurrency: 8 }, ()
       }
 
   test('a member who gets an admin command wrong is told no more than that they may not', async () => {
-    const meeting = await gather(db.sql, plenum, 2)
-    const [first, second] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 2)
+    const [first, second] = await meeting.joinAll(0, 1)
     const before = await readStored(meeting)
     for (const wrong of [
       { type: 'newpoll' },
@@ -436,11 +439,11 @@ suite('what each role may do in each state of a meeting', { concurrency: 8 }, ()
   })
 
   test('what comes from one who waits for a refusal is never done', async () => {
-    const meeting = await gather(db.sql, plenum, size, { state: 1 })
+    const meeting = await createMeetingFixture(db.sql, plenum, size, { state: 1 })
     await db.sql`
       update membership_membermeetingkey set allowrejoin = true
       where meeting_id = ${meeting.id} and member_id <> ${meeting.user(barred)}`
-    const pages = await meeting.enterAll(chair, bystander)
+    const pages = await meeting.joinAll(chair, bystander)
     const [first, watcher] = pages
     first.send(commands.newpoll(meeting))
     await watcher.next('poll', ({ data }) => data !== null)
@@ -450,7 +453,7 @@ suite('what each role may do in each state of a meeting', { concurrency: 8 }, ()
     const headers = ownAddress()
     const knock = (): Promise<Member> => join(plenum, meeting.id, meeting.key(barred), { headers })
     // From the eleventh refusal of a minute on they come a second late.
-    for (const early of await Promise.all(Array.from({ length: 10 }, knock))) await farewell(early)
+    for (const early of await Promise.all(Array.from({ length: 10 }, knock))) await disconnectText(early)
     // On a busy machine the second may be over before the commands have come: then it is tried again.
     let isInTime = false
     for (let tries = 0; !isInTime && tries < 10; tries++) {
@@ -458,7 +461,7 @@ suite('what each role may do in each state of a meeting', { concurrency: 8 }, ()
       for (const command of Object.values(commands)) last.send(command(meeting))
       await last.caughtUp()
       isInTime = !last.isClosed
-      await farewell(last)
+      await disconnectText(last)
     }
     assert.ok(isInTime, 'the commands have come before the refusal')
     await fence(watcher, 'open')

@@ -6,7 +6,7 @@ import { makeSealKey, type SealKey } from '../../src/meeting/ballot/sealed.ts'
 import { checkMinutes } from '../../src/meeting/minutes/verify.ts'
 import { ask, enroll } from '../support/assembly.ts'
 import type { FrameOf, Member } from '../support/meeting-client.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import {
   checkerOf,
   draw,
@@ -25,13 +25,18 @@ test('a sealed urn: nobody can count before a teller’s key is there, and witho
   const fixture = await openServerFixture(t, { grace: 60 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
-  const meeting = await gather(sql, { socketUrl: (path: string) => plenum.socketUrl(path) }, 6, {
-    allowrejoin: true,
-  })
+  const meeting = await createMeetingFixture(
+    sql,
+    { socketUrl: (path: string) => plenum.socketUrl(path) },
+    6,
+    {
+      allowrejoin: true,
+    },
+  )
   await enroll(sql, meeting, [0, 1, 2, 3, 4, 5])
-  const enter = (): Promise<Member[]> =>
-    Promise.all([0, 1, 2, 3, 4, 5].map((index) => meeting.enter(index, v1)))
-  let members = await enter()
+  const join = (): Promise<Member[]> =>
+    Promise.all([0, 1, 2, 3, 4, 5].map((index) => meeting.join(index, v1)))
+  let members = await join()
   const by = (index: number): Member => members[index] ?? assert.fail()
   assert.equal(await ask(by(0), { type: 'rules', rules: secretRules }), 'done')
   assert.equal(await ask(by(0), { type: 'open' }), 'done')
@@ -80,7 +85,7 @@ test('a sealed urn: nobody can count before a teller’s key is there, and witho
   assert.deepEqual(await open(ann), { status: 409, text: 'The urn is not closed yet' })
   await plenum.kill()
   plenum = await fixture.restart(plenum)
-  members = await enter()
+  members = await join()
   await cast(ballots.slice(2))
 
   // All are in: the urn is closed, and waits, also for a server that is started anew.
@@ -88,7 +93,7 @@ test('a sealed urn: nobody can count before a teller’s key is there, and witho
   await by(3).next('poll', isClosed)
   await plenum.kill()
   plenum = await fixture.restart(plenum)
-  members = await enter()
+  members = await join()
   await by(3).next('poll', isClosed)
   const [kept] = await sql<{ opens: number }[]>`
     select count(private_key)::int opens from plenum.teller_key`

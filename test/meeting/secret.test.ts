@@ -5,7 +5,7 @@ import { checkBallots } from '../../src/meeting/ballot/published.ts'
 import type { Ballot } from '../../src/meeting/ballot/texts.ts'
 import { checkMinutes } from '../../src/meeting/minutes/verify.ts'
 import { ask, enroll } from '../support/assembly.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import {
   checkerOf,
   draw,
@@ -25,15 +25,15 @@ test('a secret vote: papers, urn, a crash in between, and a list that anybody ca
     flags: ['-rate', '0', '-loglevel', 'debug', '-publicurl', 'https://meetings.example.org/'],
   })
   const target = { socketUrl: (path: string) => plenum.socketUrl(path) }
-  const meeting = await gather(sql, target, 8, { allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, target, 8, { allowrejoin: true })
   await enroll(sql, meeting, [0, 1, 2, 3, 4, 5, 6])
-  const chair = await meeting.enter(0, v1)
+  const chair = await meeting.join(0, v1)
   assert.equal(await ask(chair, { type: 'rules', rules: secretRules }), 'done')
   assert.equal(await ask(chair, { type: 'open' }), 'done')
   const tooFew = 'A secret ballot needs at least 5 voters'
   assert.equal(await ask(chair, motion), tooFew)
-  const guest = await meeting.enter(7)
-  const others = await Promise.all([1, 2, 3, 4, 5].map((index) => meeting.enter(index, v1)))
+  const guest = await meeting.join(7)
+  const others = await Promise.all([1, 2, 3, 4, 5].map((index) => meeting.join(index, v1)))
   const [ben, ...rest] = others
   const holder = rest[0]
   assert.ok(ben && holder)
@@ -85,7 +85,7 @@ test('a secret vote: papers, urn, a crash in between, and a list that anybody ca
   assert.deepEqual(await post(plenum, id, early), { status: 409, text: 'The ballot is closed' })
   assert.equal(await ask(chair, { type: 'openurn' }), 'done')
   assert.equal(await ask(chair, { type: 'openurn' }), 'The urn is open')
-  const latecomer = await meeting.enter(7, v1)
+  const latecomer = await meeting.join(7, v1)
   assert.deepEqual((await latecomer.next('votes')).data.votes, [])
 
   // Three cast, the server dies, the others cast; one of them twice, one on a forged paper.
@@ -128,7 +128,7 @@ test('a secret vote: papers, urn, a crash in between, and a list that anybody ca
   await cast(ballots.slice(3))
 
   // The last ballot ends it. What was stamped is in the list, and the list is right.
-  const back = await meeting.enter(1, v1)
+  const back = await meeting.join(1, v1)
   const ended = (await back.next('welcome')).data.result ?? (await back.next('pollend')).data
   assert.deepEqual([ended.ending, ended.tally], ['voted', [3, 2, 0]])
   // One of them has drawn no paper.

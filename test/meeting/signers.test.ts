@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { checkBallots } from '../../src/meeting/ballot/published.ts'
 import { ask, enroll } from '../support/assembly.ts'
 import type { Member } from '../support/meeting-client.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import {
   checkerOf,
   countersign,
@@ -25,13 +25,18 @@ test('papers that two tellers countersign: none is good without both, over a res
   const fixture = await openServerFixture(t, { grace: 60 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
-  const meeting = await gather(sql, { socketUrl: (path: string) => plenum.socketUrl(path) }, 6, {
-    allowrejoin: true,
-  })
+  const meeting = await createMeetingFixture(
+    sql,
+    { socketUrl: (path: string) => plenum.socketUrl(path) },
+    6,
+    {
+      allowrejoin: true,
+    },
+  )
   const indexes = [0, 1, 2, 3, 4, 5]
   await enroll(sql, meeting, indexes)
-  const enter = (): Promise<Member[]> => Promise.all(indexes.map((index) => meeting.enter(index, v1)))
-  let members = await enter()
+  const join = (): Promise<Member[]> => Promise.all(indexes.map((index) => meeting.join(index, v1)))
+  let members = await join()
   const by = (index: number): Member => members[index] ?? assert.fail()
   const all = async (index: number, ...commands: object[]): Promise<void> => {
     for (const command of commands) assert.equal(await ask(by(index), command), 'done')
@@ -87,7 +92,7 @@ test('papers that two tellers countersign: none is good without both, over a res
   )
   await plenum.kill()
   plenum = await fixture.restart(plenum)
-  members = await enter()
+  members = await join()
   await countersign(by(2), ben)
   const whole = (await by(1).next('paper')).data
   papers.push(await last.unblind(whole.signed, whole.countersigned))

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createDatabase } from '../support/database.ts'
-import { farewell, gather, settle } from '../support/meeting-fixture.ts'
+import { disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { StockPage } from '../support/stock-page.ts'
@@ -37,14 +37,14 @@ async function askedQuestions(meeting: MeetingFixture): Promise<string[]> {
 }
 
 test('the timer of a poll that was aborted does not end the next poll', async () => {
-  const meeting = await gather(db.sql, plenum, 2, opened)
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
+  const chair = await meeting.join(0)
   chair.send({ ...poll, minutes: 1 })
   await chair.line(`A new poll has been posted for ${question}`)
   await plenum.stop()
   await db.sql`update plenum.poll set closes_at = now() + interval '5 s' where meeting_id = ${meeting.id}`
   plenum = await startPlenum({ ...options, listen: plenum.listen })
-  const [again, member] = await meeting.enterAll(0, 1)
+  const [again, member] = await meeting.joinAll(0, 1)
   again.send({ type: 'abortpoll' })
   again.send({ ...poll, question: 'Shall we now?' })
   await again.line('A new poll has been posted for Shall we now?')
@@ -63,8 +63,8 @@ test('the timer of a poll that was aborted does not end the next poll', async ()
 })
 
 test('minutes that are no whole number from 1 to 120 are refused', async () => {
-  const meeting = await gather(db.sql, plenum, 1, opened)
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 1, opened)
+  const chair = await meeting.join(0)
   for (const minutes of [0, -1, 0.9, 1.5, 121, 200_000_000, 1e300, null, '5', true, [5], undefined])
     assert.match(await refusalOf(chair, { ...poll, minutes }), /minutes/)
   assert.deepEqual(await askedQuestions(meeting), [])
@@ -77,8 +77,8 @@ test('minutes that are no whole number from 1 to 120 are refused', async () => {
 })
 
 test('a poll has a question and 2 to 5 different answers, none of them empty', async () => {
-  const meeting = await gather(db.sql, plenum, 2, opened)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
+  const [chair, member] = await meeting.joinAll(0, 1)
   const answers: unknown[] = [
     [],
     ['only'],
@@ -104,8 +104,8 @@ test('a poll has a question and 2 to 5 different answers, none of them empty', a
 })
 
 test('a question with any white space can be voted on with the text that the page shows', async () => {
-  const meeting = await gather(db.sql, plenum, 2, opened)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
+  const [chair, member] = await meeting.joinAll(0, 1)
   const asked = '  Shall  we\tgo\r\nout \n '
   chair.send({ ...poll, question: asked, answers: ['yes  sir', ' no '] })
   const { data } = await member.next('poll', (frame) => frame.data !== null)
@@ -117,8 +117,8 @@ test('a question with any white space can be voted on with the text that the pag
 })
 
 test('a question that was just asked is refused, so that a late vote cannot reach another poll', async () => {
-  const meeting = await gather(db.sql, plenum, 3, opened)
-  const [chair, member] = await meeting.enterAll(0, 1, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3, opened)
+  const [chair, member] = await meeting.joinAll(0, 1, 2)
   for (const each of ['First?', 'Second?']) {
     chair.send({ ...poll, question: each })
     chair.send({ type: 'abortpoll' })
@@ -134,8 +134,8 @@ test('a question that was just asked is refused, so that a late vote cannot reac
 })
 
 test('a vote that is not the number of an answer is refused', async () => {
-  const meeting = await gather(db.sql, plenum, 2, opened)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
+  const [chair, member] = await meeting.joinAll(0, 1)
   chair.send(poll)
   await member.line(`A new poll has been posted for ${question}`)
   for (const answer of [0.9, -0.5, -1, 2, 1e300, '0', 'yes', null, undefined, true, [0]]) {
@@ -146,14 +146,14 @@ test('a vote that is not the number of an answer is refused', async () => {
     member.send({ type: 'vote', question: about, vote: 0 })
     assert.match((await member.next('error')).msg, /question/)
   }
-  const again = await meeting.enter(0)
+  const again = await meeting.join(0)
   const { data } = await again.next('poll', (frame) => frame.data !== null)
   assert.deepEqual([data?.tally, data?.voted], [[0, 0], []])
 })
 
 test('the same vote again is no line, another vote is one', async () => {
-  const meeting = await gather(db.sql, plenum, 2, opened)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
+  const [chair, member] = await meeting.joinAll(0, 1)
   chair.send(poll)
   await member.line(`A new poll has been posted for ${question}`)
   for (const answer of [0, 0, 0, 1, 1, 0]) vote(member, answer)
@@ -166,8 +166,8 @@ test('the same vote again is no line, another vote is one', async () => {
 })
 
 test('a poll ends when all who are there have voted, whoever was there before', async () => {
-  const meeting = await gather(db.sql, plenum, 3, opened)
-  const [chair, member, gone] = await meeting.enterAll(0, 1, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3, opened)
+  const [chair, member, gone] = await meeting.joinAll(0, 1, 2)
   chair.send(poll)
   await gone.line(`A new poll has been posted for ${question}`)
   await gone.close()
@@ -185,8 +185,8 @@ for (const [how, remove] of [
   ],
 ] as const)
   test(`a poll ends when the last who has not voted ${how}`, async () => {
-    const meeting = await gather(db.sql, plenum, 3, opened)
-    const [chair, member, last] = await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(db.sql, plenum, 3, opened)
+    const [chair, member, last] = await meeting.joinAll(0, 1, 2)
     chair.send(poll)
     await last.line(`A new poll has been posted for ${question}`)
     for (const each of [chair, member]) vote(each, 0)
@@ -197,15 +197,15 @@ for (const [how, remove] of [
   })
 
 test('the votes of those who left or were kicked count', async () => {
-  const meeting = await gather(db.sql, plenum, 4, opened)
-  const [chair, member, gone, kicked] = await meeting.enterAll(0, 1, 2, 3)
+  const meeting = await createMeetingFixture(db.sql, plenum, 4, opened)
+  const [chair, member, gone, kicked] = await meeting.joinAll(0, 1, 2, 3)
   chair.send(poll)
   await kicked.line(`A new poll has been posted for ${question}`)
   for (const each of [gone, kicked]) vote(each, 0)
   await chair.next('poll', ({ data }) => data?.tally[0] === 2)
   await gone.close()
   chair.send({ type: 'kick', user: meeting.user(3), canrejoin: false })
-  await farewell(kicked)
+  await disconnectText(kicked)
   for (const each of [chair, member]) vote(each, 1)
   await member.line(allVoted)
   await member.line('Answer "yes": 2 votes')
@@ -213,7 +213,7 @@ test('the votes of those who left or were kicked count', async () => {
 })
 
 test('a poll and its votes outlive the server', async () => {
-  const meeting = await gather(db.sql, plenum, 3, opened)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3, opened)
   const pages = [0, 1, 2].map(
     (index) => new StockPage(plenum, { meetingId: meeting.id, key: meeting.key(index), retryAfter: 50 }),
   )
@@ -238,8 +238,8 @@ test('a poll and its votes outlive the server', async () => {
 })
 
 test('only an open meeting has polls', async () => {
-  const meeting = await gather(db.sql, plenum, 1)
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 1)
+  const chair = await meeting.join(0)
   assert.equal(await refusalOf(chair, poll), 'Meeting is not open')
   chair.send({ type: 'open' })
   chair.send({ type: 'finish' })
@@ -248,8 +248,8 @@ test('only an open meeting has polls', async () => {
 })
 
 test('finishing a meeting closes its poll first, and the result is part of the record', async () => {
-  const meeting = await gather(db.sql, plenum, 2, opened)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
+  const [chair, member] = await meeting.joinAll(0, 1)
   chair.send(poll)
   await member.line(`A new poll has been posted for ${question}`)
   vote(member, 1)
@@ -270,8 +270,8 @@ test('finishing a meeting closes its poll first, and the result is part of the r
 })
 
 test('the tally is as long as the answers', async () => {
-  const meeting = await gather(db.sql, plenum, 2, opened)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
+  const [chair, member] = await meeting.joinAll(0, 1)
   for (const count of [2, 3, 4, 5]) {
     const answers = Array.from({ length: count }, (_, index) => `answer ${index}`)
     chair.send({ ...poll, question: `${count}?`, answers })
@@ -283,8 +283,8 @@ test('the tally is as long as the answers', async () => {
 })
 
 test('an admin is told who has voted, others are not, and no longer one who lost the right', async () => {
-  const meeting = await gather(db.sql, plenum, 3, { ...opened, admins: 2 })
-  const [chair, second, member] = await meeting.enterAll(0, 1, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3, { ...opened, admins: 2 })
+  const [chair, second, member] = await meeting.joinAll(0, 1, 2)
   chair.send(poll)
   await member.line(`A new poll has been posted for ${question}`)
   vote(member, 0)
@@ -298,11 +298,11 @@ test('an admin is told who has voted, others are not, and no longer one who lost
 })
 
 test('who enters during a poll is told null first and then the poll', async () => {
-  const meeting = await gather(db.sql, plenum, 2, opened)
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
+  const chair = await meeting.join(0)
   chair.send(poll)
   await chair.line(`A new poll has been posted for ${question}`)
-  const member = await meeting.enter(1)
+  const member = await meeting.join(1)
   const frames = member.frames.slice(0, 5)
   assert.deepEqual(
     frames.map(({ type }) => type),
@@ -314,8 +314,8 @@ test('who enters during a poll is told null first and then the poll', async () =
 })
 
 test('the line of an abort has no word twice, and an abort of nothing is an error', async () => {
-  const meeting = await gather(db.sql, plenum, 1, opened)
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 1, opened)
+  const chair = await meeting.join(0)
   chair.send({ type: 'abortpoll' })
   assert.equal((await chair.next('error')).msg, 'There is no active poll')
   chair.send(poll)

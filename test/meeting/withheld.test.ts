@@ -7,7 +7,7 @@ import { checkMinutes } from '../../src/meeting/minutes/verify.ts'
 import type { PollResult } from '../../src/meeting/rules/poll.ts'
 import { ask, enroll } from '../support/assembly.ts'
 import type { Member } from '../support/meeting-client.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { checkerOf, draw, post, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
@@ -40,10 +40,10 @@ test('no result has the votes of who is not elected and under the limit, and the
   const fixture = await openServerFixture(t, { grace: 30, flags: ['-rate', '0'] })
   let plenum = await fixture.start()
   const target = { socketUrl: (path: string) => plenum.socketUrl(path) }
-  const meeting = await gather(fixture.db.sql, target, 6, { allowrejoin: true })
+  const meeting = await createMeetingFixture(fixture.db.sql, target, 6, { allowrejoin: true })
   await enroll(fixture.db.sql, meeting, [0, 1, 2, 3, 4])
-  const members = await Promise.all(papers.map((_, index) => meeting.enter(index, newer)))
-  const stock = await meeting.enter(5)
+  const members = await Promise.all(papers.map((_, index) => meeting.join(index, newer)))
+  const stock = await meeting.join(5)
   const by = (index: number): Member => members[index] ?? assert.fail()
   const give = async (command: Parameters<typeof ask>[1], index = 0): Promise<void> =>
     assert.equal(await ask(by(index), command), 'done')
@@ -75,7 +75,7 @@ test('no result has the votes of who is not elected and under the limit, and the
 
   await plenum.kill()
   plenum = await fixture.restart(plenum)
-  members[0] = await meeting.enter(0, newer)
+  members[0] = await meeting.join(0, newer)
   assertWithheld((await by(0).next('welcome')).data.result)
   await give({ type: 'finish' })
   const read = async (name: string, language = 'en'): Promise<string> => {

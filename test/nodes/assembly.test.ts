@@ -5,7 +5,7 @@ import type { FloorData } from '../../src/meeting/floor/data.ts'
 import { checkMinutes } from '../../src/meeting/minutes/verify.ts'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import type { Member } from '../support/meeting-client.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { openNodes } from '../support/nodes.ts'
 import {
   checkerOf,
@@ -27,14 +27,14 @@ test('an assembly at two nodes: both count alike, votes come from either, and on
   const { sql } = house.fixture.db
   const [first, second] = house.nodes
   assert.ok(first && second)
-  const meeting = await gather(sql, house, 5, { allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, house, 5, { allowrejoin: true })
   await enroll(sql, meeting, [0, 1, 2, 3])
   // The first one has the meeting.
   house.out.add(second)
-  const chair = await meeting.enter(0, v1)
+  const chair = await meeting.join(0, v1)
   house.out.delete(second)
   house.out.add(first)
-  const ben = await meeting.enter(1, v1)
+  const ben = await meeting.join(1, v1)
   for (const command of [{ type: 'rules', rules: houseRules }, { type: 'open' }])
     assert.equal(await ask(chair, command), 'done')
   assert.equal(await ask(ben, { type: 'delegate', holder: meeting.user(2) }), 'done')
@@ -44,7 +44,7 @@ test('an assembly at two nodes: both count alike, votes come from either, and on
   const question = { type: 'newpoll', kind: 'motion', question: 'Shall we?', minutes: 5 }
   assert.equal(await ask(chair, question), 'done')
   // Whoever enters the other node has all of it from there.
-  const late = await meeting.enter(2, v1)
+  const late = await meeting.join(2, v1)
   const { rules: _, ...told } = (await late.next('assembly', ({ data }) => data.present === 3)).data
   assert.deepEqual(told, {
     ...{ entitled: 4, present: 3, represented: 1, needed: 2, quorate: true, call: 1, forecast: false },
@@ -56,7 +56,7 @@ test('an assembly at two nodes: both count alike, votes come from either, and on
   assert.equal(await ask(ben, { type: 'raise' }), 'done')
   await toldOf(chair, 'floor', ({ queue }) => queue[0]?.user === meeting.user(1))
   await first.kill()
-  const again = await meeting.enter(0, v1)
+  const again = await meeting.join(0, v1)
   for (const member of [ben, late]) assert.equal(await ask(member, vote), 'done')
   assert.equal(await ask(again, { type: 'call' }), 'done')
   await toldOf(late, 'floor', ({ speaker }) => speaker?.user === meeting.user(1))
@@ -69,13 +69,13 @@ test('agenda, offices, floor, an election and minutes at two nodes, on Deno and 
   const house = await openNodes(t, ['deno', 'node'], { grace: 30 })
   const [first, second] = house.nodes
   assert.ok(first && second)
-  const meeting = await gather(house.fixture.db.sql, house, 3, { allowrejoin: true })
+  const meeting = await createMeetingFixture(house.fixture.db.sql, house, 3, { allowrejoin: true })
   await enroll(house.fixture.db.sql, meeting, [0, 1, 2])
   house.out.add(second)
-  const chair = await meeting.enter(0, v1)
+  const chair = await meeting.join(0, v1)
   house.out.delete(second)
   house.out.add(first)
-  const [ben, cy] = [await meeting.enter(1, v1), await meeting.enter(2, v1)]
+  const [ben, cy] = [await meeting.join(1, v1), await meeting.join(2, v1)]
   const all = async (member: Member, ...commands: object[]): Promise<void> => {
     for (const command of commands) assert.equal(await ask(member, command), 'done', JSON.stringify(command))
   }
@@ -101,7 +101,7 @@ test('agenda, offices, floor, an election and minutes at two nodes, on Deno and 
   const vote = { type: 'vote', question: 'Who?', vote: [0, 1] }
   await all(cy, vote)
   await first.kill()
-  const again = await meeting.enter(0, v1)
+  const again = await meeting.join(0, v1)
   await toldOf(again, 'floor', isAlike)
   const { items } = await toldOf(again, 'agenda')
   assert.deepEqual(
@@ -128,15 +128,15 @@ test('a secret vote at two nodes, on Deno and on Node: papers and ballots come b
   const { sql } = house.fixture.db
   const [first, second] = house.nodes
   assert.ok(first && second)
-  const meeting = await gather(sql, house, 6, { allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, house, 6, { allowrejoin: true })
   const indexes = [0, 1, 2, 3, 4, 5]
   await enroll(sql, meeting, indexes)
   house.out.add(second)
-  const chair = await meeting.enter(0, v1)
+  const chair = await meeting.join(0, v1)
   house.out.delete(second)
   for (const command of [{ type: 'rules', rules: secretRules }, { type: 'open' }])
     assert.equal(await ask(chair, command), 'done')
-  const others = await Promise.all(indexes.slice(1).map((index) => meeting.enter(index, v1)))
+  const others = await Promise.all(indexes.slice(1).map((index) => meeting.join(index, v1)))
   assert.equal(await ask(chair, secretMotion), 'done')
   const poll = await secretPollOf(chair)
   const checker = await checkerOf(meeting.id, poll)
@@ -176,13 +176,13 @@ test('a sealed vote whose papers tellers sign, at two nodes: all are at the one 
   const house = await openNodes(t, ['node', 'deno'], { grace: 30 })
   const [first, second] = house.nodes
   assert.ok(first && second)
-  const meeting = await gather(house.fixture.db.sql, house, 6, { allowrejoin: true })
+  const meeting = await createMeetingFixture(house.fixture.db.sql, house, 6, { allowrejoin: true })
   await enroll(house.fixture.db.sql, meeting, [0, 1, 2, 3, 4, 5])
   house.out.add(second)
-  const chair = await meeting.enter(0, v1)
+  const chair = await meeting.join(0, v1)
   house.out.delete(second)
   house.out.add(first)
-  const others = await Promise.all([1, 2, 3, 4, 5].map((index) => meeting.enter(index, v1)))
+  const others = await Promise.all([1, 2, 3, 4, 5].map((index) => meeting.join(index, v1)))
   const [ann, ben, cy] = others
   assert.ok(ann && ben && cy)
   const all = async (member: Member, ...commands: object[]): Promise<void> => {

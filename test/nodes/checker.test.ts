@@ -6,7 +6,7 @@ import { ResendingMembers } from '../support/resending-members.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { faultsOf, type History, type MemberHistory } from '../support/history.ts'
 import type { PollResult } from '../support/meeting-client.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { hasNats, startNats } from '../support/nats-server.ts'
 import { type NodesFixture, openNodes } from '../support/nodes.ts'
 import { Random } from '../support/random.ts'
@@ -180,12 +180,12 @@ async function silenceOwner(t: TestContext, options: Options): Promise<History> 
     return node
   }
   const owner = await start(network.port)
-  const meeting = await gather(house.fixture.db.sql, house, 2, { state: 1, allowrejoin: true })
-  await meeting.enter(0)
+  const meeting = await createMeetingFixture(house.fixture.db.sql, house, 2, { state: 1, allowrejoin: true })
+  await meeting.join(0)
   await start(nats.port)
   house.out.add(owner)
   // A page of the site, whose lines have no ids of their own.
-  const page = await meeting.enter(1)
+  const page = await meeting.join(1)
   const texts = ['before', 'once', 'after']
   page.say('before')
   await page.line('before')
@@ -211,7 +211,7 @@ async function silenceOwner(t: TestContext, options: Options): Promise<History> 
 /** Members who are in, each at the next node. */
 async function open(t: TestContext, house: NodesFixture, members: number): Promise<ResendingMembers> {
   const { sql } = house.fixture.db
-  const meeting = await gather(sql, house, members, { state: 1, allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, house, members, { state: 1, allowrejoin: true })
   const script = new ResendingMembers(sql, meeting, new Random(1))
   t.after(() => script.leave())
   await script.settle()

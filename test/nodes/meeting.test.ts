@@ -3,7 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { suite, test } from 'node:test'
 import type { StatusReport } from '../../src/page/client/status/report.ts'
-import { gather, type MeetingFixture } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { type Broker, startBroker } from '../support/broker.ts'
 import { hasNats, startNats } from '../support/nats-server.ts'
@@ -56,8 +56,11 @@ suite('several nodes', { concurrency: 2 }, () => {
       assert.ok(node)
       const { reason } = await node.logged(({ event }) => event === 'busLost')
       assert.match(String(reason), /refuses the user or the password/)
-      const meeting = await gather(house.fixture.db.sql, house, 2, { state: 1, allowrejoin: true })
-      const [chair, second] = await meeting.enterAll(0, 1)
+      const meeting = await createMeetingFixture(house.fixture.db.sql, house, 2, {
+        state: 1,
+        allowrejoin: true,
+      })
+      const [chair, second] = await meeting.joinAll(0, 1)
       second.say('alone')
       await chair.line('alone')
       await wrong.close()
@@ -79,8 +82,11 @@ suite('several nodes', { concurrency: 2 }, () => {
         const house = await openNodes(t, ['node', 'deno'], {
           bus: nats ? `nats://plenum:secret@127.0.0.1:${nats.port}` : bus,
         })
-        const meeting = await gather(house.fixture.db.sql, house, 4, { state: 1, allowrejoin: true })
-        const members = await meeting.enterAll(0, 1, 2, 3)
+        const meeting = await createMeetingFixture(house.fixture.db.sql, house, 4, {
+          state: 1,
+          allowrejoin: true,
+        })
+        const members = await meeting.joinAll(0, 1, 2, 3)
         const [chair, second, third, fourth] = members
         for (let n = 0; n < 50; n++) members[n % 4]?.say(`line ${n}`)
         await until('all lines are stored', async () => (await meeting.texts()).length === 54)
@@ -110,7 +116,7 @@ suite('several nodes', { concurrency: 2 }, () => {
           return meetings.length === 0
         })
         house.out.add(owning)
-        const again = await meeting.enter(1)
+        const again = await meeting.join(1)
         for (let n = 0; n < 20; n++) again.say(`again ${n}`)
         await chair.line('again 19')
         assert.equal((await meeting.texts()).filter((text) => text.startsWith('again')).length, 20)

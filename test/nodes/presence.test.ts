@@ -44,13 +44,10 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
         if (nats) t.after(() => nats.stop())
         const nodes = await openHouse(t, nats ? `nats://plenum:secret%20word@127.0.0.1:${nats.port}` : bus)
         const { one, other } = nodes
-        const watcher = await PresenceClient.enter(other, 'watcher', {}, { watch: ['ada'] })
+        const watcher = await PresenceClient.join(other, 'watcher', {}, { watch: ['ada'] })
         const changes = (): unknown[] => watcher.of('presence').flatMap(({ changes }) => changes as unknown[])
         await until('it is told how things are', () => changes().length === 1)
-        const [here, there] = [
-          await PresenceClient.enter(one, 'ada'),
-          await PresenceClient.enter(other, 'ada'),
-        ]
+        const [here, there] = [await PresenceClient.join(one, 'ada'), await PresenceClient.join(other, 'ada')]
         await until('they are seen', () => changes().length === 2)
         const send = async (to: object) => (await callApi(one, 'send', { event: ['hi'], ...to })).body
         assert.deepEqual(await send({ user: 'ada' }), { delivered: 2, silent: 0 })
@@ -62,7 +59,7 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
         const listed = (await callApi(one, 'connections?user=ada')).body as unknown as { sid: string }[]
         assert.deepEqual(listed.map(({ sid }) => sid).toSorted(), [here.sid, there.sid].toSorted())
         // Links: both pairs, one offer each, and what is said goes over.
-        const ben = await PresenceClient.enter(one, 'ben')
+        const ben = await PresenceClient.join(one, 'ben')
         const { token } = (await ben.ask({ type: 'link', query: 'ada' })) as unknown as { token: string }
         await until('both are to offer', () =>
           [here, there].every((client) => client.of('peer').length === 1),
@@ -80,7 +77,7 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
         here.lose()
         await until('it is lost', async () => (await send({ user: 'ada' }))['delivered'] === 0)
         const resume = { key: here.welcome['resume'], n: 1 }
-        const back = await PresenceClient.enter(other, 'ada', {}, { resume })
+        const back = await PresenceClient.join(other, 'ada', {}, { resume })
         assert.deepEqual([back.welcome['resumed'], back.sid === here.sid], [true, false])
         await back.hears(1)
         await until('they hear its other name', () =>
@@ -104,14 +101,14 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
   test('of a node that is killed those are offline who do not come back, once; of one that ends, too', async (t) => {
     const nodes = await openHouse(t, 'postgres')
     const { house, one, other } = nodes
-    for (const user of ['cleo', 'dan']) await PresenceClient.enter(one, user)
+    for (const user of ['cleo', 'dan']) await PresenceClient.join(one, user)
     await one.kill()
-    await PresenceClient.enter(other, 'cleo')
+    await PresenceClient.join(other, 'cleo')
     await until('dan is offline', async () => (await logOf(nodes, 'dan')).length === 2, 30_000)
     assert.deepEqual(await logOf(nodes, 'dan'), ['userOnline', 'userOffline node'])
     const next = await house.restart(one)
     await other.stop()
-    await PresenceClient.enter(next, 'cleo')
+    await PresenceClient.join(next, 'cleo')
     const { sql } = house.fixture.db
     await until(
       'nothing is left of the others',

@@ -5,7 +5,7 @@ import { join as joinPath } from 'node:path'
 import { after, test } from 'node:test'
 import { newKey } from '../../src/meeting/rehearsal/association.ts'
 import { createDatabase } from '../support/database.ts'
-import { farewell, gather, settle } from '../support/meeting-fixture.ts'
+import { disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { connect, UpgradeRefused } from '../support/meeting-client.ts'
 import { rawConnection } from '../support/raw-request.ts'
@@ -49,8 +49,8 @@ test('the status page answers, whole, all the while that meetings come and go', 
   await Promise.all(
     Array.from({ length: 10 }, async () => {
       for (let n = 0; n < 6; n++) {
-        const meeting = await gather(db.sql, plenum, 2)
-        for (const member of await meeting.enterAll(0, 1)) await member.close()
+        const meeting = await createMeetingFixture(db.sql, plenum, 2)
+        for (const member of await meeting.joinAll(0, 1)) await member.close()
       }
     }),
   )
@@ -60,13 +60,13 @@ test('the status page answers, whole, all the while that meetings come and go', 
 })
 
 test('the lists of the status page are empty, not null, where there is nobody', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const lists = async (): Promise<unknown[]> => {
     const status = await meetingStatus(plenum, meeting.id)
     const uids = (people: MeetingStatus['members'] | undefined) => people?.map(({ uid }) => uid)
     return [uids(status?.members), uids(status?.disconnectedmembers)]
   }
-  const [first, second] = await meeting.enterAll(0, 1)
+  const [first, second] = await meeting.joinAll(0, 1)
   assert.deepEqual(await lists(), [[meeting.user(0), meeting.user(1)], []])
   await first.close()
   await second.line(`Member ${meeting.name(0)} left the meeting`)
@@ -79,10 +79,10 @@ test('the lists of the status page are empty, not null, where there is nobody', 
 })
 
 test('a meeting that waits for the database holds up neither the status page nor the other meetings', async () => {
-  const stuck = await gather(db.sql, plenum, 1)
-  const other = await gather(db.sql, plenum, 2)
-  const chair = await stuck.enter(0)
-  const members = await other.enterAll(0, 1)
+  const stuck = await createMeetingFixture(db.sql, plenum, 1)
+  const other = await createMeetingFixture(db.sql, plenum, 2)
+  const chair = await stuck.join(0)
+  const members = await other.joinAll(0, 1)
   const row = await holdTransaction(
     db.url,
     (tx) => tx`select from membership_meeting where id = ${stuck.id} for update`,
@@ -91,20 +91,20 @@ test('a meeting that waits for the database holds up neither the status page nor
   await row.waitedFor()
   assert.equal((await meetingStatus(plenum, stuck.id))?.state, 'pending')
   await settle(...members)
-  await (await gather(db.sql, plenum, 1)).enter(0)
+  await (await createMeetingFixture(db.sql, plenum, 1)).join(0)
   assert.equal(chair.frames.filter(({ type }) => type === 'status').length, 1)
   await row.rollback()
   await chair.next('status', ({ data }) => data.isopen)
 })
 
 test('data is a sign of life, one lost pong ends nothing, and a dead client goes', async (t) => {
-  const meeting = await gather(db.sql, plenum, 4)
+  const meeting = await createMeetingFixture(db.sql, plenum, 4)
   const mute = { autoPong: false }
-  const chair = await meeting.enter(0)
+  const chair = await meeting.join(0)
   const [dead, talker, hesitant] = [
-    await meeting.enter(1, mute),
-    await meeting.enter(2, mute),
-    await meeting.enter(3, mute),
+    await meeting.join(1, mute),
+    await meeting.join(2, mute),
+    await meeting.join(3, mute),
   ]
   let pings = 0
   hesitant.ws.on('ping', (data: Buffer) => {
@@ -129,8 +129,8 @@ test('a socket file that was left behind is replaced, and the new one has the mo
   const second = await start('-socketmode', '0666')
   assert.equal((await stat(listen)).mode & 0o777, 0o666)
 
-  const meeting = await gather(own.sql, second, 1)
-  await meeting.enter(0)
+  const meeting = await createMeetingFixture(own.sql, second, 1)
+  await meeting.join(0)
   const [person] = (await meetingStatus(second, meeting.id))?.members ?? []
   assert.equal(person?.remote, 'unix')
 
@@ -156,15 +156,15 @@ test('a missing -origin and an empty -listen are errors that say so', async () =
 test('what an admin sends with the upgrade is done, and they are not told that they may not', async () => {
   await Promise.all(
     Array.from({ length: 20 }, async () => {
-      const meeting = await gather(db.sql, plenum, 2)
-      const member = await meeting.enter(1)
+      const meeting = await createMeetingFixture(db.sql, plenum, 2)
+      const member = await meeting.join(1)
       const { socket, ended } = rawConnection(plenum.port, [
         upgradeRequest(`/ws/meeting/${meeting.id}/${meeting.key(0)}/0`),
         clientFrame({ type: 'open' }),
         clientFrame({ type: 'message', message: 'let us begin' }),
         clientFrame({ type: 'kick', user: meeting.user(1), canrejoin: true }),
       ])
-      await farewell(member)
+      await disconnectText(member)
       socket.end()
       assert.doesNotMatch(await ended, /"type":"error"/)
       assert.ok(member.texts().includes('This meeting is now open'))
@@ -176,8 +176,8 @@ test('what an admin sends with the upgrade is done, and they are not told that t
 test('who is kicked has been told all that was said and refused before', async () => {
   await Promise.all(
     Array.from({ length: 20 }, async () => {
-      const meeting = await gather(db.sql, plenum, 3)
-      const [chair, member, other] = await meeting.enterAll(0, 1, 2)
+      const meeting = await createMeetingFixture(db.sql, plenum, 3)
+      const [chair, member, other] = await meeting.joinAll(0, 1, 2)
       for (let n = 0; n < 10; n++) {
         chair.say(`word ${n}`)
         member.send({ type: 'finish' })
@@ -185,7 +185,7 @@ test('who is kicked has been told all that was said and refused before', async (
       member.say('refused ten times')
       await other.line('refused ten times')
       chair.send({ type: 'kick', user: meeting.user(1), canrejoin: true })
-      await farewell(member)
+      await disconnectText(member)
       const errors = member.frames.filter(({ type }) => type === 'error')
       assert.equal(errors.length, 10)
       const kick = `User ${meeting.name(1)} has been disconnected by ${meeting.name(0)}`
@@ -197,7 +197,7 @@ test('who is kicked has been told all that was said and refused before', async (
 })
 
 test('a request that is no upgrade gets 426, and a path of another shape 404', async () => {
-  const meeting = await gather(db.sql, plenum, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 1)
   const path = `/ws/meeting/${meeting.id}/${meeting.key(0)}/0`
   assert.equal((await plenum.get(path)).status, 426)
   const key = newKey()
@@ -209,8 +209,8 @@ test('a request that is no upgrade gets 426, and a path of another shape 404', a
 })
 
 test('a second server on the same database lets nobody in, and says what it waits for', async () => {
-  const meeting = await gather(db.sql, plenum, 2)
-  const chair = await meeting.enter(0)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const chair = await meeting.join(0)
   const second = await startPlenum({ database: db.url, ready: false })
   await second.logged(({ event, reason }) => event === 'waiting' && /another Plenum/.test(String(reason)))
   const { status, body } = await second.get('/readyz')

@@ -3,7 +3,7 @@ import { after, suite, test, type TestContext } from 'node:test'
 import type { Sql } from 'postgres'
 import { ChatClient, invite } from '../support/chat-client.ts'
 import { createDatabase } from '../support/database.ts'
-import { gather, settle } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { startPlenum } from '../support/server.ts'
@@ -39,7 +39,7 @@ let lastRoom = 0
 /** One who is in a chat room where nobody else is. */
 async function chat(to = plenum): Promise<{ room: number; chatter: ChatClient }> {
   const room = ++lastRoom
-  return { room, chatter: await new ChatClient(to, await invite(sql, `user ${room}`, room)).entered() }
+  return { room, chatter: await new ChatClient(to, await invite(sql, `user ${room}`, room)).joined() }
 }
 
 /** Somebody says this many lines and is told each of them. */
@@ -73,8 +73,8 @@ suite('who holds locks holds up who needs them, and nobody else', { concurrency:
   test('an application holds ten chat rooms: their lines are stored when it lets go', async () => {
     const rooms = await Promise.all(numbers(10).map(() => chat()))
     const other = await chat()
-    const meeting = await gather(sql, plenum, 2, open)
-    const [ann, bob] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(sql, plenum, 2, open)
+    const [ann, bob] = await meeting.joinAll(0, 1)
     const held = await holdTransaction(db.url, async (tx) => {
       for (const { room } of rooms) await tx`select chat.new_message(${room}::int, now(), 'app', 'held')`
     })
@@ -99,10 +99,10 @@ suite('who holds locks holds up who needs them, and nobody else', { concurrency:
   })
 
   test('the site holds the rows of nine meetings: a tenth talks, and theirs go on when it lets go', async () => {
-    const meetings = await Promise.all(numbers(9).map(() => gather(sql, plenum, 2, open)))
-    const people = await Promise.all(meetings.map((meeting) => meeting.enterAll(0, 1)))
-    const tenth = await gather(sql, plenum, 3, open)
-    const [ann, bob] = await tenth.enterAll(0, 1)
+    const meetings = await Promise.all(numbers(9).map(() => createMeetingFixture(sql, plenum, 2, open)))
+    const people = await Promise.all(meetings.map((meeting) => meeting.joinAll(0, 1)))
+    const tenth = await createMeetingFixture(sql, plenum, 3, open)
+    const [ann, bob] = await tenth.joinAll(0, 1)
     const ids = meetings.map(({ id }) => id)
     const held = await holdTransaction(
       db.url,
@@ -111,7 +111,7 @@ suite('who holds locks holds up who needs them, and nobody else', { concurrency:
     for (const [chair] of people) chair.say('waits')
     await held.waitedFor()
     await talk(ann, 'meanwhile')
-    await tenth.enter(2)
+    await tenth.join(2)
     await isReady()
     for (const [, member] of people) member.say('waits behind it')
     await held.rollback()
@@ -131,8 +131,8 @@ suite('who holds locks holds up who needs them, and nobody else', { concurrency:
     const ids = numbers(10).map((n) => `held ${n}`)
     const clients = await Promise.all(ids.map((id) => draw(t, id)))
     const other = await draw(t, 'free')
-    const meeting = await gather(sql, plenum, 2, open)
-    const [ann, bob] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(sql, plenum, 2, open)
+    const [ann, bob] = await meeting.joinAll(0, 1)
     const held = await holdTransaction(
       db.url,
       (tx) => tx`select from plenum.document where id = any(${ids}::text[]) for update`,
@@ -161,8 +161,8 @@ test('what waits for a lock for too long is refused in words, and what is said a
   url.searchParams.set('statement_timeout', '1000')
   const impatient = await start({ database: url.href })
   const { room, chatter } = await chat(impatient)
-  const meeting = await gather(sql, impatient, 2, open)
-  const [ann, bob] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(sql, impatient, 2, open)
+  const [ann, bob] = await meeting.joinAll(0, 1)
   const held = await holdTransaction(db.url, async (tx) => {
     await tx`select chat.new_message(${room}::int, now(), 'app', 'held')`
     await tx`select from membership_meeting where id = ${meeting.id} for update`

@@ -8,7 +8,7 @@ import { suite, test } from 'node:test'
 import type { TestContext } from 'node:test'
 import { freePort } from '../../demo/port.ts'
 import { createDatabase } from '../support/database.ts'
-import { answerTo, farewell, gather, settle } from '../support/meeting-fixture.ts'
+import { answerTo, disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { currentRuntime, fetchFrom, runPlenum } from '../support/server.ts'
 import { leaveOutRows } from '../support/refused-writes.ts'
@@ -191,7 +191,7 @@ suite('command line', { concurrency: 4 }, () => {
     assert.equal(later.code, 0)
     assert.match(later.stdout, /^but as things are -listen would fail, unless systemd makes it/m)
 
-    await gather(db.sql, { socketUrl: (path) => path }, 1)
+    await createMeetingFixture(db.sql, { socketUrl: (path) => path }, 1)
     await db.sql`
       create function refuse() returns trigger language plpgsql as 'begin raise exception ''no lines today''; end'`
     await db.sql`create trigger refuse before insert on membership_meetingmessagelog for each row execute function refuse()`
@@ -251,10 +251,10 @@ suite('command line', { concurrency: 4 }, () => {
   test('unban lets in whom a kick has banned, while the server is running', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2)
+    const [chair, member] = await meeting.joinAll(0, 1)
     chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
-    await farewell(member)
+    await disconnectText(member)
     const unban = (...ids: number[]) => runPlenum(['unban', ...ids.map(String), '-dburl', fixture.db.url])
     assert.equal((await unban(meeting.id, meeting.user(0))).code, 1)
     const allow = await leaveOutRows(fixture.db.sql, 'delete on plenum.ban')
@@ -276,11 +276,11 @@ suite('commands for members', { concurrency: 4, skip: isDeno && 'it is the same 
   test('kick ends a connection as an admin does, by a name too, and admit lets in who comes late', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 4)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 4)
     await fixture.db.sql`
       update membership_member set fullname = case user_id
         when ${meeting.user(1)} then 'Eve van der \u202eMallory' when ${meeting.user(2)} then 'Ann Mallory' else fullname end`
-    const [chair, member, other] = await meeting.enterAll(0, 1, 2)
+    const [chair, member, other] = await meeting.joinAll(0, 1, 2)
     const ask = (...args: string[]) => runPlenum([...args, '-dburl', fixture.db.url])
     const id = String(meeting.id)
     const several = await ask('kick', id, 'mallory')
@@ -289,7 +289,7 @@ suite('commands for members', { concurrency: 4, skip: isDeno && 'it is the same 
     assert.ok(several.stderr.includes(`${meeting.user(1)} "Eve van der Mallory"`), several.stderr)
     const { code, stderr } = await ask('kick', id, 'EVE', 'van der', 'mallory')
     assert.equal(code, 0, stderr)
-    assert.equal(await farewell(member), 'You have been forcibly disconnected from this meeting')
+    assert.equal(await disconnectText(member), 'You have been forcibly disconnected from this meeting')
     await chair.next('removeuser')
     assert.match((await meeting.texts()).at(-1) ?? '', /^User Eve .* has been disconnected by the operator$/)
     assert.equal(await answerTo(await meeting.connect(1)), 'refused')

@@ -9,7 +9,7 @@ import type { Postgres } from '../../demo/postgres.ts'
 import { administrator, createCluster } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
-import { answerTo, farewell, gather, settle } from '../support/meeting-fixture.ts'
+import { answerTo, disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { assertShows, openServerFixture } from '../support/server-fixture.ts'
@@ -99,8 +99,8 @@ suite('database', { concurrency: 4 }, () => {
       test(`PostgreSQL stops (${mode}) and starts: connections stay, commands are refused, and all goes on by itself`, async (t) => {
         const fixture = await cluster.open(t, { grace: 2 })
         const plenum = await fixture.start()
-        const meeting = await gather(fixture.db.sql, plenum, 5, open)
-        const members = await meeting.enterAll(0, 1, 2)
+        const meeting = await createMeetingFixture(fixture.db.sql, plenum, 5, open)
+        const members = await meeting.joinAll(0, 1, 2)
         const [chair, ann, bob] = members
         chair.send(newPoll)
         await ann.next('poll', ({ data }) => data !== null)
@@ -136,7 +136,7 @@ suite('database', { concurrency: 4 }, () => {
         await cluster.postgres.start()
         await recovered(members)
         await page.until(({ people }) => people.has(meeting.user(4)))
-        await meeting.enter(3)
+        await meeting.join(3)
         await settle(bob, chair, ann)
         await assertAllSaw(meeting, members)
         assert.deepEqual(new Set(page.closeCodes), new Set([1006]))
@@ -160,7 +160,11 @@ suite('database', { concurrency: 4 }, () => {
 
     test('a server that is started before its database waits, says so, and serves when it comes', async (t) => {
       const fixture = await cluster.open(t)
-      const meeting = await gather(fixture.db.sql, { socketUrl: (path) => plenum.socketUrl(path) }, 1)
+      const meeting = await createMeetingFixture(
+        fixture.db.sql,
+        { socketUrl: (path) => plenum.socketUrl(path) },
+        1,
+      )
       await cluster.postgres.stop('fast')
       const plenum: Plenum = await fixture.start({ ready: false })
       await plenum.logged(({ event }) => event === 'waiting', 15_000)
@@ -170,7 +174,7 @@ suite('database', { concurrency: 4 }, () => {
       assert.equal((await plenum.get('/livez')).status, 200)
       await cluster.postgres.start()
       await until('it serves', () => isReady(plenum))
-      await meeting.enter(0)
+      await meeting.join(0)
     })
   })
 
@@ -180,12 +184,12 @@ suite('database', { concurrency: 4 }, () => {
     test('PostgreSQL is frozen for long and thaws', { concurrency: 2 }, async (t) => {
       const fixture = await cluster.open(t, { grace: 2 })
       const plenum = await fixture.start()
-      const meeting = await gather(fixture.db.sql, plenum, 3, open)
-      const members = await meeting.enterAll(0, 1, 2)
+      const meeting = await createMeetingFixture(fixture.db.sql, plenum, 3, open)
+      const members = await meeting.joinAll(0, 1, 2)
       const otherHouse = await cluster.open(t)
       const otherPlenum = await otherHouse.start()
-      const otherMeeting = await gather(otherHouse.db.sql, otherPlenum, 1, open)
-      const otherMember = await otherMeeting.enter(0)
+      const otherMeeting = await createMeetingFixture(otherHouse.db.sql, otherPlenum, 1, open)
+      const otherMember = await otherMeeting.join(0)
       await cluster.postgres.freeze()
 
       const goesOn = t.test('nobody is told what is not stored, and all goes on', async () => {
@@ -237,8 +241,8 @@ suite('database', { concurrency: 4 }, () => {
         const fixture = await openServerFixture(t, { grace: 2 })
         const plenum = await fixture.start()
         const { sql } = fixture.db
-        const meeting = await gather(sql, plenum, 4, open)
-        const members = await meeting.enterAll(0, 1, 2, 3)
+        const meeting = await createMeetingFixture(sql, plenum, 4, open)
+        const members = await meeting.joinAll(0, 1, 2, 3)
         const arrivals = await meeting.texts()
         const said: string[] = []
         const talk = setInterval(() => {
@@ -279,8 +283,8 @@ suite('database', { concurrency: 4 }, () => {
       // Without an end to its patience, so that what is written is what was sent first.
       const database = urlFor(url, { port: proxy.port, lockTimeout: '0' })
       const plenum = await fixture.start({ database })
-      const meeting = await gather(sql, plenum, 3, open)
-      const members = await meeting.enterAll(0, 1, 2)
+      const meeting = await createMeetingFixture(sql, plenum, 3, open)
+      const members = await meeting.joinAll(0, 1, 2)
       members[0].send(newPoll)
       for (const member of members) await member.next('poll', ({ data }) => data !== null)
       await settle(...members)
@@ -325,7 +329,7 @@ suite('database', { concurrency: 4 }, () => {
       )
       const [chair, ann, bob] = members
       assert.equal((await chair.next('error')).msg, unavailable)
-      assert.equal(await farewell(bob), 'You have been forcibly disconnected from this meeting')
+      assert.equal(await disconnectText(bob), 'You have been forcibly disconnected from this meeting')
       const kick = `User ${meeting.name(2)} has been disconnected by ${meeting.name(0)}`
       for (const member of [chair, ann]) {
         await member.line(kick)
@@ -334,7 +338,10 @@ suite('database', { concurrency: 4 }, () => {
       }
       chair.send({ type: 'kick', user: meeting.user(2), canrejoin: false })
       assert.equal((await chair.next('error')).msg, 'User to kick not found')
-      assert.equal(await farewell(await meeting.connect(2)), 'You are not allowed to enter this meeting')
+      assert.equal(
+        await disconnectText(await meeting.connect(2)),
+        'You are not allowed to enter this meeting',
+      )
       await settle(ann, chair)
       await assertAllSaw(meeting, [chair, ann])
       assert.deepEqual(await meeting.texts(), [...before, kick])
@@ -455,15 +462,15 @@ async function walk(db: Database, role: { url: string }, choice: 'first' | 'seco
 /** Has the role serve a meeting from its opening to its close, with all that is written on the way. */
 async function assertServes(fixture: ServerFixture, role: { url: string }): Promise<void> {
   const plenum = await fixture.start({ database: role.url, grace: 0 })
-  const meeting = await gather(fixture.db.sql, plenum, 3)
-  const [chair, ann, bob] = await meeting.enterAll(0, 1, 2)
+  const meeting = await createMeetingFixture(fixture.db.sql, plenum, 3)
+  const [chair, ann, bob] = await meeting.joinAll(0, 1, 2)
   chair.send({ type: 'open' })
   chair.send(newPoll)
   await ann.next('poll', ({ data }) => data !== null)
   ann.send({ type: 'vote', question: newPoll.question, vote: 0 })
   await settle(ann, bob, chair)
   chair.send({ type: 'kick', user: meeting.user(2), canrejoin: false })
-  await farewell(bob)
+  await disconnectText(bob)
   chair.send({ type: 'finish' })
   await chair.line('This meeting is now finished')
   await ann.close()

@@ -8,7 +8,7 @@ import { suite, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { lanAddress } from '../../demo/links.ts'
 import { launchChromium, noChromium, phone, picture } from '../support/browser.ts'
-import { patience } from '../support/patience.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 import { currentRuntime } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
@@ -46,7 +46,7 @@ suite('the demo', { skip }, () => {
       const browser = await launchChromium()
       t.after(() => browser.close())
       const page = await browser.newPage({ locale: 'en-GB', viewport: phone })
-      page.setDefaultTimeout(patience(30_000))
+      page.setDefaultTimeout(scaledTimeout(30_000))
       await page.goto(home)
       const links = page.getByRole('link')
       assert.equal(await links.count(), Number(count))

@@ -9,7 +9,7 @@ import { isRejection } from '../../src/hub/rejection.ts'
 import { disconnects } from '../../src/meeting/disconnects.ts'
 import { parseRequest } from '../../src/meeting/protocol.ts'
 import { createAssociation, createDatabase, createMeeting, createRole } from '../support/database.ts'
-import type { Database, Fellow } from '../support/database.ts'
+import type { Database, TestUser } from '../support/database.ts'
 import { connect, join } from '../support/meeting-client.ts'
 import { denoPermissions, runPlenum, startPlenum } from '../support/server.ts'
 
@@ -266,7 +266,7 @@ test('with the rights that docs/operations.md grants and no other a meeting can 
   const checked = await runPlenum(check)
   assert.equal(checked.code, 0, checked.stderr)
 
-  const [chair, guest, other] = (await createAssociation(sql, 3)) as [Fellow, Fellow, Fellow]
+  const [chair, guest, other] = (await createAssociation(sql, 3)) as [TestUser, TestUser, TestUser]
   const meeting = await createMeeting(sql, { members: [chair, guest, other], admins: [chair] })
   const plenum = await startPlenum({ database: url, flags: ['-rate', '5'] })
   const v1 = { protocols: ['plenum.v1'] }

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { after, test } from 'node:test'
 import { ChatClient, invite } from '../support/chat-client.ts'
 import { createDatabase } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { allRoutes } from '../support/routes.ts'
 import { startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
@@ -20,8 +20,8 @@ after(async () => {
 })
 
 test('a meeting is opened, talks, votes and ends, and its record is what was said', async () => {
-  const meeting = await gather(sql, plenum, 2)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(sql, plenum, 2)
+  const [chair, member] = await meeting.joinAll(0, 1)
   chair.send({ type: 'open' })
   await member.line('This meeting is now open')
   member.say('Hello')
@@ -42,12 +42,12 @@ test('a meeting is opened, talks, votes and ends, and its record is what was sai
 
 test('what is said in a chat room is heard there, and by who comes later', async () => {
   const [ann, bob] = [
-    await new ChatClient(plenum, await invite(sql, 'Ann', 1)).entered(),
-    await new ChatClient(plenum, await invite(sql, 'Bob', 1)).entered(),
+    await new ChatClient(plenum, await invite(sql, 'Ann', 1)).joined(),
+    await new ChatClient(plenum, await invite(sql, 'Bob', 1)).joined(),
   ]
   ann.say('Hello')
   assert.equal((await bob.hears('Hello')).user, 'Ann')
-  const late = await new ChatClient(plenum, await invite(sql, 'Eve', 1)).entered()
+  const late = await new ChatClient(plenum, await invite(sql, 'Eve', 1)).joined()
   await late.hears('Hello')
 })
 

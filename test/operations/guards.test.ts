@@ -17,7 +17,7 @@ import { currentRuntime, denoBinary, startPlenum } from '../support/server.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { clientFrame, openRaw, openRawWebSocket, upgradeRequest } from '../support/raw-connection.ts'
 import type { RawWebSocket } from '../support/raw-connection.ts'
-import { patience } from '../support/patience.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 
 const isDeno = currentRuntime() === 'deno'
 const folder = await mkdtemp(join(tmpdir(), 'plenum-test-'))
@@ -36,17 +36,17 @@ await build({
 
 const db = await createDatabase()
 const plenum = await startPlenum({ database: db.url, flags: ['-rate', '0'] })
-const fellows = await createAssociation(db.sql, 4)
-const [chair, , , attacker] = fellows
+const testUsers = await createAssociation(db.sql, 4)
+const [chair, , , attacker] = testUsers
 if (!chair || !attacker) throw new Error('too few members')
 const meeting = await createMeeting(db.sql, {
-  members: fellows,
+  members: testUsers,
   admins: [chair],
   state: 1,
   allowrejoin: true,
 })
 const path = `/ws/meeting/${meeting.id}/${meeting.keys.get(attacker.id)}/0`
-const company = await BehavedMembers.gather(plenum, meeting, fellows.slice(0, 3))
+const company = await BehavedMembers.createMeetingFixture(plenum, meeting, testUsers.slice(0, 3))
 
 after(async () => {
   await plenum.stop()
@@ -116,7 +116,7 @@ const sixtyMegabytes = Buffer.alloc(60 * 1024 * 1024, 'x')
 
 async function sendAndListen(websocket: RawWebSocket, frame: Buffer): Promise<string | undefined> {
   websocket.connection.write(frame)
-  return await Promise.race([websocket.firstText(), wait(patience(20_000), undefined, { ref: false })])
+  return await Promise.race([websocket.firstText(), wait(scaledTimeout(20_000), undefined, { ref: false })])
 }
 
 suite('what ends a server that uses the websocket adapter as it is', () => {

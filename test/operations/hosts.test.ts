@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers'
 import { after, suite, test } from 'node:test'
 import { freePort } from '../../demo/port.ts'
 import { createDatabase } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { allRoutes } from '../support/routes.ts'
 import { fetchFrom, runPlenum, startPlenum } from '../support/server.ts'
 
@@ -117,7 +117,7 @@ for (const [where, address] of [
   })
 
 test('members are let in under any name: the web server in front may pass on its own', async () => {
-  const meeting = await gather(db.sql, apart, 1)
+  const meeting = await createMeetingFixture(db.sql, apart, 1)
   const page = `/meeting/${meeting.id}/${meeting.key(0)}`
   for (const path of [page, '/chat', '/document/demo'])
     assert.equal((await apart.get(path, { host: 'evil.example' })).status, 200)

@@ -10,7 +10,7 @@ import type { TestContext } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { doors } from '../../src/doors.ts'
 import { serverEvents } from '../../src/edge/events.ts'
-import { gather, settle } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import type { ServerFixtureOptions } from '../support/server-fixture.ts'
@@ -27,8 +27,8 @@ async function bustle(
 ): Promise<{ plenum: Plenum; meeting: MeetingFixture }> {
   const fixture = await openServerFixture(t, options)
   const plenum = await fixture.start()
-  const meeting = await gather(fixture.db.sql, plenum, 1)
-  const member = await meeting.enter(0)
+  const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
+  const member = await meeting.join(0)
   await member.close()
   await plenum.get(`/meeting/${meeting.id}/${meeting.key(0)}x`)
   await plenum.get(`/ws/meeting/${meeting.id}/${meeting.key(0)}/0`)
@@ -150,13 +150,13 @@ suite('log', { concurrency: 3 }, () => {
     for (const behind of [true, false]) {
       const fixture = await openServerFixture(t, { flags: behind ? ['-behindproxy'] : [] })
       const plenum = await fixture.start()
-      const meeting = await gather(fixture.db.sql, plenum, 1)
-      const member = await meeting.enter(0, { headers: { 'x-request-id': 'f00d' } })
+      const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
+      const member = await meeting.join(0, { headers: { 'x-request-id': 'f00d' } })
       const { request } = await plenum.logged(({ event }) => event === 'entered')
       assert.equal(request === 'f00d', behind)
       await member.close()
       for (const bad of ['a b', 'x'.repeat(65), 'ä', '"'])
-        await (await meeting.enter(0, { headers: { 'x-request-id': bad } })).close()
+        await (await meeting.join(0, { headers: { 'x-request-id': bad } })).close()
       for (const { event, request } of plenum.logs)
         if (event === 'entered') assert.match(String(request), /^([\w-]{13}|f00d)$/)
     }
@@ -165,9 +165,9 @@ suite('log', { concurrency: 3 }, () => {
   test('the meetings go on when the reader of the log goes away', async (t) => {
     const fixture = await openServerFixture(t, { flags: ['-rate', '0', '-loglevel', 'debug'] })
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 2)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2)
     plenum.ignoreLog('close')
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     chair.say('is anybody there?')
     await settle(chair, member)
     assert.ok((await lostEntries(plenum)) > 0)
@@ -177,7 +177,7 @@ suite('log', { concurrency: 3 }, () => {
   test('while its reader does not read they go on, and what is missing is said when it reads again', async (t) => {
     const fixture = await openServerFixture(t, { flags: ['-rate', '0', '-loglevel', 'debug'] })
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 1)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
     const goOn = plenum.ignoreLog('pause')
     const path = '/path'.repeat(1500)
     let asked = 0
@@ -185,7 +185,7 @@ suite('log', { concurrency: 3 }, () => {
       await Promise.all(Array.from({ length: 20 }, () => plenum.get(path)))
       asked += 20
     }
-    await settle(await meeting.enter(0))
+    await settle(await meeting.join(0))
     assert.ok(asked < 1000, 'what waits for the reader has no bound')
     goOn()
     const { lost, level } = await plenum.logged(({ event }) => event === 'logIncomplete')
@@ -200,8 +200,8 @@ suite('log', { concurrency: 3 }, () => {
   test('a full disk for its log ends no server', async (t) => {
     const fixture = await openServerFixture(t, { redirect: '2>/dev/full' })
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 1)
-    await settle(await meeting.enter(0))
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
+    await settle(await meeting.join(0))
     assert.ok((await lostEntries(plenum)) >= 3)
   })
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createDatabase } from '../support/database.ts'
-import { answerTo, gather, settle } from '../support/meeting-fixture.ts'
+import { answerTo, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { join } from '../support/meeting-client.ts'
 import { freePort } from '../../demo/port.ts'
 import { fetchFrom, startPlenum } from '../support/server.ts'
@@ -54,8 +54,8 @@ test('it is Prometheus text, on the listener for it alone, and every metric says
 
 test('a meeting is counted, and nobody in it is named', async () => {
   const before = await samples()
-  const meeting = await gather(db.sql, plenum, 3, { state: 1, allowrejoin: true })
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 3, { state: 1, allowrejoin: true })
+  const [chair, member] = await meeting.joinAll(0, 1)
   chair.say('one')
   await settle(chair, member)
   chair.send({ type: 'newpoll', question: 'Shall we?', answers: ['yes', 'no'], minutes: 5 })
@@ -110,9 +110,9 @@ test('a meeting is counted, and nobody in it is named', async () => {
 })
 
 test('what the database fails is counted', async () => {
-  const meeting = await gather(db.sql, plenum, 1, { state: 1 })
+  const meeting = await createMeetingFixture(db.sql, plenum, 1, { state: 1 })
   const failures = async (): Promise<number> => (await samples()).get('plenum_database_failures_total') ?? -1
-  const chair = await meeting.enter(0)
+  const chair = await meeting.join(0)
   await settle(chair)
   const before = await failures()
   await db.sql`alter table membership_meetingmessagelog rename to away`
@@ -128,9 +128,9 @@ test('what the database fails is counted', async () => {
 })
 
 test('refused upgrades are counted by why', async () => {
-  const meeting = await gather(db.sql, plenum, 6)
-  for (let index = 0; index < 5; index++) await meeting.enter(index)
-  await assert.rejects(meeting.enter(5), /503/)
+  const meeting = await createMeetingFixture(db.sql, plenum, 6)
+  for (let index = 0; index < 5; index++) await meeting.join(index)
+  await assert.rejects(meeting.join(5), /503/)
   await assert.rejects(
     join(plenum, meeting.id, meeting.key(5), { headers: { origin: 'https://evil.example' } }),
     /403/,

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto'
 import { after, suite, test, type TestContext } from 'node:test'
 import { freePort } from '../../demo/port.ts'
 import { createDatabase } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { join } from '../support/meeting-client.ts'
 import { fetchFrom, startPlenum } from '../support/server.ts'
 import { WebSocket } from 'ws'
@@ -57,7 +57,7 @@ async function counts(): Promise<Record<string, number>> {
 }
 
 test('headers of 60 KiB are taken at every door and page, and on every listener', async () => {
-  const meeting = await gather(db.sql, plenum, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 1)
   const headers = { cookie: cookies(60) }
   const page = `/meeting/${meeting.id}/${meeting.key(0)}`
   for (const path of [page, `${page}/record`, '/chat', '/document/demo', '/socket'])
@@ -194,7 +194,7 @@ suite('what a limit cuts is counted and logged once, without what it held', () =
 
 test('an upgrade to anything else is as if it were not asked for', async () => {
   const before = await counts()
-  const meeting = await gather(db.sql, plenum, 1)
+  const meeting = await createMeetingFixture(db.sql, plenum, 1)
   const offer = (path: string, more = ''): string =>
     `GET ${path} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade, HTTP2-Settings${more}\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABkAAQAoAAAAAIAAAAA\r\n\r\n`
   const page = `/meeting/${meeting.id}/${meeting.key(0)}`

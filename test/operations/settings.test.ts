@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { ChatClient, invite } from '../support/chat-client.ts'
-import { gather, settle } from '../support/meeting-fixture.ts'
+import { createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { createRole } from '../support/database.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { manage } from '../support/manage.ts'
@@ -45,8 +45,8 @@ test('however the role is set, all doors say and keep what they are told', async
     flags: ['-rate', '0', '-chat', '-document', ...credentials],
   })
 
-  const meeting = await gather(sql, plenum, 3, { state: 1, allowrejoin: true })
-  const [chair, ann] = await meeting.enterAll(0, 1)
+  const meeting = await createMeetingFixture(sql, plenum, 3, { state: 1, allowrejoin: true })
+  const [chair, ann] = await meeting.joinAll(0, 1)
   const words = `a \\ back'slash, Ünïcödé 漢字 😀 and NULL`
   ann.say(words)
   await chair.line(words)
@@ -55,7 +55,7 @@ test('however the role is set, all doors say and keep what they are told', async
   for (const member of [chair, ann]) member.send({ type: 'vote', question: words, vote: 1 })
   await ann.line('All attendees have voted, poll has completed.')
 
-  const chatter = await new ChatClient(plenum, await invite(sql, 'Ann', 1)).entered()
+  const chatter = await new ChatClient(plenum, await invite(sql, 'Ann', 1)).joined()
   chatter.say(words)
   const { time } = await chatter.hears(words)
   assert.ok(Math.abs(Date.parse(time) - Date.now()) < 600_000, time)
@@ -83,7 +83,7 @@ test('however the role is set, all doors say and keep what they are told', async
     { user: 'app', password },
   )
   assert.deepEqual(dumped.body, bytes)
-  const newcomer = await meeting.enter(2)
+  const newcomer = await meeting.join(2)
   await settle(newcomer, ann, chair)
   const troubles = plenum.logs.filter(
     ({ level, event }) => ['warn', 'error'].includes(String(level)) && event !== 'documentsPublic',

@@ -3,7 +3,7 @@ import { suite, test } from 'node:test'
 import { newKey } from '../../src/meeting/rehearsal/association.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
 import { createDatabase } from '../support/database.ts'
-import { farewell, gather, settle } from '../support/meeting-fixture.ts'
+import { disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { connect, join, UpgradeRefused } from '../support/meeting-client.ts'
@@ -42,8 +42,8 @@ suite('status', { concurrency: 4 }, () => {
   test('a meeting is shown with its state, and with who is there and who was', async (t) => {
     const fixture = await openServerFixture(t, { grace: 60 })
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 4)
-    const [chair, left, lost] = await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 4)
+    const [chair, left, lost] = await meeting.joinAll(0, 1, 2)
     const person = (index: number) => ({
       uid: meeting.user(index),
       name: meeting.name(index),
@@ -74,8 +74,11 @@ suite('status', { concurrency: 4 }, () => {
   test('every list of every meeting is a list, also with nobody there', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meetings = [await gather(fixture.db.sql, plenum, 1), await gather(fixture.db.sql, plenum, 1)]
-    const [first, second] = await Promise.all(meetings.map((meeting) => meeting.enter(0)))
+    const meetings = [
+      await createMeetingFixture(fixture.db.sql, plenum, 1),
+      await createMeetingFixture(fixture.db.sql, plenum, 1),
+    ]
+    const [first, second] = await Promise.all(meetings.map((meeting) => meeting.join(0)))
     await first?.reset()
     await until('they are gone', async () => {
       const status = await meetingStatus(plenum, meetings[0]?.id ?? 0)
@@ -93,8 +96,8 @@ suite('status', { concurrency: 4 }, () => {
   test('the status is told from memory: it waits for no database', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 1)
-    const member = await meeting.enter(0)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
+    const member = await meeting.join(0)
     const held = await holdTransaction(
       fixture.db.url,
       (tx) => tx`lock table membership_meetingmessagelog, plenum.attendance`,
@@ -133,21 +136,21 @@ suite('log', () => {
     t.after(() => proxy.close())
     const throughIt = url.replace(`:${port}/`, `:${proxy.port}/`)
     const plenum = await fixture.start({ database: throughIt, flags: ['-behindproxy'] })
-    const meeting = await gather(sql, plenum, 5)
+    const meeting = await createMeetingFixture(sql, plenum, 5)
     const strangersKeys = Array.from({ length: 3 }, newKey)
     const keys = [...[0, 1, 2, 3, 4].map((index) => meeting.key(index)), ...strangersKeys]
     const secret = 'what-was-said-in-confidence'
 
-    const [chair, ann, bob, eve] = await meeting.enterAll(0, 1, 2, 3)
+    const [chair, ann, bob, eve] = await meeting.joinAll(0, 1, 2, 3)
     // A takeover, a page that goes, one whose network goes, and one that is kicked.
-    const again = await meeting.enter(1)
-    await farewell(ann)
+    const again = await meeting.join(1)
+    await disconnectText(ann)
     await bob.reset('rst')
     chair.send({ type: 'kick', user: meeting.user(3), canrejoin: false })
-    await farewell(eve)
-    await farewell(await meeting.connect(3))
-    for (const key of strangersKeys) await farewell(await join(plenum, meeting.id, key))
-    await farewell(await join(plenum, 4_000_000, meeting.key(4)))
+    await disconnectText(eve)
+    await disconnectText(await meeting.connect(3))
+    for (const key of strangersKeys) await disconnectText(await join(plenum, meeting.id, key))
+    await disconnectText(await join(plenum, 4_000_000, meeting.key(4)))
 
     const refusals: [string, Record<string, string>, number][] = [
       [`/ws/meeting/${meeting.id}/${meeting.key(4)}/0`, { origin: 'https://elsewhere.example' }, 403],

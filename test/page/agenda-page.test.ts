@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import { assertAccessible, noChromium, phone, picture, servePages, visit } from '../support/browser.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime } from '../support/server.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
@@ -11,9 +11,12 @@ suite('the agenda in the browser', { skip }, async () => {
   const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
 
   test('a chair plans and puts, a secretary takes notes on a phone, a member reads and proposes', async (t) => {
-    const meeting = await gather(sql, plenum, 4, { name: 'Annual General Meeting 2026', allowrejoin: true })
+    const meeting = await createMeetingFixture(sql, plenum, 4, {
+      name: 'Annual General Meeting 2026',
+      allowrejoin: true,
+    })
     await enroll(sql, meeting, [0, 1, 2, 3])
-    const client = await meeting.enter(0, { protocols: ['plenum.v1'] })
+    const client = await meeting.join(0, { protocols: ['plenum.v1'] })
     assert.equal(await ask(client, { type: 'rules', rules: houseRules }), 'done')
     await client.close()
     const chair = await visit(t, browser, plenum, meeting, 0)
@@ -81,9 +84,9 @@ suite('the agenda in the browser', { skip }, async () => {
   })
 
   test('a preset taken at the desk keeps what the minutes say of the association', async (t) => {
-    const meeting = await gather(sql, plenum, 2, { allowrejoin: true })
-    const admin = await meeting.enter(0, { protocols: ['plenum.v1'] })
-    const member = await meeting.enter(1, { protocols: ['plenum.v1'] })
+    const meeting = await createMeetingFixture(sql, plenum, 2, { allowrejoin: true })
+    const admin = await meeting.join(0, { protocols: ['plenum.v1'] })
+    const member = await meeting.join(1, { protocols: ['plenum.v1'] })
     const rules = {
       ...houseRules,
       association: 'Friends',
@@ -104,9 +107,9 @@ suite('the agenda in the browser', { skip }, async () => {
   })
 
   test('the desk says how to order amendments once a motion has several', async (t) => {
-    const meeting = await gather(sql, plenum, 2, { allowrejoin: true })
-    const admin = await meeting.enter(0, { protocols: ['plenum.v1'] })
-    const client = await meeting.enter(1, { protocols: ['plenum.v1'] })
+    const meeting = await createMeetingFixture(sql, plenum, 2, { allowrejoin: true })
+    const admin = await meeting.join(0, { protocols: ['plenum.v1'] })
+    const client = await meeting.join(1, { protocols: ['plenum.v1'] })
     assert.equal(await ask(admin, { type: 'rules', rules: houseRules }), 'done')
     assert.equal(await ask(admin, { type: 'appoint', user: meeting.user(1), role: 'secretary' }), 'done')
     await admin.close()

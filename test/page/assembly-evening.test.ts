@@ -4,7 +4,7 @@ import type { Locator, Page } from 'playwright-core'
 import { enroll } from '../support/assembly.ts'
 import {
   assertAccessible,
-  insist,
+  clickAndConfirm,
   launchChromium,
   noChromium,
   phone,
@@ -12,7 +12,7 @@ import {
   visit,
   type Visit,
 } from '../support/browser.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime } from '../support/server.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { openSitePage } from '../support/site-page.ts'
@@ -56,7 +56,10 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
   const plenum = await fixture.start()
   const browser = await launchChromium()
   t.after(() => browser.close())
-  const meeting = await gather(sql, plenum, 11, { name: 'Annual General Meeting 2026', allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, plenum, 11, {
+    name: 'Annual General Meeting 2026',
+    allowrejoin: true,
+  })
   // The secretary is employed, and has no vote.
   await enroll(sql, meeting, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9])
   const name = (index: number): string => meeting.name(index)
@@ -81,7 +84,7 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
   await chair.getByLabel('Allow secret votes').check()
   await picture(chair, 'assembly-rules')
   await assertAccessible(chair, 'rules of one’s own')
-  await insist(chair, 'Use these rules …', 'Use them')
+  await clickAndConfirm(chair, 'Use these rules …', 'Use them')
   for (const page of [chair, holder, keys])
     await strip(page).getByText('3 of 10 here or represented, 5 needed no quorum yet').waitFor()
 
@@ -90,7 +93,7 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
   await chair.getByText('Add an item', { exact: true }).click()
   await chair.getByLabel('Title', { exact: true }).last().fill('The year 2025')
   await chair.getByRole('button', { name: 'Add to the agenda' }).click()
-  await insist(chair, 'Open the meeting …', 'Open the meeting')
+  await clickAndConfirm(chair, 'Open the meeting …', 'Open the meeting')
   await keys.getByText('Open – on the record').waitFor()
   await chair.getByRole('button', { name: 'Begin “The year 2025”' }).click()
   await secretary.getByLabel('Notes for the minutes').first().fill('The treasurer reported.')
@@ -165,7 +168,7 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
   await assertAccessible(keys, 'where one gives a proxy')
 
   // Hidden: nobody sees a vote before the end. One is removed in the middle of it.
-  const removed = await meeting.enter(4)
+  const removed = await meeting.join(4)
   const modes = chair.getByLabel('Who sees the votes')
   await modes.selectOption('hidden')
   await ask('Shall the fee be doubled?')
@@ -179,10 +182,10 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
   assert.equal(await finish.getAttribute('aria-disabled'), 'true')
   assert.ok(!(await keys.locator('.log').innerText()).includes(`${name(1)} voted No`))
   await chair.getByRole('tab', { name: /^Present/ }).click()
-  await insist(chair, `Remove ${name(4)} …`, `Remove ${name(4)}`)
+  await clickAndConfirm(chair, `Remove ${name(4)} …`, `Remove ${name(4)}`)
   await removed.next('disconnect')
   await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
-  await insist(chair, 'End and count …', 'End and count')
+  await clickAndConfirm(chair, 'End and count …', 'End and count')
   await keys
     .locator('.verdict')
     .getByText(/^Not carried: 0 of 3 votes/)
@@ -196,7 +199,7 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
   await late.getByRole('heading', { name: 'Shall we meet in Paris?' }).waitFor()
   await late.getByRole('button', { name: 'No' }).click()
   await chair.getByText('2 of 6 have voted.').waitFor()
-  await insist(chair, 'End and count …', 'End and count')
+  await clickAndConfirm(chair, 'End and count …', 'End and count')
   await keys.locator('.verdict').getByText('Tied: 1 yes and 1 no. The chair decides.').waitFor()
   const tie = chair.getByRole('region', { name: 'Tied' })
   await assertAccessible(chair, 'a tie')
@@ -216,12 +219,12 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
   await enter(keys.getByText('What “secret” means here'))
   await keys.getByText(/could also add ballots, or count before the end/).waitFor()
   await picture(keys, 'assembly-secret-limits')
-  await insist(chair, 'Open the urn …', 'Open the urn')
+  await clickAndConfirm(chair, 'Open the urn …', 'Open the urn')
   await late.getByText(`Question 4: no paper: ${name(3)}`).waitFor()
   for (const [n, answer] of ['Yes', 'Yes', 'No'].entries())
     await holder.getByRole('radio', { name: answer }).nth(n).check()
   await picture(holder, 'assembly-secret-phone')
-  await insist(holder, 'Review your vote …', 'Into the urn')
+  await clickAndConfirm(holder, 'Review your vote …', 'Into the urn')
   await holder.getByText('It is in the urn.').nth(2).waitFor()
   await plenum.kill()
   await fixture.restart(plenum)
@@ -233,7 +236,7 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
   await chair.getByText('4 of 6 have voted.').waitFor()
   await picture(secretary, 'assembly-secretary')
   await chair.getByRole('radio', { name: 'Yes' }).check()
-  await insist(chair, 'Review your vote …', 'Into the urn')
+  await clickAndConfirm(chair, 'Review your vote …', 'Into the urn')
   await keys.getByRole('status').getByText('Your ballot is one of the 5 that are counted').waitFor()
   await holder.getByText('Your ballots are among the 5 that are counted').waitFor()
   await late.getByText('Carried: 4 of 5 ').waitFor()

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { ask as order, enroll, houseRules } from '../support/assembly.ts'
-import { insist, noChromium, picture, servePages, visit } from '../support/browser.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { clickAndConfirm, noChromium, picture, servePages, visit } from '../support/browser.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { checkerOf, draw, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
 import { currentRuntime } from '../support/server.ts'
 import { openSitePage } from '../support/site-page.ts'
@@ -16,7 +16,7 @@ suite('an assembly in the browser', { skip }, async () => {
   const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
 
   test('a chair takes a preset for a second call with secret votes, and a motion is carried', async (t) => {
-    const meeting = await gather(sql, plenum, 2)
+    const meeting = await createMeetingFixture(sql, plenum, 2)
     await enroll(sql, meeting, [0, 1])
     await sql`update membership_meeting set dateandtime = '2026-03-04 12:00Z' where id = ${meeting.id}`
     const chair = await visit(t, browser, plenum, meeting, 0)
@@ -29,16 +29,16 @@ suite('an assembly in the browser', { skip }, async () => {
       .getByText('Days since the first call: 3. The rules ask for 7 to 30')
     await warning.scrollIntoViewIfNeeded()
     await picture(chair, 'assembly-second-call')
-    await insist(chair, 'Use these rules …', 'Use them')
+    await clickAndConfirm(chair, 'Use these rules …', 'Use them')
     await chair.getByRole('button', { name: 'Change the rules' }).click()
     const modes = chair.getByLabel('Who sees the votes').locator('option')
     assert.deepEqual(await modes.allInnerTexts(), ['Everybody, at once', 'Everybody, after the end'])
     await chair.getByLabel('Allow secret votes').check()
-    await insist(chair, 'Use these rules …', 'Use them')
+    await clickAndConfirm(chair, 'Use these rules …', 'Use them')
     await modes.getByText('Nobody').waitFor({ state: 'attached' })
     await warning.waitFor()
 
-    await insist(chair, 'Open the meeting …', 'Open the meeting')
+    await clickAndConfirm(chair, 'Open the meeting …', 'Open the meeting')
     await chair.getByText('Open – on the record').waitFor()
     await chair.getByLabel('Question', { exact: true }).fill('Shall the accounts be approved?')
     await chair.getByRole('button', { name: 'Start', exact: true }).click()
@@ -51,13 +51,13 @@ suite('an assembly in the browser', { skip }, async () => {
   })
 
   test('in a large association the chair finds by name who is not here', async (t) => {
-    const meeting = await gather(sql, plenum, 120)
+    const meeting = await createMeetingFixture(sql, plenum, 120)
     await enroll(
       sql,
       meeting,
       meeting.members.map((_, index) => index),
     )
-    const desk = await meeting.enter(0, { protocols: ['plenum.v1'] })
+    const desk = await meeting.join(0, { protocols: ['plenum.v1'] })
     assert.equal(await order(desk, { type: 'rules', rules: houseRules }), 'done')
     await desk.close()
     const chair = await visit(t, browser, plenum, meeting, 0)
@@ -76,11 +76,11 @@ suite('an assembly in the browser', { skip }, async () => {
   })
 
   test('on the site’s own page one votes by name and hidden, and is told where to vote secretly', async (t) => {
-    const meeting = await gather(sql, plenum, 7, { admins: 2, allowrejoin: true })
+    const meeting = await createMeetingFixture(sql, plenum, 7, { admins: 2, allowrejoin: true })
     await enroll(sql, meeting, [0, 1, 2, 3, 4, 5, 6])
     const scripted = [0, 3, 4, 5, 6]
     const [chair, ...others] = await Promise.all(
-      scripted.map((index) => meeting.enter(index, { protocols: ['plenum.v1'] })),
+      scripted.map((index) => meeting.join(index, { protocols: ['plenum.v1'] })),
     )
     assert.ok(chair)
     const command = async (given: object): Promise<void> => assert.equal(await order(chair, given), 'done')

@@ -9,7 +9,7 @@ import { contrast } from '../../src/edge/accent.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, phone } from '../support/browser.ts'
 import { invite } from '../support/chat-client.ts'
 import { createDatabase } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime, runPlenum, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
@@ -39,7 +39,7 @@ suite('the brand', { skip }, async () => {
     await db.drop()
     await rm(folder, { recursive: true })
   })
-  const meeting = await gather(db.sql, plenum, 2)
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const pages: readonly [what: string, path: string, complaint?: RegExp][] = [
     ['meeting', `/meeting/${meeting.id}/${meeting.key(0)}`],
     ['hall', `/meeting/${meeting.id}/${meeting.key(0)}/hall`],

@@ -5,7 +5,7 @@ import { after, suite, test } from 'node:test'
 import { freePort } from '../../demo/port.ts'
 import { launchChromium, noChromium } from '../support/browser.ts'
 import { createDatabase } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { startPlenum } from '../support/server.ts'
 import { meetingStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
@@ -75,7 +75,7 @@ suite('pages in Chromium', { skip: noChromium }, async () => {
   const ours = `http://www.domain.example:${site.port}`
   const db = await createDatabase()
   const plenum = await startPlenum({ database: db.url, origin: ours })
-  const meeting = await gather(db.sql, plenum, 1, { state: 1, allowrejoin: true })
+  const meeting = await createMeetingFixture(db.sql, plenum, 1, { state: 1, allowrejoin: true })
   const path = `/ws/meeting/${meeting.id}/${meeting.key(0)}/0`
 
   after(async () => {

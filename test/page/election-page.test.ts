@@ -12,7 +12,7 @@ import {
   servePages,
   visit,
 } from '../support/browser.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { secretRules } from '../support/secret-vote.ts'
 import { currentRuntime } from '../support/server.ts'
 
@@ -37,9 +37,12 @@ suite('an election in the browser', { skip }, async () => {
   const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
 
   test('papers of each method, equal votes for the last seat, and a lot', async (t) => {
-    const meeting = await gather(sql, plenum, 4, { name: 'Annual General Meeting 2026', allowrejoin: true })
+    const meeting = await createMeetingFixture(sql, plenum, 4, {
+      name: 'Annual General Meeting 2026',
+      allowrejoin: true,
+    })
     await enroll(sql, meeting, [0, 1, 2, 3])
-    const opener = await meeting.enter(0, { protocols: ['plenum.v1'] })
+    const opener = await meeting.join(0, { protocols: ['plenum.v1'] })
     assert.equal(await ask(opener, { type: 'rules', rules: secretRules }), 'done')
     assert.equal(await ask(opener, { type: 'open' }), 'done')
     const letter = { type: 'mandate', principal: meeting.user(3), holder: meeting.user(1), note: '' }
@@ -149,9 +152,12 @@ suite('an election in the browser', { skip }, async () => {
     assert.ok(box && box.y + box.height <= desktop.height, JSON.stringify(box))
   })
   test('members stand for election and nominate others, and the paper has who has accepted', async (t) => {
-    const meeting = await gather(sql, plenum, 3, { name: 'Annual General Meeting 2026', allowrejoin: true })
+    const meeting = await createMeetingFixture(sql, plenum, 3, {
+      name: 'Annual General Meeting 2026',
+      allowrejoin: true,
+    })
     await enroll(sql, meeting, [0, 1, 2])
-    const opener = await meeting.enter(0, { protocols: ['plenum.v1'] })
+    const opener = await meeting.join(0, { protocols: ['plenum.v1'] })
     const item = { type: 'item', title: 'The board', kind: 'election' }
     for (const command of [{ type: 'rules', rules: secretRules }, item, { type: 'open' }])
       assert.equal(await ask(opener, command), 'done')
@@ -209,10 +215,10 @@ suite('an election in the browser', { skip }, async () => {
   })
 
   test('where the rules say so, who is not elected has no number, and no place by it', async (t) => {
-    const meeting = await gather(sql, plenum, 3, { allowrejoin: true })
+    const meeting = await createMeetingFixture(sql, plenum, 3, { allowrejoin: true })
     await enroll(sql, meeting, [0, 1])
-    const chair = await meeting.enter(0, { protocols: ['plenum.v1'] })
-    const other = await meeting.enter(1, { protocols: ['plenum.v1'] })
+    const chair = await meeting.join(0, { protocols: ['plenum.v1'] })
+    const other = await meeting.join(1, { protocols: ['plenum.v1'] })
     const page = await visit(t, browser, plenum, meeting, 2)
     const hall = await openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(0)}/hall`)
     const question = 'The board?'

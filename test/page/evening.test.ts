@@ -7,7 +7,7 @@ import type { Page } from 'playwright-core'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import { launchChromium, noChromium, phone, picture, visit } from '../support/browser.ts'
 import { KeyboardUser } from '../support/keyboard.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { secretRules } from '../support/secret-vote.ts'
 import { currentRuntime, runPlenum } from '../support/server.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
@@ -26,7 +26,7 @@ const invitation = `# Election of chair and secretary
 `
 
 /** Presses a button that asks first, and says yes. */
-async function insist(page: Page, button: string, yes: string): Promise<void> {
+async function clickAndConfirm(page: Page, button: string, yes: string): Promise<void> {
   await page.getByRole('button', { name: button }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('button', { name: yes, exact: true, disabled: false }).click()
@@ -63,7 +63,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   let plenum = await fixture.start()
   const browser = await launchChromium()
   t.after(() => browser.close())
-  const meeting = await gather(sql, plenum, 11, {
+  const meeting = await createMeetingFixture(sql, plenum, 11, {
     name: 'Annual General Meeting 2026',
     allowrejoin: true,
   })
@@ -73,7 +73,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   // Beforehand: rules, the agenda of the invitation, a motion with two amendments, and a letter.
   const folder = await mkdtemp(join(tmpdir(), 'plenum-evening-'))
   t.after(() => rm(folder, { recursive: true }))
-  const desk = await meeting.enter(0, { protocols: ['plenum.v1'] })
+  const desk = await meeting.join(0, { protocols: ['plenum.v1'] })
   const rules = {
     ...secretRules,
     quorum: houseRules.quorum,
@@ -120,7 +120,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await typist.write('Your message', 'Good evening')
   await typist.finds('log', 'Good evening')
   await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
-  await insist(chair, 'Open the meeting …', 'Open the meeting')
+  await clickAndConfirm(chair, 'Open the meeting …', 'Open the meeting')
 
   const form = chair.locator('.poll-form')
   const put = async (text: string): Promise<void> => {
@@ -143,7 +143,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
     await put(text)
     await voteByKeys(typist, text, answer)
     for (const page of [treasurer, board, mover]) await vote(page, 'Yes')
-    await insist(chair, 'End and count …', 'End and count')
+    await clickAndConfirm(chair, 'End and count …', 'End and count')
     await typist.isTold(said)
   }
   const offices = chair.getByRole('region', { name: 'Offices' })
@@ -173,7 +173,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
     .first()
     .waitFor()
   await chair.getByText('6 of 6 have a ballot paper.').waitFor()
-  await insist(chair, 'Open the urn …', 'Open the urn')
+  await clickAndConfirm(chair, 'Open the urn …', 'Open the urn')
   await castSecretly(mover, 'Yes')
   await mover.getByText('It is in the urn.').waitFor()
   await plenum.kill()
@@ -183,7 +183,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await typist.use('button', 'Into the urn')
   for (const page of [chair, secretary]) await castSecretly(page, 'Yes')
   await picture(holder, 'evening-secret-phone')
-  await insist(chair, 'End and count …', 'End and count')
+  await clickAndConfirm(chair, 'End and count …', 'End and count')
   // Whoever has chosen is counted, however soon the chair ends it.
   await verdict(chair, /^Carried: 4 of 4 /)
   await typist.isTold('Carried: 4 of 4 ')
@@ -203,7 +203,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
     await chair.getByRole('button', { name: `Put it to the vote: “${text}”` }).click()
     await voteByKeys(typist, `${text}?`, answer)
     for (const page of [chair, secretary, treasurer, board, mover]) await vote(page, answer)
-    await insist(chair, 'End and count …', 'End and count')
+    await clickAndConfirm(chair, 'End and count …', 'End and count')
     await typist.isTold(said)
   }
   await begin('The fee')
@@ -214,7 +214,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   stock.vote(0)
   await voteByKeys(typist, 'Shall the fee be as it says?', 'Yes')
   for (const page of [chair, secretary, treasurer]) await vote(page, 'Yes')
-  await insist(chair, 'End and count …', 'End and count')
+  await clickAndConfirm(chair, 'End and count …', 'End and count')
   await typist.isTold('Carried: 5 of 5')
   await picture(late, 'evening-late-german')
 
@@ -234,9 +234,9 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await typist.use('button', /^Vote$/)
   for (const page of [chair, secretary]) await elect(page, favourites)
   await elect(board, ['Cy Young'])
-  await insist(chair, 'End and count …', 'End and count')
+  await clickAndConfirm(chair, 'End and count …', 'End and count')
   await typist.isTold(/Elected: .*Ada Lovelace/)
-  await insist(chair, 'Finish the meeting …', 'Finish the meeting')
+  await clickAndConfirm(chair, 'Finish the meeting …', 'Finish the meeting')
   const [page] = await Promise.all([unseen.context().waitForEvent('page'), typist.use('link', 'Minutes')])
   await new KeyboardUser(page).finds('heading', 'Election of chair and secretary')
 

@@ -16,7 +16,7 @@ import {
 } from '../support/browser.ts'
 import { openRawWebSocket } from '../support/raw-connection.ts'
 import { createDatabase } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 
 // What people see first: a member before the meeting is opened, and whoever comes without a link.
@@ -43,7 +43,7 @@ suite('first screens', { skip }, async () => {
   })
 
   test('before the opening a member reads what comes next, and the chair what to do', async (t) => {
-    const meeting = await gather(db.sql, plenum, 2, { name: 'Annual General Meeting' })
+    const meeting = await createMeetingFixture(db.sql, plenum, 2, { name: 'Annual General Meeting' })
     for (const [index, viewport] of [phone, desktop].entries()) {
       const member = await visit(t, browser, plenum, meeting, 1, { viewport })
       const told = member.getByRole('region', { name: 'The meeting has not been opened yet' })
@@ -70,8 +70,8 @@ suite('first screens', { skip }, async () => {
   })
 
   test('in a crowd the page says how many are here, shows some of them, and finds the others', async (t) => {
-    const meeting = await gather(db.sql, plenum, 5, { state: 1, allowrejoin: true })
-    await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(db.sql, plenum, 5, { state: 1, allowrejoin: true })
+    await meeting.joinAll(0, 1, 2)
     const page = await visit(t, browser, plenum, meeting, 3, { viewport: desktop })
     await page.getByText('Admins and those who spoke lately').waitFor()
     await page.getByRole('heading', { name: 'Present 4' }).waitFor()

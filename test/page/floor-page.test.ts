@@ -11,7 +11,7 @@ import {
   setClock,
   visit,
 } from '../support/browser.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime } from '../support/server.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
@@ -21,13 +21,14 @@ suite('the floor in the browser', { skip }, async () => {
   const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
 
   test('hands, places and speaking time, for members, at the desk and in the hall', async (t) => {
-    const meeting = await gather(sql, plenum, 8, { name: 'Annual General Meeting 2026', allowrejoin: true })
+    const meeting = await createMeetingFixture(sql, plenum, 8, {
+      name: 'Annual General Meeting 2026',
+      allowrejoin: true,
+    })
     await enroll(sql, meeting, [0, 1, 2, 3, 4])
     const name = (index: number): string => meeting.name(index)
-    const others = await Promise.all(
-      [3, 4].map((index) => meeting.enter(index, { protocols: ['plenum.v1'] })),
-    )
-    const stock = await meeting.enter(5)
+    const others = await Promise.all([3, 4].map((index) => meeting.join(index, { protocols: ['plenum.v1'] })))
+    const stock = await meeting.join(5)
     const chair = await visit(t, browser, plenum, meeting, 0)
     // A phone whose clock is wrong, and is mended while somebody speaks.
     const ben = await visit(t, browser, plenum, meeting, 1, {

@@ -13,7 +13,7 @@ import {
   type Visit,
 } from '../support/browser.ts'
 import { createDatabase } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
@@ -49,11 +49,11 @@ suite('the big screen', { skip }, async () => {
   const voteFor = (vote: number) => ({ type: 'vote', question: tea.question, vote })
 
   test('an evening: not open, open, asked, counted; in words, numbers and no names', async (t) => {
-    const meeting = await gather(db.sql, plenum, 4, { name: 'Annual General Meeting' })
+    const meeting = await createMeetingFixture(db.sql, plenum, 4, { name: 'Annual General Meeting' })
     const page = await show(t, meeting, 3)
     await page.getByText('The meeting has not been opened yet').waitFor()
     await page.getByText('0 present').waitFor()
-    const [chair, bob, eve] = await meeting.enterAll(0, 1, 2)
+    const [chair, bob, eve] = await meeting.joinAll(0, 1, 2)
     t.after(() => [chair, bob, eve].forEach(({ ws }) => ws.terminate()))
     await page.getByText('3 present').waitFor()
     chair.send({ type: 'open' })
@@ -91,7 +91,7 @@ suite('the big screen', { skip }, async () => {
   })
 
   test('the key stands in no address that the hall can read, and loading the page anew keeps it', async (t) => {
-    const meeting = await gather(db.sql, plenum, 1, { state: 1, allowrejoin: true })
+    const meeting = await createMeetingFixture(db.sql, plenum, 1, { state: 1, allowrejoin: true })
     const page = await show(t, meeting, 0)
     await page.getByText('The meeting is open').waitFor()
     assert.equal(new URL(page.url()).pathname, `/meeting/${meeting.id}/hall`)
@@ -103,7 +103,7 @@ suite('the big screen', { skip }, async () => {
   })
 
   test('what cannot be reached is said, and shown again when it can', async (t) => {
-    const meeting = await gather(db.sql, plenum, 1, { state: 1, allowrejoin: true })
+    const meeting = await createMeetingFixture(db.sql, plenum, 1, { state: 1, allowrejoin: true })
     const page = await show(t, meeting, 0)
     await page.getByText('The meeting is open').waitFor()
     await page.context().setOffline(true)
@@ -128,12 +128,12 @@ suite('the big screen', { skip }, async () => {
   }
 
   test('the longest question is seen whole, and the smallest text is readable from far, at any resolution', async (t) => {
-    const meeting = await gather(db.sql, plenum, 1, {
+    const meeting = await createMeetingFixture(db.sql, plenum, 1, {
       state: 1,
       allowrejoin: true,
       name: 'Annual General Meeting',
     })
-    const chair = await meeting.enter(0)
+    const chair = await meeting.join(0)
     t.after(() => chair.ws.terminate())
     const page = await show(t, meeting, 0)
     /** The size of the smallest text as a part of the height of the screen; and whether all of the page is to be seen. */
@@ -177,8 +177,12 @@ suite('the big screen', { skip }, async () => {
   })
 
   test('in the language of the browser, in the dark, and with forced colours', async (t) => {
-    const meeting = await gather(db.sql, plenum, 2, { state: 1, allowrejoin: true, name: 'Årsmöte' })
-    const [chair, other] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(db.sql, plenum, 2, {
+      state: 1,
+      allowrejoin: true,
+      name: 'Årsmöte',
+    })
+    const [chair, other] = await meeting.joinAll(0, 1)
     t.after(() => [chair, other].forEach(({ ws }) => ws.terminate()))
     chair.send(tea)
     const pages = await Promise.all(

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { assertAccessible, noChromium, phone, picture, servePages, visit } from '../support/browser.ts'
-import { gather } from '../support/meeting-fixture.ts'
-import { patience } from '../support/patience.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 import { currentRuntime } from '../support/server.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
@@ -14,7 +14,7 @@ suite('the page of a large meeting', { skip }, async () => {
   const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
 
   test('earlier lines come by a button that keeps one’s place; search and print have all', async (t) => {
-    const meeting = await gather(sql, plenum, 3)
+    const meeting = await createMeetingFixture(sql, plenum, 3)
     await sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
       select now(), 'Line ' || n, ${meeting.id}, ${meeting.user(0)} from generate_series(1, 1250) n order by n`
@@ -30,7 +30,7 @@ suite('the page of a large meeting', { skip }, async () => {
     await assertAccessible(page, 'a log with earlier lines')
 
     // Nothing is taken away from somebody who reads further up.
-    const speaker = await meeting.enter(0)
+    const speaker = await meeting.join(0)
     for (let n = 0; n < 100; n++) speaker.say(`live ${n}`)
     await line(page, 'live 99').waitFor({ state: 'attached' })
     assert.equal(await oldest(), 'Line 801')
@@ -57,7 +57,7 @@ suite('the page of a large meeting', { skip }, async () => {
   })
 
   test('5,000 lines and 500 attendees: soon there, smooth, and small', async (t) => {
-    const meeting = await gather(sql, plenum, 502, { name: 'A large meeting' })
+    const meeting = await createMeetingFixture(sql, plenum, 502, { name: 'A large meeting' })
     await sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
       select now() - interval '3 days' + n * interval '50 seconds',
@@ -66,7 +66,7 @@ suite('the page of a large meeting', { skip }, async () => {
       from generate_series(1, 5000) n order by n`
     // They want none of the history.
     const late = { first: 2 ** 31 - 1 }
-    const crowd = await Promise.all(Array.from({ length: 500 }, (_, index) => meeting.enter(index + 2, late)))
+    const crowd = await Promise.all(Array.from({ length: 500 }, (_, index) => meeting.join(index + 2, late)))
     t.after(() => crowd.forEach(({ ws }) => ws.terminate()))
     const page = await visit(t, browser, plenum, meeting, 1)
     await line(page, `Member ${meeting.name(1)} joined the meeting`)
@@ -146,6 +146,6 @@ suite('the page of a large meeting', { skip }, async () => {
       }),
     )
     for (const gaps of [live, scrolled])
-      assert.ok((gaps[0] ?? 0) < patience(1000), gaps.slice(0, 10).join(' '))
+      assert.ok((gaps[0] ?? 0) < scaledTimeout(1000), gaps.slice(0, 10).join(' '))
   })
 })

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { digestText } from '../../src/meeting/ballot/texts.ts'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import { assertAccessible, launchChromium, noChromium, phone, picture } from '../support/browser.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { minutesOf } from '../support/minutes-sample.ts'
 import { currentRuntime } from '../support/server.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
@@ -18,7 +18,7 @@ test(
     const fixture = await openServerFixture(t, { origin: '*', flags })
     const plenum = await fixture.start()
     const { sql } = fixture.db
-    const meeting = await gather(sql, plenum, 2, { state: 3, name: 'General assembly' })
+    const meeting = await createMeetingFixture(sql, plenum, 2, { state: 3, name: 'General assembly' })
     const { facts, text, signature } = minutesOf()
     for (const [at, line] of [
       [facts.opened, 'This meeting is now open'],
@@ -42,9 +42,9 @@ test(
     }
 
     // The page of an evening has the last digest at its end, with the way to the minutes.
-    const evening = await gather(sql, plenum, 3)
+    const evening = await createMeetingFixture(sql, plenum, 3)
     await enroll(sql, evening, [0, 1])
-    const leader = await evening.enter(0, { protocols: ['plenum.v1'] })
+    const leader = await evening.join(0, { protocols: ['plenum.v1'] })
     const watcher = await (await browser.newContext({ locale: 'en-GB' })).newPage()
     await watcher.goto(plenum.url(`/meeting/${evening.id}/${evening.key(1)}`))
     await watcher.getByLabel('Your message').waitFor()

@@ -9,8 +9,8 @@ import { freePort } from '../../demo/port.ts'
 import { chromiumPath, launchChromium, noChromium, picture } from '../support/browser.ts'
 import { invite } from '../support/chat-client.ts'
 import { createDatabase } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
-import { patience } from '../support/patience.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
@@ -28,7 +28,7 @@ suite('in an odd browser', { skip }, async () => {
     origin: '*',
     flags: ['-chat', '-document'],
   })
-  const meeting = await gather(sql, plenum, 1)
+  const meeting = await createMeetingFixture(sql, plenum, 1)
   const key = await invite(sql, 'Alice', 1)
   // A page is trusted by its browser with TLS or from this machine itself: not from this address, which leads here too.
   const far = `http://192.0.2.7:${port}`
@@ -41,7 +41,7 @@ suite('in an odd browser', { skip }, async () => {
     args: ['--no-sandbox', '--disable-gpu'],
     locale: 'en-GB',
   })
-  forgetful.setDefaultTimeout(patience(30_000))
+  forgetful.setDefaultTimeout(scaledTimeout(30_000))
   const browser = await launchChromium('--host-resolver-rules=MAP 192.0.2.7 127.0.0.1')
   after(async () => {
     await forgetful.close()

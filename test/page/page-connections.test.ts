@@ -6,9 +6,9 @@ import { freePort } from '../../demo/port.ts'
 import { launchChromium, noChromium, openPage } from '../support/browser.ts'
 import { ChatClient, invite } from '../support/chat-client.ts'
 import { createDatabase } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { type TcpProxy, openTcpProxy } from '../support/tcp-proxy.ts'
-import { patience } from '../support/patience.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
@@ -110,8 +110,8 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
   }
 
   suite('the meeting', () => {
-    async function enter(t: TestContext): Promise<{ page: Page; network: TcpProxy; heard: () => number }> {
-      const meeting = await gather(sql, plenum, 1)
+    async function join(t: TestContext): Promise<{ page: Page; network: TcpProxy; heard: () => number }> {
+      const meeting = await createMeetingFixture(sql, plenum, 1)
       const { page, network } = await visit(t, `/meeting/${meeting.id}/${meeting.key(0)}`)
       const heard = await listenIn(page)
       await page.getByText('Connected', { exact: true }).waitFor()
@@ -119,7 +119,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
     }
 
     test('what is said into it is said once, when there is another', async (t) => {
-      const { page, network } = await enter(t)
+      const { page, network } = await join(t)
       const say = async (text: string): Promise<void> => {
         await page.getByLabel('Your message').fill(text)
         await page.getByRole('button', { name: 'Send', exact: true }).click()
@@ -143,7 +143,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
     })
 
     test('it is found out within 40 s, and at once after a sleep; a quiet one is kept', async (t) => {
-      const { page, network, heard } = await enter(t)
+      const { page, network, heard } = await join(t)
       const connected = page.getByText('Connected', { exact: true })
       await staysInUntilDead({ page, network, heard, connected })
       await connected.waitFor()
@@ -155,7 +155,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
     const { page, network } = await visit(t, '/status')
     await page.getByText('Serving the meetings').waitFor()
     network.swallow()
-    await page.getByText('The server does not answer').waitFor({ timeout: patience(15_000) })
+    await page.getByText('The server does not answer').waitFor({ timeout: scaledTimeout(15_000) })
     await page.getByText('Serving the meetings').waitFor()
   })
 
@@ -166,9 +166,9 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
     }
     const shown = (page: Page): Promise<string[]> => page.locator('.chunk .line .text').allTextContents()
 
-    async function enter(t: TestContext): Promise<{ page: Page; network: TcpProxy; bob: ChatClient }> {
+    async function join(t: TestContext): Promise<{ page: Page; network: TcpProxy; bob: ChatClient }> {
       const room = ++lastRoom
-      const bob = await new ChatClient(plenum, await invite(sql, 'Bob', room)).entered()
+      const bob = await new ChatClient(plenum, await invite(sql, 'Bob', room)).joined()
       const { page, network } = await visit(t, `/chat?session_key=${await invite(sql, 'Alice', room)}`)
       await page.getByText('Connected').waitFor()
       return { page, network, bob }
@@ -184,7 +184,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
     }
 
     test('what is said into it is said once, when there is another', async (t) => {
-      const { page, network, bob } = await enter(t)
+      const { page, network, bob } = await join(t)
       await say(page, 'before')
       await bob.hears('before')
       const lost = await expectLoss(page)
@@ -197,7 +197,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
     })
 
     test('what had arrived there is not said twice', async (t) => {
-      const { page, network, bob } = await enter(t)
+      const { page, network, bob } = await join(t)
       const lost = await expectLoss(page)
       network.holdAnswers()
       await say(page, 'heard by all but me')
@@ -208,7 +208,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
     })
 
     test('it is found out within 40 s, and at once after a sleep; a quiet one is kept', async (t) => {
-      const { page, network, bob } = await enter(t)
+      const { page, network, bob } = await join(t)
       const heard = await listenIn(page)
       const connected = page.getByText('Connected')
       await connected.waitFor()
@@ -227,9 +227,11 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
       await page.mouse.up()
     }
     const says = (page: Page, summary: string): Promise<void> =>
-      page.locator('#summary', { hasText: new RegExp(`^${summary}$`) }).waitFor({ timeout: patience(15_000) })
+      page
+        .locator('#summary', { hasText: new RegExp(`^${summary}$`) })
+        .waitFor({ timeout: scaledTimeout(15_000) })
 
-    async function enter(t: TestContext): Promise<{ page: Page; network: TcpProxy; bob: Page }> {
+    async function join(t: TestContext): Promise<{ page: Page; network: TcpProxy; bob: Page }> {
       const path = `/document/demo#sketch-${++lastRoom}`
       const bob = await openPage(t, browser, plenum, path)
       const { page, network } = await visit(t, path)
@@ -238,7 +240,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
     }
 
     test('what is drawn into it is there once, whether it had arrived or not', async (t) => {
-      const { page, network, bob } = await enter(t)
+      const { page, network, bob } = await join(t)
       let lost = await expectLoss(page)
       network.swallow()
       await draw(page, 0.2)
@@ -259,7 +261,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
     })
 
     test('it is found out within 40 s, and at once after a sleep; a quiet one is kept', async (t) => {
-      const { page, network, bob } = await enter(t)
+      const { page, network, bob } = await join(t)
       const heard = await listenIn(page)
       const connected = page.getByText('Connected')
       await connected.waitFor()

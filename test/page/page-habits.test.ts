@@ -4,7 +4,7 @@ import type { TestContext } from 'node:test'
 import type { Locator, Page, WebSocketRoute } from 'playwright-core'
 import { noChromium, openPage, phone, picture, servePages, setClock, visit } from '../support/browser.ts'
 import { invite } from '../support/chat-client.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { currentRuntime } from '../support/server.ts'
 import { until } from '../support/until.ts'
@@ -36,7 +36,7 @@ suite('people and their devices', { skip }, async () => {
 
   /** Both pages with a field to write in. */
   async function openBoth(t: TestContext, options: { hasTouch?: boolean } = {}): Promise<Page[]> {
-    const meeting = await gather(sql, plenum, 1)
+    const meeting = await createMeetingFixture(sql, plenum, 1)
     const pages = [await visit(t, browser, plenum, meeting, 0, options), await openChat(t, options)]
     for (const page of pages) await connected(page)
     return pages
@@ -83,8 +83,8 @@ suite('people and their devices', { skip }, async () => {
   const openNow = { state: 1, allowrejoin: true } as const
 
   test('a clock that is wrong, or is set while the page is open, changes nothing', async (t) => {
-    const meeting = await gather(sql, plenum, 2, openNow)
-    const chair = await meeting.enter(0)
+    const meeting = await createMeetingFixture(sql, plenum, 2, openNow)
+    const chair = await meeting.join(0)
     t.after(() => chair.ws.terminate())
     const sockets: string[] = []
     const probes: string[] = []
@@ -166,8 +166,8 @@ suite('people and their devices', { skip }, async () => {
 
   test('what the database refuses is given back, also after a reload, and holds up nothing', async (t) => {
     await refuseWord('forbidden', 'P0001')
-    const meeting = await gather(sql, plenum, 2, { ...openNow, admins: 2 })
-    const chair = await meeting.enter(0)
+    const meeting = await createMeetingFixture(sql, plenum, 2, { ...openNow, admins: 2 })
+    const chair = await meeting.join(0)
     t.after(() => chair.ws.terminate())
     const page = await visit(t, browser, plenum, meeting, 1)
     await connected(page)
@@ -250,8 +250,8 @@ suite('people and their devices', { skip }, async () => {
 
   test('what cannot be stored for long is shown, can be taken back, and holds up no vote', async (t) => {
     await refuseWord('unstorable', '53100')
-    const meeting = await gather(sql, plenum, 2, openNow)
-    const chair = await meeting.enter(0)
+    const meeting = await createMeetingFixture(sql, plenum, 2, openNow)
+    const chair = await meeting.join(0)
     t.after(() => chair.ws.terminate())
     const page = await visit(t, browser, plenum, meeting, 1, {
       viewport: phone,
@@ -279,7 +279,7 @@ suite('people and their devices', { skip }, async () => {
   })
 
   test('a connection that only seems to be there is found out after a sleep, and nothing is lost', async (t) => {
-    const meeting = await gather(sql, plenum, 1)
+    const meeting = await createMeetingFixture(sql, plenum, 1)
     const routes: { page: WebSocketRoute; server: WebSocketRoute; isDead: boolean }[] = []
     const page = await visit(t, browser, plenum, meeting, 0, {
       async beforehand(page) {
@@ -314,7 +314,7 @@ suite('people and their devices', { skip }, async () => {
   })
 
   test('a draft is the same in all tabs: what one has sent does not stay in another', async (t) => {
-    const meeting = await gather(sql, plenum, 1, openNow)
+    const meeting = await createMeetingFixture(sql, plenum, 1, openNow)
     const first = await visit(t, browser, plenum, meeting, 0)
     await connected(first)
     await field(first).fill('a draft')
@@ -336,7 +336,7 @@ suite('people and their devices', { skip }, async () => {
   })
 
   test('a question that is too long is refused in words at its field, and not cut', async (t) => {
-    const meeting = await gather(sql, plenum, 1, openNow)
+    const meeting = await createMeetingFixture(sql, plenum, 1, openNow)
     const page = await visit(t, browser, plenum, meeting, 0)
     await connected(page)
     await page.getByRole('tab', { name: 'Chair’s desk' }).click()
@@ -374,7 +374,7 @@ suite('people and their devices', { skip }, async () => {
   })
 
   test('on paper there is the whole talk, black on white, whatever is on the screen', async (t) => {
-    const meeting = await gather(sql, plenum, 1, openNow)
+    const meeting = await createMeetingFixture(sql, plenum, 1, openNow)
     await sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
       select now() - (400 - n) * interval '1 minute', 'Line ' || n || repeat(' of what was said', n % 9),

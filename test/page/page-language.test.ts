@@ -4,7 +4,7 @@ import type { Browser } from 'playwright-core'
 import { assertAccessible, launchChromium, noChromium, visit } from '../support/browser.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 
@@ -27,7 +27,7 @@ suite('the language of the meeting page', { skip }, () => {
   })
 
   test('what the system says is read in German, what is not known is marked as English, what members say is theirs', async (t) => {
-    const meeting = await gather(db.sql, plenum, 2, { state: 0 })
+    const meeting = await createMeetingFixture(db.sql, plenum, 2, { state: 0 })
     await db.sql`update membership_member set fullname = 'Ada <b>' where user_id = ${meeting.user(0)}`
     await db.sql`
       insert into membership_meetingmessagelog (t, message, meeting_id)
@@ -36,7 +36,7 @@ suite('the language of the meeting page', { skip }, () => {
     const english = page.getByText('The server is moved tonight')
     await english.waitFor()
     assert.equal(await english.getAttribute('lang'), 'en')
-    const chair = await meeting.enter(0)
+    const chair = await meeting.join(0)
     const came = page.locator('p.text', { hasText: 'Ada <b> ist eingetreten' })
     await came.waitFor()
     assert.equal(await came.getAttribute('lang'), null)

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { noChromium, picture, servePages, visit } from '../support/browser.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime } from '../support/server.ts'
-import { patience } from '../support/patience.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 import { until } from '../support/until.ts'
 
 // What a poll, a result and those who come and go leave of the page for the talk.
@@ -48,8 +48,8 @@ suite('polls and talk on one screen', { skip }, async () => {
   })
 
   test('the field and four lines of the talk stay, whatever is asked, on a phone with its keyboard too', async (t) => {
-    const meeting = await gather(sql, plenum, 2, { state: 1, allowrejoin: true })
-    const chair = await meeting.enter(0)
+    const meeting = await createMeetingFixture(sql, plenum, 2, { state: 1, allowrejoin: true })
+    const chair = await meeting.join(0)
     for (let n = 0; n < 20; n++) chair.say(`line ${n}`)
     const page = await visit(t, browser, plenum, meeting, 1, { viewport: { width: 360, height: 740 } })
     await page.getByText('line 19').waitFor()
@@ -83,8 +83,8 @@ suite('polls and talk on one screen', { skip }, async () => {
   })
 
   test('who has voted sees the sums, and the ballot folds; before, the chair alone sees them', async (t) => {
-    const meeting = await gather(sql, plenum, 3, { state: 1, allowrejoin: true })
-    const other = await meeting.enter(2)
+    const meeting = await createMeetingFixture(sql, plenum, 3, { state: 1, allowrejoin: true })
+    const other = await meeting.join(2)
     const chair = await visit(t, browser, plenum, meeting, 0)
     const page = await visit(t, browser, plenum, meeting, 1)
     await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
@@ -115,7 +115,9 @@ suite('polls and talk on one screen', { skip }, async () => {
     )
     await picture(page, 'result-whole')
     // It folds after 20 seconds, and when somebody speaks.
-    await page.getByRole('button', { name: 'Show the whole result' }).click({ timeout: patience(40_000) })
+    await page
+      .getByRole('button', { name: 'Show the whole result' })
+      .click({ timeout: scaledTimeout(40_000) })
     await say(chair, 'Thank you all')
     await page.getByRole('button', { name: 'Show the whole result' }).waitFor()
     assert.equal(await page.locator('.verdict').innerText(), '“Yes” has the most votes: 2 of 3.')
@@ -125,7 +127,7 @@ suite('polls and talk on one screen', { skip }, async () => {
   })
 
   test('answers: three fields and more; a fault stands at its field; the same answers once more', async (t) => {
-    const meeting = await gather(sql, plenum, 1, { state: 1, allowrejoin: true })
+    const meeting = await createMeetingFixture(sql, plenum, 1, { state: 1, allowrejoin: true })
     const chair = await visit(t, browser, plenum, meeting, 0)
     await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
     await chair.getByLabel('Question').fill('Who?')
@@ -166,8 +168,8 @@ suite('polls and talk on one screen', { skip }, async () => {
   })
 
   test('what one says is seen, from wherever one has scrolled; what makes the box another one scrolls nothing', async (t) => {
-    const meeting = await gather(sql, plenum, 2, { state: 1, allowrejoin: true })
-    const other = await meeting.enter(1)
+    const meeting = await createMeetingFixture(sql, plenum, 2, { state: 1, allowrejoin: true })
+    const other = await meeting.join(1)
     for (let n = 0; n < 80; n++) other.say(`line ${n}`)
     const page = await visit(t, browser, plenum, meeting, 0)
     await page.getByText('line 79').waitFor()
@@ -187,14 +189,14 @@ suite('polls and talk on one screen', { skip }, async () => {
   })
 
   test('those who come are folded, and a proxy is named', async (t) => {
-    const meeting = await gather(sql, plenum, 5, { state: 1, allowrejoin: true })
+    const meeting = await createMeetingFixture(sql, plenum, 5, { state: 1, allowrejoin: true })
     await sql`
       update membership_membermeetingkey set proxyname = 'Ivan Petrov', proxyaccesskey = 'x'
       where meeting_id = ${meeting.id} and member_id = ${meeting.user(1)}`
     const page = await visit(t, browser, plenum, meeting, 0)
     await page.getByText('Connected', { exact: true }).waitFor()
     await page.getByRole('tab', { name: 'Present' }).click()
-    const others = await meeting.enterAll(1, 2, 3, 4)
+    const others = await meeting.joinAll(1, 2, 3, 4)
     const came = page.locator('.run summary')
     await came.getByText(`${meeting.name(0)}, ${meeting.name(1)}, and 3 more came in`).waitFor()
     await page.getByText(`Ivan Petrov, for ${meeting.name(1)}`).waitFor()
@@ -219,7 +221,7 @@ suite('polls and talk on one screen', { skip }, async () => {
   })
 
   test('opening a meeting is no red button; a page of an address that is not let in is told so', async (t) => {
-    const meeting = await gather(sql, plenum, 1, { state: 0 })
+    const meeting = await createMeetingFixture(sql, plenum, 1, { state: 0 })
     const chair = await visit(t, browser, plenum, meeting, 0)
     await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
     await chair.getByRole('button', { name: 'Open the meeting …' }).click()

@@ -4,7 +4,7 @@ import type { TestContext } from 'node:test'
 import type { Browser, Page } from 'playwright-core'
 import { freePort } from '../../demo/port.ts'
 import { assertAccessible, launchChromium, noChromium, phone, picture, visit } from '../support/browser.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import type { ServerFixture } from '../support/server-fixture.ts'
 import { currentRuntime } from '../support/server.ts'
@@ -47,7 +47,7 @@ const line = (page: Page, text: string) => page.locator('.chunk .line .text').ge
 const times = (texts: string[], text: string) => texts.filter((one) => one === text).length
 
 /** Presses a button that asks first, and says yes. */
-async function insist(page: Page, button: string | RegExp, yes: string | RegExp): Promise<void> {
+async function clickAndConfirm(page: Page, button: string | RegExp, yes: string | RegExp): Promise<void> {
   await page.getByRole('button', { name: button }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('button', { name: yes, disabled: false }).click()
@@ -70,7 +70,9 @@ suite('the meeting page', { skip: noChromium }, () => {
 
   test('a whole meeting: a chair and two members, a reload, lost networks, a restart in the middle of a poll', async (t) => {
     const { fixture, plenum } = await open(t)
-    const meeting = await gather(fixture.db.sql, plenum, 3, { name: 'Annual General Meeting 2026' })
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 3, {
+      name: 'Annual General Meeting 2026',
+    })
     const chair = await visit(t, browser, plenum, meeting, 0)
     const ben = await visit(t, browser, plenum, meeting, 1, { viewport: phone, hasTouch: true })
     const cleo = await visit(t, browser, plenum, meeting, 2, { colorScheme: 'dark' })
@@ -98,7 +100,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     assert.equal(await meeting.state(), 0)
     const toRecord = chair.getByRole('link', { name: 'Record', exact: true })
     assert.equal(await toRecord.count(), 0)
-    await insist(chair, 'Open the meeting …', 'Open the meeting')
+    await clickAndConfirm(chair, 'Open the meeting …', 'Open the meeting')
     await ben.getByText('Open – on the record').waitFor()
 
     await preparePoll(chair, 'Accept the annual report?', ['Yes', 'No', 'Abstain'])
@@ -197,13 +199,13 @@ suite('the meeting page', { skip: noChromium }, () => {
     // A poll that is aborted, with a question before.
     await chair.getByRole('button', { name: 'Start the poll “Who writes the minutes?”' }).click()
     await cleo.getByRole('heading', { name: 'Who writes the minutes?' }).waitFor()
-    await insist(chair, 'Abort the poll …', 'Abort the poll')
+    await clickAndConfirm(chair, 'Abort the poll …', 'Abort the poll')
     await cleo.getByText('The poll was aborted: it has no result.').first().waitFor()
 
     // Removed with leave to return, and for good.
     await chair.getByRole('tab', { name: 'Present' }).click()
     await picture(chair, 'people-chair-desktop')
-    await insist(chair, `Remove ${meeting.name(1)} …`, /^Remove/)
+    await clickAndConfirm(chair, `Remove ${meeting.name(1)} …`, /^Remove/)
     await ben.getByRole('heading', { name: 'You have been removed from this meeting' }).waitFor()
     await picture(ben, 'removed-phone')
     await ben.getByText('You may enter it again.').waitFor()
@@ -225,15 +227,15 @@ suite('the meeting page', { skip: noChromium }, () => {
     await cleo.getByRole('heading', { name: 'You are not allowed to enter this meeting' }).waitFor()
 
     await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
-    await insist(chair, 'Finish the meeting …', 'Finish the meeting')
+    await clickAndConfirm(chair, 'Finish the meeting …', 'Finish the meeting')
     await chair.getByText('Finished', { exact: true }).waitFor()
     const [record] = await Promise.all([chair.context().waitForEvent('page'), toRecord.click()])
     await record.getByText('said without a network').waitFor()
     await record.close()
-    await insist(ben, 'Leave the meeting', 'Leave')
+    await clickAndConfirm(ben, 'Leave the meeting', 'Leave')
     await ben.getByRole('button', { name: 'Enter again' }).click()
     await ben.getByRole('heading', { name: 'This meeting is finished' }).waitFor()
-    await insist(chair, 'Leave the meeting', 'Leave')
+    await clickAndConfirm(chair, 'Leave the meeting', 'Leave')
     await chair.getByRole('heading', { name: 'You have left the meeting' }).waitFor()
     await until('the meeting is closed', async () => (await meeting.state()) === 3)
 
@@ -255,7 +257,9 @@ suite('the meeting page', { skip: noChromium }, () => {
 
   test('what people write stays text, however hostile', { skip: onDeno }, async (t) => {
     const { fixture, plenum } = await open(t)
-    const meeting = await gather(fixture.db.sql, plenum, 3, { name: '<img src=x onerror="window.hit=1">' })
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 3, {
+      name: '<img src=x onerror="window.hit=1">',
+    })
     const { sql } = fixture.db
     const name = `</title><script>window.hit=2</script>${'Z\u0351\u0352'.repeat(40)}\u202e`
     await sql`update membership_member set fullname = ${name} where user_id = ${meeting.user(1)}`
@@ -287,7 +291,7 @@ suite('the meeting page', { skip: noChromium }, () => {
       .evaluateAll((all) => all.map((one) => one.textContent))
     assert.deepEqual(shown, hostile)
     await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
-    await insist(chair, 'Open the meeting …', 'Open the meeting')
+    await clickAndConfirm(chair, 'Open the meeting …', 'Open the meeting')
     await preparePoll(chair, '<img src=x onerror=window.hit=12>', [
       '<b>Yes</b>',
       '\'"><script>window.hit=13</script>',
@@ -296,7 +300,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await guest.getByRole('radio', { name: '<b>Yes</b>' }).check()
     await guest.getByRole('button', { name: 'Vote “<b>Yes</b>”' }).click()
     await picture(guest, 'hostile-desktop')
-    await insist(chair, 'Abort the poll …', 'Abort the poll')
+    await clickAndConfirm(chair, 'Abort the poll …', 'Abort the poll')
     await guest.getByText('The poll was aborted').first().waitFor()
     for (const page of [chair, guest]) {
       assert.equal(await page.evaluate('window.hit'), undefined)
@@ -315,7 +319,9 @@ suite('the meeting page', { skip: noChromium }, () => {
 
   test('axe-core finds nothing, whatever is on the page', { skip: onDeno }, async (t) => {
     const { fixture, plenum } = await open(t)
-    const meeting = await gather(fixture.db.sql, plenum, 3, { name: 'Annual General Meeting 2026' })
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 3, {
+      name: 'Annual General Meeting 2026',
+    })
     const chair = await visit(t, browser, plenum, meeting, 0)
     const ben = await visit(t, browser, plenum, meeting, 1, { viewport: phone })
     for (const page of [chair, ben]) await connected(page)
@@ -329,7 +335,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await chair.getByRole('button', { name: 'Open the meeting …' }).click()
     await assertAccessible(chair, 'dialog')
     await chair.keyboard.press('Escape')
-    await insist(chair, 'Open the meeting …', 'Open the meeting')
+    await clickAndConfirm(chair, 'Open the meeting …', 'Open the meeting')
     await preparePoll(chair, 'Accept the annual report?', ['Yes', 'No', 'Abstain'])
     await chair.getByRole('button', { name: /^Start the poll/ }).click()
     await ben.getByRole('radio', { name: /^Yes/ }).waitFor()
@@ -355,7 +361,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await ben.getByRole('tab', { name: 'Present' }).click()
     await assertAccessible(ben, 'present, on a phone')
     await picture(ben, 'people-phone')
-    await insist(chair, 'Leave the meeting', 'Leave')
+    await clickAndConfirm(chair, 'Leave the meeting', 'Leave')
     await assertAccessible(chair, 'left')
     const stranger = await browser.newPage()
     await stranger.goto(plenum.url(`/meeting/${meeting.id}/${meeting.key(1).split('').reverse().join('')}`))
@@ -367,7 +373,7 @@ suite('the meeting page', { skip: noChromium }, () => {
 
   test('all of it by keyboard alone, with focus that nothing takes away', { skip: onDeno }, async (t) => {
     const { fixture, plenum } = await open(t)
-    const meeting = await gather(fixture.db.sql, plenum, 2, { name: 'By keyboard' })
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, { name: 'By keyboard' })
     const chair = await visit(t, browser, plenum, meeting, 0)
     const ben = await visit(t, browser, plenum, meeting, 1)
     for (const page of [chair, ben]) await connected(page)
@@ -459,7 +465,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     { skip: onDeno },
     async (t) => {
       const { fixture, plenum } = await open(t)
-      const meeting = await gather(fixture.db.sql, plenum, 5, {
+      const meeting = await createMeetingFixture(fixture.db.sql, plenum, 5, {
         name: 'Jahreshauptversammlung',
         state: 1,
         allowrejoin: true,
@@ -560,7 +566,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     { skip: onDeno },
     async (t) => {
       const { fixture, plenum } = await open(t)
-      const meeting = await gather(fixture.db.sql, plenum, 1)
+      const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
       const page = await visit(t, browser, plenum, meeting, 0)
       await connected(page)
       await page.context().setOffline(true)
@@ -579,7 +585,7 @@ suite('the meeting page', { skip: noChromium }, () => {
 
   test('what the browser keeps does not tell the key', { skip: onDeno }, async (t) => {
     const { fixture, plenum } = await open(t)
-    const meeting = await gather(fixture.db.sql, plenum, 1)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
     const page = await visit(t, browser, plenum, meeting, 0)
     await connected(page)
     await page.getByLabel('Your message').fill('a draft')

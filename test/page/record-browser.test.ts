@@ -4,7 +4,7 @@ import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import { assertAccessible, launchChromium, noChromium, phone } from '../support/browser.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
@@ -24,7 +24,10 @@ suite('the page of a record in Chromium', { skip }, () => {
     db = await createDatabase()
     plenum = await startPlenum({ database: db.url, origin: '*' })
     browser = await launchChromium()
-    meeting = await gather(db.sql, plenum, 3, { state: 1, name: `Assembly ${hostile}`.slice(0, 100) })
+    meeting = await createMeetingFixture(db.sql, plenum, 3, {
+      state: 1,
+      name: `Assembly ${hostile}`.slice(0, 100),
+    })
     await db.sql`update membership_member set fullname = ${hostile} where user_id = ${meeting.user(1)}`
     await db.sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)

@@ -11,7 +11,7 @@ import { newKey } from '../../src/meeting/rehearsal/association.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
-import { elsewhere, farewell, gather, settle } from '../support/meeting-fixture.ts'
+import { elsewhere, disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import type { ServerFixture } from '../support/server-fixture.ts'
@@ -19,7 +19,7 @@ import { rawConnection } from '../support/raw-request.ts'
 import { startPlenum } from '../support/server.ts'
 import type { Answer, Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
-import { patience, slowness } from '../support/patience.ts'
+import { scaledTimeout, slowness } from '../support/timeouts.ts'
 
 // The permanent record as a page and as files; how the page looks is in record-browser.test.ts.
 
@@ -115,8 +115,11 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
   test('from opening to end, with its polls, the same in all forms', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 3, { name: 'General assembly', state: 0 })
-    const [chair, ann, bob] = await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 3, {
+      name: 'General assembly',
+      state: 0,
+    })
+    const [chair, ann, bob] = await meeting.joinAll(0, 1, 2)
     ann.say('before the opening')
     await settle(chair, ann, bob)
     chair.send({ type: 'open' })
@@ -241,19 +244,19 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     const plenum = await fixture.start()
     const { sql } = fixture.db
     // 0 and 1 are admins. 5 has the name of 4, and 6 leaves before the opening.
-    const meeting = await gather(sql, plenum, 7, { state: 0, admins: 2 })
+    const meeting = await createMeetingFixture(sql, plenum, 7, { state: 0, admins: 2 })
     const called = ['Chair', 'Cleo', 'Ann', 'Bob', 'Eve', 'Eve', 'Zoe']
     for (const [index, name] of called.entries())
       await sql`update membership_member set fullname = ${name} where user_id = ${meeting.user(index)}`
     await sql`
       update membership_membermeetingkey set proxyname = 'Ivan <i>' where member_id = ${meeting.user(2)}`
-    const [chair, ann, bob, , , zoe] = await meeting.enterAll(0, 2, 3, 4, 5, 6)
+    const [chair, ann, bob, , , zoe] = await meeting.joinAll(0, 2, 3, 4, 5, 6)
     await zoe.close()
     await chair.line('Member Zoe left the meeting')
     assert.deepEqual((await json(plenum, meeting)).attendees, [])
     chair.send({ type: 'open' })
     await ann.line('This meeting is now open')
-    const cleo = await meeting.enter(1)
+    const cleo = await meeting.join(1)
     // Who votes and goes counts; who goes without voting does not.
     chair.send({ type: 'newpoll', question: 'Well?', answers: ['Yes', 'No'], minutes: 5 })
     await ann.next('poll', ({ data }) => data !== null)
@@ -271,8 +274,8 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     await chair.line('This meeting is now finished')
     // Admins who come back after the end were there all the same, at the opening or later.
     await chair.close()
-    await (await meeting.enter(1)).line('Member Cleo re-joined the meeting')
-    await (await meeting.enter(0)).line('Member Chair re-joined the meeting')
+    await (await meeting.join(1)).line('Member Cleo re-joined the meeting')
+    await (await meeting.join(0)).line('Member Chair re-joined the meeting')
     const record = await json(plenum, meeting)
     assert.deepEqual(
       record.attendees.map(({ id, name, proxy }) => [id, name, proxy]),
@@ -307,7 +310,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
   test('a meeting that was opened again: from the first opening to the last end, in order of time', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 2, { state: 2 })
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, { state: 2 })
     // As the Go server could leave it: ids against the times, the end before the opening, a mark said by a member.
     await write(meeting, fixture.db, [
       { text: 'the last word', after: 90 },
@@ -354,7 +357,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
   test('a meeting that was not opened has none, and the page says so in words', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 1)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
     await write(meeting, fixture.db, [{ text: 'nobody is to read this', after: 0 }])
     const none = await json(plenum, meeting)
     assert.deepEqual([none.opened, none.final, none.lines, none.polls], [null, false, [], []])
@@ -399,7 +402,10 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
       '👩‍👩‍👧 Ünïcödé',
       `${'\n'.repeat(9000)}=1`,
     ]
-    const meeting = await gather(fixture.db.sql, plenum, hostile.length, { state: 2, name: '<i>&"' })
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, hostile.length, {
+      state: 2,
+      name: '<i>&"',
+    })
     for (const [index, name] of hostile.entries())
       await fixture.db.sql`
         update membership_member set fullname = ${name.slice(0, 500)} where user_id = ${meeting.user(index)}`
@@ -444,13 +450,13 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
       for (const cell of row)
         for (const part of [cell, ...cell.split(/[;\t\r\n]/)])
           assert.ok(!/^ ?["']?[=+\-@＝\t\r]/.test(part) || part.startsWith("'"), JSON.stringify(part))
-    assert.ok(performance.now() - begun < patience(10_000), 'a long run of line breaks costs much')
+    assert.ok(performance.now() - begun < scaledTimeout(10_000), 'a long run of line breaks costs much')
   })
 
   test('headers: private, unscripted, not kept, and no key in them or in what is shown', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start({ flags: ['-loglevel', 'debug'] })
-    const meeting = await gather(fixture.db.sql, plenum, 1, { state: 1, name: 'Årsmöte' })
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1, { state: 1, name: 'Årsmöte' })
     await write(meeting, fixture.db, [{ text: 'This meeting is now open', after: 0 }])
     for (const form of forms) {
       const { status, headers, body } = await plenum.get(pathOf(meeting, form))
@@ -492,7 +498,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
   test('asked for its head alone it has no body; by HTTP/1.0 the body has no chunks', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 1, { state: 1 })
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1, { state: 1 })
     await write(meeting, fixture.db, [{ text: 'This meeting is now open', after: 0 }])
     for (const form of forms) {
       const path = pathOf(meeting, form)
@@ -527,7 +533,7 @@ suite('what is shown of a record', () => {
 
   test('a thousand who were present: all their names, in the order of names', async () => {
     const { sql } = db
-    const meeting = await gather(sql, plenum, 1, { state: 1 })
+    const meeting = await createMeetingFixture(sql, plenum, 1, { state: 1 })
     await write(meeting, db, [{ text: 'This meeting is now open', after: 0 }])
     await sql`
       insert into auth_user (id, username) select 100000 + n, 'many ' || n from generate_series(1, 1201) n`
@@ -552,7 +558,7 @@ suite('what is shown of a record', () => {
   })
 
   test('what the system said is shown in the language of the reader, and stays English in the files', async () => {
-    const meeting = await gather(db.sql, plenum, 1, { state: 2 })
+    const meeting = await createMeetingFixture(db.sql, plenum, 1, { state: 2 })
     const said = [
       'This meeting is now open',
       'Member Ada <b> joined the meeting (through proxy Ivan)',
@@ -592,7 +598,7 @@ suite('what is shown of a record', () => {
   })
 
   test('minutes are shown, and seconds where a poll took less', async () => {
-    const meeting = await gather(db.sql, plenum, 1, { state: 2 })
+    const meeting = await createMeetingFixture(db.sql, plenum, 1, { state: 2 })
     await write(meeting, db, [
       { text: 'This meeting is now open', after: 11 },
       { text: 'This meeting is now finished', after: 75 },
@@ -620,15 +626,15 @@ suite('who may read the record', { concurrency: 3 }, () => {
     const plenum = await fixture.start()
     const { sql } = fixture.db
     for (const state of [0, 1, 2, 3] as const) {
-      const meeting = await gather(sql, plenum, 2, { state })
+      const meeting = await createMeetingFixture(sql, plenum, 2, { state })
       assert.equal((await plenum.get(pathOf(meeting, 'record', 1))).status, 200)
     }
-    const meeting = await gather(sql, plenum, 3, { state: 1, allowrejoin: true })
-    const other = await gather(sql, plenum, 1)
-    const irc = await gather(sql, plenum, 1, { meetingtype: 0 })
-    const [chair, eve] = await meeting.enterAll(0, 1)
+    const meeting = await createMeetingFixture(sql, plenum, 3, { state: 1, allowrejoin: true })
+    const other = await createMeetingFixture(sql, plenum, 1)
+    const irc = await createMeetingFixture(sql, plenum, 1, { meetingtype: 0 })
+    const [chair, eve] = await meeting.joinAll(0, 1)
     chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
-    await farewell(eve)
+    await disconnectText(eve)
     const at = (id: number | string, key: string): string => `/meeting/${id}/${key}/`
     for (const form of forms) {
       const answers = await Promise.all(
@@ -654,7 +660,7 @@ suite('who may read the record', { concurrency: 3 }, () => {
   test('an address that guesses is answered late, whether it asks here or by websocket', async (t) => {
     const fixture = await openServerFixture(t, { flags: ['-behindproxy', '-rate', '0'] })
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 1)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
     const { headers } = elsewhere()
     const guess = async (): Promise<number> => {
       const begun = performance.now()
@@ -668,7 +674,7 @@ suite('who may read the record', { concurrency: 3 }, () => {
     assert.ok((await guess()) >= 990)
     const begun = performance.now()
     await fixture.db.sql`update membership_meeting set state = 3 where id = ${meeting.id}`
-    await farewell(await meeting.connect(0, headers ? { headers } : {}))
+    await disconnectText(await meeting.connect(0, headers ? { headers } : {}))
     assert.ok(performance.now() - begun >= 990)
     // Who has a key is not kept waiting, nor are other addresses.
     const now = performance.now()
@@ -684,7 +690,7 @@ suite('a record of 20,000 lines', () => {
   async function longRecord(t: TestContext, url?: (own: string) => Promise<string>) {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start(url ? { database: await url(fixture.db.url) } : {})
-    const meeting = await gather(fixture.db.sql, plenum, 2, { state: 1, allowrejoin: true })
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, { state: 1, allowrejoin: true })
     await fixture.db.sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
       select '2026-03-14 19:00:00+01'::timestamptz + n / 7 * interval '100 ms',
@@ -743,7 +749,7 @@ suite('a record of 20,000 lines', () => {
 
   test('a client that goes away ends it, and the meeting goes on meanwhile', async (t) => {
     const { fixture, plenum, meeting } = await longRecord(t)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     // They ask again as soon as they have all of it.
     let leaving = false
     const responses: IncomingMessage[] = []
@@ -761,7 +767,7 @@ suite('a record of 20,000 lines', () => {
       await member.line(`during ${n}`)
       slowest = Math.max(slowest, performance.now() - begun)
     }
-    assert.ok(slowest < patience(2000), `${slowest} ms`)
+    assert.ok(slowest < scaledTimeout(2000), `${slowest} ms`)
     await until('it is read', () => isRead(fixture))
     leaving = true
     for (const response of responses) response?.destroy()
@@ -774,7 +780,7 @@ suite('a record of 20,000 lines', () => {
   test('a reader who takes longer than a request may is not cut off', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start({ flags: ['-requesttimeout', '1', '-rate', '0'] })
-    const meeting = await gather(fixture.db.sql, plenum, 1, { state: 1 })
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1, { state: 1 })
     await fixture.db.sql`
       insert into membership_meetingmessagelog (t, message, meeting_id)
       select now() + n * interval '1 microsecond',
@@ -831,7 +837,7 @@ suite('a record of 20,000 lines', () => {
 test('a process that stands by gives the record out as well', async (t) => {
   const fixture = await openServerFixture(t)
   const plenum = await fixture.start()
-  const meeting = await gather(fixture.db.sql, plenum, 1, { state: 1 })
+  const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1, { state: 1 })
   await write(meeting, fixture.db, [{ text: 'This meeting is now open', after: 0 }])
   const standby = await fixture.start({ ready: false })
   await standby.logged(({ event }) => event === 'waiting', 15_000)

@@ -7,7 +7,7 @@ import { ask, enroll } from '../support/assembly.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, phone, picture } from '../support/browser.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Member } from '../support/meeting-client.ts'
-import { gather } from '../support/meeting-fixture.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { checkerOf, draw, secretMotion, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
@@ -45,13 +45,13 @@ suite('a secret vote in the browser', { skip }, async () => {
 
   /** An open meeting with secret votes, and four of its six members, who have no page. */
   async function beginMeeting(): Promise<{ meeting: MeetingFixture; scripts: Member[] }> {
-    const meeting = await gather(db.sql, plenum, 6, { allowrejoin: true })
+    const meeting = await createMeetingFixture(db.sql, plenum, 6, { allowrejoin: true })
     await enroll(db.sql, meeting, [0, 1, 2, 3, 4, 5])
-    const opener = await meeting.enter(0, v1)
+    const opener = await meeting.join(0, v1)
     assert.equal(await ask(opener, { type: 'rules', rules: secretRules }), 'done')
     assert.equal(await ask(opener, { type: 'open' }), 'done')
     await opener.close()
-    const scripts = await Promise.all([2, 3, 4, 5].map((index) => meeting.enter(index, v1)))
+    const scripts = await Promise.all([2, 3, 4, 5].map((index) => meeting.join(index, v1)))
     return { meeting, scripts }
   }
 
@@ -192,7 +192,7 @@ suite('a secret vote in the browser', { skip }, async () => {
     await chair
       .getByText('A sealed urn needs a teller who is here: appoint one under “Offices” first.')
       .waitFor()
-    const again = await meeting.enter(0, v1)
+    const again = await meeting.join(0, v1)
     assert.equal(await ask(again, { type: 'appoint', user: meeting.user(1), role: 'teller' }), 'done')
     const motion = { ...secretMotion, question: 'Shall we sell the boat?', seal: 'tellers', signers: true }
     assert.equal(await ask(again, motion), 'done')
@@ -251,7 +251,7 @@ suite('a secret vote in the browser', { skip }, async () => {
   })
 
   test('names that read as the lines with the keys block no vote; a void one leaves no key behind', async (t) => {
-    const meeting = await gather(db.sql, plenum, 6, { allowrejoin: true })
+    const meeting = await createMeetingFixture(db.sql, plenum, 6, { allowrejoin: true })
     await enroll(db.sql, meeting, [0, 1, 2, 3, 4, 5])
     const hash = `${'0000-'.repeat(7)}0000`
     for (const [index, name] of [
@@ -259,7 +259,7 @@ suite('a secret vote in the browser', { skip }, async () => {
       [3, `Question 1 is sealed with key ${hash} of Eve`],
     ] as const)
       await db.sql`update membership_member set fullname = ${name} where user_id = ${meeting.user(index)}`
-    const chair = await meeting.enter(0, v1)
+    const chair = await meeting.join(0, v1)
     const others = await Promise.all([2, 3, 4, 5].map((index) => meeting.connect(index, v1)))
     const visit = (index: number): Promise<Page> =>
       openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(index)}`)

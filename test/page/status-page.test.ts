@@ -4,7 +4,7 @@ import { freePort } from '../../demo/port.ts'
 import { newKey } from '../../src/meeting/rehearsal/association.ts'
 import type { StatusReport } from '../../src/page/client/status/report.ts'
 import { assertAccessible, desktop, launchChromium, noChromium, phone } from '../support/browser.ts'
-import { farewell, gather, settle } from '../support/meeting-fixture.ts'
+import { disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { join } from '../support/meeting-client.ts'
 import { currentRuntime, fetchFrom, runPlenum } from '../support/server.ts'
@@ -26,10 +26,10 @@ suite('what the status page is told', { concurrency: 3 }, () => {
     assert.equal(first.pid, plenum.pid)
     assert.ok(first.version && first.runtime.startsWith(currentRuntime()) && first.upSince <= first.now)
 
-    const meeting = await gather(fixture.db.sql, plenum, 4, { name: 'Assembly <i>' })
-    const [chair, ann, bob, eve] = await meeting.enterAll(0, 1, 2, 3)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 4, { name: 'Assembly <i>' })
+    const [chair, ann, bob, eve] = await meeting.joinAll(0, 1, 2, 3)
     chair.send({ type: 'kick', user: meeting.user(3), canrejoin: false })
-    await farewell(eve)
+    await disconnectText(eve)
     chair.send({ type: 'open' })
     await bob.reset()
     chair.send({ type: 'newpoll', question: 'Well?', answers: ['Yes', 'No'], minutes: 5 })
@@ -128,8 +128,8 @@ suite('the status page in Chromium', { skip }, () => {
   test('it shows what is, follows it, pauses unseen, and says when nobody answers', async (t) => {
     const fixture = await openServerFixture(t, { origin: 'https://www.example.org' })
     const plenum = await fixture.start()
-    const meeting = await gather(fixture.db.sql, plenum, 2, { name: 'Assembly <i>' })
-    await meeting.enter(0)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, { name: 'Assembly <i>' })
+    await meeting.join(0)
     const browser = await launchChromium()
     t.after(() => browser.close())
     for (const viewport of [desktop, phone]) {
@@ -158,7 +158,7 @@ suite('the status page in Chromium', { skip }, () => {
     await page.getByText('Serving the meetings').waitFor()
     const row = page.getByRole('row', { name: /Assembly <i>/ })
     assert.match(await row.innerText(), new RegExp(`${meeting.id}\\s+pending\\s+1\\s+0`))
-    await meeting.enter(1)
+    await meeting.join(1)
     await page.getByRole('row', { name: /pending 2 0/ }).waitFor()
     assert.deepEqual(said, [])
 
@@ -186,11 +186,11 @@ suite('the status page in Chromium', { skip }, () => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const { sql } = fixture.db
-    const meeting = await gather(sql, plenum, 4)
-    const [chair, ann, bob] = await meeting.enterAll(0, 1, 2)
+    const meeting = await createMeetingFixture(sql, plenum, 4)
+    const [chair, ann, bob] = await meeting.joinAll(0, 1, 2)
     // One who was in, and one who never was.
     chair.send({ type: 'kick', user: meeting.user(2), canrejoin: false })
-    await farewell(bob)
+    await disconnectText(bob)
     await sql`insert into plenum.ban (meeting_id, member_id, banned_by) values (${meeting.id}, ${meeting.user(3)}, 0)`
     chair.send({ type: 'open' })
     await ann.line('This meeting is now open')

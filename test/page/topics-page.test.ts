@@ -33,7 +33,7 @@ suite('the page of topics', { skip }, async () => {
   const options = { database: 'none', listen, flags }
   let plenum = await startPlenum(options)
   const publisher = new TopicReader(plenum.socketUrl('/ws/topics'), ['none'])
-  await publisher.entered()
+  await publisher.joined()
   const browser = await launchChromium()
   after(async () => {
     publisher.close()
@@ -174,7 +174,7 @@ suite('the page of topics', { skip }, async () => {
     await plenum.kill()
     await page.getByText('Connection lost').waitFor()
     plenum = await startPlenum(options)
-    await publisher.entered(2)
+    await publisher.joined(2)
     await page.getByText('Connected').waitFor()
     await publish('back', 'after')
     await shows(page, 'before', 'after')
@@ -223,7 +223,7 @@ suite('the page of topics', { skip }, async () => {
       await reading.kill()
       await broker.stop()
     })
-    await teller.entered()
+    await teller.joined()
     const page = await openPage(t, browser, reading, '/topics')
     await page.getByText('Connected. The message bus answers').waitFor()
     await teller.publish('a.b', 'before')

@@ -46,7 +46,7 @@ await writeFile(join(folder, 'hooks'), `${hookSecret}\n`)
 const database = await createDatabase()
 const apiPort = await freePort()
 /** Where applications ask, and nobody else. */
-const entrance = { url: (path: string) => `http://127.0.0.1:${apiPort}${path}` }
+const endpoint = { url: (path: string) => `http://127.0.0.1:${apiPort}${path}` }
 const plenum = await startPlenum({
   database: database.url,
   flags: [
@@ -63,9 +63,9 @@ after(async () => {
   application.close()
 })
 
-const enter = (user: string, claims: object = {}): Promise<PresenceClient> =>
-  PresenceClient.enter(plenum, user, claims)
-const api = (path: string, body: object | null = null) => callApi(entrance, path, body)
+const joinAs = (user: string, claims: object = {}): Promise<PresenceClient> =>
+  PresenceClient.join(plenum, user, claims)
+const api = (path: string, body: object | null = null) => callApi(endpoint, path, body)
 
 /** Fails unless this was signed by the secret: what is `signed`, and when. */
 function assertSigned({ headers }: Asked, signed: string): void {
@@ -85,13 +85,13 @@ test('the application is told of all who come and go, in order, also what it did
     return { body: 'thanks' }
   })
   const seqs = (): number[] => told.flatMap(({ events }) => events.map(({ seq }) => seq))
-  const [ada, ben] = [await enter('ada'), await enter('ben')]
+  const [ada, ben] = [await joinAs('ada'), await joinAs('ben')]
   ada.say({ type: 'leave' })
   await until('all is told', () => seqs().length >= 6)
   assert.deepEqual(seqs(), [1, 2, 3, 4, 5, 6])
   assert.equal(told[0]?.domain, 'default')
   // Whoever reads the log has the same, from any place on.
-  const url = entrance.url('/presence/events?after=4')
+  const url = endpoint.url('/presence/events?after=4')
   const reader = new EventReader(url, { authorization: `Bearer ${apiSecret}` })
   await until('both are read', () => reader.events.length >= 2)
   assert.deepEqual(
@@ -121,14 +121,14 @@ test('a new connection first gets what the application has for it; without an an
     const { user } = JSON.parse(body) as { user: string }
     return user === 'cleo' ? { body: { events: [['hello', user], 'nonsense'] } } : { status: 500 }
   })
-  const cleo = await enter('cleo')
+  const cleo = await joinAs('cleo')
   assert.deepEqual(await cleo.hears(1), [['hello', 'cleo']])
-  await enter('dan')
+  await joinAs('dan')
   answers.delete('/connect')
 })
 
 test('an action is answered by the application, which knows who asks', async () => {
-  const eve = await enter('eve', { client: 'pho ne' })
+  const eve = await joinAs('eve', { client: 'pho ne' })
   answers.set('/actions/things/7', ({ headers, path, method, body }) => ({
     status: 201,
     body: { events: [['changed', 7]], content: [method, path, headers['x-plenum-user'], body] },
@@ -173,7 +173,7 @@ test('each pair of tabs of two linked people is introduced once, the older one m
     const { query, user } = JSON.parse(body) as { query: unknown; user: string }
     return { body: query === 'a gus' ? { user: 'gus', info: { called: user } } : { deny: true } }
   })
-  const [gus1, fay1] = [await enter('gus'), await enter('fay')]
+  const [gus1, fay1] = [await joinAs('gus'), await joinAs('fay')]
   assert.equal((await fay1.ask({ type: 'link', query: 'somebody' }))['msg'], 'DENIED')
   const { token } = (await fay1.ask({ type: 'link', query: 'a gus' })) as unknown as { token: string }
   assert.match(token, /^[\w-]{28}$/)
@@ -185,7 +185,7 @@ test('each pair of tabs of two linked people is introduced once, the older one m
     from: fay1.sid,
     init: true,
   })
-  const [gus2, fay2] = [await enter('gus'), await enter('fay')]
+  const [gus2, fay2] = [await joinAs('gus'), await joinAs('fay')]
   assert.deepEqual(gus2.welcome['links'], [{ token, query: { called: 'fay' } }])
   await until('all pairs are introduced', () => newsOf(gus1).length === 2 && newsOf(fay1).length === 1)
   await until('the last pair too', () => newsOf(gus2).length === 1)
@@ -201,7 +201,7 @@ test('each pair of tabs of two linked people is introduced once, the older one m
   await until('the offer and a candidate come', () => newsOf(fay1).length === 3)
   assert.deepEqual(fay1.of('peer')[1]?.['sdp'], offer)
   assert.deepEqual(fay1.of('peer')[2]?.['ice'], { candidate: 'x' })
-  const eve = await enter('eve')
+  const eve = await joinAs('eve')
   eve.say({ type: 'peer', token, to: fay1.sid, bye: true })
   gus1.say({ type: 'peer', token, to: gus2.sid, bye: true })
   await until('neither is let through', () => newsOf(eve).length + newsOf(gus1).length === 4)
@@ -216,11 +216,11 @@ test('each pair of tabs of two linked people is introduced once, the older one m
 test('an application links people by itself, and ends it', async () => {
   const parties = { a: { user: 'ida' }, b: { user: 'jon' } }
   assert.equal((await api('links', parties)).status, 409)
-  const [ida, jon] = [await enter('ida'), await enter('jon')]
+  const [ida, jon] = [await joinAs('ida'), await joinAs('jon')]
   const made = await api('links', { ...parties, aInfo: 'Ida' })
   assert.equal(made.status, 201)
   await until('they are led to each other', () => newsOf(ida).length + newsOf(jon).length === 1)
-  const other = await callApi(entrance, `links/${String(made.body['token'])}`, null, apiSecret, 'DELETE')
+  const other = await callApi(endpoint, `links/${String(made.body['token'])}`, null, apiSecret, 'DELETE')
   assert.equal(other.status, 200)
   await until('both hear of the end', () => [ida, jon].every((client) => newsOf(client).includes('closed')))
 })

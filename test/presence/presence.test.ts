@@ -23,8 +23,8 @@ after(async () => {
   await database.drop()
 })
 
-const enter = (user: string, claims: object = {}, hello: object = {}): Promise<PresenceClient> =>
-  PresenceClient.enter(plenum, user, claims, hello)
+const join = (user: string, claims: object = {}, hello: object = {}): Promise<PresenceClient> =>
+  PresenceClient.join(plenum, user, claims, hello)
 const api = (path: string, body: object | string | null = null, secret?: string | null) =>
   callApi(plenum, path, body, secret)
 const logOf = async (user: string): Promise<string[]> =>
@@ -34,11 +34,7 @@ const logOf = async (user: string): Promise<string[]> =>
   ).map(({ kind, client, why }) => [kind, client, why].filter((part) => part !== null).join(' '))
 
 test('who is welcome is reachable: by name, by device, by connection, each connection once', async () => {
-  const [tab, other, phone] = [
-    await enter('ada'),
-    await enter('ada'),
-    await enter('ada', { client: 'phone' }),
-  ]
+  const [tab, other, phone] = [await join('ada'), await join('ada'), await join('ada', { client: 'phone' })]
   assert.deepEqual(
     [tab.welcome['user'], tab.welcome['client'], phone.welcome['client'], tab.welcome['resumed']],
     ['ada', 'default', 'phone', false],
@@ -86,20 +82,20 @@ test('who is welcome is reachable: by name, by device, by connection, each conne
 })
 
 test('a short loss is no departure, and what came meanwhile is told to who comes back for it', async () => {
-  const first = await enter('ben')
+  const first = await join('ben')
   const send = (n: number) => api('send', { user: 'ben', event: ['n', n] })
   await send(1)
   await first.hears(1)
   first.lose()
   await until('it is lost', async () => (await send(2)).body['delivered'] === 0)
   const resume = { key: first.welcome['resume'], n: 1 }
-  const second = await enter('ben', {}, { resume })
+  const second = await join('ben', {}, { resume })
   assert.deepEqual([second.welcome['resumed'], second.sid], [true, first.sid])
   const missed = await second.hears(1)
   assert.deepEqual(missed[0], ['n', 2])
   // A key is good once, and for nobody else.
-  const third = await enter('ben', {}, { resume })
-  const thief = await enter('eve', {}, { resume: { key: second.welcome['resume'], n: 1 } })
+  const third = await join('ben', {}, { resume })
+  const thief = await join('eve', {}, { resume: { key: second.welcome['resume'], n: 1 } })
   for (const { welcome, sid } of [third, thief])
     assert.deepEqual([welcome['resumed'], sid === first.sid], [false, false])
   second.lose()
@@ -114,12 +110,12 @@ test('a short loss is no departure, and what came meanwhile is told to who comes
 })
 
 test('who watches others hears who is online, then each change once', async () => {
-  const watcher = await enter('watcher', {}, { watch: ['carl'] })
+  const watcher = await join('watcher', {}, { watch: ['carl'] })
   const changes = (): unknown[] => watcher.of('presence').flatMap(({ changes }) => changes as unknown[])
   await until('it is told how things are', () => changes().length === 1)
-  const dora = await enter('dora')
+  const dora = await join('dora')
   assert.deepEqual((await watcher.ask({ type: 'watch', users: ['dora', 'emil'] }))['online'], ['dora'])
-  const carl = await enter('carl')
+  const carl = await join('carl')
   await until('carl is seen', () => changes().length === 2)
   carl.say({ type: 'leave' })
   dora.say({ type: 'leave' })
@@ -130,7 +126,7 @@ test('who watches others hears who is online, then each change once', async () =
     ['carl', false],
   ])
   await watcher.ask({ type: 'unwatch', users: ['carl'] })
-  const restricted = await enter('fred', { watch: ['team-*'] })
+  const restricted = await join('fred', { watch: ['team-*'] })
   assert.equal(
     (await restricted.ask({ type: 'watch', users: ['carl'] }))['msg'],
     'You may not watch this user',
@@ -209,7 +205,7 @@ test('a session lets in a page of its own origin that can read the other cookie,
   // Others may be under way with the old one.
   assert.equal((await check(session))['state'], 'active')
   assert.equal((await check(renewed.session))['domestic'], false)
-  const byToken = await enter('ida', { iat: Math.floor(Date.now() / 1000) - 5 })
+  const byToken = await join('ida', { iat: Math.floor(Date.now() / 1000) - 5 })
   assert.deepEqual((await api('logout', { user: 'ida' })).body, { kicked: 2, silent: 0 })
   assert.deepEqual([await ida.ended(), await byToken.ended()], [4510, 4510])
   assert.equal((await check(renewed.session))['state'], 'idle')
@@ -220,7 +216,7 @@ test('a session lets in a page of its own origin that can read the other cookie,
 })
 
 test('kicked is who was meant, and nobody else', async () => {
-  const [desk, phone] = [await enter('jan', { client: 'desk' }), await enter('jan', { client: 'phone' })]
+  const [desk, phone] = [await join('jan', { client: 'desk' }), await join('jan', { client: 'phone' })]
   assert.deepEqual((await api('kick', { user: 'jan', client: 'phone' })).body, { kicked: 1, silent: 0 })
   assert.equal(await phone.ended(), 4511)
   await until('the phone is gone', async () => {
@@ -250,9 +246,9 @@ test('an application without a good key is told so, and one of another domain re
     assert.equal(answer.status, status, JSON.stringify(body).slice(0, 100))
     assert.match(String(answer.body['error']), error)
   }
-  const kim = await enter('kim')
+  const kim = await join('kim')
   assert.deepEqual((await api('send', { user: 'kim', event }, shopSecret)).body, { delivered: 0, silent: 0 })
-  const inShop = await enter('kim', { dom: 'shop' })
+  const inShop = await join('kim', { dom: 'shop' })
   assert.deepEqual((await api('send', { user: 'kim', event }, shopSecret)).body, { delivered: 1, silent: 0 })
   await inShop.hears(1)
   assert.deepEqual(kim.events, [])

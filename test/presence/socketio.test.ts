@@ -87,13 +87,13 @@ for (const version of ['1', '4'])
   })
 
 test('two of them are linked, and their offers and candidates come through as they were', async (t) => {
-  const enter = async (user: string, version: string) => {
+  const join = async (user: string, version: string) => {
     const headers = { authorization: `Bearer ${await tokenOf(user)}` }
     const one = connect(t, version, { extraHeaders: headers })
     await one.hears('connect')
     return one
   }
-  const [ada, ben] = [await enter('ada', '1'), await enter('ben', '2')]
+  const [ada, ben] = [await join('ada', '1'), await join('ben', '2')]
   ada.client.emit('link', 'nobody')
   assert.deepEqual(await ada.hears('peer'), ['peer', { error: 'OFFLINE', query: 'nobody' }])
   ada.heard.length = 0

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { Fellow, TestMeeting } from './database.ts'
+import type { TestUser, TestMeeting } from './database.ts'
 import { join } from './meeting-client.ts'
 import type { Member } from './meeting-client.ts'
 import type { Plenum } from './server.ts'
@@ -10,48 +10,49 @@ export class BehavedMembers {
   question = 'Nothing so far?'
   readonly #people: { id: number; member: Member }[]
   readonly #said: string[] = []
-  readonly #patienceMs: number
+  readonly #timeoutMs: number
 
-  private constructor(people: { id: number; member: Member }[], patienceMs: number) {
+  private constructor(people: { id: number; member: Member }[], timeoutMs: number) {
     this.#people = people
-    this.#patienceMs = patienceMs
+    this.#timeoutMs = timeoutMs
   }
 
   /** They enter an open meeting; the first one has to be its admin, and of two or more. */
-  static async gather(
+  static async createMeetingFixture(
     plenum: Plenum,
     meeting: TestMeeting,
-    fellows: readonly Fellow[],
-    patienceMs = 5000,
+    testUsers: readonly TestUser[],
+    timeoutMs = 5000,
   ): Promise<BehavedMembers> {
     const people = []
-    for (const { id } of fellows)
+    for (const { id } of testUsers)
       people.push({ id, member: await join(plenum, meeting.id, meeting.keys.get(id)) })
     for (const { member } of people) await member.next('messages')
-    return new BehavedMembers(people, patienceMs)
+    return new BehavedMembers(people, timeoutMs)
   }
 
   /** Each says a line that all see, and all but the chair vote in a poll of the chair's. */
   async confer(): Promise<void> {
-    const patience = this.#patienceMs
+    const scaledTimeout = this.#timeoutMs
     for (const { member } of this.#people) {
       const text = `line ${this.#said.length}`
       this.#said.push(text)
       member.say(text)
       for (const listener of this.#people)
-        await listener.member.next('message', ({ data }) => data.message === text, patience)
+        await listener.member.next('message', ({ data }) => data.message === text, scaledTimeout)
     }
     const [chair, ...voters] = this.#people
     if (!chair) throw new Error('nobody is here')
     this.question = `Question ${this.#said.length}?`
     chair.member.send({ type: 'newpoll', question: this.question, answers: ['yes', 'no'], minutes: 5 })
     for (const { id, member } of voters) {
-      await member.next('poll', ({ data }) => data?.question === this.question, patience)
+      await member.next('poll', ({ data }) => data?.question === this.question, scaledTimeout)
       member.send({ type: 'vote', question: this.question, vote: 0 })
-      await chair.member.next('poll', ({ data }) => data?.voted?.includes(id) ?? false, patience)
+      await chair.member.next('poll', ({ data }) => data?.voted?.includes(id) ?? false, scaledTimeout)
     }
     chair.member.send({ type: 'abortpoll' })
-    for (const { member } of this.#people) await member.next('poll', ({ data }) => data === null, patience)
+    for (const { member } of this.#people)
+      await member.next('poll', ({ data }) => data === null, scaledTimeout)
   }
 
   /** Nobody was cut off, refused anything, or told anything twice, out of order or not at all. */

@@ -14,7 +14,7 @@ import { freePort } from '../../demo/port.ts'
 import { createDatabase } from './database.ts'
 import type { MeetingFixture } from './meeting-fixture.ts'
 import { type Plenum, startPlenum } from './server.ts'
-import { patience } from './patience.ts'
+import { scaledTimeout } from './timeouts.ts'
 
 /** Where this machine has Chromium; where it has none, its tests have to be skipped. */
 export const chromiumPath = findProgram('chromium', 'chromium-browser', 'google-chrome')
@@ -33,12 +33,17 @@ export const desktop = { width: 1280, height: 800 }
 
 /** Starts a browser, with further switches if there are any. */
 export async function launchChromium(...switches: string[]): Promise<Browser> {
-  const usual = ['--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', '--enable-precise-memory-info']
+  const defaultArgs = [
+    '--no-sandbox',
+    '--disable-gpu',
+    '--disable-dev-shm-usage',
+    '--enable-precise-memory-info',
+  ]
   const browser = await chromium.launch({
     executablePath: headlessPath ?? '',
-    args: [...usual, ...switches],
+    args: [...defaultArgs, ...switches],
   })
-  browser.on('context', (context) => context.setDefaultTimeout(patience(30_000)))
+  browser.on('context', (context) => context.setDefaultTimeout(scaledTimeout(30_000)))
   return browser
 }
 
@@ -174,7 +179,7 @@ export async function assertAccessible(page: Page, what: string): Promise<void> 
 }
 
 /** Presses a button that asks first, and says yes. */
-export async function insist(page: Page, button: string | RegExp, yes: string): Promise<void> {
+export async function clickAndConfirm(page: Page, button: string | RegExp, yes: string): Promise<void> {
   await page.getByRole('button', { name: button }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('button', { name: yes, exact: true, disabled: false }).click()

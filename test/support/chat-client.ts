@@ -78,7 +78,7 @@ export class ChatClient {
   }
 
   /** Waits until it is in. */
-  async entered(): Promise<this> {
+  async joined(): Promise<this> {
     await until('the chat lets it in', () => this.isIn)
     return this
   }

@@ -15,7 +15,7 @@ export async function always<T>(
   name: string,
   runs: number,
   values: fc.Arbitrary<T>,
-  predicate: (value: T, patienceMs: number) => Promise<void>,
+  predicate: (value: T, timeoutMs: number) => Promise<void>,
 ): Promise<boolean> {
   const [only, seed, path] = process.env['PLENUM_MODEL_AGAIN']?.split('/') ?? []
   if (only !== undefined && only !== name) return false

@@ -23,14 +23,14 @@ export interface Database {
   drop(): Promise<void>
 }
 
-export interface Fellow {
+export interface TestUser {
   id: number
   name: string
 }
 
 export interface MeetingOptions {
-  members: Fellow[]
-  admins?: Fellow[]
+  members: TestUser[]
+  admins?: TestUser[]
   name?: string
   dateandtime?: Date
   /** 0 pending, 1 open, 2 finished, 3 closed. */
@@ -38,7 +38,7 @@ export interface MeetingOptions {
   /** 0 IRC, 1 web. */
   meetingtype?: 0 | 1
   /** For all, or for these. */
-  allowrejoin?: boolean | Fellow[]
+  allowrejoin?: boolean | TestUser[]
   /** Names of proxies by member id. */
   proxynames?: Record<number, string>
 }
@@ -151,9 +151,9 @@ export async function copyCluster(from: string, to: string): Promise<void> {
 }
 
 /** Makes n members and returns them. */
-export async function createAssociation(sql: Sql, n: number): Promise<Fellow[]> {
+export async function createAssociation(sql: Sql, n: number): Promise<TestUser[]> {
   const batch = randomBytes(4).toString('hex') // user names are unique in a database
-  const members = await sql<Fellow[]>`
+  const members = await sql<TestUser[]>`
     with users as (
       insert into auth_user (username)
       select ${`member-${batch}-`} || g from generate_series(1, ${n}) g
@@ -180,7 +180,7 @@ export async function createMeeting(sql: Sql, options: MeetingOptions): Promise<
   const rows = members.map(({ id }) => ({
     member: id,
     key: newKey(),
-    rejoin: mayRejoin.some((fellow) => fellow.id === id),
+    rejoin: mayRejoin.some((testUser) => testUser.id === id),
     proxy: proxynames[id] ?? null,
   }))
   const found = await sql<{ meetingId: number; keyId: number | null; memberId: number }[]>`

@@ -83,7 +83,7 @@ export function cut(message: Buffer, maxFrameBytes: number): Buffer[] {
   return frames
 }
 
-export type Heard =
+export type ServerMessage =
   | { type: 'append'; offset: number; data: Buffer }
   | { type: 'broadcast'; data: string }
   | { type: 'error'; code: number; text: string }
@@ -92,7 +92,7 @@ export type Heard =
   | { type: 'keyAnswer'; status: number; request: number }
 
 /** Understands one whole message of the server. */
-export function understand(bytes: Buffer): Heard {
+export function parseServerMessage(bytes: Buffer): ServerMessage {
   const head = bytes[0] === 2 ? 10 : 14
   switch (bytes[0]) {
     case 2:
@@ -136,10 +136,10 @@ export class DocumentClient {
   readonly ws: WebSocket
   /** Frames as they came. */
   readonly frames: Buffer[] = []
-  readonly heard: Heard[] = []
+  readonly heard: ServerMessage[] = []
   closeCode: number | null = null
   /** Hears of each message when it is whole. */
-  onHeard: (heard: Heard) => void = () => {}
+  onHeard: (heard: ServerMessage) => void = () => {}
   #parts: Buffer[] = []
 
   constructor(target: Target, { path = '/socket', ...options }: ClientOptions & { path?: string } = {}) {
@@ -161,8 +161,8 @@ export class DocumentClient {
   }
 
   /** What is there of a document, from the appends that came and those that were accepted. */
-  all<Type extends Heard['type']>(type: Type): Extract<Heard, { type: Type }>[] {
-    return this.heard.filter((heard) => heard.type === type) as Extract<Heard, { type: Type }>[]
+  all<Type extends ServerMessage['type']>(type: Type): Extract<ServerMessage, { type: Type }>[] {
+    return this.heard.filter((heard) => heard.type === type) as Extract<ServerMessage, { type: Type }>[]
   }
 
   /** Waits for the next frame that was not waited for yet, as hex. */
@@ -172,13 +172,13 @@ export class DocumentClient {
   }
 
   /** Waits for a message of this type, the last one of them. */
-  async hears<Type extends Heard['type']>(
+  async hears<Type extends ServerMessage['type']>(
     type: Type,
     count = 1,
     milliseconds = 5000,
-  ): Promise<Extract<Heard, { type: Type }>> {
+  ): Promise<Extract<ServerMessage, { type: Type }>> {
     await until(`it hears '${type}'`, () => this.all(type).length >= count, milliseconds)
-    return this.all(type)[count - 1] as Extract<Heard, { type: Type }>
+    return this.all(type)[count - 1] as Extract<ServerMessage, { type: Type }>
   }
 
   async ended(milliseconds = 5000): Promise<number | null> {
@@ -196,7 +196,7 @@ export class DocumentClient {
     if (frame[1] !== 0) return
     const message = Buffer.concat(this.#parts)
     this.#parts = []
-    const heard = understand(message)
+    const heard = parseServerMessage(message)
     this.heard.push(heard)
     this.onHeard(heard)
   }

@@ -23,7 +23,7 @@ export class FrameOracle {
   readonly #lines: LineFacts
   #frames = 0
   /** How many frames of the entry have come. */
-  #entered = 0
+  #joined = 0
   #others = 0
   /** How many of the expected polls may have come: several numbers where the same sum is expected twice. */
   #polls = new Set([0])
@@ -40,8 +40,8 @@ export class FrameOracle {
     for (const frame of frames.slice(this.#frames)) {
       this.#frames++
       // A sum may come while a history is being read.
-      const early = frame.type === 'poll' && entry[this.#entered] === 'messages'
-      const type = early ? undefined : entry[this.#entered++]
+      const early = frame.type === 'poll' && entry[this.#joined] === 'messages'
+      const type = early ? undefined : entry[this.#joined++]
       const difference =
         type !== undefined && type !== frame.type
           ? `one of type ${type}`
@@ -73,13 +73,13 @@ export class FrameOracle {
 
   #expected(): { others: Told[]; polls: PollTold[]; entry: string[] } {
     const { told } = this.#model.connections[this.#connection]!
-    const entered = told.findIndex(({ type }) => type === 'messages')
+    const joined = told.findIndex(({ type }) => type === 'messages')
     return {
       others: told.filter(({ type }) => type !== 'poll'),
       polls: told.filter((one) => one.type === 'poll'),
       // For one who enters the place of the polls is said, too.
       entry: told
-        .slice(0, entered + 1)
+        .slice(0, joined + 1)
         .filter((one) => !isGathered(one))
         .map(({ type }) => type),
     }

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { setTimeout as wait } from 'node:timers/promises'
-import { Deadline } from './patience.ts'
+import { Deadline } from './timeouts.ts'
 import { currentRuntime, denoPermissions } from './server.ts'
 import type { Plenum, PlenumOptions } from './server.ts'
 

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import { slowness } from './patience.ts'
+import { slowness } from './timeouts.ts'
 import type { Random } from './random.ts'
 import type { ServerFixture } from './server-fixture.ts'
 import type { Plenum } from './server.ts'

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { connect } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
-import { slowness } from './patience.ts'
+import { slowness } from './timeouts.ts'
 import type { RawWebSocket } from './raw-connection.ts'
 import { startPlenum } from './server.ts'
 import type { Plenum, PlenumOptions } from './server.ts'
@@ -79,8 +79,8 @@ export function turnLimit(
 }
 
 /** Sends half a megabyte of the same frame in one go, and waits until it has been read. */
-export async function pour(enter: () => Promise<RawWebSocket>, frame: Buffer): Promise<void> {
-  const raw = await enter()
+export async function flood(join: () => Promise<RawWebSocket>, frame: Buffer): Promise<void> {
+  const raw = await join()
   raw.connection.write(Buffer.concat(Array<Buffer>(Math.ceil(500_000 / frame.length)).fill(frame)))
   await raw.reachesServer()
   await raw.connection.reset()

@@ -10,7 +10,7 @@ import type {
   PaperData,
   VotesData,
 } from '../../src/meeting/assembly/data.ts'
-import { Deadline } from './patience.ts'
+import { Deadline } from './timeouts.ts'
 
 export interface Line {
   id: number

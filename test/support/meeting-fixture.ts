@@ -3,11 +3,11 @@ import { randomUUID } from 'node:crypto'
 import type { Sql } from 'postgres'
 import { setTimeout as wait } from 'node:timers/promises'
 import { createAssociation, createMeeting } from './database.ts'
-import type { Fellow, MeetingOptions, TestMeeting } from './database.ts'
+import type { TestUser, MeetingOptions, TestMeeting } from './database.ts'
 import { join } from './meeting-client.ts'
 import type { Frame, JoinOptions, Line, Member, PollState, Target } from './meeting-client.ts'
 import { until } from './until.ts'
-import { Deadline } from './patience.ts'
+import { Deadline } from './timeouts.ts'
 
 export type MeetingFixtureOptions = Omit<MeetingOptions, 'members' | 'admins' | 'proxynames'> & {
   /** How many of the members are admins: the first ones. */
@@ -16,12 +16,12 @@ export type MeetingFixtureOptions = Omit<MeetingOptions, 'members' | 'admins' | 
 
 /** A meeting with members of its own, who are named by their number here: 0 is the chair unless there are no admins. */
 export class MeetingFixture {
-  readonly members: Fellow[]
+  readonly members: TestUser[]
   readonly #sql: Sql
   readonly #target: Target
   readonly #meeting: TestMeeting
 
-  constructor(sql: Sql, target: Target, members: Fellow[], meeting: TestMeeting) {
+  constructor(sql: Sql, target: Target, members: TestUser[], meeting: TestMeeting) {
     this.#sql = sql
     this.#target = target
     this.members = members
@@ -34,11 +34,11 @@ export class MeetingFixture {
 
   /** The member's user id, by which all frames name them. */
   user(index: number): number {
-    return this.#fellow(index).id
+    return this.#testUser(index).id
   }
 
   name(index: number): string {
-    return this.#fellow(index).name
+    return this.#testUser(index).name
   }
 
   key(index: number): string {
@@ -55,21 +55,21 @@ export class MeetingFixture {
   }
 
   /** Connects and waits until they are in. */
-  async enter(index: number, options: JoinOptions = {}): Promise<Member> {
+  async join(index: number, options: JoinOptions = {}): Promise<Member> {
     const member = await this.connect(index, options)
     await member.next('messages')
     return member
   }
 
   /** Has these enter one after the other; each of them has been told of all the others. */
-  async enterAll<const Indexes extends number[]>(
+  async joinAll<const Indexes extends number[]>(
     ...indexes: Indexes
   ): Promise<{ [Place in keyof Indexes]: Member }> {
-    const entered: Member[] = []
-    for (const index of indexes) entered.push(await this.enter(index))
-    const last = await entered.at(-1)?.next('message')
-    for (const member of entered) await member.line(last?.data.message ?? '')
-    return entered as { [Place in keyof Indexes]: Member }
+    const joined: Member[] = []
+    for (const index of indexes) joined.push(await this.join(index))
+    const last = await joined.at(-1)?.next('message')
+    for (const member of joined) await member.line(last?.data.message ?? '')
+    return joined as { [Place in keyof Indexes]: Member }
   }
 
   /** The record as it is stored. */
@@ -92,14 +92,14 @@ export class MeetingFixture {
     return row?.state
   }
 
-  #fellow(index: number): Fellow {
-    const fellow = this.members[index]
-    if (!fellow) throw new Error(`the meeting has ${this.members.length} members, there is no ${index}`)
-    return fellow
+  #testUser(index: number): TestUser {
+    const testUser = this.members[index]
+    if (!testUser) throw new Error(`the meeting has ${this.members.length} members, there is no ${index}`)
+    return testUser
   }
 }
 
-export async function gather(
+export async function createMeetingFixture(
   sql: Sql,
   target: Target,
   size: number,
@@ -114,8 +114,8 @@ const isMark = (text: string): boolean => text.startsWith('mark ')
 
 /** Fails unless somebody can enter a meeting there, and speak. */
 export async function serves(sql: Sql, target: Target): Promise<void> {
-  const meeting = await gather(sql, target, 1)
-  const member = await meeting.enter(0)
+  const meeting = await createMeetingFixture(sql, target, 1)
+  const member = await meeting.join(0)
   await settle(member)
   await member.close()
 }
@@ -159,7 +159,7 @@ export function elsewhere(): JoinOptions {
 }
 
 /** The text with which the server ends a connection for good. */
-export async function farewell(member: Member): Promise<string> {
+export async function disconnectText(member: Member): Promise<string> {
   const { data } = await member.next('disconnect')
   await until('the connection ends after the word', () => member.isClosed)
   const { code } = await member.closed

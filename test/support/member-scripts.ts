@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { setImmediate as turn, setTimeout as wait } from 'node:timers/promises'
-import type { Fellow } from './database.ts'
+import type { TestUser } from './database.ts'
 import { join } from './meeting-client.ts'
 import type { Member } from './meeting-client.ts'
 import { pollOf } from './model.ts'
@@ -12,10 +12,10 @@ import { meetingStatus } from './status.ts'
 import { compareTables, readTables, withdrawMeeting } from './stored-tables.ts'
 import type { Tables } from './stored-tables.ts'
 import { Difference } from './frame-oracle.ts'
-import { Deadline } from './patience.ts'
+import { Deadline } from './timeouts.ts'
 
 /** What one member does, without waiting for anything but their own connections. */
-export type Deed =
+export type ScriptStep =
   | { do: 'say' | 'open' | 'finish' | 'abortpoll' | 'pause' }
   | { do: 'vote'; poll: number; answer: number }
   | { do: 'newpoll'; poll: number }
@@ -34,7 +34,7 @@ interface Connection {
 }
 
 interface Actor {
-  fellow: Fellow
+  testUser: TestUser
   connections: Connection[]
   said: number
 }
@@ -46,67 +46,78 @@ interface Actor {
 export async function runScripts(
   world: World,
   setting: Setting,
-  { deeds, hasPoll }: { deeds: Deed[][]; hasPoll: boolean },
+  { scriptSteps, hasPoll }: { scriptSteps: ScriptStep[][]; hasPoll: boolean },
 ): Promise<Model> {
-  const { sql, plenum, fellows } = world
+  const { sql, plenum, testUsers } = world
   const { meeting, ...given } = await openMeeting(world, setting)
   const begun = Date.now()
-  const actors = fellows.map((fellow): Actor => ({ fellow, connections: [], said: 0 }))
+  const actors = testUsers.map((testUser): Actor => ({ testUser, connections: [], said: 0 }))
 
-  const enter = async ({ fellow, connections }: Actor, having: 'all' | 'nothing'): Promise<void> => {
+  const joinAs = async ({ testUser, connections }: Actor, having: 'all' | 'nothing'): Promise<void> => {
     const ids = connections.flatMap(({ member }) => member.lines().map(({ id }) => id))
     const first = having === 'all' ? Math.max(0, ...ids) : 0
     const options = { first, headers: fromElsewhere() }
-    connections.push({ first, member: await join(plenum, meeting.id, meeting.keys.get(fellow.id), options) })
+    connections.push({
+      first,
+      member: await join(plenum, meeting.id, meeting.keys.get(testUser.id), options),
+    })
   }
-  const speak = (actor: Actor, deed: Deed): void => {
+  const speak = (actor: Actor, scriptStep: ScriptStep): void => {
     const member = actor.connections.at(-1)?.member
     if (!member || member.isClosed) return
-    switch (deed.do) {
+    switch (scriptStep.do) {
       case 'say':
-        return member.say(`${actor.fellow.name}, ${++actor.said}`)
+        return member.say(`${actor.testUser.name}, ${++actor.said}`)
       case 'vote':
-        return member.send({ type: 'vote', question: polls[deed.poll]!.question, vote: deed.answer })
+        return member.send({
+          type: 'vote',
+          question: polls[scriptStep.poll]!.question,
+          vote: scriptStep.answer,
+        })
       case 'newpoll':
         // After ten seconds a question may be asked again; the model knows of none so old.
         if (Date.now() > begun + 8000) return
-        return member.send({ type: 'newpoll', ...polls[deed.poll]!, minutes: 5 })
+        return member.send({ type: 'newpoll', ...polls[scriptStep.poll]!, minutes: 5 })
       case 'kick':
-        return member.send({ type: 'kick', user: fellows[deed.user]!.id, canrejoin: deed.canrejoin })
+        return member.send({
+          type: 'kick',
+          user: testUsers[scriptStep.user]!.id,
+          canrejoin: scriptStep.canrejoin,
+        })
       case 'open':
       case 'finish':
       case 'abortpoll':
-        return member.send({ type: deed.do })
+        return member.send({ type: scriptStep.do })
       case 'reenter':
       case 'leave':
       case 'pause':
     }
   }
-  const perform = async (actor: Actor, deed: Deed): Promise<void> => {
-    speak(actor, deed)
-    if (deed.do === 'pause') await turn()
-    if (deed.do !== 'leave' && deed.do !== 'reenter') return
+  const perform = async (actor: Actor, scriptStep: ScriptStep): Promise<void> => {
+    speak(actor, scriptStep)
+    if (scriptStep.do === 'pause') await turn()
+    if (scriptStep.do !== 'leave' && scriptStep.do !== 'reenter') return
     const member = actor.connections.at(-1)?.member
-    if (member && deed.how !== 'takeover') await endConnection(member, deed.how)
-    if (deed.do === 'reenter') await enter(actor, deed.having)
+    if (member && scriptStep.how !== 'takeover') await endConnection(member, scriptStep.how)
+    if (scriptStep.do === 'reenter') await joinAs(actor, scriptStep.having)
   }
 
   try {
-    await Promise.all(actors.map((actor) => enter(actor, 'nothing')))
+    await Promise.all(actors.map((actor) => joinAs(actor, 'nothing')))
     if (hasPoll) {
       const chair = actors[0]!
-      for (const deed of [{ do: 'open' }, { do: 'newpoll', poll: 0 }] as const) speak(chair, deed)
-      await chair.connections[0]!.member.next('poll', ({ data }) => data !== null, setting.patienceMs)
+      for (const scriptStep of [{ do: 'open' }, { do: 'newpoll', poll: 0 }] as const) speak(chair, scriptStep)
+      await chair.connections[0]!.member.next('poll', ({ data }) => data !== null, setting.timeoutMs)
     }
     await Promise.all(
       actors.map(async (actor, index) => {
-        for (const deed of deeds[index] ?? []) await perform(actor, deed)
+        for (const scriptStep of scriptSteps[index] ?? []) await perform(actor, scriptStep)
         // One's own last word comes back when all is done that one has sent.
         speak(actor, { do: 'say' })
       }),
     )
     // What the server has not done yet is no difference.
-    for (const deadline = new Deadline(setting.patienceMs); ; await wait(20)) {
+    for (const deadline = new Deadline(setting.timeoutMs); ; await wait(20)) {
       try {
         const tables = await readTables(sql, meeting.id)
         const model = replay(tables, { ...given, polls })
@@ -129,15 +140,15 @@ async function compareStatus({ plenum }: World, meeting: number, actors: Actor[]
   const status = await meetingStatus(plenum, meeting)
   const shown = (status?.members ?? []).map(({ uid }) => uid).toSorted((a, b) => a - b)
   const open = actors.filter(({ connections }) => connections.some(({ member }) => !member.isClosed))
-  const connected = open.map(({ fellow }) => fellow.id).toSorted((a, b) => a - b)
+  const connected = open.map(({ testUser }) => testUser.id).toSorted((a, b) => a - b)
   if (isDeepStrictEqual(shown, connected)) return
   throw new Difference(`the status page shows ${shown.join()}, but connected are ${connected.join()}`)
 }
 
-function compareActor({ fellow, connections, said }: Actor, model: Model, { record }: Tables): void {
+function compareActor({ testUser, connections, said }: Actor, model: Model, { record }: Tables): void {
   const fail = (what: string, found: unknown, expected: unknown): never => {
     throw new Difference(
-      `${fellow.name} ${what}\n  ${JSON.stringify(found)}\nbut it was to be\n  ${JSON.stringify(expected)}`,
+      `${testUser.name} ${what}\n  ${JSON.stringify(found)}\nbut it was to be\n  ${JSON.stringify(expected)}`,
     )
   }
   for (const [index, { first, member }] of connections.entries()) {
@@ -149,19 +160,19 @@ function compareActor({ fellow, connections, said }: Actor, model: Model, { reco
     const expected = member.isClosed ? from.slice(0, lines.length) : from
     if (!isDeepStrictEqual(lines, expected))
       fail(`was told, ${place}, of the record after ${first},`, lines, expected)
-    const farewell = member.frames.findIndex(({ type }) => type === 'disconnect')
-    if (farewell !== -1 && farewell < member.frames.length - 1)
-      fail(`was told, ${place}, after a farewell,`, member.frames.slice(farewell + 1), [])
+    const disconnectAt = member.frames.findIndex(({ type }) => type === 'disconnect')
+    if (disconnectAt !== -1 && disconnectAt < member.frames.length - 1)
+      fail(`was told, ${place}, after a farewell,`, member.frames.slice(disconnectAt + 1), [])
   }
   const frames = connections.flatMap(({ member }) => member.frames)
   const failures = frames.filter((frame) => frame.type === 'error' && frame.msg.includes('database'))
   if (failures.length > 0) fail('was told, though the database was there all the time,', failures, [])
   const last = connections.at(-1)!.member
-  const own = record.flatMap(({ from, text }) => (from === fellow.id ? [Number(text.split(', ')[1])] : []))
+  const own = record.flatMap(({ from, text }) => (from === testUser.id ? [Number(text.split(', ')[1])] : []))
   if (own.some((n, index) => n <= (own[index - 1] ?? 0))) fail('said, in this order,', own, 'ascending')
   if (last.isClosed) return
-  if (!record.some(({ text }) => text === `${fellow.name}, ${said}`))
-    fail('has the record, without their last word,', record.at(-1), `${fellow.name}, ${said}`)
+  if (!record.some(({ text }) => text === `${testUser.name}, ${said}`))
+    fail('has the record, without their last word,', record.at(-1), `${testUser.name}, ${said}`)
   compareView(last, model, fail)
 }
 

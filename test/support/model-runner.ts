@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Sql } from 'postgres'
 import { newKey } from '../../src/meeting/rehearsal/association.ts'
 import { createMeeting } from './database.ts'
-import type { Fellow, TestMeeting } from './database.ts'
+import type { TestUser, TestMeeting } from './database.ts'
 import { join } from './meeting-client.ts'
 import type { Member } from './meeting-client.ts'
 import { act, createModel } from './model.ts'
@@ -14,14 +14,14 @@ import type { MeetingStatus } from './status.ts'
 import { Difference, isGathered, FrameOracle } from './frame-oracle.ts'
 import type { LineFacts } from './frame-oracle.ts'
 import { compareTables, withdrawMeeting, readTables } from './stored-tables.ts'
-import { Deadline } from './patience.ts'
+import { Deadline } from './timeouts.ts'
 
 /** A server and its database, shared by many meetings. It runs with -behindproxy and -rate 0. */
 export interface World {
   plenum: Plenum
   sql: Sql
   /** The first two are the admins of each meeting, the last one has a proxy. */
-  fellows: Fellow[]
+  testUsers: TestUser[]
   /** Whether the grace time forgives every loss of a connection, or none. */
   forgiving: boolean
 }
@@ -29,9 +29,9 @@ export interface World {
 export interface Setting {
   open: boolean
   /** Who may enter an open meeting, besides the admins. */
-  invited: Fellow[]
+  invited: TestUser[]
   /** How long to wait for what does not come. */
-  patienceMs: number
+  timeoutMs: number
 }
 
 /** How a client ends its connection: with a close frame or without. */
@@ -51,7 +51,7 @@ export function fromElsewhere(): Record<string, string> {
 
 /** Makes a meeting, and what the model has to know of it. */
 export async function openMeeting(
-  { fellows, sql, forgiving }: World,
+  { testUsers, sql, forgiving }: World,
   { open, invited }: Setting,
 ): Promise<{
   meeting: TestMeeting
@@ -60,21 +60,21 @@ export async function openMeeting(
   open: boolean
   mayRejoin: number[]
 }> {
-  const admins = fellows.slice(0, 2)
-  const proxied = fellows.at(-1)!
+  const admins = testUsers.slice(0, 2)
+  const proxied = testUsers.at(-1)!
   const meeting = await createMeeting(sql, {
-    members: fellows,
+    members: testUsers,
     admins,
     state: open ? 1 : 0,
     allowrejoin: invited,
     proxynames: { [proxied.id]: proxyName },
   })
-  const people = fellows.map((fellow): Person => ({
-    ...fellow,
-    color: String(meeting.keyIds.get(fellow.id)).slice(-1),
-    admin: admins.includes(fellow),
+  const people = testUsers.map((testUser): Person => ({
+    ...testUser,
+    color: String(meeting.keyIds.get(testUser.id)).slice(-1),
+    admin: admins.includes(testUser),
     known: true,
-    proxy: fellow === proxied ? proxyName : null,
+    proxy: testUser === proxied ? proxyName : null,
   }))
   people.push({ id: stranger, name: 'A stranger', color: '', admin: false, known: false, proxy: null })
   return { meeting, people, forgiving, open, mayRejoin: invited.map(({ id }) => id) }
@@ -85,26 +85,26 @@ export class ModelRunner {
   readonly model: Model
   readonly meeting: TestMeeting
   readonly #world: World
-  readonly #patienceMs: number
+  readonly #timeoutMs: number
   readonly #lines: LineFacts = []
   readonly #connections: { who: number; member: Member; oracle: FrameOracle }[] = []
   #wake = (): void => {}
 
-  private constructor(world: World, meeting: TestMeeting, model: Model, patienceMs: number) {
+  private constructor(world: World, meeting: TestMeeting, model: Model, timeoutMs: number) {
     this.#world = world
     this.meeting = meeting
     this.model = model
-    this.#patienceMs = patienceMs
+    this.#timeoutMs = timeoutMs
   }
 
   static async open(world: World, setting: Setting): Promise<ModelRunner> {
     const { meeting, ...given } = await openMeeting(world, setting)
-    return new ModelRunner(world, meeting, createModel(given.people, given), setting.patienceMs)
+    return new ModelRunner(world, meeting, createModel(given.people, given), setting.timeoutMs)
   }
 
   /** Does one action on the server and in the model, and compares what everyone is told. */
   async perform(action: Action, how: Ending): Promise<void> {
-    if (action.type === 'enter') await this.#enter(action)
+    if (action.type === 'join') await this.#join(action)
     else if (action.type === 'leave' || action.type === 'lose') await this.#end(action, how)
     else await this.#send(action)
   }
@@ -130,7 +130,7 @@ export class ModelRunner {
     await withdrawMeeting(this.#world.sql, this.meeting.id)
   }
 
-  async #enter(action: Action & { type: 'enter' }): Promise<void> {
+  async #join(action: Action & { type: 'join' }): Promise<void> {
     const { who, has } = action
     const key = this.meeting.keys.get(who) ?? newKey()
     const first = await this.#idOfLast(has)
@@ -216,10 +216,10 @@ export class ModelRunner {
 
   /** Waits for frames, and for ends of connections. */
   async #untilTold(last: boolean): Promise<void> {
-    const deadline = new Deadline(this.#patienceMs)
+    const deadline = new Deadline(this.#timeoutMs)
     for (let missing = this.#told(last); missing !== null; missing = this.#told(last)) {
       const { left } = deadline
-      if (left <= 0) throw new Difference(`${missing}\nwithin ${this.#patienceMs} ms`)
+      if (left <= 0) throw new Difference(`${missing}\nwithin ${this.#timeoutMs} ms`)
       await new Promise<void>((resolve) => {
         const timer = setTimeout(resolve, left)
         this.#wake = () => {
@@ -232,7 +232,7 @@ export class ModelRunner {
 
   /** Asks until there is no difference. */
   async #untilSeen(difference: () => Promise<string | null>): Promise<void> {
-    for (const deadline = new Deadline(this.#patienceMs); ; await wait(3)) {
+    for (const deadline = new Deadline(this.#timeoutMs); ; await wait(3)) {
       const found = await difference()
       if (found === null) return
       if (deadline.isOver) throw new Difference(found)

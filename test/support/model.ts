@@ -55,7 +55,7 @@ type AdminCommand =
 
 export type Action =
   /** `has`: how many lines of the record the client has. */
-  | { type: 'enter'; who: number; has: number }
+  | { type: 'join'; who: number; has: number }
   | { type: 'leave'; who: number }
   | { type: 'lose'; who: number }
   | Command
@@ -108,7 +108,7 @@ export function createModel(
 /** Does one action, or several as one step. Whoever speaks is connected. */
 export function act(model: Model, ...actions: Action[]): void {
   for (const action of actions)
-    if (action.type === 'enter') enter(model, action.who, action.has)
+    if (action.type === 'join') join(model, action.who, action.has)
     else if (action.type === 'lose' && model.forgiving) model.present.set(action.who, null)
     else if (action.type === 'leave' || action.type === 'lose')
       depart(model, action.who, `Member ${nameOf(model, action.who)} left the meeting`)
@@ -135,7 +135,7 @@ export function linesSeen(model: Model, who: number): number {
   return Math.max(0, ...seen)
 }
 
-function enter(model: Model, who: number, has: number): void {
+function join(model: Model, who: number, has: number): void {
   const connection = model.connections.push({ who, told: [] }) - 1
   const person = model.people.get(who)!
   const refused = refusal(model, person)

@@ -55,7 +55,7 @@ export class PresenceClient {
   }
 
   /** Somebody who is welcome. */
-  static async enter(
+  static async join(
     target: Target,
     user: string,
     claims: object = {},

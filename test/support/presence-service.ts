@@ -104,7 +104,7 @@ export class Page {
     this.client = service.hub.accept(this.socket, v1Wire, { session: null, token: null })
   }
 
-  static async enter(service: PresenceService, user: string, hello: object = {}): Promise<Page> {
+  static async join(service: PresenceService, user: string, hello: object = {}): Promise<Page> {
     const page = new Page(service)
     page.say({ type: 'hello', token: await tokenOf(user), ...hello })
     await until('it is welcome', () => page.frames.length > 0)

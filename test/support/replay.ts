@@ -24,14 +24,14 @@ export function replay({ record, banned }: Tables, given: Circumstances): Model 
     const actions = [actionOf(model, lines, place, given, banned)]
     // Who comes or goes at the same time as others is written with them, and only then polls are looked at.
     const [{ type }] = actions as [Action]
-    while (type === 'enter' || type === 'leave') {
+    while (type === 'join' || type === 'leave') {
       const next = lines[place + actions.length]
       const action = next && arrivalOrDeparture(model, next.text)
       if (next?.from !== null || action?.type !== type) break
       actions.push(action)
     }
     for (const action of actions)
-      if (action.type !== 'enter' && !model.present.has(action.who))
+      if (action.type !== 'join' && !model.present.has(action.who))
         throw new Difference(`${explain(lines, place)}\nis by one who is not in the meeting`)
     act(model, ...actions)
     for (let index = place; index < Math.max(model.lines.length, place + 1); index++) {
@@ -102,7 +102,7 @@ function arrivalOrDeparture(model: Model, text: string): Action | null {
   const [, name, what] = /^Member (.+) (joined|re-joined|left) the meeting/.exec(text) ?? []
   if (name === undefined) return null
   const who = idOf(model, name)
-  return what === 'left' ? { type: 'leave', who } : { type: 'enter', who, has: 0 }
+  return what === 'left' ? { type: 'leave', who } : { type: 'join', who, has: 0 }
 }
 
 function idOf(model: Model, name: string | undefined): number {

@@ -20,7 +20,7 @@ export class ResendingMembers {
   #talking: Promise<void> | null = null
   #isOver = true
   #turns = 0
-  #wish = ''
+  #request = ''
 
   constructor(sql: Sql, meeting: MeetingFixture, random: Random) {
     this.#sql = sql
@@ -116,15 +116,15 @@ export class ResendingMembers {
   /** One wish at a time: an old one that waited would end the next poll. None is ended before somebody's vote counts in it. */
   #chair(turn: number): void {
     const [chair] = this.clients
-    if (!chair || chair.isPending(this.#wish)) return
+    if (!chair || chair.isPending(this.#request)) return
     if (turn % 20 === 1 && !chair.poll)
-      this.#wish = chair.send({
+      this.#request = chair.send({
         type: 'newpoll',
         question: `Poll ${turn}?`,
         answers: ['yes', 'no'],
         minutes: 60,
       })
     else if (turn % 50 === 0 && chair.poll && this.#isVotedIn(chair.poll.id))
-      this.#wish = chair.send({ type: 'abortpoll' })
+      this.#request = chair.send({ type: 'abortpoll' })
   }
 }

@@ -11,7 +11,7 @@ import { readTables } from './stored-tables.ts'
 import type { Tables } from './stored-tables.ts'
 import { until } from './until.ts'
 import { Difference } from './frame-oracle.ts'
-import { Deadline, patience } from './patience.ts'
+import { Deadline, scaledTimeout } from './timeouts.ts'
 
 export interface ScriptedMeetingOptions {
   random: Random
@@ -45,7 +45,7 @@ class Speaker {
   #read = 0
   /** How many errors and attempts to connect there were before the last mark. */
   #marked = 0
-  #enteredAt = 0
+  #joinedAt = 0
 
   constructor(meeting: MeetingFixture, index: number, page: StockPage) {
     this.index = index
@@ -57,7 +57,7 @@ class Speaker {
   /** Whether they are in, as far as they know. */
   get isIn(): boolean {
     this.read()
-    return this.page.state === 'open' && this.#enteredAt === this.page.attempts.length
+    return this.page.state === 'open' && this.#joinedAt === this.page.attempts.length
   }
 
   get awaits(): boolean {
@@ -84,7 +84,7 @@ class Speaker {
     this.read()
     this.page = page
     this.#read = 0
-    this.#enteredAt = 0
+    this.#joinedAt = 0
     // Nothing of the former page is known to be under way.
     for (const text of this.#awaited.keys()) this.#awaited.set(text, 0)
   }
@@ -111,7 +111,7 @@ class Speaker {
       if (frame.type === 'message') this.#hear(frame.data)
       if (frame.type !== 'messages') continue
       for (const line of frame.data) this.#hear(line)
-      this.#enteredAt = attempts.length
+      this.#joinedAt = attempts.length
     }
   }
 
@@ -371,7 +371,7 @@ export class ScriptedMeeting {
   /** A poll keeps the time at which it is to end, and ends once, while there is a server not long after that. */
   async #compareClosings(isServed: boolean): Promise<void> {
     const polls = await this.#sql<{ id: number; closesAt: string; ending: string | null; late: boolean }[]>`
-      select id, closes_at::text as "closesAt", ending, ending is null and closes_at < now() - ${patience(3000)} * interval '1 millisecond' as late
+      select id, closes_at::text as "closesAt", ending, ending is null and closes_at < now() - ${scaledTimeout(3000)} * interval '1 millisecond' as late
       from plenum.poll where meeting_id = ${this.#meeting.id}`
     for (const { id, closesAt, ending, late } of polls) {
       if (late && isServed) throw new Difference(`poll ${id} goes on, though its time was up at ${closesAt}`)

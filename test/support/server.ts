@@ -9,7 +9,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { createInterface } from 'node:readline'
 import { freePort } from '../../demo/port.ts'
 import { tether } from '../../src/edge/tether.ts'
-import { Deadline, patience } from './patience.ts'
+import { Deadline, scaledTimeout } from './timeouts.ts'
 
 export type Runtime = 'node' | 'deno'
 
@@ -170,7 +170,7 @@ export class Plenum {
   /** Asks it to end and returns the exit code; null when it had to be killed. */
   async stop(signal: NodeJS.Signals = 'SIGTERM', seconds = 15): Promise<number | null> {
     this.#child.kill(signal)
-    const timer = setTimeout(() => this.#child.kill('SIGKILL'), patience(seconds * 1000))
+    const timer = setTimeout(() => this.#child.kill('SIGKILL'), scaledTimeout(seconds * 1000))
     const { code } = await this.exited
     clearTimeout(timer)
     return code
@@ -235,7 +235,7 @@ export async function runPlenum(
   options: LaunchOptions & { seconds?: number } = {},
 ): Promise<{ code: number | null; stdout: string; stderr: string }> {
   const plenum = new Plenum(launch(args, options), '')
-  const timer = setTimeout(() => plenum.signal('SIGKILL'), patience((options.seconds ?? 20) * 1000))
+  const timer = setTimeout(() => plenum.signal('SIGKILL'), scaledTimeout((options.seconds ?? 20) * 1000))
   const { code } = await plenum.exited
   clearTimeout(timer)
   return { code, stdout: plenum.stdout.join('\n'), stderr: plenum.stderr.join('\n') }
@@ -251,7 +251,7 @@ export function fetchFrom(
   const [host = '', port] = listen.split(':')
   const target = listen.startsWith('/') ? { socketPath: listen } : { host, port: Number(port) }
   return new Promise((resolve, reject) => {
-    const options = { ...target, path, headers, agent: false as const, timeout: patience(10_000) }
+    const options = { ...target, path, headers, agent: false as const, timeout: scaledTimeout(10_000) }
     const ask: typeof get = certificate ? getSecurely : get
     const trust = certificate ? { ca: certificate, servername: 'localhost' } : {}
     const request = ask({ ...options, ...trust }, (response) => {

@@ -7,7 +7,7 @@ import {
   setKeyMessage,
   DocumentClient,
 } from './document-client.ts'
-import type { Heard } from './document-client.ts'
+import type { ServerMessage } from './document-client.ts'
 
 export interface SketcherOptions {
   name: string
@@ -120,7 +120,7 @@ export class SketchClient {
     setTimeout(() => this.#connect(), this.#options.returnAfterMs ?? 20).unref()
   }
 
-  #hear(client: DocumentClient, heard: Heard): void {
+  #hear(client: DocumentClient, heard: ServerMessage): void {
     if (client !== this.#client) return
     client.heard.length = 0
     client.frames.length = 0
@@ -128,7 +128,7 @@ export class SketchClient {
       case 'append':
         if (heard.offset !== this.#length) this.errors.push(`append at ${heard.offset}, not ${this.#length}`)
         this.#take(heard.data)
-        if (!this.isLive) this.#entered(heard)
+        if (!this.isLive) this.#joined(heard)
         else if (this.#behind) this.#again()
         return
       case 'answer':
@@ -150,7 +150,7 @@ export class SketchClient {
     }
   }
 
-  #entered({ offset, data }: { offset: number; data: Buffer }): void {
+  #joined({ offset, data }: { offset: number; data: Buffer }): void {
     this.isLive = true
     const doubtful = this.#doubtful
     this.#doubtful = null

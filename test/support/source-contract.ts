@@ -4,7 +4,7 @@ import type { TestContext } from 'node:test'
 import { freePort } from '../../demo/port.ts'
 import type { Broker } from './broker.ts'
 import { type RemoteSource, SourceProcess } from './source-process.ts'
-import { patience } from './patience.ts'
+import { scaledTimeout } from './timeouts.ts'
 import { openTcpProxy } from './tcp-proxy.ts'
 import { until } from './until.ts'
 
@@ -67,7 +67,7 @@ const hears = (source: RemoteSource, topic: string, last: string): Promise<void>
   until(`"${last.slice(0, 50)}" is heard on ${topic}`, () => source.bodies(topic).includes(last), 20_000)
 
 /** Of sources that are to find out soon that nobody is there. A busy machine answers late. */
-const impatient = () => ({ pingMs: patience(350) })
+const impatient = () => ({ pingMs: scaledTimeout(350) })
 
 const numbers = (length: number): string[] => Array.from({ length }, (_, n) => String(n))
 

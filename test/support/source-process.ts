@@ -10,7 +10,7 @@ import { build } from 'esbuild'
 import { tether } from '../../src/edge/tether.ts'
 import type { SourceFault, SourceOptions } from '../../src/topic/source.ts'
 import { currentRuntime, denoBinary, denoPermissions } from './server.ts'
-import { patience } from './patience.ts'
+import { scaledTimeout } from './timeouts.ts'
 import { until } from './until.ts'
 
 type Connections = { up: number; wanted: number }
@@ -128,7 +128,7 @@ export class SourceProcess {
       retained: 0,
       retainedBytes: 1e9,
       pingMs: 10_000,
-      confirmMs: patience(10_000),
+      confirmMs: scaledTimeout(10_000),
       ca: null,
       certificate: null,
       key: null,

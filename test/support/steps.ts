@@ -7,7 +7,7 @@ const long = (length: number): string => 'x'.repeat(length)
 
 /** Something that somebody does. Who it is, and whom it concerns, depends on who is there when it is done. */
 export type Step = { who: number } & (
-  | { do: 'enter'; has: 'nothing' | 'half' | 'all' | 'more' }
+  | { do: 'join'; has: 'nothing' | 'half' | 'all' | 'more' }
   | { do: 'leave' | 'lose'; how: Ending }
   | { do: 'say'; text: unknown }
   /** With `begin`, if there is no poll: what has to be done to have one. */
@@ -59,7 +59,7 @@ const notCommands = of(
   Buffer.from('{"type":"open"}'),
 )
 export const steps: fc.Arbitrary<Step> = fc.oneof(
-  { weight: 6, arbitrary: step('enter', { has: of('all', 'nothing', 'half', 'more') }) },
+  { weight: 6, arbitrary: step('join', { has: of('all', 'nothing', 'half', 'more') }) },
   { weight: 2, arbitrary: step('leave', { how: of('no code', 1000) }) },
   { weight: 3, arbitrary: step('lose', { how: of('fin', 'rst', 1001) }) },
   { weight: 4, arbitrary: step('say', { text: texts }) },
@@ -89,17 +89,17 @@ export const steps: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: step('garble', { frame: notCommands }) },
 )
 
-export const entrance = (who: number): Step => ({ do: 'enter', who, has: 'nothing' })
+export const joinStep = (who: number): Step => ({ do: 'join', who, has: 'nothing' })
 
 /** Makes an action of a step, or null where nobody can do it. */
 export function resolve(step: Step, model: Model): Action | null {
   const known = [...model.people.keys()]
   const pick = (list: number[], n: number): number | undefined => list[n % list.length]
-  if (step.do === 'enter') {
+  if (step.do === 'join') {
     const who = pick(known, step.who)!
     const seen = linesSeen(model, who)
     const has = { nothing: 0, half: Math.floor(seen / 2), all: seen, more: Infinity }[step.has]
-    return { type: 'enter', who, has }
+    return { type: 'join', who, has }
   }
   const here = known.filter((id) => typeof model.present.get(id) === 'number')
   const admins = here.filter((id) => model.people.get(id)!.admin)
@@ -154,7 +154,7 @@ export function describe(action: Action, model: Model, how: Ending): string {
   const name = (id: unknown): string => model.people.get(Number(id))?.name ?? JSON.stringify(id)
   const brief = (value: unknown): string => JSON.stringify(value)?.replace(/(x{20})x+/, '$1...')
   switch (action.type) {
-    case 'enter':
+    case 'join':
       return `${name(action.who)} enters, having ${action.has === Infinity ? 'more lines than' : action.has} of the ${model.lines.length} lines`
     case 'leave':
     case 'lose':

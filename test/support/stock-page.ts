@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { WebSocket } from 'ws'
 import { parseFrame } from './meeting-client.ts'
 import type { Frame, Line, Person, PollState, Target } from './meeting-client.ts'
-import { Deadline } from './patience.ts'
+import { Deadline } from './timeouts.ts'
 
 export interface PageOptions {
   meetingId: number

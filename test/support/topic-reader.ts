@@ -42,7 +42,7 @@ export class TopicReader {
   }
 
   /** Resolves when it gets messages. */
-  async entered(times = 1): Promise<this> {
+  async joined(times = 1): Promise<this> {
     await until(`a reader has entered ${times} times`, () => this.replays.length >= times, 20_000)
     return this
   }

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import { Deadline } from './patience.ts'
+import { Deadline } from './timeouts.ts'
 
 /**
  * Looks again and again until `look` says true: for what no frame tells. `what` is named when it does not happen within

@@ -117,7 +117,7 @@ export function outcomeOf(decided: Change | Rejection | null): Change {
 export const system = (text: string): { sender: null; text: string } => ({ sender: null, text })
 
 /** Runs `decide`, which must not change the view. */
-export function onlyLooking<Outcome>(meeting: Meeting, decide: (meeting: Meeting) => Outcome): Outcome {
+export function withoutMutation<Outcome>(meeting: Meeting, decide: (meeting: Meeting) => Outcome): Outcome {
   const before = structuredClone(meeting)
   const outcome = decide(meeting)
   assert.deepEqual(meeting, before, 'a decision has changed the view')

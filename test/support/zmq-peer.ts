@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { tether } from '../../src/edge/tether.ts'
-import { patience } from './patience.ts'
+import { scaledTimeout } from './timeouts.ts'
 
 // Debian's own Python has Debian's package; another one may come first in the path.
 export const python = ['/usr/bin/python3', 'python3'].find(
@@ -64,7 +64,7 @@ export class ZmqPeer {
   }
 
   /** The parts of the next message, or of the last one of so many, byte by byte; null where they do not come. */
-  receive(name: string, count = 1, milliseconds = patience(5000)): Promise<string[] | null> {
+  receive(name: string, count = 1, milliseconds = scaledTimeout(5000)): Promise<string[] | null> {
     return this.#ask('receive', { name, count, milliseconds })
   }
 

@@ -30,14 +30,14 @@ const publish = (body: object | string, token: string | null = member): Promise<
     body: typeof body === 'string' ? body : JSON.stringify(body),
   })
 
-const enter = (token: string): Promise<TopicClient> => TopicClient.v1(plenum, `/ws/topics?token=${token}`)
+const join = (token: string): Promise<TopicClient> => TopicClient.v1(plenum, `/ws/topics?token=${token}`)
 
 test('who asks for more gets what is allowed, and who asks for something else is refused', async () => {
   const stranger = await TopicClient.v1(plenum)
-  const known = await enter(member)
-  const wish = { type: 'subscribe', topics: ['#'] }
-  assert.deepEqual((await stranger.ask(wish)).data?.topics, ['news.#'])
-  const { data } = await known.ask(wish)
+  const known = await join(member)
+  const request = { type: 'subscribe', topics: ['#'] }
+  assert.deepEqual((await stranger.ask(request)).data?.topics, ['news.#'])
+  const { data } = await known.ask(request)
   assert.deepEqual([data?.topics, data?.prefixes], [['news.#', 'team.#'], ['club']])
   const refused = await known.ask({ type: 'subscribe', topics: ['*.secret'] })
   assert.match(refused.msg ?? '', /may not read "\*\.secret"/)
@@ -60,7 +60,7 @@ test('who asks for more gets what is allowed, and who asks for something else is
 
 test('a connection ends with its token, unless it shows a newer one; that takes away what it lacks', async () => {
   const brief = await tokenFor({ topics: ['team.#'] }, 3)
-  const [ends, stays] = [await enter(brief), await enter(brief)]
+  const [ends, stays] = [await join(brief), await join(brief)]
   await stays.ask({ type: 'subscribe', topics: ['team.a', 'team.b'] })
   const renewed = await stays.ask({ type: 'token', token: await tokenFor({ topics: ['team.b'] }) })
   assert.deepEqual(renewed.data?.topics, ['team.b'])
@@ -132,7 +132,7 @@ test('an application publishes what its token and the server allow, and is told 
 })
 
 test('browsers publish what their token allows; no token reaches the log', async () => {
-  const [writer, stranger] = [await enter(member), await TopicClient.v1(plenum)]
+  const [writer, stranger] = [await join(member), await TopicClient.v1(plenum)]
   assert.equal((await writer.ask({ type: 'publish', topic: 'team.a', body: 1 })).type, 'ack')
   for (const [client, topic] of [
     [writer, 'team.a.b'],

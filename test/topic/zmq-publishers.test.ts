@@ -9,7 +9,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { freePort } from '../../demo/port.ts'
 import type { SourceOptions } from '../../src/topic/source.ts'
 import { openSource, parseSourceUrl } from '../../src/topic/sources/open.ts'
-import { patience } from '../support/patience.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 import { until } from '../support/until.ts'
 import { hasZmq, ZmqPeer } from '../support/zmq-peer.ts'
 
@@ -173,7 +173,7 @@ suite('a subscriber of ZeroMQ', { skip: hasZmq ? false : 'python3-zmq is not ins
   })
 
   test('a publisher that hangs up on silent subscribers does not on this one', async () => {
-    const limit = patience(200)
+    const limit = scaledTimeout(200)
     const port = await publisher('pings', { HEARTBEAT_IVL: 40, HEARTBEAT_TIMEOUT: limit })
     const { told, hears, isUp } = await subscribe(`127.0.0.1:${port}`)
     await isUp()

@@ -7,7 +7,7 @@ import * as v from 'valibot'
 export const wire = 2
 
 /** A direct message from one node to another about a room. */
-export type Letter =
+export type DirectMessage =
   /** Subscribes the sender to the room, starting with a snapshot. */
   | { type: 'attach' }
   | { type: 'detach' }
@@ -29,16 +29,16 @@ export type Item =
   | { type: 'view'; to: readonly number[] | null; view: unknown }
   | { type: 'answer'; to: number; n: number; answer: unknown }
   /** The job failed; `text` is the message for its client. */
-  | { type: 'notDone'; to: number; n: number; how: NotDone; text: string }
+  | { type: 'notDone'; to: number; n: number; how: JobFailure; text: string }
   /** These jobs of that node are done, or have been answered. */
   | { type: 'finished'; to: number; jobs: readonly number[] }
 
-export type NotDone = 'refused' | 'unavailable' | 'absent'
+export type JobFailure = 'refused' | 'unavailable' | 'absent'
 
 /** A batch of items from a room's owner. `term` increases with each takeover. */
-export type Tidings = { from: number; term: number; items: readonly Item[] }
+export type ItemBatch = { from: number; term: number; items: readonly Item[] }
 
-const Beat = v.object({
+const Heartbeat = v.object({
   number: v.number(),
   name: v.string(),
   version: v.string(),
@@ -46,24 +46,25 @@ const Beat = v.object({
   rooms: v.number(),
 })
 /** A node's heartbeat, sent twice a second. `rooms` is the number that it owns. */
-export type Beat = v.InferOutput<typeof Beat>
+export type Heartbeat = v.InferOutput<typeof Heartbeat>
 
 const Envelope = v.object({ from: v.number(), room: v.string(), letter: v.looseObject({ type: v.string() }) })
-const Tidings = v.object({
+const ItemBatch = v.object({
   from: v.number(),
   term: v.number(),
   items: v.array(v.looseObject({ type: v.string() })),
 })
 
-export type Envelope = { from: number; room: string; letter: Letter }
+/** Renaming `letter` would change the protocol (`wire`). */
+export type Envelope = { from: number; room: string; letter: DirectMessage }
 
 /**
  * These parsers return null for malformed input. Payloads from nodes of the same version are trusted to match
  * their types.
  */
-export const parseBeat = (text: string): Beat | null => parse(Beat, text) as Beat | null
+export const parseHeartbeat = (text: string): Heartbeat | null => parse(Heartbeat, text) as Heartbeat | null
 export const parseEnvelope = (text: string): Envelope | null => parse(Envelope, text) as Envelope | null
-export const parseTidings = (text: string): Tidings | null => parse(Tidings, text) as Tidings | null
+export const parseItemBatch = (text: string): ItemBatch | null => parse(ItemBatch, text) as ItemBatch | null
 
 function parse(schema: v.GenericSchema, text: string): unknown {
   try {

@@ -5,15 +5,15 @@ import type { Bus } from '../bus.ts'
 import type { Millis } from '../telling.ts'
 import type { NodesCounter, NodesStats } from './figures.ts'
 import {
-  type Beat,
-  type Letter,
-  parseBeat,
+  type Heartbeat,
+  type DirectMessage,
+  parseHeartbeat,
   parseEnvelope,
-  parseTidings,
-  type Tidings,
+  parseItemBatch,
+  type ItemBatch,
   wire,
 } from './messages.ts'
-import { Parcels } from './parcels.ts'
+import { EncryptedBus } from './encrypted-bus.ts'
 
 /** The database operations for room ownership. */
 export type NodeClaims = {
@@ -25,7 +25,7 @@ export type NodeClaims = {
 
 /** A room that this node owns or follows. None of these methods throws. */
 export type NodeRoom = {
-  letter: (from: number, letter: Letter) => void
+  receive: (from: number, message: DirectMessage) => void
   /** A node is unresponsive, or dead (`isGone`). Its connections count as lost. */
   nodeLost: (node: number, isGone: boolean) => void
   /** An unresponsive node is sending heartbeats again. */
@@ -48,7 +48,7 @@ export type NodesDeps = {
   number: number
   name: string
   /** Extra figures for the heartbeat. */
-  figures: () => Pick<Beat, 'version' | 'connections'>
+  figures: () => Pick<Heartbeat, 'version' | 'connections'>
   metrics: Pick<Metrics<NodesCounter>, 'counted'>
   claims: NodeClaims
   clock: () => Millis
@@ -59,7 +59,7 @@ export type NodesDeps = {
 }
 
 /** A node, and whether it was heard lately. */
-export type NodeReport = Beat & { isHeard: boolean }
+export type NodeReport = Heartbeat & { isHeard: boolean }
 
 const tickMs = 500
 /** A node that is silent this long counts as lost. Shorter than the stock page's reconnect delay. */
@@ -79,11 +79,11 @@ const inboxOf = (node: number): string => `node.${node}`
 export class Nodes {
   readonly number: number
   readonly #deps: NodesDeps
-  readonly #parcels: Parcels
+  readonly #encryptedBus: EncryptedBus
   readonly #rooms = new Map<string, NodeRoom>()
   readonly #openers = new Map<string, (room: string) => void>()
   /** The other nodes' last heartbeats, with their arrival times. */
-  readonly #heard = new Map<number, { at: Millis; beat: Beat; isSilent: boolean }>()
+  readonly #heard = new Map<number, { at: Millis; beat: Heartbeat; isSilent: boolean }>()
   readonly #ends: (() => void)[]
   readonly #timer: NodeJS.Timeout
   /** Room releases in progress. */
@@ -98,7 +98,7 @@ export class Nodes {
     this.#deps = deps
     this.number = deps.number
     this.#tickedAt = deps.clock()
-    this.#parcels = new Parcels(deps.bus, {
+    this.#encryptedBus = new EncryptedBus(deps.bus, {
       wire,
       sender: deps.number,
       key: deps.key,
@@ -106,8 +106,8 @@ export class Nodes {
     })
     const quiet = { back: () => undefined, lost: () => undefined }
     this.#ends = [
-      this.#parcels.subscribe(beats, { ...quiet, heard: ({ body }) => this.#beat(body) }),
-      this.#parcels.subscribe(inboxOf(deps.number), {
+      this.#encryptedBus.subscribe(beats, { ...quiet, heard: ({ body }) => this.#beat(body) }),
+      this.#encryptedBus.subscribe(inboxOf(deps.number), {
         heard: ({ body }) => this.#receive(body),
         back: () => {
           this.#busSince = deps.clock()
@@ -197,24 +197,24 @@ export class Nodes {
   }
 
   /** Sends without confirmation. The caller detects a loss when the expected response does not come. */
-  send(to: number, room: string, letter: Letter): void {
-    this.#post(to, room, letter).catch(() => undefined)
+  send(to: number, room: string, message: DirectMessage): void {
+    this.#post(to, room, message).catch(() => undefined)
   }
 
   /** Publishes to all followers of the room. Rejects if they may have missed it. */
-  tell(room: string, seq: number, tidings: Tidings): Promise<void> {
-    return this.#parcels.publish(room, { seq, body: JSON.stringify(tidings) })
+  tell(room: string, seq: number, batch: ItemBatch): Promise<void> {
+    return this.#encryptedBus.publish(room, { seq, body: JSON.stringify(batch) })
   }
 
   /** Subscribes to a room owner's stream. Returns the unsubscribe function. */
   listen(
     room: string,
-    listener: { heard: (seq: number, tidings: Tidings) => void; back: () => void },
+    listener: { heard: (seq: number, batch: ItemBatch) => void; back: () => void },
   ): () => void {
-    return this.#parcels.subscribe(room, {
+    return this.#encryptedBus.subscribe(room, {
       heard({ seq, body }) {
-        const tidings = parseTidings(body)
-        if (tidings && seq !== null) listener.heard(seq, tidings)
+        const batch = parseItemBatch(body)
+        if (batch && seq !== null) listener.heard(seq, batch)
       },
       back: () => listener.back(),
       lost: () => undefined,
@@ -224,12 +224,12 @@ export class Nodes {
   /** Publishes a JSON value to all subscribers of `topic`. Rejects if some may have missed it. */
   publish(topic: string, value: unknown): Promise<void> {
     const body = JSON.stringify({ from: this.number, value })
-    return this.#parcels.publish(topic, { seq: ++this.#seq, body })
+    return this.#encryptedBus.publish(topic, { seq: ++this.#seq, body })
   }
 
   /** Subscribes to `topic`, including this node's own messages. Returns the unsubscribe function. */
   subscribe(topic: string, heard: (from: number, value: unknown) => void): () => void {
-    return this.#parcels.subscribe(topic, {
+    return this.#encryptedBus.subscribe(topic, {
       heard({ body }) {
         const { from, value } = JSON.parse(body) as { from: number; value: unknown }
         heard(from, value)
@@ -246,22 +246,22 @@ export class Nodes {
     await Promise.race([Promise.all(this.#releasing), wait(maxReleaseMs, undefined, { ref: false })])
   }
 
-  async #post(to: number, room: string, letter: Letter): Promise<void> {
-    const body = JSON.stringify({ from: this.number, room, letter })
-    await this.#parcels.publish(inboxOf(to), { seq: ++this.#seq, body })
+  async #post(to: number, room: string, message: DirectMessage): Promise<void> {
+    const body = JSON.stringify({ from: this.number, room, letter: message })
+    await this.#encryptedBus.publish(inboxOf(to), { seq: ++this.#seq, body })
   }
 
   get #owned(): number {
     return Array.from(this.#rooms.values()).filter(({ isOwner }) => isOwner).length
   }
 
-  #ownBeat(): Beat {
+  #ownBeat(): Heartbeat {
     const { number, name, figures } = this.#deps
     return { number, name, ...figures(), rooms: this.#owned }
   }
 
   #beat(body: string): void {
-    const beat = parseBeat(body)
+    const beat = parseHeartbeat(body)
     if (!beat || beat.number === this.number) return
     const node = beat.number
     const wasSilent = this.#heard.get(node)?.isSilent ?? false
@@ -272,10 +272,10 @@ export class Nodes {
   #receive(body: string): void {
     const envelope = parseEnvelope(body)
     if (!envelope) return
-    const { from, room, letter } = envelope
-    if (!this.#rooms.has(room) && letter.type === 'attach')
+    const { from, room, letter: message } = envelope
+    if (!this.#rooms.has(room) && message.type === 'attach')
       this.#openers.get(room.slice(0, room.indexOf('.')))?.(room)
-    this.#rooms.get(room)?.letter(from, letter)
+    this.#rooms.get(room)?.receive(from, message)
   }
 
   #tick(): void {
@@ -284,7 +284,7 @@ export class Nodes {
     if (this.#busSince !== null && now - this.#tickedAt > silentMs) this.#busSince = now
     this.#tickedAt = now
     const body = JSON.stringify(this.#ownBeat())
-    this.#parcels.publish(beats, { seq: ++this.#seq, body }).catch(() => undefined)
+    this.#encryptedBus.publish(beats, { seq: ++this.#seq, body }).catch(() => undefined)
     for (const [node, other] of this.#heard)
       if (!other.isSilent && this.silence(node) > silentMs) {
         other.isSilent = true

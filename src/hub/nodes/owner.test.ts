@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { Crossing, OwnedRoom, SharedHooks } from './crossing.ts'
-import type { Item, Letter } from './messages.ts'
+import type { RoomCodec, OwnedRoom, SharedHooks } from './contracts.ts'
+import type { Item, DirectMessage } from './messages.ts'
 import type { Nodes } from './nodes.ts'
 import { Owner } from './owner.ts'
 
@@ -11,7 +11,7 @@ type Word = Readonly<{ text: string }>
 function open() {
   const told: Item[] = []
   const numbers: number[] = []
-  const letters: [to: number, type: Letter['type']][] = []
+  const directMessages: [to: number, type: DirectMessage['type']][] = []
   const pushed: string[] = []
   const alone: (() => Promise<unknown>)[] = []
   const nodes = {
@@ -20,13 +20,13 @@ function open() {
       told.push(...items)
       numbers.push(seq)
     },
-    send: (to: number, _room: string, { type }: Letter) => void letters.push([to, type]),
+    send: (to: number, _room: string, { type }: DirectMessage) => void directMessages.push([to, type]),
   } as unknown as Nodes
-  const crossing = {
+  const codec = {
     jobFrom: (packed: Word) => packed,
     view: (view: string) => view,
     isForAll: () => true,
-  } as unknown as Crossing<string, Word, string, Word>
+  } as unknown as RoomCodec<string, Word, string, Word>
   let hooks = {} as SharedHooks<string, Word, string, Word>
   const room = {
     draining: false,
@@ -36,7 +36,7 @@ function open() {
     wake: () => undefined,
   } as unknown as OwnedRoom<string, Word>
   const owner = new Owner<string, Word, string, Word>({
-    ...{ name: 'room.1', term: 1, nodes, crossing, clock: () => 0, moved: () => undefined },
+    ...{ name: 'room.1', term: 1, nodes, codec, clock: () => 0, moved: () => undefined },
     hooks: { published: () => undefined } as unknown as SharedHooks<string, Word, string, Word>,
     open: (shared) => {
       hooks = shared
@@ -44,7 +44,7 @@ function open() {
     },
   })
   const say = (from: number, after: number, ...jobs: [n: number, text: string][]): void =>
-    owner.letter(from, {
+    owner.receive(from, {
       type: 'do',
       after,
       upTo: jobs.at(-1)?.[0] ?? after,
@@ -54,7 +54,7 @@ function open() {
     owner,
     told,
     numbers,
-    letters,
+    directMessages,
     pushed,
     alone,
     say,
@@ -64,10 +64,10 @@ function open() {
 
 test('nodes that ask how a room is are told together', async () => {
   const { owner, told, alone } = open()
-  for (const node of [2, 3, 2]) owner.letter(node, { type: 'attach' })
+  for (const node of [2, 3, 2]) owner.receive(node, { type: 'attach' })
   assert.equal(alone.length, 1)
   await alone[0]?.()
-  owner.letter(4, { type: 'attach' })
+  owner.receive(4, { type: 'attach' })
   await alone[1]?.()
   owner.flush()
   assert.deepEqual(told, [
@@ -77,21 +77,21 @@ test('nodes that ask how a room is are told together', async () => {
 })
 
 test('what a node asks for is done in its order, once, and not before all that came before it', () => {
-  const { owner, letters, pushed, say } = open()
+  const { owner, directMessages, pushed, say } = open()
   say(2, 0, [1, 'a'])
-  assert.deepEqual(letters.splice(0), [[2, 'attachAgain']], 'who it is has to be known first')
-  owner.letter(2, { type: 'attach' })
+  assert.deepEqual(directMessages.splice(0), [[2, 'attachAgain']], 'who it is has to be known first')
+  owner.receive(2, { type: 'attach' })
   say(2, 0, [1, 'a'], [2, 'b'])
   say(2, 0, [1, 'a'], [2, 'b'])
   say(2, 5, [6, 'd'])
-  assert.deepEqual(letters.splice(0), [[2, 'attachAgain']], 'something is missing')
+  assert.deepEqual(directMessages.splice(0), [[2, 'attachAgain']], 'something is missing')
   say(2, 2, [5, 'c'])
   assert.deepEqual(pushed, ['a', 'b', 'c'])
   // A node that was silent has to say anew who is with it.
   owner.lost(2, false)
   say(2, 5, [6, 'd'])
   owner.back(2)
-  assert.deepEqual(letters, [
+  assert.deepEqual(directMessages, [
     [2, 'attachAgain'],
     [2, 'attachAgain'],
   ])
@@ -103,7 +103,7 @@ test('nothing is told where nobody listens; how far it is is said once more', ()
   publish('unheard')
   owner.flush()
   assert.deepEqual(told, [])
-  owner.letter(2, { type: 'attach' })
+  owner.receive(2, { type: 'attach' })
   publish('heard')
   owner.flush()
   assert.deepEqual(told, [{ type: 'facts', facts: ['heard'] }])

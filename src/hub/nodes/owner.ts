@@ -1,8 +1,8 @@
 import { codeOf } from '../../db/pool.ts'
 import { movedState } from '../../db/schema.ts'
 import type { Millis } from '../telling.ts'
-import type { Crossing, OwnedRoom, SharedHooks } from './crossing.ts'
-import type { Item, Letter, NotDone } from './messages.ts'
+import type { RoomCodec, OwnedRoom, SharedHooks } from './contracts.ts'
+import type { Item, DirectMessage, JobFailure } from './messages.ts'
 import type { Nodes } from './nodes.ts'
 
 type Origin = Readonly<{ node: number; n: number }>
@@ -12,7 +12,7 @@ export type OwnerDeps<View, Job, Fact, Answer> = {
   term: number
   nodes: Nodes
   clock: () => Millis
-  crossing: Crossing<View, Job, Fact, Answer>
+  codec: RoomCodec<View, Job, Fact, Answer>
   hooks: SharedHooks<View, Job, Fact, Answer>
   open: (hooks: SharedHooks<View, Job, Fact, Answer>) => OwnedRoom<View, Job>
   moved: () => void
@@ -56,9 +56,9 @@ export class Owner<View, Job extends object, Fact, Answer> {
     return this.#origins.has(job)
   }
 
-  letter(from: number, letter: Letter): void {
-    const { nodes, name, crossing } = this.#deps
-    switch (letter.type) {
+  receive(from: number, message: DirectMessage): void {
+    const { nodes, name, codec } = this.#deps
+    switch (message.type) {
       case 'attach':
         this.#listeners.set(from, 0)
         return this.#show(from)
@@ -71,12 +71,12 @@ export class Owner<View, Job extends object, Fact, Answer> {
         const taken = this.#listeners.get(from)
         // The sender attached only to an earlier owner, was considered lost, or an earlier message went
         // missing. It must attach again, so that a member's commands never precede their join.
-        if (taken === undefined || letter.after > taken)
+        if (taken === undefined || message.after > taken)
           return nodes.send(from, name, { type: 'attachAgain' })
-        if (letter.after < taken) return
-        this.#listeners.set(from, letter.upTo)
-        const jobs = letter.jobs.map(([n, packed]) => {
-          const job = crossing.jobFrom(packed)
+        if (message.after < taken) return
+        this.#listeners.set(from, message.upTo)
+        const jobs = message.jobs.map(([n, packed]) => {
+          const job = codec.jobFrom(packed)
           this.#origins.set(job, { node: from, n })
           return job
         })
@@ -158,13 +158,13 @@ export class Owner<View, Job extends object, Fact, Answer> {
   #show(to: number): void {
     this.#shown.add(to)
     if (this.#shown.size > 1) return
-    const { crossing, clock, moved } = this.#deps
+    const { codec, clock, moved } = this.#deps
     this.room
       .alone(async () => {
         const view = await this.room.load()
         const to = Array.from(this.#shown)
         this.#shown.clear()
-        this.#tell({ type: 'view', to, view: view && crossing.view(view, clock()) })
+        this.#tell({ type: 'view', to, view: view && codec.view(view, clock()) })
       })
       .catch((error: unknown) => {
         this.#shown.clear()
@@ -173,25 +173,25 @@ export class Owner<View, Job extends object, Fact, Answer> {
   }
 
   #hooks(): SharedHooks<View, Job, Fact, Answer> {
-    const { crossing, clock, hooks, moved } = this.#deps
-    const notDone = (jobs: readonly Job[], how: NotDone, text = ''): void =>
+    const { codec, clock, hooks, moved } = this.#deps
+    const notDone = (jobs: readonly Job[], how: JobFailure, text = ''): void =>
       this.#tellOrigins(jobs, (to, n) => ({ type: 'notDone', to, n, how, text }))
     return {
       ...hooks,
       published: (facts) => {
-        const told = facts.filter(crossing.isForAll)
+        const told = facts.filter(codec.isForAll)
         if (told.length > 0) this.#tell({ type: 'facts', facts: told })
         hooks.published(facts)
       },
       reloaded: (view) => {
-        this.#tell({ type: 'view', to: null, view: crossing.view(view, clock()) })
+        this.#tell({ type: 'view', to: null, view: codec.view(view, clock()) })
         hooks.reloaded(view)
       },
       answer: (answers) => {
         for (const one of answers) {
-          const answer = crossing.answer(one)
+          const answer = codec.answer(one)
           if (answer !== null)
-            this.#tellOrigins([crossing.jobOf(one)], (to, n) => ({ type: 'answer', to, n, answer }))
+            this.#tellOrigins([codec.jobOf(one)], (to, n) => ({ type: 'answer', to, n, answer }))
         }
         hooks.answer(answers)
       },
@@ -200,7 +200,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
         hooks.absent(jobs)
       },
       refused: (jobs, error) => {
-        notDone(jobs, 'refused', crossing.explain(error))
+        notDone(jobs, 'refused', codec.explain(error))
         hooks.refused(jobs, error)
       },
       unavailable: (jobs, error) => {

@@ -47,7 +47,7 @@ export class Pending<Job> {
     this.#sent = 0
   }
 
-  /** Returns the unsent jobs and marks them as sent. `after` and `upTo` are as in `Letter`. */
+  /** Returns the unsent jobs and marks them as sent. `after` and `upTo` are as in `DirectMessage`. */
   takeUnsent(): { after: number; upTo: number; jobs: (readonly [n: number, job: Job])[] } {
     const after = this.#sent
     // The former owner may have said meanwhile that it has done some of them.

@@ -4,7 +4,7 @@ import { Random } from '../../../test/support/random.ts'
 import { type Bus, type BusMessage, type BusSubscriber } from '../bus.ts'
 import { MemoryBus } from '../memory-bus.ts'
 import { Room } from '../room.ts'
-import type { Crossing } from './crossing.ts'
+import type { RoomCodec } from './contracts.ts'
 import { Nodes } from './nodes.ts'
 import { SharedRoom } from './shared-room.ts'
 
@@ -55,7 +55,7 @@ class BadBus implements Bus {
   }
 }
 
-const crossing: Crossing<View, Word, string, Word> = {
+const codec: RoomCodec<View, Word, string, Word> = {
   isForOwner: ({ text }) => text === ownerly,
   job: (word) => word,
   jobFrom: (packed) => packed as Word,
@@ -144,7 +144,7 @@ function openNode(database: Database, number: number, bus: Bus) {
     name: 'room.1',
     nodes,
     clock: () => now,
-    crossing,
+    codec,
     replica,
     hooks,
     open: (shared, isStale) => {
@@ -165,7 +165,7 @@ function openNode(database: Database, number: number, bus: Bus) {
               return name === null || (!known.has(name) && isFirst)
             })
             const facts = fresh.map(({ text }) => text)
-            return { taken: run.length, write: fresh, facts, answers: run, regardless: null }
+            return { taken: run.length, write: fresh, facts, answers: run, fallbackFacts: null }
           },
           facts: (_, { facts }) => facts,
           due: () => null,

@@ -1,6 +1,6 @@
 import type { Millis } from '../telling.ts'
-import type { OwnedRoom, OwnerHalf, SharedRoomDeps } from './crossing.ts'
-import type { Item, Letter, Tidings } from './messages.ts'
+import type { OwnedRoom, OwnerHalf, SharedRoomDeps } from './contracts.ts'
+import type { Item, DirectMessage, ItemBatch } from './messages.ts'
 import type { NodeRoom } from './nodes.ts'
 import { Owner } from './owner.ts'
 import { Pending } from './pending.ts'
@@ -21,7 +21,7 @@ type Role<View, Job extends object, Fact, Answer> =
   { type: 'finding' } | { type: 'owning'; owner: Owner<View, Job, Fact, Answer> } | Following
 
 const maxPending = 20_000
-const patienceMs = 2000
+const timeoutMs = 2000
 /** After this long without the owner's heartbeat the database is consulted, if somebody is waiting. */
 const worriedMs = 700
 const stalledMs = 5000
@@ -123,19 +123,19 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     hooks.dropped(this.#pending.takeAll().map(([, job]) => job))
   }
 
-  letter(from: number, letter: Letter): void {
+  receive(from: number, message: DirectMessage): void {
     const role = this.#role
     switch (role.type) {
       case 'owning':
-        role.owner.letter(from, letter)
-        if (letter.type === 'detach') this.#takeForLost(from)
+        role.owner.receive(from, message)
+        if (message.type === 'detach') this.#takeForLost(from)
         return
       case 'following':
       case 'finding':
         // The sender takes this node for the owner, and may be right: the answer to our claim may have been lost.
-        if (letter.type === 'attach') this.#asking.add(from)
-        if (letter.type === 'attachAgain' && role.type === 'following') role.seq = null
-        if (letter.type === 'attach' || letter.type === 'attachAgain') void this.#find(false)
+        if (message.type === 'attach') this.#asking.add(from)
+        if (message.type === 'attachAgain' && role.type === 'following') role.seq = null
+        if (message.type === 'attach' || message.type === 'attachAgain') void this.#find(false)
     }
   }
 
@@ -177,14 +177,14 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     const now = clock()
     if (role.type === 'finding') return void this.#find(false)
     const silence = nodes.silence(role.owner)
-    const isHeard = nodes.isConnected && silence < patienceMs
+    const isHeard = nodes.isConnected && silence < timeoutMs
     if (isHeard && role.seq !== null) this.#reachedAt = now
     this.#lonelyTicks = isHeard || this.#isFinding ? 0 : this.#lonelyTicks + 1
     if (!nodes.isConnected && this.#lonelyTicks > lonelyTicks) return unreachable()
     // Nodes that cannot hear each other must not take the room from each other all the time.
     if (!isHeard) return void this.#find(Math.min(silence, now - role.since) > forceAfterMs)
     const isWanted = this.#pending.size > 0 && silence > worriedMs
-    if (isWanted || (role.seq === null && now - role.askedAt > patienceMs)) void this.#find(false)
+    if (isWanted || (role.seq === null && now - role.askedAt > timeoutMs)) void this.#find(false)
     if (role.seq !== null && this.#pending.isLate(now)) this.#attach(role)
   }
 
@@ -219,7 +219,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
 
   /** Queues jobs for the room's owner, except those that the next owner finds out by itself. */
   #keep(jobs: readonly Job[]): void {
-    this.#pending.push(jobs.filter((job) => !this.#deps.crossing.isForOwner(job)))
+    this.#pending.push(jobs.filter((job) => !this.#deps.codec.isForOwner(job)))
   }
 
   /** Treats all of that node's connections as lost. */
@@ -255,7 +255,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     if (this.#role.type === 'following') this.#deps.nodes.counted('room_takeovers')
     this.#unlisten?.()
     this.#unlisten = null
-    const { replica, open, hooks, crossing, nodes } = this.#deps
+    const { replica, open, hooks, codec, nodes } = this.#deps
     const owner: Owner<View, Job, Fact, Answer> = new Owner({
       ...this.#deps,
       term,
@@ -264,9 +264,9 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
       moved: () => this.#giveWay(),
     })
     this.#role = { type: 'owning', owner }
-    owner.room.push(...this.#pending.takeAll().map(([n, job]) => crossing.named(job, `${nodes.number}.${n}`)))
+    owner.room.push(...this.#pending.takeAll().map(([n, job]) => codec.named(job, `${nodes.number}.${n}`)))
     owner.room.wake()
-    for (const node of this.#asking) owner.letter(node, { type: 'attach' })
+    for (const node of this.#asking) owner.receive(node, { type: 'attach' })
     this.#asking.clear()
   }
 
@@ -291,7 +291,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
       return
     }
     this.#unlisten = nodes.listen(name, {
-      heard: (seq, tidings) => this.#hear(seq, tidings),
+      heard: (seq, batch) => this.#hear(seq, batch),
       back: () => {
         if (this.#role.type === 'following') this.#attach(this.#role)
       },
@@ -306,7 +306,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     nodes.send(role.owner, name, { type: 'attach' })
   }
 
-  #hear(seq: number, { from, term, items }: Tidings): void {
+  #hear(seq: number, { from, term, items }: ItemBatch): void {
     const role = this.#role
     if (role.type !== 'following' || term < role.term) return
     if (term > role.term) return this.#follow(from, term)
@@ -348,17 +348,17 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
   }
 
   #answer(item: Item & { type: 'answer' | 'notDone' }, job: Job): void {
-    const { crossing, hooks } = this.#deps
-    if (item.type === 'answer') return hooks.answer([crossing.answerTo(item.answer, job)])
+    const { codec, hooks } = this.#deps
+    if (item.type === 'answer') return hooks.answer([codec.answerTo(item.answer, job)])
     if (item.how === 'absent') return hooks.absent([job])
-    if (item.how === 'refused') return hooks.refused([job], crossing.refusal(item.text))
+    if (item.how === 'refused') return hooks.refused([job], codec.refusal(item.text))
     hooks.unavailable([job], new Error('the owner of the room does not reach the database'))
   }
 
   /** Applies the owner's snapshot, and sends jobs for whatever it lacks about our connections. */
   #see(packed: unknown, wasReloaded: boolean): void {
-    const { replica, crossing, clock, missing } = this.#deps
-    const view = packed === null ? null : crossing.viewFrom(packed, clock())
+    const { replica, codec, clock, missing } = this.#deps
+    const view = packed === null ? null : codec.viewFrom(packed, clock())
     replica.reload(view, wasReloaded)
     if (wasReloaded) return this.push(...(view ? missing(view) : []))
     this.#reachedAt = clock()
@@ -373,12 +373,10 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     this.#sending = null
     const role = this.#role
     if (role.type !== 'following' || role.seq === null) return
-    const { crossing, nodes, name } = this.#deps
+    const { codec, nodes, name } = this.#deps
     const { after, upTo, jobs } = this.#pending.takeUnsent()
     if (jobs.length === 0) return
-    const packed = jobs.map(
-      ([n, job]) => [n, crossing.job(crossing.named(job, `${nodes.number}.${n}`))] as const,
-    )
+    const packed = jobs.map(([n, job]) => [n, codec.job(codec.named(job, `${nodes.number}.${n}`))] as const)
     nodes.send(role.owner, name, { type: 'do', after, upTo, jobs: packed })
   }
 }

@@ -123,12 +123,9 @@ export function changeMandate(
  * Revokes the mandates of joining members, if the rules end a mandate when its principal arrives. A reconnection or a
  * second connection is not an arrival.
  */
-export function revokeByEntry(
-  { assembly, attendees }: Meeting,
-  entering: readonly MemberId[],
-): Change | null {
+export function revokeOnJoin({ assembly, attendees }: Meeting, joining: readonly MemberId[]): Change | null {
   if (assembly?.rules.mandates.presence !== 'revokes') return null
-  const ended = entering.flatMap((member) =>
+  const ended = joining.flatMap((member) =>
     attendees.has(member) ? [] : (assembly.mandates.get(member) ?? []),
   )
   if (ended.length === 0) return null

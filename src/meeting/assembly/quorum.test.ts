@@ -10,15 +10,15 @@ import { factsOf } from '../rules/committed.ts'
 import { due } from '../rules/due.ts'
 import type { Change, Fact } from '../rules/facts.ts'
 import { apply, type Meeting } from '../rules/view.ts'
-import { revokeByEntry } from './mandate.ts'
+import { revokeOnJoin } from './mandate.ts'
 import { countAssembly, packAssembly, unpackAssembly } from './state.ts'
 
 /** Those on the roll; 0 is the chair, who is in the meeting all the time, 8 and 9 are guests. */
 const enrolled = [0, 1, 2, 3, 4, 5, 6, 7]
 const person = fc.integer({ min: 1, max: 9 })
 
-const deeds = fc.oneof(
-  fc.record({ do: fc.constant('enter' as const), who: person, proxy: fc.boolean() }),
+const scriptSteps = fc.oneof(
+  fc.record({ do: fc.constant('join' as const), who: person, proxy: fc.boolean() }),
   fc.record({ do: fc.constant('leave' as const), who: person }),
   fc.record({ do: fc.constant('give' as const), who: person, to: fc.option(fc.integer({ min: 0, max: 9 })) }),
   fc.record({ do: fc.constant('strike' as const), who: person, entitled: fc.boolean() }),
@@ -86,10 +86,10 @@ class Play {
     for (const fact of JSON.parse(JSON.stringify(facts)) as Fact[]) apply(this.replica, fact, this.now)
   }
 
-  enter(who: number, proxyName: string | null): void {
+  join(who: number, proxyName: string | null): void {
     const credential = credentialOf(attendeeOf(who), { proxyName })
     const joining = [{ credential, subscriber: ++this.#subscribers, first: 0, remote: '' }]
-    const revoked = revokeByEntry(this.view, [who])
+    const revoked = revokeOnJoin(this.view, [who])
     this.commit(join(this.view, joining))
     if (revoked) this.commit(revoked)
   }
@@ -108,18 +108,18 @@ class Play {
 test('whoever comes, goes, takes over and gives their vote away: each on the roll is counted once, on every node', () => {
   const play = fc.property(
     fc.constantFrom('suspends', 'revokes'),
-    fc.array(deeds, { maxLength: 40 }),
+    fc.array(scriptSteps, { maxLength: 40 }),
     (presence, list) => {
       const play = new Play(presence)
       const model = new Model()
-      play.enter(0, null)
-      for (const deed of list) {
-        const { who } = deed
-        if (deed.do === 'enter') {
-          play.enter(who, deed.proxy ? 'Petra' : null)
+      play.join(0, null)
+      for (const scriptStep of list) {
+        const { who } = scriptStep
+        if (scriptStep.do === 'join') {
+          play.join(who, scriptStep.proxy ? 'Petra' : null)
           if (presence === 'revokes' && !model.here.has(who)) model.held.delete(who)
-          model.here.set(who, deed.proxy)
-        } else if (deed.do === 'leave') {
+          model.here.set(who, scriptStep.proxy)
+        } else if (scriptStep.do === 'leave') {
           const attendee = play.view.attendees.get(who)
           if (attendee) play.commit(endConnections([{ attendee, how: 'left' }], 0))
           model.here.delete(who)
@@ -127,19 +127,19 @@ test('whoever comes, goes, takes over and gives their vote away: each on the rol
           const chair = play.view.attendees.get(0)
           assert.ok(chair)
           const command =
-            deed.do === 'give'
-              ? ({ type: 'mandate', mandate: { principal: who, holder: deed.to, note: '' } } as const)
+            scriptStep.do === 'give'
+              ? ({ type: 'mandate', mandate: { principal: who, holder: scriptStep.to, note: '' } } as const)
               : ({
                   type: 'changeRoll',
-                  change: { member: who, entitled: deed.entitled, reason: 'so' },
+                  change: { member: who, entitled: scriptStep.entitled, reason: 'so' },
                 } as const)
           const made = decide(play.view, chair, { type: 'assembly', command }, play.now)
           if (isRejection(made)) continue
           play.commit(made)
-          if (deed.do === 'strike' && deed.entitled) model.roll.add(who)
-          else if (deed.do === 'strike') model.strike(who)
-          else if (deed.to === null) model.held.delete(who)
-          else model.held.set(who, deed.to)
+          if (scriptStep.do === 'strike' && scriptStep.entitled) model.roll.add(who)
+          else if (scriptStep.do === 'strike') model.strike(who)
+          else if (scriptStep.to === null) model.held.delete(who)
+          else model.held.set(who, scriptStep.to)
         }
         play.now += 40_000
         play.settle()

@@ -19,7 +19,7 @@ import { due } from '../rules/due.ts'
 import type { Change } from '../rules/facts.ts'
 import type { PollResult } from '../rules/poll.ts'
 import { apply, type Attendee, type Meeting } from '../rules/view.ts'
-import { revokeByEntry } from './mandate.ts'
+import { revokeOnJoin } from './mandate.ts'
 import type { QuestionDraft } from './question.ts'
 import type { Majority, Rules } from './rules.ts'
 import { countAssembly } from './state.ts'
@@ -200,9 +200,9 @@ test('the record says who holds votes that the page of the site cannot cast', ()
 test('a mandate ends when its principal enters, not when they come back or take over', () => {
   const mandates = { ...houseRules.mandates, presence: 'revokes' as const }
   const meeting = assemblyOf([ada, bob, away(dan, 10)], [[4, 2], [3, 2]], { rules: { mandates } }) // prettier-ignore
-  assert.equal(revokeByEntry(meeting, [4]), null)
+  assert.equal(revokeOnJoin(meeting, [4]), null)
   assert.deepEqual(
-    revokeByEntry(meeting, [3, 4])?.write.assembly?.mandates?.map(({ principal }) => principal),
+    revokeOnJoin(meeting, [3, 4])?.write.assembly?.mandates?.map(({ principal }) => principal),
     [3],
   )
 })

@@ -20,7 +20,7 @@ type Deps = {
 /** Ballots come to the urn together: nobody can tell which of them came first. */
 const gatherMs = 2000
 /** A client that gets no answer within this time sends its request again. */
-const patienceMs = 8000
+const timeoutMs = 8000
 /** Maximum number of votes whose keys are cached. */
 const maxKnown = 100
 
@@ -139,9 +139,9 @@ export class BallotBox {
     return new Promise((resolve) => {
       const { cast } = this.#deps()
       if (!cast) return resolve([])
-      const patience = setTimeout(() => resolve([]), patienceMs)
+      const timeout = setTimeout(() => resolve([]), timeoutMs)
       const settled = (results: readonly CastResult[]): void => {
-        clearTimeout(patience)
+        clearTimeout(timeout)
         resolve(results)
       }
       cast(meeting, { type: 'cast', poll, ballots, settled })

@@ -14,7 +14,7 @@ type Deps = {
 }
 
 /** A client that gets no answer within this time sends its request again. */
-const patienceMs = 8000
+const timeoutMs = 8000
 
 /** `early`: the vote is still under way; `closed`: it is over; `foreign`: this is no key of the urn. */
 export type Opening = 'opened' | 'unknown' | 'early' | 'closed' | 'foreign' | 'unavailable'
@@ -52,7 +52,7 @@ export async function openUrn({ sql, retry, cast }: Deps, poll: number, pair: Se
   const read = await openAll(vote, pair, ballots)
   const choices = read.map((choice, n) => [ballots[n]?.hash ?? '', choice] as const)
   const results = await new Promise<readonly CastResult[]>((settled) => {
-    setTimeout(() => settled([]), patienceMs)
+    setTimeout(() => settled([]), timeoutMs)
     if (!cast) return settled([])
     cast(meeting, { type: 'openUrn', poll, opened: { ...pair, choices }, settled })
   })

@@ -4,9 +4,9 @@ import type { QuestionDraft } from '../assembly/question.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
 import type { Meeting } from '../rules/view.ts'
 import { maxTellers } from './sealed.ts'
-import { fewestVoters, keyLine, tooFew, tooManyTellers } from './state.ts'
+import { minVoters, keyLine, tooFew, tooManyTellers } from './state.ts'
 
-const shortestMinutes = 2
+const minMinutes = 2
 
 type SecretTerms = Pick<QuestionTerms, 'seal' | 'signers'>
 
@@ -24,11 +24,11 @@ export function putSecretly(
   { electors, minutes }: { electors: number; minutes: number },
 ): SecretTerms | Rejection {
   if (mode !== 'secret') return {}
-  if (electors < fewestVoters) return tooFew
+  if (electors < minVoters) return tooFew
   const tellers = tellersIn(meeting)
   if (seal && tellers.length === 0) return reject('A sealed urn needs a teller who is here')
   if (signers && tellers.length > maxTellers) return tooManyTellers
-  if (minutes < shortestMinutes) return reject(`A secret ballot lasts at least ${shortestMinutes} minutes`)
+  if (minutes < minMinutes) return reject(`A secret ballot lasts at least ${minMinutes} minutes`)
   return { ...(seal && { seal }), ...(signers && { signers: tellers }) }
 }
 

@@ -3,7 +3,7 @@ import { bodyLimit } from 'hono/body-limit'
 import pLimit from 'p-limit'
 import type { Sql } from 'postgres'
 import * as v from 'valibot'
-import { beDiscreet } from '../../edge/discretion.ts'
+import { suppressLogging } from '../../edge/unlogged.ts'
 import { parseObject } from '../../hub/json.ts'
 import type { Retry } from '../../db/contention.ts'
 import { address, denyReader, type Readers, readerHeaders as headers } from '../record/readers.ts'
@@ -46,7 +46,7 @@ export function ballotRoutes(deps: Deps): Hono {
   const box = new BallotBox(() => ({ sql, retry, cast: cast() }))
   const app = new Hono()
   app.use('/ballot/*', async (c, next) => {
-    beDiscreet(c)
+    suppressLogging(c)
     await next()
   })
   const limit = bodyLimit({

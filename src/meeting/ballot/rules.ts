@@ -14,7 +14,7 @@ import { maxTellers, type Read, type SealKey } from './sealed.ts'
 import { modulusOf } from './sign.ts'
 import {
   closingOf,
-  fewestVoters,
+  minVoters,
   type InUrn,
   isFull,
   isWhole,
@@ -62,7 +62,7 @@ export function decideBallot(meeting: Meeting, by: Attendee, command: BallotComm
     if (secret.tellers?.length === 0) return reject('No teller has sealed the urn yet')
     const { name } = secret.tellers?.[unsignedIn(secret).findIndex((count) => count > 0)] ?? {}
     if (name !== undefined) return reject(`${name} has not signed all ballot papers yet`, notAllSigned)
-    return secret.papers.size < fewestVoters ? tooFew : openUrn(meeting, poll, secret)
+    return secret.papers.size < minVoters ? tooFew : openUrn(meeting, poll, secret)
   }
   if (command.type === 'sealUrn') {
     const { seal } = command

@@ -111,8 +111,8 @@ export const isFull = ({ phase, urn, papers }: SecretVote): boolean =>
   phase === 'urn' && urn.size === papers.size
 
 /** With fewer than these everybody would know how each has voted. */
-export const fewestVoters = 5
-export const tooFew = reject(`A secret ballot needs at least ${fewestVoters} voters`)
+export const minVoters = 5
+export const tooFew = reject(`A secret ballot needs at least ${minVoters} voters`)
 
 export const tooManyTellers = reject(`An urn is sealed by at most ${maxTellers} tellers`)
 

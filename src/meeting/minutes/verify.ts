@@ -145,7 +145,7 @@ async function checkPolls({ polls, rules }: MinutesFacts): Promise<MinutesCheck[
 }
 
 /** What the votes come to by the rule, with what people have decided of a tie. */
-function decidedAnew(
+function recomputed(
   { answers, votes }: MinutesPoll,
   decision: Exclude<MinutesPoll['decision'], undefined>,
   { electors: size, blank, unread = 0, tiebreak, election: elected }: Outcome,
@@ -185,7 +185,7 @@ function checkVotes(poll: MinutesPoll, secret: readonly (Choice | null)[], rules
     return [{ check, ok: false, text: `${asked}: the numbers are not those of the votes` }]
   const { outcome } = decision ?? {}
   if (!decision || !outcome) return [{ check, ok: true, text: `${asked}: counted` }]
-  if (canonical(decidedAnew(poll, decision, outcome, { tally, secret, rules })) !== canonical(outcome))
+  if (canonical(recomputed(poll, decision, outcome, { tally, secret, rules })) !== canonical(outcome))
     return [{ check, ok: false, text: `${asked}: the result is not that of the votes and the rule` }]
   const result = outcome.carried === null ? 'tied' : outcome.carried ? 'carried' : 'not carried'
   return [{ check, ok: true, text: `${asked}: counted, and ${result} by its rule` }]

@@ -26,7 +26,7 @@ type Frame =
 
 type Pending = { text: string; resolve: () => void; reject: (error: Error) => void }
 
-export type Around = Readonly<{
+export type AttendeeDeps = Readonly<{
   meeting: number
   front: Front
   figures: Figures
@@ -46,7 +46,7 @@ const againMs = 300
 export class Attendee {
   readonly seat: Seat
   readonly isV1: boolean
-  readonly #around: Around
+  readonly #around: AttendeeDeps
   #socket: WebSocket | null = null
   readonly #pending = new Map<string, Pending>()
   #isIn = false
@@ -60,7 +60,7 @@ export class Attendee {
   assembly: AssemblyData | null = null
   votes: VotesData | null = null
 
-  constructor(seat: Seat, isV1: boolean, around: Around) {
+  constructor(seat: Seat, isV1: boolean, around: AttendeeDeps) {
     this.seat = seat
     this.isV1 = isV1
     this.#around = around

@@ -1,6 +1,6 @@
 import type { Sql } from 'postgres'
 import type { SampleMeeting } from './association.ts'
-import type { Around, Attendee } from './attendee.ts'
+import type { AttendeeDeps, Attendee } from './attendee.ts'
 import type { Refused } from './front.ts'
 import type { OwnServer } from './own-server.ts'
 import type { Talk } from './talk.ts'
@@ -8,7 +8,7 @@ import type { Talk } from './talk.ts'
 /** What an evening is played with. */
 export type Evening = Readonly<{
   meeting: SampleMeeting
-  around: Around
+  around: AttendeeDeps
   server: OwnServer
   sql: Sql
   /** How long it is to last, about. */

@@ -24,7 +24,7 @@ import {
 } from './scratch.ts'
 
 /** What the operator wants. */
-export type Asked = Readonly<{
+export type RehearsalOptions = Readonly<{
   members: number
   minutes: number
   /** The address of the web server; null: members come past it. */
@@ -44,7 +44,7 @@ const maxClockOffsetMs = 2000
 /**
  * Plays an evening, and says what came of it. Resolves to whether all was well. Whatever happens, what it has made is removed before.
  */
-export async function rehearse(stage: Stage, asked: Asked): Promise<boolean> {
+export async function rehearse(stage: Stage, asked: RehearsalOptions): Promise<boolean> {
   const report = new Report(stage, asked.json)
   const figures = new Figures()
   let isPlayed = false
@@ -77,7 +77,7 @@ function wordsOf(error: unknown, signal: AbortSignal): string {
 async function lookAround(
   site: Sql,
   { connections }: Stage,
-  { anyway }: Asked,
+  { anyway }: RehearsalOptions,
   report: Report,
 ): Promise<void> {
   const stale = await removeStale(site)
@@ -105,7 +105,7 @@ async function lookAround(
 /** Makes database and server for `work`, and removes both whatever becomes of it. */
 async function onScratch(
   stage: Stage,
-  { through, socket, database }: Asked,
+  { through, socket, database }: RehearsalOptions,
   report: Report,
   work: (scratch: Scratch, server: OwnServer) => Promise<void>,
 ): Promise<void> {
@@ -130,7 +130,7 @@ async function onScratch(
   }
 }
 
-type Given = { stage: Stage; asked: Asked; report: Report; figures: Figures; web: Front | null }
+type Given = { stage: Stage; asked: RehearsalOptions; report: Report; figures: Figures; web: Front | null }
 
 async function play(
   { stage, asked, report, figures, web }: Given,

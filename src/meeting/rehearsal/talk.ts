@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Around, Attendee } from './attendee.ts'
+import type { AttendeeDeps, Attendee } from './attendee.ts'
 
 /** Little enough for a machine that serves other things too. */
 const linesPerSecond = 5
@@ -9,11 +9,11 @@ export class Talk {
   /** Lines that were acknowledged. */
   readonly said: string[] = []
   readonly #people: readonly Attendee[]
-  readonly #around: Around
+  readonly #around: AttendeeDeps
   readonly #underWay = new Set<Promise<void>>()
   #goesOn = true
 
-  constructor(people: readonly Attendee[], around: Around) {
+  constructor(people: readonly Attendee[], around: AttendeeDeps) {
     this.#people = people
     this.#around = around
   }

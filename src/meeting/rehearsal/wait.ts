@@ -3,7 +3,7 @@ import { Fault } from './fault.ts'
 
 const lookEveryMs = 20
 /** A machine that does other things too may be slow, and is not broken for that. */
-const patienceMs = 120_000
+const timeoutMs = 120_000
 
 /** Waits until something is so. Throws `Fault` that says `what` is missing when it lasts too long, and an error once `signal` is aborted. */
 export async function until(
@@ -11,10 +11,10 @@ export async function until(
   isSo: () => boolean | Promise<boolean>,
   signal: AbortSignal,
 ): Promise<void> {
-  const deadline = performance.now() + patienceMs
+  const deadline = performance.now() + timeoutMs
   while (!(await isSo())) {
     if (performance.now() > deadline)
-      throw new Fault(`${typeof what === 'string' ? what : what()}: not within ${patienceMs / 1000} s`)
+      throw new Fault(`${typeof what === 'string' ? what : what()}: not within ${timeoutMs / 1000} s`)
     await wait(lookEveryMs, undefined, { signal })
   }
 }

@@ -9,7 +9,7 @@ import {
   dan,
   eve,
   meetingOf,
-  onlyLooking,
+  withoutMutation,
   teaPoll,
   textsOf,
 } from '../../../test/support/view.ts'
@@ -32,7 +32,7 @@ const rules = announcer(server)
 /** What is told of a fact: for all, their audience and the text in either format, one where they are the same. */
 function told(meeting: Meeting, fact: Fact): unknown[] {
   apply(meeting, fact, now)
-  return onlyLooking(meeting, (meeting) => rules.tell(meeting, fact, now)).map(readable)
+  return withoutMutation(meeting, (meeting) => rules.tell(meeting, fact, now)).map(readable)
 }
 
 function readable(telling: Telling): unknown {
@@ -276,7 +276,7 @@ test('a newcomer is greeted by the list, the status, the poll as they may see it
     .filter((telling) => telling.type === 'join')
   assert.ok(joining)
   const greeting = (one: Member): { texts: string[]; behind: number | null } => {
-    const { frames, behind } = onlyLooking(meeting, () => joining.greet(one, tail))
+    const { frames, behind } = withoutMutation(meeting, () => joining.greet(one, tail))
     return { texts: frames.flatMap(textsOf), behind }
   }
   const begin = [

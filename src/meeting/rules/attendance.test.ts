@@ -10,18 +10,18 @@ import {
   dan,
   eve,
   meetingOf,
-  onlyLooking,
+  withoutMutation,
   outcomeOf,
   system,
 } from '../../../test/support/view.ts'
 import {
-  type Coming,
+  type JoiningConnection,
   type Credential,
   endConnections,
   join,
   refusal as refusalBy,
   screenRefusal,
-  regardless,
+  fallbackFacts,
 } from './attendance.ts'
 import type { Arrival, Fact } from './facts.ts'
 import type { Attendee, Meeting, MeetingState } from './view.ts'
@@ -34,7 +34,7 @@ const inProgress = 'This meeting is already in progress and can no longer be joi
 const tooEarly = 'This meeting cannot be entered yet.'
 
 /** A connection of a page that is new. */
-const fresh: Coming = { subscriber: 42, first: 0 }
+const fresh: JoiningConnection = { subscriber: 42, first: 0 }
 const refusal = (credential: Credential | null, meeting: Meeting | null, joinWindowMs: number | null) =>
   refusalBy(credential, meeting, joinWindowMs, fresh)
 
@@ -174,7 +174,7 @@ test('each arrival: what the record says, and what of it is written', () => {
       ['Petra', throughProxy],
     ] as const)
       for (const allowRejoin of [true, false]) {
-        const decision = onlyLooking(meetings[arrival], (meeting) =>
+        const decision = withoutMutation(meetings[arrival], (meeting) =>
           join(meeting, [
             {
               credential: credentialOf(bob, { proxyName, allowRejoin, key: 'new' }),
@@ -218,7 +218,7 @@ test('each arrival: what the record says, and what of it is written', () => {
 test('whose page goes on at another node has returned, whatever is known of their former one; so they do into a finished meeting', () => {
   const elsewhere = idsOfNode + 1
   const meeting = meetingOf({ attendees: [ada, bob], state: 'finished' })
-  const cases: [why: string, Coming, Arrival, refused: string | null][] = [
+  const cases: [why: string, JoiningConnection, Arrival, refused: string | null][] = [
     ['the page goes on at another node', { subscriber: elsewhere, first: 7 }, 'returned', null],
     ['a new page at another node', { subscriber: elsewhere, first: 0 }, 'tookOver', over],
     ['a page goes on at the same node', { subscriber: 42, first: 7 }, 'tookOver', over],
@@ -261,7 +261,7 @@ test('several who join are one write and one fact, in their order', () => {
     first: 0,
     remote: `198.51.100.${n}`,
   }))
-  const { write, facts } = outcomeOf(onlyLooking(meeting, (meeting) => join(meeting, joining)))
+  const { write, facts } = outcomeOf(withoutMutation(meeting, (meeting) => join(meeting, joining)))
   assert.deepEqual(write, {
     lines: [system('Member Dan joined the meeting'), system('Member Ada re-joined the meeting')],
     attend: [4, 1],
@@ -346,8 +346,8 @@ test('a departure that the database refuses is due at once, and ends its connect
     renamed,
     { type: 'vanished' },
   ]
-  assert.deepEqual(regardless(kept), kept)
-  const [fact, ...others] = regardless([
+  assert.deepEqual(fallbackFacts(kept), kept)
+  const [fact, ...others] = fallbackFacts([
     { type: 'departed', people: [{ member: 2, subscriber: 102, told, lost: true }] },
     renamed,
   ])

@@ -20,13 +20,13 @@ export type Credential = Person & {
 }
 
 /** A joining connection. `first` is the highest line id that its page has; 0 for a fresh page. */
-export type Coming = Readonly<{ subscriber: number; first: number }>
+export type JoiningConnection = Readonly<{ subscriber: number; first: number }>
 
 /**
  * Whether an attendee is only reconnecting: they were away, or their page continues at another node. That page has lost
  * its old connection, though nobody may know yet: a killed node sends no notice.
  */
-function isBack(attendee: Attendee, { subscriber, first }: Coming): boolean {
+function isBack(attendee: Attendee, { subscriber, first }: JoiningConnection): boolean {
   const known = subscriberOf(attendee)
   return known === null || (first > 0 && nodeOf(known) !== nodeOf(subscriber))
 }
@@ -36,7 +36,7 @@ export function refusal(
   credential: Credential | null,
   meeting: Meeting | null,
   joinWindowMs: number | null,
-  coming: Coming,
+  coming: JoiningConnection,
 ): DisconnectWord | null {
   if (!credential) return disconnects.notAllowed
   if (credential.banned || meeting?.banned.has(credential.id)) return disconnects.notAllowed
@@ -66,7 +66,7 @@ export function screenRefusal(
 }
 
 /** Somebody who may join, and their connection. */
-export type Joining = Coming & { credential: Credential; remote: string }
+export type Joining = JoiningConnection & { credential: Credential; remote: string }
 
 /** The change for these joins, which must be of distinct members. */
 export function join(meeting: Meeting, joining: readonly Joining[]): Change {
@@ -138,7 +138,7 @@ export function depart(departing: readonly Departing[], lines: LineDraft[]): Cha
  * The fallback facts if the database refuses the write: departed members become away, with their departure
  * due at once.
  */
-export function regardless(facts: readonly Fact[]): Fact[] {
+export function fallbackFacts(facts: readonly Fact[]): Fact[] {
   return facts.map((fact) =>
     fact.type === 'departed' ? { type: 'away', people: fact.people, forMs: 0 } : fact,
   )

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { attendeeOf, away, meetingOf, teaPoll } from '../../../test/support/view.ts'
-import { Portion } from '../../hub/portion.ts'
+import { BatchLimit } from '../../hub/batch-limit.ts'
 import { due, nextDue } from './due.ts'
 import type { Fact } from './facts.ts'
 import { apply } from './view.ts'
@@ -40,7 +40,7 @@ test('a look at what is due touches those who are due and the next one, of howev
   }
   for (const all of ['values', 'keys', 'entries', 'forEach', Symbol.iterator] as const)
     Object.assign(attendees, { [all]: () => assert.fail('it looks at everybody') })
-  assert.equal(due(meeting, 10_502, new Map(), new Portion(), 0)?.names.length, 2)
+  assert.equal(due(meeting, 10_502, new Map(), new BatchLimit(), 0)?.names.length, 2)
   assert.equal(nextDue(meeting, new Map(), 0), 10_501)
   assert.equal(looks, 4)
 })

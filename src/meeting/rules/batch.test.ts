@@ -10,7 +10,7 @@ import {
   dan,
   eve,
   meetingOf,
-  onlyLooking,
+  withoutMutation,
   system,
   teaPoll,
 } from '../../../test/support/view.ts'
@@ -22,7 +22,7 @@ import {
   type Job,
   type JoinJob,
   type MeetingDecision,
-  overtaking,
+  prioritize,
   type ScreenJob,
 } from './batch.ts'
 import type { Command } from './commands.ts'
@@ -33,7 +33,7 @@ const now = 50_000
 const timing = { graceMs: 10_000, closeAfterMs: 300_000, joinWindowMs: null }
 
 const decideAbout = (meeting: Meeting, ...run: Job[]): MeetingDecision =>
-  onlyLooking(meeting, (meeting) => decideRun(meeting, run, now, timing))
+  withoutMutation(meeting, (meeting) => decideRun(meeting, run, now, timing))
 
 /** A command by the connection that `attendeeOf` gives its member, or by another one. */
 const command = (
@@ -71,7 +71,7 @@ const report = (site: SiteState | undefined, revision: number): Job => ({
   revision,
 })
 
-const nothing = { write: null, facts: [], answers: [], regardless: null }
+const nothing = { write: null, facts: [], answers: [], fallbackFacts: null }
 const kick: Command = { type: 'kick', target: { member: 3, canRejoin: true } }
 
 test('lines share a commit, so do votes, joins and ends; nothing else does', () => {
@@ -142,7 +142,7 @@ test('lines are one write, and those with an id are answered; what comes by a co
       { type: 'done', job: first, id: 'a' },
       { type: 'done', job: last, id: 'b' },
     ],
-    regardless: null,
+    fallbackFacts: null,
   })
   const away2 = meetingOf({ attendees: [ada, away(bob, 60_000)] })
   assert.deepEqual(decideAbout(away2, say(2, 'two', 'a')), { taken: 1, ...nothing })
@@ -199,7 +199,7 @@ test('of votes those are taken that can share a commit, with all that stands amo
       { type: 'done', job: before, id: 'x' },
       { type: 'rejected', job: wrong, rejection: reject('Invalid vote') },
     ],
-    regardless: null,
+    fallbackFacts: null,
   })
 })
 
@@ -215,7 +215,7 @@ test('a vote that is rejected is not remembered, one that changes nothing is', (
       { type: 'done', job: same, id: 'a' },
       { type: 'rejected', job: wrong, rejection: reject('Invalid vote') },
     ],
-    regardless: null,
+    fallbackFacts: null,
   })
   // Without an id there is nothing to write at all.
   assert.deepEqual(decideAbout(meeting, vote(1, 0)), { taken: 1, ...nothing })
@@ -230,7 +230,7 @@ test('a command of an admin is done, and rejected where a member sends it or it 
     { type: 'commandsDone', commands: [{ member: 1, id: 'a' }] },
   ])
   assert.deepEqual(decision.answers, [{ type: 'done', job: open, id: 'a' }])
-  assert.deepEqual([decision.taken, decision.regardless], [1, null])
+  assert.deepEqual([decision.taken, decision.fallbackFacts], [1, null])
   const denied = command(2, { type: 'open' })
   for (const [job, text] of [
     [open, 'Meeting is already open'],
@@ -257,7 +257,7 @@ test('of those who want to join some are gone, some may not, and the others do i
       { type: 'dropped', job: run[1] },
       { type: 'refused', job: run[2], text: 'You are not allowed to enter this meeting' },
     ],
-    regardless: null,
+    fallbackFacts: null,
   })
   const [fact, ...others] = facts
   assert.ok(fact?.type === 'joined' && others.length === 0)
@@ -291,7 +291,7 @@ test('ends of connections are one write, and remain true if that is refused: who
   const meeting = meetingOf({ attendees: [ada, bob, eve, away(dan, 60_000)] })
   // Those of Ada and of Dan are not the ones that count.
   const run = [ended(2, 'left'), ended(1, 'lost', 99), ended(4, 'left'), ended(3, 'lost')]
-  const { regardless, ...decision } = decideAbout(meeting, ...run)
+  const { fallbackFacts, ...decision } = decideAbout(meeting, ...run)
   const lost = { type: 'away', people: [{ member: 3, subscriber: 103, told: null }], forMs: 10_000 } as const
   assert.deepEqual(decision, {
     taken: 4,
@@ -300,7 +300,7 @@ test('ends of connections are one write, and remain true if that is refused: who
     answers: [],
   })
   assert.deepEqual(
-    regardless?.map((fact) =>
+    fallbackFacts?.map((fact) =>
       fact.type === 'away'
         ? { forMs: fact.forMs, people: fact.people.map(({ member, subscriber }) => [member, subscriber]) }
         : fact,
@@ -315,7 +315,7 @@ test('ends of connections are one write, and remain true if that is refused: who
     ...nothing,
     taken: 1,
     facts: [lost],
-    regardless: [lost],
+    fallbackFacts: [lost],
   })
   assert.deepEqual(decideAbout(meeting, ended(1, 'lost', 99)), { taken: 1, ...nothing })
 })
@@ -349,14 +349,17 @@ test('what the site says is followed, and remains true if it cannot be written; 
       write: null,
       facts,
       answers: [],
-      regardless: facts,
+      fallbackFacts: facts,
     })
   // Nothing has changed since the last look.
   assert.deepEqual(decideAbout(meetingOf(), report(undefined, 10)), { taken: 1, ...nothing })
 
   const told = 'kicked without return'
   const banned = { type: 'banned', members: [2] } as const
-  const { regardless, ...decision } = decideAbout(meetingOf(), report({ ...site, banned: new Set([2]) }, 10))
+  const { fallbackFacts, ...decision } = decideAbout(
+    meetingOf(),
+    report({ ...site, banned: new Set([2]) }, 10),
+  )
   assert.deepEqual(decision, {
     taken: 1,
     write: { lines: [system('User Bob has been disconnected by the operator')], depart: [2] },
@@ -367,15 +370,15 @@ test('what the site says is followed, and remains true if it cannot be written; 
     ],
     answers: [],
   })
-  const [gone, ...others] = regardless ?? []
+  const [gone, ...others] = fallbackFacts ?? []
   assert.ok(gone?.type === 'away' && gone.forMs === 0 && gone.people[0]?.told === told)
   assert.deepEqual(others, [banned, followed])
 })
 
 test('a meeting that the site has deleted is no more, and so it is if that cannot be written', () => {
-  const { write, facts, regardless } = decideAbout(meetingOf(), report(null, 9))
+  const { write, facts, fallbackFacts } = decideAbout(meetingOf(), report(null, 9))
   assert.deepEqual(write, { lines: [], depart: [1, 2, 3] })
-  assert.deepEqual([facts, regardless], [[{ type: 'vanished' }], [{ type: 'vanished' }]])
+  assert.deepEqual([facts, fallbackFacts], [[{ type: 'vanished' }], [{ type: 'vanished' }]])
 })
 
 test('a screen is shown the meeting and changes nothing of it, or is told why not', () => {
@@ -400,8 +403,8 @@ test('after ballot papers the lines of others go first, but not past any other c
     command: { type: 'ballot', command: { type: 'drawPaper', paper: { poll: 1, member, blinded: '' } } },
   })
   const [one, two, three] = [say(1, 'one'), say(2, 'two'), say(3, 'three')]
-  assert.deepEqual(overtaking(paper(9), [paper(8), one, paper(7), two]), [one, two])
-  assert.deepEqual(overtaking(paper(9), [paper(2), one, two, three]), [one, three])
-  assert.deepEqual(overtaking(paper(9), [paper(8), one, command(1, kick), three]), [one])
-  assert.deepEqual(overtaking(three, [paper(8), one]), [], 'papers have their turn too')
+  assert.deepEqual(prioritize(paper(9), [paper(8), one, paper(7), two]), [one, two])
+  assert.deepEqual(prioritize(paper(9), [paper(2), one, two, three]), [one, three])
+  assert.deepEqual(prioritize(paper(9), [paper(8), one, command(1, kick), three]), [one])
+  assert.deepEqual(prioritize(three, [paper(8), one]), [], 'papers have their turn too')
 })

@@ -1,5 +1,5 @@
 import type { MemberId } from './member.ts'
-import { revokeByEntry } from '../assembly/mandate.ts'
+import { revokeOnJoin } from '../assembly/mandate.ts'
 import type { Decision } from '../../hub/room-rules.ts'
 import { castBallots, type CastResult, type Checked, drawPapers, type Opened } from '../ballot/rules.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
@@ -7,13 +7,13 @@ import type { Millis } from '../../hub/telling.ts'
 import type { DisconnectWord } from '../disconnects.ts'
 import { silenceOf } from '../floor/silence.ts'
 import {
-  type Coming,
+  type JoiningConnection,
   type Credential,
   type Ended,
   endConnections,
   join,
   refusal,
-  regardless,
+  fallbackFacts,
   screenRefusal,
 } from './attendance.ts'
 import { authorise, type Command, countUrn, decide, type V1Command, remember, say, vote } from './commands.ts'
@@ -32,15 +32,15 @@ export type CommandJob = {
 }
 
 /** A request to join, or to show the meeting on a screen, with the credential found in the database. */
-type EntryJob<Type> = Coming & {
+type AnyJoinJob<Type> = JoiningConnection & {
   type: Type
   credential: Credential
   remote: string
   /** Whether the connection has ended, or been told to. */
   readonly gone: boolean
 }
-export type JoinJob = EntryJob<'join'>
-export type ScreenJob = EntryJob<'screen'>
+export type JoinJob = AnyJoinJob<'join'>
+export type ScreenJob = AnyJoinJob<'screen'>
 
 /** Anonymous ballots; `settled` is called with the result of each. */
 export type CastJob = {
@@ -120,7 +120,7 @@ function kind(job: Job): string {
  * The lines that go before the waiting ballot papers after each run of papers. Everybody asks for a paper at the same time, and on a
  * slow machine the talk would stop until all were signed. The commands of one connection keep their order.
  */
-export function overtaking(done: Job, waiting: readonly Job[]): Job[] {
+export function prioritize(done: Job, waiting: readonly Job[]): Job[] {
   if (kind(done) !== 'drawPaper') return []
   const lines: Job[] = []
   const drawing = new Set<number>()
@@ -191,7 +191,7 @@ export function decisionOf(
   taken = 0,
   answers: readonly Answer[] = [],
 ): MeetingDecision {
-  return { taken, write: isEmpty(write) ? null : write, facts, answers, regardless: null }
+  return { taken, write: isEmpty(write) ? null : write, facts, answers, fallbackFacts: null }
 }
 
 const nothing = (taken: number): MeetingDecision => decisionOf(change({ lines: [] }), taken)
@@ -199,7 +199,7 @@ const nothing = (taken: number): MeetingDecision => decisionOf(change({ lines: [
 /** A decision on something that has already happened: its facts hold even if the write is refused. */
 const anyway = (made: Change, taken: number): MeetingDecision => ({
   ...decisionOf(made, taken),
-  regardless: regardless(made.facts),
+  fallbackFacts: fallbackFacts(made.facts),
 })
 
 function answerScreen(meeting: Meeting, job: ScreenJob): Answer {
@@ -228,22 +228,22 @@ function decideJoins(
   }
   if (joining.length === 0) return { ...nothing(run.length), answers }
   const joined = join(meeting, joining)
-  const revoked = revokeByEntry(
+  const revoked = revokeOnJoin(
     meeting,
     joining.map(({ credential }) => credential.id),
   )
   return decisionOf(revoked ? both(joined, revoked) : joined, run.length, answers)
 }
 
-type Seated = { job: CommandJob; attendee: Attendee }
+type AttendeeCommand = { job: CommandJob; attendee: Attendee }
 
 /** Decides on commands, dropping those whose sender has been removed. */
 function decideCommands(meeting: Meeting, run: readonly CommandJob[], now: Millis): MeetingDecision {
   // Every line passes here, and flatMap takes several times as long.
-  const seated = run
+  const attendeeCommands = run
     .map((job) => ({ job, attendee: attendeeBy(meeting, job.member, job.subscriber) }))
-    .filter((one): one is Seated => one.attendee !== undefined)
-  const asked = seated.filter(
+    .filter((one): one is AttendeeCommand => one.attendee !== undefined)
+  const asked = attendeeCommands.filter(
     ({ job: { id }, attendee }) => id === null || !isDone(meeting, { member: attendee.id, id }),
   )
   const { outcomes, made } = carryOut(meeting, asked, now)
@@ -254,7 +254,7 @@ function decideCommands(meeting: Meeting, run: readonly CommandJob[], now: Milli
     if (rejection) rejections.set(job, rejection)
   }
   const answers: Answer[] = []
-  for (const { job } of seated) {
+  for (const { job } of attendeeCommands) {
     if (job === next) break
     const rejection = rejections.get(job)
     if (rejection) answers.push({ type: 'rejected', job, rejection })
@@ -266,7 +266,7 @@ function decideCommands(meeting: Meeting, run: readonly CommandJob[], now: Milli
 /** Decides on the first of `asked` and on those that can share its commit; returns an outcome for each. */
 function carryOut(
   meeting: Meeting,
-  asked: readonly Seated[],
+  asked: readonly AttendeeCommand[],
   now: Millis,
 ): { outcomes: (Rejection | null)[]; made: Change } {
   const none = change({ lines: [] })
@@ -323,7 +323,7 @@ function carryOut(
 }
 
 /** The idempotency keys of the commands that have an id. */
-function named(commands: readonly Seated[]): IdempotencyKey[] {
+function named(commands: readonly AttendeeCommand[]): IdempotencyKey[] {
   return commands
     .map(({ attendee, job: { id } }) => ({ member: attendee.id, id }))
     .filter((key): key is IdempotencyKey => key.id !== null)

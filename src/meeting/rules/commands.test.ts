@@ -7,7 +7,7 @@ import {
   dan,
   eve,
   meetingOf,
-  onlyLooking,
+  withoutMutation,
   outcomeOf,
   system,
   teaPoll,
@@ -203,7 +203,7 @@ for (const [role, by, table] of [
     test(`${name} of ${role}, in each state of the meeting`, () => {
       for (const [state, make] of Object.entries(states) as [State, () => Meeting][]) {
         const meeting = make()
-        const outcome = onlyLooking(meeting, (meeting) => judge(meeting, by, command))
+        const outcome = withoutMutation(meeting, (meeting) => judge(meeting, by, command))
         const expected = table[name][state]
         if (typeof expected === 'string') {
           assert.deepEqual(outcome, reject(expected), state)

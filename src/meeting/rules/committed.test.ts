@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { ada, dan, meetingOf, onlyLooking, system } from '../../../test/support/view.ts'
+import { ada, dan, meetingOf, withoutMutation, system } from '../../../test/support/view.ts'
 import { factsOf } from './committed.ts'
 import type { Fact, Write } from './facts.ts'
 
@@ -16,7 +16,7 @@ test('lines are told after all else, by the name and the color of who is in or h
   const meeting = meetingOf({ attendees: [ada], departed: [{ who: dan, lostAt: null }] })
   const lines = [{ sender: 1, text: 'a' }, { sender: 4, text: 'b' }, system('c'), { sender: 9, text: 'd' }]
   const committed = { lines: lines.map(({ text }, n) => stored(n + 1, text)), poll: null }
-  const facts = onlyLooking(meeting, (meeting) =>
+  const facts = withoutMutation(meeting, (meeting) =>
     factsOf(meeting, { write: { lines }, facts: [{ type: 'stateChanged', state: 'open' }] }, committed),
   )
   const at = { time: '19:02:11', date: '2026-03-14' }

@@ -8,26 +8,26 @@ import {
   dan,
   eve,
   meetingOf,
-  onlyLooking,
+  withoutMutation,
   outcomeOf,
   system,
   teaPoll,
 } from '../../../test/support/view.ts'
-import type { Portion } from '../../hub/portion.ts'
+import type { BatchLimit } from '../../hub/batch-limit.ts'
 import { due, nextDue } from './due.ts'
 import { apply, type Attendee, type Meeting } from './view.ts'
 
 const closeAfterMs = 300_000
-const all: Pick<Portion, 'of'> = { of: (items) => items }
+const all: Pick<BatchLimit, 'of'> = { of: (items) => items }
 const nothing: ReadonlyMap<string, number> = new Map()
 
 /** What is due at `now`, with the names by which it is postponed. */
-function dueAt(meeting: Meeting, now: number, postponed = nothing, portion = all) {
-  const found = onlyLooking(meeting, (meeting) => due(meeting, now, postponed, portion, closeAfterMs))
+function dueAt(meeting: Meeting, now: number, postponed = nothing, batchLimit = all) {
+  const found = withoutMutation(meeting, (meeting) => due(meeting, now, postponed, batchLimit, closeAfterMs))
   return found && { names: found.names, ...outcomeOf(found.change) }
 }
 const nextOf = (meeting: Meeting, postponed = nothing): number | null =>
-  onlyLooking(meeting, (meeting) => nextDue(meeting, postponed, closeAfterMs))
+  withoutMutation(meeting, (meeting) => nextDue(meeting, postponed, closeAfterMs))
 
 test('nothing is due in a meeting in which everyone is here, whatever its state', () => {
   for (const state of ['pending', 'open', 'finished', 'closed'] as const) {
@@ -60,7 +60,7 @@ test('who is away when the grace time is over has left, and was lost', () => {
 
 test('departures are done in portions, and what is postponed is left out until it may be tried again', () => {
   const meeting = meetingOf({ attendees: [2, 3, 4].map((id) => away(attendeeOf(id), 1000)) })
-  const one: Pick<Portion, 'of'> = { of: (items) => items.slice(0, 1) }
+  const one: Pick<BatchLimit, 'of'> = { of: (items) => items.slice(0, 1) }
   assert.deepEqual(dueAt(meeting, 2000, nothing, one)?.names, ['departure of 2'])
   const postponed = new Map([
     ['departure of 2', 9000],

@@ -1,5 +1,5 @@
 import type { MemberId } from './member.ts'
-import type { Portion } from '../../hub/portion.ts'
+import type { BatchLimit } from '../../hub/batch-limit.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { Postponed } from '../../hub/postponement.ts'
 import { depart, leftLine } from './attendance.ts'
@@ -18,14 +18,14 @@ const ofAssembly = 'the assembly'
 
 /**
  * The next automatic change that is due, or null. Call it repeatedly until it returns null. `names`
- * identifies the tasks in `change`. Tasks in `postponed` are skipped, and `portion` limits the departures per
+ * identifies the tasks in `change`. Tasks in `postponed` are skipped, and `batchLimit` limits the departures per
  * batch.
  */
 export function due(
   meeting: Meeting,
   now: Millis,
   postponed: Postponed,
-  portion: Pick<Portion, 'of'>,
+  batchLimit: Pick<BatchLimit, 'of'>,
   closeAfterMs: number,
 ): { names: string[]; change: Change } | null {
   const { awaited, poll, state, assembly } = meeting
@@ -34,7 +34,7 @@ export function due(
     if (until > now) break
     overdue.push(attendee)
   }
-  const gone = portion.of(overdue)
+  const gone = batchLimit.of(overdue)
   if (gone.length > 0)
     return {
       names: gone.map(({ id }) => departureOf(id)),

@@ -6,7 +6,7 @@ import {
   bob,
   eve,
   meetingOf,
-  onlyLooking,
+  withoutMutation,
   system,
   teaPoll,
 } from '../../../test/support/view.ts'
@@ -118,7 +118,7 @@ const votes = (...cast: [by: number, answer: number | null][]): Vote[] =>
   cast.map(([by, answer]) => ({ by, question: 'Tea or coffee?', poll: null, answer }))
 
 const take = (meeting: Meeting, cast: Vote[], now = 50_000) => {
-  const { answers, change } = onlyLooking(meeting, (meeting) => voteInTurn(meeting, cast, now))
+  const { answers, change } = withoutMutation(meeting, (meeting) => voteInTurn(meeting, cast, now))
   return { answers: answers.map((answer) => answer?.text ?? null), ...change }
 }
 

@@ -13,7 +13,7 @@ import { followSite, type SiteState } from './site.ts'
 import { apply, isDone, type Meeting, type MeetingState } from './view.ts'
 
 /** What members, the site, the network and time do to a meeting. */
-type Deed =
+type ScriptStep =
   | { do: 'join'; who: number }
   | { do: 'end'; who: number; how: 'left' | 'lost' }
   | { do: 'command'; who: number; command: Command; id: string | null }
@@ -124,19 +124,19 @@ class Play {
   #subscribers = 0
   #asked: { site: SiteState; asOf: number } | null = null
 
-  step(deed: Deed): void {
-    switch (deed.do) {
+  step(scriptStep: ScriptStep): void {
+    switch (scriptStep.do) {
       case 'join':
-        return this.#join(deed.who)
+        return this.#join(scriptStep.who)
       case 'end':
-        return this.#end(deed.who, deed.how)
+        return this.#end(scriptStep.who, scriptStep.how)
       case 'command':
-        return this.#command(deed.who, deed.command, deed.id)
+        return this.#command(scriptStep.who, scriptStep.command, scriptStep.id)
       case 'wait':
-        this.now += deed.ms
+        this.now += scriptStep.ms
         return
       case 'site':
-        return this.#change(deed)
+        return this.#change(scriptStep)
       case 'ask':
         this.#asked = { site: this.tables.read(), asOf: this.view.revision }
         return
@@ -246,7 +246,7 @@ class Play {
     return answers[0] ?? change
   }
 
-  #change({ change, who, state }: Deed & { do: 'site' }): void {
+  #change({ change, who, state }: ScriptStep & { do: 'site' }): void {
     const { tables } = this
     const row = tables.keys.get(who)
     if (change === 'state') tables.state = state
@@ -341,7 +341,7 @@ const command: fc.Arbitrary<Command> = fc.oneof(
 )
 const id = fc.constantFrom(null, 'a', 'b')
 const change = fc.constantFrom('state', 'admin', 'ban', 'key', 'rejoin', 'name')
-const deed: fc.Arbitrary<Deed> = fc.oneof(
+const scriptStep: fc.Arbitrary<ScriptStep> = fc.oneof(
   { weight: 6, arbitrary: fc.record({ do: fc.constant('join' as const), who }) },
   {
     weight: 3,
@@ -364,22 +364,22 @@ const deed: fc.Arbitrary<Deed> = fc.oneof(
       state: fc.constantFrom('open', ...states),
     }),
   },
-  { weight: 2, arbitrary: fc.constant<Deed>({ do: 'ask' }) },
-  { weight: 2, arbitrary: fc.constant<Deed>({ do: 'follow' }) },
+  { weight: 2, arbitrary: fc.constant<ScriptStep>({ do: 'ask' }) },
+  { weight: 2, arbitrary: fc.constant<ScriptStep>({ do: 'follow' }) },
 )
 
 test('whatever several members do, and the site, and time: the rules of a meeting hold', () => {
   const seen = { polls: 0, ended: 0, votes: 0, bans: 0, states: new Set<string>() }
   fc.assert(
-    fc.property(fc.array(deed, { minLength: 30, maxLength: 60, size: 'max' }), (deeds) => {
+    fc.property(fc.array(scriptStep, { minLength: 30, maxLength: 60, size: 'max' }), (scriptSteps) => {
       const play = new Play()
       // Most of it happens in an open meeting of several people.
-      const begin: Deed[] = [1, 3, 4].map((who) => ({ do: 'join', who }))
+      const begin: ScriptStep[] = [1, 3, 4].map((who) => ({ do: 'join', who }))
       const draft = { question: 'Q', answers: ['Yes', 'No', 'Perhaps'], minutes: 2 }
       for (const command of [{ type: 'open' }, { type: 'newPoll', draft }] as const)
         begin.push({ do: 'command', who: 1, command, id: null })
-      for (const deed of [...begin, ...deeds]) {
-        play.step(deed)
+      for (const scriptStep of [...begin, ...scriptSteps]) {
+        play.step(scriptStep)
         play.settle()
         play.check()
         seen.states.add(play.view.state)

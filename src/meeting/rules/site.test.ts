@@ -7,7 +7,7 @@ import {
   dan,
   eve,
   meetingOf,
-  onlyLooking,
+  withoutMutation,
   outcomeOf,
   system,
 } from '../../../test/support/view.ts'
@@ -45,7 +45,7 @@ const withBob = (row: Partial<Row> | null): Site =>
 
 /** What follows from the site's tables, asked for at the view's revision. */
 const follow = (meeting: Meeting, site: SiteState, asOf = meeting.revision) =>
-  onlyLooking(meeting, (meeting) => followSite(meeting, site, asOf))
+  withoutMutation(meeting, (meeting) => followSite(meeting, site, asOf))
 
 const notAllowed = 'You are not allowed to enter this meeting'
 const kicked = 'kicked without return'
@@ -240,11 +240,11 @@ test('what has changed here since the site was asked is left as it is', () => {
   assert.equal(follow(bans, siteOf(), at), null)
   assert.deepEqual(outcomeOf(follow(bans, siteOf(), 11)), only({ type: 'unbanned', members: [4] }))
 
-  const entered = meetingOf({ attendees: [ada, { ...bob, revision: 11 }, eve], revision: 11 })
+  const joined = meetingOf({ attendees: [ada, { ...bob, revision: 11 }, eve], revision: 11 })
   for (const site of [withBob(null), withBob({ key: 'old' }), withBob({ name: 'Robert' })])
-    assert.equal(follow(entered, site, at), null)
-  assert.deepEqual(outcomeOf(follow(entered, withBob(null), 11)), bobExpelled())
+    assert.equal(follow(joined, site, at), null)
+  assert.deepEqual(outcomeOf(follow(joined, withBob(null), 11)), bobExpelled())
   // A member who joined later was no longer banned on the site, or is checked next time.
-  assert.equal(follow(entered, siteOf({ banned: new Set([2]) }), at), null)
-  assert.equal(outcomeOf(follow(entered, siteOf({ banned: new Set([2]) }), 11)).facts.length, 2)
+  assert.equal(follow(joined, siteOf({ banned: new Set([2]) }), at), null)
+  assert.equal(outcomeOf(follow(joined, siteOf({ banned: new Set([2]) }), 11)).facts.length, 2)
 })

@@ -36,7 +36,7 @@ export type Owner = Readonly<{ room: string; node: number }>
  * connections, and makes older writes that arrive later fail. Returns the fence for new writes. Fails with
  * `movedState` if `owner` no longer owns the room.
  */
-export async function beginReading(
+export async function nextGeneration(
   sql: ISql,
   epoch: string,
   meeting: number,

@@ -12,7 +12,7 @@ import type { Write } from '../rules/facts.ts'
 import { buildView, type Meeting } from '../rules/view.ts'
 import { publishedKeys, readSigner, signPapers, sweepUrn } from './ballot.ts'
 import { commit, type StoredLine, type Together } from './commit.ts'
-import { beginReading, type Fence, type Owner, readMeeting } from './load.ts'
+import { nextGeneration, type Fence, type Owner, readMeeting } from './load.ts'
 
 /** The values that a commit produces. `endsInMs` is relative to when it returned. */
 export type Committed = {
@@ -64,7 +64,7 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
 
   async load(before: Meeting | null): Promise<Meeting | null> {
     const { sql, retry, epoch, meeting, clock, graceMs, crowd, owner } = this.#deps
-    this.#fence = await retry(() => beginReading(sql, epoch, meeting, owner))
+    this.#fence = await retry(() => nextGeneration(sql, epoch, meeting, owner))
     const stored = await retry(() => readMeeting(sql, meeting))
     if (stored?.assembly) spareKeys.prepare()
     return stored && buildView(meeting, stored, before, this.#here(), { now: clock(), graceMs, crowd })

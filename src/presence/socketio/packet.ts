@@ -1,4 +1,4 @@
-import { isCrammed } from '../protocol.ts'
+import { isTooComplex } from '../protocol.ts'
 
 /**
  * Socket.IO, inside of Engine.IO's messages: protocol 4 and 5, which differ in how a connection begins
@@ -38,7 +38,7 @@ const invalid = Symbol('invalid')
 
 function parseJson(text: string): unknown {
   try {
-    return isCrammed(text) ? invalid : JSON.parse(text)
+    return isTooComplex(text) ? invalid : JSON.parse(text)
   } catch {
     return invalid
   }

@@ -7,7 +7,7 @@ const turnSeconds = 30
  * Creates a cursor for each domain that lacks one. On the very first run, cursors start at the end of the
  * log.
  */
-export async function beginReading(sql: ISql, defaultDomain: string): Promise<void> {
+export async function createCursors(sql: ISql, defaultDomain: string): Promise<void> {
   await sql`
     insert into plenum.presence_reader (domain, seq)
     select domain, case when exists (select from plenum.presence_reader) then 0 else max(seq) end

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { Channel, ConsumeMessage } from 'amqplib'
-import type { Link, LinkHandlers } from './kept-source.ts'
+import type { Link, LinkHandlers } from './reconnecting-source.ts'
 import type { SourceUrl } from '../../edge/bus-url.ts'
 
 /** Receives each message, with its sequence number if it is from a stream. */

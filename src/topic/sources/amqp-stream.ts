@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import type { Channel, ChannelModel } from 'amqplib'
 import type { SourceStream } from '../source.ts'
 import type { Reading, Take } from './amqp-queue.ts'
-import type { LinkHandlers } from './kept-source.ts'
+import type { LinkHandlers } from './reconnecting-source.ts'
 
 /** Reads a RabbitMQ stream, resuming at the last offset after each reconnect. */
 export class StreamReader {

@@ -5,7 +5,7 @@ import { AmqpPublisher } from './amqp-publisher.ts'
 import { readQueue, type Take } from './amqp-queue.ts'
 import { StreamReader } from './amqp-stream.ts'
 import { fedmsgEnvelope } from './fedmsg.ts'
-import { KeptSource, type Link, type LinkHandlers } from './kept-source.ts'
+import { ReconnectingSource, type Link, type LinkHandlers } from './reconnecting-source.ts'
 import type { Endpoint, SourceUrl } from '../../edge/bus-url.ts'
 
 /** Limit of unacknowledged messages. They are buffered here, whatever their size. */
@@ -48,7 +48,7 @@ export function openAmqp(url: SourceUrl, options: SourceOptions): Source {
       close: () => connection.close(),
     }
   }
-  return new KeptSource(url, options, async (endpoint, handlers) => {
+  return new ReconnectingSource(url, options, async (endpoint, handlers) => {
     const connection = await open(endpoint, url, options)
     connection.on('error', ({ message }) => handlers.lost(message))
     connection.on('close', () => handlers.lost('the connection has ended'))

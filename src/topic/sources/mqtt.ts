@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { NotPublished, type Source, type SourceOptions } from '../source.ts'
 import { openBrokerSocket } from './broker-socket.ts'
-import { KeptSource, type Link, type LinkHandlers } from './kept-source.ts'
+import { ReconnectingSource, type Link, type LinkHandlers } from './reconnecting-source.ts'
 import { kind, packet, type Packet, PacketReader, questionOf, readPublish, twoBytes } from './mqtt-packets.ts'
 import type { Endpoint, SourceUrl } from '../../edge/bus-url.ts'
 
@@ -13,7 +13,7 @@ const aroundBody = 66_000
  * are too slow, the broker drops messages silently.
  */
 export function openMqtt(url: SourceUrl, options: SourceOptions): Source {
-  return new KeptSource(url, options, async (endpoint, handlers) => {
+  return new ReconnectingSource(url, options, async (endpoint, handlers) => {
     const connection = new MqttConnection(url, options, handlers)
     try {
       return await connection.open(endpoint)

@@ -10,7 +10,7 @@ import {
 import { errors, type NatsConnection } from '@nats-io/transport-node'
 import { describeError } from '../../db/pool.ts'
 import { NotPublished, type SourceStream } from '../source.ts'
-import type { LinkHandlers } from './kept-source.ts'
+import type { LinkHandlers } from './reconnecting-source.ts'
 import { type Reading, refuseOwn, toMessage } from './nats-subject.ts'
 
 /** The prefetch count. While paused, these messages are buffered here, whatever their size. */

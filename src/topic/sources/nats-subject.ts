@@ -2,7 +2,7 @@ import type { JsMsg } from '@nats-io/jetstream'
 import { errors, type Msg, type NatsConnection } from '@nats-io/transport-node'
 import { describeError } from '../../db/pool.ts'
 import { NotPublished, type SourceMessage } from '../source.ts'
-import type { Link, LinkHandlers } from './kept-source.ts'
+import type { Link, LinkHandlers } from './reconnecting-source.ts'
 
 /** The part of a `Link` that differs between plain subjects and streams. */
 export type Reading = Pick<Link, 'stream' | 'continues' | 'pause' | 'resume' | 'publish'>

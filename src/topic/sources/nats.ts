@@ -1,7 +1,7 @@
 import { describeError } from '../../db/pool.ts'
 import { dialNats } from '../../edge/nats.ts'
 import type { Source, SourceOptions } from '../source.ts'
-import { KeptSource } from './kept-source.ts'
+import { ReconnectingSource } from './reconnecting-source.ts'
 import { StreamReader } from './nats-stream.ts'
 import { readSubject } from './nats-subject.ts'
 import type { SourceUrl } from '../../edge/bus-url.ts'
@@ -18,7 +18,7 @@ export function openNats(url: SourceUrl, options: SourceOptions): Source {
     ...(certificate !== null && { cert: certificate }),
     ...(key !== null && { key }),
   }
-  return new KeptSource(url, options, async ({ host, port }, handlers) => {
+  return new ReconnectingSource(url, options, async ({ host, port }, handlers) => {
     const { user, password } = url
     const connection = await dialNats({
       host,

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { SourceOptions, SourceStream } from '../source.ts'
-import type { Link, LinkHandlers } from './kept-source.ts'
+import type { Link, LinkHandlers } from './reconnecting-source.ts'
 import type { RedisClient, Reply } from './redis-client.ts'
 
 const beginning = '0-0'

@@ -1,5 +1,5 @@
 import { NotPublished, type Source, type SourceOptions } from '../source.ts'
-import { KeptSource, type Link, type LinkHandlers } from './kept-source.ts'
+import { ReconnectingSource, type Link, type LinkHandlers } from './reconnecting-source.ts'
 import { RedisClient } from './redis-client.ts'
 import { StreamReader } from './redis-stream.ts'
 import type { SourceUrl } from '../../edge/bus-url.ts'
@@ -12,7 +12,7 @@ export function openRedis(url: SourceUrl, options: SourceOptions): Source {
   const key = url.parameters.get('stream')
   const pattern = url.parameters.get('channel') ?? '*'
   const reader = key === undefined ? null : new StreamReader(key, url.path ?? '0', options)
-  return new KeptSource(url, options, async (endpoint, handlers) => {
+  return new ReconnectingSource(url, options, async (endpoint, handlers) => {
     const client = await RedisClient.open(endpoint, url, options, {
       message(topic, body) {
         if (!isOwn(topic.toString('latin1'))) handlers.message({ topic, body, id: null, sequence: null })

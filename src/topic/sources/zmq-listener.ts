@@ -1,5 +1,5 @@
 import { createServer, type Server, type Socket } from 'node:net'
-import { Seldom } from '../../edge/seldom.ts'
+import { LogThrottle } from '../../edge/log-throttle.ts'
 import type { ZmqConnection } from './zmq-connection.ts'
 import type { ConnectionEvents } from './zmq-dialer.ts'
 
@@ -27,7 +27,7 @@ export class Listener {
   readonly #server: Server
   readonly #guests = new Set<ZmqConnection>()
   #timer: NodeJS.Timeout | null = null
-  readonly #refusals: Seldom
+  readonly #refusals: LogThrottle
   #isLost = false
   #isClosed = false
 
@@ -37,7 +37,7 @@ export class Listener {
     handlers: ListenerHandlers,
   ) {
     this.#address = address
-    this.#refusals = new Seldom(refusalsEveryMs, clock)
+    this.#refusals = new LogThrottle(refusalsEveryMs, clock)
     this.#handlers = handlers
     this.#server = createServer((socket) => this.#connected(socket))
     this.#server.on('listening', () => (this.#isClosed ? this.#server.close() : handlers.listening()))
@@ -93,7 +93,7 @@ export class Listener {
   }
 
   #refused(reason: string): void {
-    const count = this.#refusals.happened()
+    const count = this.#refusals.record()
     if (count !== null) this.#handlers.failed(`could not connect: ${count}, the last because ${reason}`)
   }
 

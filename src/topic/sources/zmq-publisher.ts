@@ -3,7 +3,7 @@ import type { Endpoint } from '../../edge/bus-url.ts'
 import { Dialer, type DialerHandlers } from './zmq-dialer.ts'
 
 /** A message's timeout, covering both connection and confirmation. */
-const patienceMs = 5000
+const timeoutMs = 5000
 /** Limit of queued messages, and of data that the relay has not read yet, in bytes. */
 const maxBytes = 16 * 1024 * 1024
 /** An upper estimate of a message's memory overhead. */
@@ -68,7 +68,7 @@ export class ZmqPublisher {
         ping: null,
         timer: setTimeout(
           () => this.#settle((one) => one === waiting, 'the message bus has not confirmed'),
-          patienceMs,
+          timeoutMs,
         ),
         settle: (error) => {
           this.#waitingBytes -= bytes

@@ -13,7 +13,7 @@ import type { Entry } from '../kit/talk/command-queue.ts'
 import { RefusalView, WaitingView } from '../kit/talk/waiting-view.tsx'
 import { localDay } from '../kit/talk/log.ts'
 import { openVault, type Vault } from '../kit/vault.ts'
-import { badRequestCode, refusedCode, type Saying, type Talk, ChatClient } from './talk.ts'
+import { badRequestCode, refusedCode, type MessageCommand, type Talk, ChatClient } from './talk.ts'
 import { textsFor } from './texts.ts'
 
 const { texts, language, tag } = textsFor(navigator.languages)
@@ -144,7 +144,7 @@ function whyRefused({ code, error }: Talk): string {
 }
 
 type EntryProps = {
-  entry: Entry<Saying>
+  entry: Entry<MessageCommand>
   phase: Talk['phase']
   client: ChatClient
   /** Puts it where one writes; null: there is no such place. */
@@ -163,7 +163,7 @@ function EntryView({ entry, phase, client, onEdit }: EntryProps): JSX.Element {
       text={command.message}
       hint={asks ? texts.asks : isLost ? texts.waiting : isTroubled ? texts.stuck : texts.sending}
       isTroubled={isTroubled}
-      onSend={asks && !isLost ? () => client.insist(id) : null}
+      onSend={asks && !isLost ? () => client.sendAnyway(id) : null}
       onEdit={
         mayChange && onEdit
           ? () => {

@@ -13,7 +13,7 @@ import { addLines } from './lines.ts'
 import type { Line } from './lines.ts'
 
 /** What was written and is not known to be stored. */
-export type Saying = { type: 'message'; message: string }
+export type MessageCommand = { type: 'message'; message: string }
 
 /** A line that was not taken, and would not be if it were sent again. `text`: what the server said. */
 export type Refusal = { key: string; text: string; message: string }
@@ -21,7 +21,7 @@ export type Refusal = { key: string; text: string; message: string }
 export type Talk = Reading & {
   phase: 'connecting' | 'in' | 'waiting' | 'refused'
   user: string | null
-  queue: CommandQueue<Saying>
+  queue: CommandQueue<MessageCommand>
   refusals: readonly Refusal[]
   /** What the server has said last of something else than a line. */
   error: string | null
@@ -60,7 +60,7 @@ const lookEveryMs = 1000
 const names = { queue: 'outbox', refusals: 'refused', seen: 'seen' }
 
 /** What is known of an entry by this tab alone: others send it on connections of their own. */
-type OfTab = Pick<Entry<Saying>, 'onWire' | 'waitUntil' | 'tries'>
+type OfTab = Pick<Entry<MessageCommand>, 'onWire' | 'waitUntil' | 'tries'>
 
 /** The page's side of a chat: one websocket at a time, and what has come by it. */
 export class ChatClient {
@@ -93,7 +93,7 @@ export class ChatClient {
     this.#dayOf = dayOf
     this.#changed = changed
     // How long ago another page has written something nobody knows where it did not know the time itself.
-    const left = vault.read<CommandQueue<Saying>>(names.queue, [])
+    const left = vault.read<CommandQueue<MessageCommand>>(names.queue, [])
     if (left.length > 0)
       vault.write(
         names.queue,
@@ -146,9 +146,9 @@ export class ChatClient {
   }
 
   /** Sends what has asked whether it is to be sent. It is the same message: it is said once. */
-  insist(id: string): void {
+  sendAnyway(id: string): void {
     this.#own.set(id, commandQueue.untried)
-    this.#change((queue) => commandQueue.insisted(queue, id, id, this.#now()))
+    this.#change((queue) => commandQueue.resubmitted(queue, id, id, this.#now()))
     this.#sendDue()
   }
 
@@ -290,14 +290,17 @@ export class ChatClient {
     this.#retry = setTimeout(() => this.#connect(), wait)
   }
 
-  #queue(): CommandQueue<Saying> {
+  #queue(): CommandQueue<MessageCommand> {
     return this.#vault
-      .read<CommandQueue<Saying>>(names.queue, [])
+      .read<CommandQueue<MessageCommand>>(names.queue, [])
       .map((entry) => ({ ...entry, ...(this.#own.get(entry.id) ?? commandQueue.untried) }))
   }
 
   /** What waits is kept before it is shown, and outlives the page. Other tabs may have changed it meanwhile. */
-  #change(change: (queue: CommandQueue<Saying>) => CommandQueue<Saying>, more: Partial<Talk> = {}): void {
+  #change(
+    change: (queue: CommandQueue<MessageCommand>) => CommandQueue<MessageCommand>,
+    more: Partial<Talk> = {},
+  ): void {
     const before = this.#queue()
     const queue = change(before)
     for (const { id, onWire, waitUntil, tries } of queue)

@@ -88,8 +88,8 @@ export class MeetingClient {
   }
 
   /** Sends what has asked whether it is to be sent. */
-  insist(id: string): void {
-    const queue = commandQueue.insisted(
+  sendAnyway(id: string): void {
+    const queue = commandQueue.resubmitted(
       this.state.queue,
       id,
       randomId(),
@@ -194,7 +194,7 @@ export class MeetingClient {
     for (const frame of frames) {
       if (frame.type === 'error' && frame.id !== undefined && this.#probes.delete(frame.id)) continue
       if (frame.type === 'ack' && this.#probes.delete(frame.data.id)) {
-        if (this.#mayHaveSlept) state = states.awoken(state, this.#heardAt, frame.data.now)
+        if (this.#mayHaveSlept) state = states.afterWake(state, this.#heardAt, frame.data.now)
         this.#mayHaveSlept = false
         continue
       }

@@ -67,9 +67,9 @@ test('what the server may have forgotten asks first, and so does a chair’s com
     ],
   )
   assert.equal(due(queue, hour + 2), 'new')
-  const insisted = commandQueue.insisted(queue, 'old', 'other', at(hour + 3))
-  assert.equal(due(insisted, hour + 3), 'other')
-  assert.deepEqual(ids(commandQueue.answered(insisted, 'new')), ['other', 'finish'])
+  const resubmitted = commandQueue.resubmitted(queue, 'old', 'other', at(hour + 3))
+  assert.equal(due(resubmitted, hour + 3), 'other')
+  assert.deepEqual(ids(commandQueue.answered(resubmitted, 'new')), ['other', 'finish'])
 })
 
 test('what is tried in vain keeps back its own kind alone, until it is too old to be tried unseen', () => {

@@ -2,7 +2,7 @@ import { linesAfter } from '../kit/talk/log.ts'
 import type { LogLine } from '../kit/talk/log.ts'
 import type { Entry } from './command-queue.ts'
 import type { Poll, Result } from './protocol.ts'
-import { troubled } from './state.ts'
+import { blockedEntries } from './state.ts'
 import type { State } from './state.ts'
 
 /** An event worth announcing, also by sound, to somebody who does not see it. */
@@ -19,8 +19,9 @@ export function noticesOf(before: State, after: State): Notice[] {
   if (after.poll && after.newestPoll > before.newestPoll)
     notices.push({ type: 'pollBegan', poll: after.poll })
   if (after.wasIn && after.queue !== before.queue) {
-    const known = new Set(troubled(before).map(({ id }) => id))
-    for (const entry of troubled(after)) if (!known.has(entry.id)) notices.push({ type: 'trouble', entry })
+    const known = new Set(blockedEntries(before).map(({ id }) => id))
+    for (const entry of blockedEntries(after))
+      if (!known.has(entry.id)) notices.push({ type: 'trouble', entry })
   }
   if (!before.wasIn) return notices
   const isDecided = ({ result }: State): boolean => Boolean(result?.outcome?.tiebreak)

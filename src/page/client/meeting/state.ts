@@ -86,7 +86,7 @@ export type State = Reading &
     skew: number
     queue: CommandQueue
     refusals: readonly Refusal[]
-    farewell: string
+    disconnectText: string
     /** Whether the server takes no connections from pages of this address. */
     isOriginRefused: boolean
   }
@@ -142,7 +142,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     skew: 0,
     queue: commandQueue.lost(queue),
     refusals,
-    farewell: '',
+    disconnectText: '',
     isOriginRefused: false,
     seen,
     looking,
@@ -213,7 +213,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'error':
       return takeError(state, frame, now)
     case 'disconnect':
-      return { ...state, farewell: frame.data.message }
+      return { ...state, disconnectText: frame.data.message }
     case 'assembly':
     case 'mandates':
     case 'members':
@@ -235,7 +235,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
  * What the server's clock says after what may have been a sleep: if the steady clock has stood still in it, the poll ends
  * so much earlier by that one.
  */
-export function awoken(state: State, now: number, serverNow: number): State {
+export function afterWake(state: State, now: number, serverNow: number): State {
   const skew = Math.min(state.skew, now - serverNow)
   const pollEndsAt = state.poll ? Math.min(state.pollEndsAt, state.poll.closesAt + skew) : state.pollEndsAt
   const floor = state.floor && { ...state.floor, toldAt: state.floor.toldAt - (state.skew - skew) }
@@ -281,7 +281,7 @@ function completeJoin(state: State, { poll, vote, mandates }: Joining, now: numb
     wasIn: true,
     isOriginRefused: false,
     joining: null,
-    farewell: '',
+    disconnectText: '',
     poll: null,
     mandates,
     // In an election `votes` has it.
@@ -332,7 +332,8 @@ export function disconnected(state: State, code: number, until: number, offline:
   const queue = commandQueue.lost(state.queue)
   const next: State = { ...state, queue, joining: null }
   if (state.phase.type === 'left') return withoutYou(next)
-  if (isFinal(code)) return { ...withoutYou(next), phase: { type: 'ended', code, text: state.farewell } }
+  if (isFinal(code))
+    return { ...withoutYou(next), phase: { type: 'ended', code, text: state.disconnectText } }
   return { ...next, phase: { type: 'waiting', until, offline } }
 }
 
@@ -364,7 +365,7 @@ export function pendingVote({ queue, poll }: State, principal?: number): Choice 
 export const answerOf = (choice: Choice | null): number | null => (typeof choice === 'number' ? choice : null)
 
 /** What the person who gave it is to be shown as not done: it waits for their word, or cannot be done now. */
-export const troubled = ({ queue }: State): Entry[] =>
+export const blockedEntries = ({ queue }: State): Entry[] =>
   queue.filter((entry) => entry.asks || commandQueue.isStuck(entry))
 
 /** The answer that one has voted for in the poll under way. */

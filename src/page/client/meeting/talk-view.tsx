@@ -126,7 +126,7 @@ function EntryView({ entry, state, onEdit }: EntryProps): JSX.Element {
       text={wordsOf(command, state, texts)}
       hint={isTroubled || !isConnected || !onWire ? hint : null}
       isTroubled={isTroubled}
-      onSend={asks ? () => client.insist(id) : null}
+      onSend={asks ? () => client.sendAnyway(id) : null}
       onEdit={
         mayChange && command.type === 'message'
           ? () => {

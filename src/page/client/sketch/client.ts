@@ -7,7 +7,7 @@ import {
   type Bytes,
   framesOf,
   initMessage,
-  Joiner,
+  Reassembler,
   type Key,
   parseMessage,
   setKeyMessage,
@@ -44,7 +44,7 @@ const maxAtOnce = 1_000_000
 const maxKept = 250_000
 
 /** Where a page finds what the one before it has not got stored, as lines of the document. */
-export type Keeping = { read: () => string | null; write: (lines: string | null) => void }
+export type DraftStorage = { read: () => string | null; write: (lines: string | null) => void }
 
 /**
  * The page's side of a document: one websocket at a time. A stroke shows at once and is appended at the last known end
@@ -65,7 +65,7 @@ export class SketchClient {
   readonly #address: URL
   readonly #id: string
   readonly #by: string
-  readonly #keeping: Keeping
+  readonly #keeping: DraftStorage
   readonly #changed: (sketch: Sketch, news: readonly Entry[]) => void
   readonly #heartbeat: Heartbeat
   #socket: WebSocket | null = null
@@ -90,7 +90,7 @@ export class SketchClient {
 
   /** `changed` is told of each change, with what others have done since. */
   constructor(
-    given: { page: URL; id: string; by: string; keeping: Keeping },
+    given: { page: URL; id: string; by: string; keeping: DraftStorage },
     changed: (sketch: Sketch, news: readonly Entry[]) => void,
   ) {
     this.#address = new URL('../socket', given.page)
@@ -147,7 +147,7 @@ export class SketchClient {
     clearTimeout(this.#retry)
     this.#update({ phase: 'connecting' })
     const socket = new WebSocket(this.#address)
-    const joiner = new Joiner()
+    const joiner = new Reassembler()
     socket.binaryType = 'arraybuffer'
     this.#socket = socket
     this.#heartbeat.began()

@@ -5,7 +5,7 @@ import {
   type Bytes,
   framesOf,
   initMessage,
-  Joiner,
+  Reassembler,
   parseMessage,
   setKeyMessage,
 } from './protocol.ts'
@@ -61,7 +61,7 @@ test('a long message goes in frames that the other side takes, and comes togethe
       Uint8Array.from({ length }, (_, index) => index % 251),
     )
     const frames = framesOf(message)
-    const joiner = new Joiner()
+    const joiner = new Reassembler()
     const joined = frames.map((frame) => joiner.push(frame))
     assert.ok(frames.every((frame) => frame.length <= 102_400))
     assert.ok(joined.slice(0, -1).every((message) => message === null))

@@ -6,7 +6,7 @@ export type Bytes = Uint8Array<ArrayBuffer>
 
 export type Key = { name: string; value: string; version: number }
 
-export type Heard =
+export type ServerMessage =
   | { type: 'append'; offset: number; data: Bytes }
   | { type: 'answer'; result: 'refused' | 'accepted' | 'notPermitted'; length: number }
   | { type: 'keys'; keys: Key[] }
@@ -79,7 +79,7 @@ export function framesOf(message: Bytes): Bytes[] {
 }
 
 /** Joins frames to messages. */
-export class Joiner {
+export class Reassembler {
   #parts: Bytes[] = []
 
   /** The whole message, with its last frame. */
@@ -100,7 +100,7 @@ export class Joiner {
 }
 
 /** What the server says. Throws on a message that is shorter than its fields. */
-export function parseMessage(message: Bytes): Heard {
+export function parseMessage(message: Bytes): ServerMessage {
   const view = new DataView(message.buffer, message.byteOffset, message.byteLength)
   switch (view.getUint8(0)) {
     case append2:

@@ -11,13 +11,13 @@ import { Recent } from './recent.tsx'
 import type { StatusReport } from './report.ts'
 
 const everyMs = 2000
-const patienceMs = 5000
+const timeoutMs = 5000
 
 /** What the page knows: the last report, when it came (by the page's steady clock), and since when the server is silent. */
 type Known = { report: StatusReport | null; at: number; silentSince: number | null }
 
 async function read(): Promise<StatusReport> {
-  const answer = await fetch('status.json', { cache: 'no-store', signal: AbortSignal.timeout(patienceMs) })
+  const answer = await fetch('status.json', { cache: 'no-store', signal: AbortSignal.timeout(timeoutMs) })
   if (!answer.ok) throw new Error(`the server answered ${answer.status}`)
   return (await answer.json()) as StatusReport
 }

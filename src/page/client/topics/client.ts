@@ -11,11 +11,11 @@ import {
 import { Feed, type Message, Meter, type Row } from './feed.ts'
 import { askedOf, hasExpired } from './filter.ts'
 
-export type Way = 'websocket' | 'events'
+export type Transport = 'websocket' | 'events'
 
 export type State = {
   phase: 'connecting' | 'in' | 'waiting' | 'refused'
-  way: Way
+  way: Transport
   /** Whether the server has its message bus; null while nobody knows. */
   isSourceUp: boolean | null
   /** Why no other connection is made; null where one is. */
@@ -35,16 +35,16 @@ const maxArrived = 500
 const maxPlaces = 5
 const maxAwayMs = 600_000
 const maxWaitMs = 15_000
-const patienceWithOneWay = 2
+const maxFailuresPerTransport = 2
 
 /**
  * How the next connection is made, after so many that have failed one after another: by websocket, unless only the other way
  * has ever worked; and two in each way, in turn.
  */
-export function chooseWay(failures: number, worked: ReadonlySet<Way>): Way {
+export function chooseTransport(failures: number, worked: ReadonlySet<Transport>): Transport {
   const first = worked.has('events') && !worked.has('websocket') ? 'events' : 'websocket'
   const other = first === 'websocket' ? 'events' : 'websocket'
-  return Math.floor(failures / patienceWithOneWay) % 2 === 0 ? first : other
+  return Math.floor(failures / maxFailuresPerTransport) % 2 === 0 ? first : other
 }
 
 /** The page's side of a feed: one connection at a time, and what has come by it. */
@@ -56,7 +56,7 @@ export class FeedClient {
   readonly #heartbeat: Heartbeat
   readonly #feed = new Feed()
   readonly #meter = new Meter()
-  readonly #worked = new Set<Way>()
+  readonly #worked = new Set<Transport>()
   #connection: Connection | null = null
   #retry: ReturnType<typeof setTimeout> | undefined
   #failures = 0
@@ -131,7 +131,7 @@ export class FeedClient {
   #connect(): void {
     clearTimeout(this.#retry)
     this.#connection?.close()
-    const way = chooseWay(this.#failures, this.#worked)
+    const way = chooseTransport(this.#failures, this.#worked)
     const connect = way === 'websocket' ? connectByWebSocket : connectByEvents
     // After a night there may be more than a phone should fetch for a page that shows the newest. No other clock tells of a sleep.
     if (this.#last !== null && wallNow() - this.#lastAt > maxAwayMs) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readEvent, readFrame } from './connection.ts'
-import { chooseWay, type Way } from './client.ts'
+import { chooseTransport, type Transport } from './client.ts'
 
 test('both wires tell the same', () => {
   const frames = [
@@ -31,8 +31,8 @@ test('what a later server says besides, and an answer, are signs of life', () =>
 })
 
 test('after two websockets that fail it is tried the other way, and back', () => {
-  const ways = (...worked: Way[]): string =>
-    [0, 1, 2, 3, 4, 5].map((failures) => chooseWay(failures, new Set(worked))[0]).join('')
+  const ways = (...worked: Transport[]): string =>
+    [0, 1, 2, 3, 4, 5].map((failures) => chooseTransport(failures, new Set(worked))[0]).join('')
   assert.equal(ways(), 'wweeww')
   assert.equal(ways('websocket', 'events'), 'wweeww')
   assert.equal(ways('events'), 'eewwee')

@@ -127,7 +127,7 @@ export function again<Command extends Given>(
 }
 
 /** The user wants it sent: as something new, as the server may not know any more that it was done. */
-export const insisted = <Command extends Given>(
+export const resubmitted = <Command extends Given>(
   queue: CommandQueue<Command>,
   id: string,
   newId: string,

@@ -30,12 +30,12 @@ export function Strip({ assembly }: { assembly: Assembly }): JSX.Element {
         </span>
       </p>
       {needed > 0 && <Meter value={here} of={entitled} mark={needed} />}
-      <Crossing assembly={assembly} />
+      <QuorumAnnouncer assembly={assembly} />
     </section>
   )
 }
 
-function Crossing({ assembly }: { assembly: Assembly }): JSX.Element {
+function QuorumAnnouncer({ assembly }: { assembly: Assembly }): JSX.Element {
   const { quorate, needed, entitled } = assembly
   const [spoken, speak] = useState('')
   const before = useRef(quorate)

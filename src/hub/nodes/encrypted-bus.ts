@@ -1,7 +1,7 @@
 import type { Bus, BusMessage, BusSubscriber } from '../bus.ts'
 import { seal, unseal } from './seal.ts'
 
-export type ParcelOptions = Readonly<{
+export type EncryptedBusOptions = Readonly<{
   /** The protocol version. Messages of other versions are dropped. */
   wire: number
   /** Different for each process on the bus. */
@@ -16,12 +16,12 @@ export type ParcelOptions = Readonly<{
  * Sends encrypted messages of any length over a bus. Each fragment's header has the version, the sender, its
  * index and the fragment count.
  */
-export class Parcels {
+export class EncryptedBus {
   readonly #bus: Bus
-  readonly #options: ParcelOptions
+  readonly #options: EncryptedBusOptions
   readonly #partBytes: number
 
-  constructor(bus: Bus, options: ParcelOptions) {
+  constructor(bus: Bus, options: EncryptedBusOptions) {
     this.#bus = bus
     this.#options = options
     this.#partBytes = bus.maxBodyBytes - headerOf(options, maxParts, maxParts).length
@@ -70,5 +70,5 @@ export class Parcels {
 }
 
 const maxParts = 1_000_000
-const headerOf = ({ wire, sender }: ParcelOptions, n: number, count: number): string =>
+const headerOf = ({ wire, sender }: EncryptedBusOptions, n: number, count: number): string =>
   `${wire} ${sender} ${n}/${count}:`

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { ada, attendeeOf, away, credentialOf, eve, meetingOf, teaPoll } from '../../test/support/view.ts'
 import { reject } from '../hub/rejection.ts'
 import { rollState } from './assembly/schema.ts'
-import { meetingCrossing as crossing, joinAgain, RefusedElsewhere, explain } from './crossing.ts'
+import { meetingCodec as codec, joinAgain, RefusedElsewhere, explain } from './codec.ts'
 import { idOfClient } from './protocol.ts'
 import type { Job } from './rules/batch.ts'
 
@@ -27,10 +27,10 @@ const jobs: { [Type in Job['type']]: Extract<Job, { type: Type }> } = {
 
 test('each job reaches another node as it is, or does not go there', () => {
   for (const job of Object.values(jobs))
-    if (!crossing.isForOwner(job)) assert.deepEqual(crossing.jobFrom(onTheWay(crossing.job(job))), job)
+    if (!codec.isForOwner(job)) assert.deepEqual(codec.jobFrom(onTheWay(codec.job(job))), job)
   assert.deepEqual(
     Object.values(jobs)
-      .filter(crossing.isForOwner)
+      .filter(codec.isForOwner)
       .map(({ type }) => type),
     ['site'],
   )
@@ -38,25 +38,25 @@ test('each job reaches another node as it is, or does not go there', () => {
 
 test('a command has a name by which it is done once; that of its client stays, and ours is told to nobody', () => {
   const { command } = jobs
-  const named = crossing.named(command, '2.17')
+  const named = codec.named(command, '2.17')
   assert.ok(named.type === 'command' && named.id !== null)
   assert.equal(idOfClient(named.id), null)
-  assert.deepEqual(crossing.named(named, '3.1'), named)
+  assert.deepEqual(codec.named(named, '3.1'), named)
   const own = { ...command, id: 'mine' }
-  assert.deepEqual(crossing.named(own, '2.17'), own)
-  assert.deepEqual(crossing.named(jobs.ended, '2.17'), jobs.ended)
+  assert.deepEqual(codec.named(own, '2.17'), own)
+  assert.deepEqual(codec.named(jobs.ended, '2.17'), jobs.ended)
 })
 
 test('an answer crosses without the job, which is known there; none where no client waits for it', () => {
   const job = { ...jobs.command, id: 'mine' }
-  const packed = crossing.answer({ type: 'done', job, id: 'mine' })
+  const packed = codec.answer({ type: 'done', job, id: 'mine' })
   assert.deepEqual(packed, { type: 'done', id: 'mine' })
-  assert.deepEqual(crossing.answerTo(onTheWay(packed), job), { type: 'done', job, id: 'mine' })
-  const named = crossing.named(jobs.command, '2.17')
+  assert.deepEqual(codec.answerTo(onTheWay(packed), job), { type: 'done', job, id: 'mine' })
+  const named = codec.named(jobs.command, '2.17')
   assert.ok(named.type === 'command' && named.id !== null)
-  assert.equal(crossing.answer({ type: 'done', job: named, id: named.id }), null)
+  assert.equal(codec.answer({ type: 'done', job: named, id: named.id }), null)
   const rejection = { type: 'rejected', job: named, rejection: reject('There is no active poll') } as const
-  assert.deepEqual(crossing.answerTo(onTheWay(crossing.answer(rejection)), named), rejection)
+  assert.deepEqual(codec.answerTo(onTheWay(codec.answer(rejection)), named), rejection)
 })
 
 test('another node sees the meeting as its owner does; times are from now, as their clocks differ', () => {
@@ -67,7 +67,7 @@ test('another node sees the meeting as its owner does; times are from now, as th
     lastLine: { id: 17, time: '2026-01-01 12:00:00+00' },
   })
   meeting.crowd.speakers.set(3, { count: 2, shownAt: 9 })
-  const seen = crossing.viewFrom(onTheWay(crossing.view(meeting, 50_000)), 1000)
+  const seen = codec.viewFrom(onTheWay(codec.view(meeting, 50_000)), 1000)
   const expected = structuredClone(meeting)
   Object.assign(expected.attendees.get(2) ?? {}, { presence: { type: 'away', until: 11_000 } })
   expected.awaited.until = 11_000
@@ -76,9 +76,9 @@ test('another node sees the meeting as its owner does; times are from now, as th
 })
 
 test('who is refused something elsewhere is told why in the same words', () => {
-  const refusal = crossing.refusal('The record is full')
+  const refusal = codec.refusal('The record is full')
   assert.ok(refusal instanceof RefusedElsewhere)
-  assert.equal(crossing.explain(refusal), 'The record is full')
+  assert.equal(codec.explain(refusal), 'The record is full')
 })
 
 test('a chair is told the GRANT that the roll lacks, and no other words of the database', () => {

@@ -1,5 +1,5 @@
 /** What work in steps comes to, all of them done at once. */
-export function inOneGo<Result>(work: Iterator<unknown, Result>): Result {
+export function runToEnd<Result>(work: Iterator<unknown, Result>): Result {
   for (;;) {
     const { done, value } = work.next()
     if (done) return value

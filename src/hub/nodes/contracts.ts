@@ -3,7 +3,7 @@ import type { Millis } from '../telling.ts'
 import type { Nodes } from './nodes.ts'
 
 /** How a door's jobs, answers and views are serialized for other nodes: as plain data, without secrets. */
-export type Crossing<View, Job, Fact, Answer> = {
+export type RoomCodec<View, Job, Fact, Answer> = {
   /**
    * Whether the job matters only to the current owner. It is not forwarded: the next owner finds out by
    * itself.
@@ -69,7 +69,7 @@ export type SharedRoomDeps<View, Job, Fact, Answer> = {
   name: string
   nodes: Nodes
   clock: () => Millis
-  crossing: Crossing<View, Job, Fact, Answer>
+  codec: RoomCodec<View, Job, Fact, Answer>
   /** The listening half, which stays the same when the room changes owner. */
   replica: {
     readonly view: View | null

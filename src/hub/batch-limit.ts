@@ -4,21 +4,21 @@ import { isRefused, isSchemaFault } from '../db/failure.ts'
  * Runs `work` on all `items` in order, in one batch unless the database refuses it. `onRefused` is called for each item
  * that is refused on its own. Rejects on any other error, including schema faults (`isSchemaFault`).
  */
-export async function doInPortions<Item>(
+export async function runInBatches<Item>(
   items: readonly Item[],
   work: (part: readonly Item[]) => Promise<void>,
   onRefused: (item: Item, error: unknown) => void,
 ): Promise<void> {
-  const portion = new Portion()
+  const batchLimit = new BatchLimit()
   let rest = items
   while (rest.length > 0) {
-    const part = portion.of(rest)
+    const part = batchLimit.of(rest)
     try {
       await work(part)
-      portion.done()
+      batchLimit.done()
     } catch (error) {
       if (!isRefused(error) || isSchemaFault(error)) throw error
-      if (portion.refused(part.length)) continue
+      if (batchLimit.refused(part.length)) continue
       for (const item of part) onRefused(item, error)
     }
     rest = rest.slice(part.length)
@@ -30,7 +30,7 @@ export async function doInPortions<Item>(
  * isolated, so that the others still succeed in order, and doubles again afterwards. One bad item in a thousand costs
  * some fifty attempts; if all are bad, little more than one each.
  */
-export class Portion {
+export class BatchLimit {
   #max = Infinity
 
   /** The next batch, from the front of `items`. */
@@ -38,7 +38,7 @@ export class Portion {
     return items.length <= this.#max ? items : items.slice(0, this.#max)
   }
 
-  /** The last portion was done. */
+  /** The last batch was done. */
   done(): void {
     this.#max *= 2
   }

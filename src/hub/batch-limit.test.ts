@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Portion } from './portion.ts'
+import { BatchLimit } from './batch-limit.ts'
 
 /** Does all of `items` but those in `bad`; returns what was done, what was refused, and in how many tries. */
 function run(items: readonly number[], bad: ReadonlySet<number>) {
-  const portion = new Portion()
+  const batchLimit = new BatchLimit()
   const done: number[] = []
   const refused: number[] = []
   let tries = 0
   for (let rest = items; rest.length > 0;) {
-    const part = portion.of(rest)
+    const part = batchLimit.of(rest)
     tries++
     if (!part.some((item) => bad.has(item))) {
       done.push(...part)
-      portion.done()
-    } else if (portion.refused(part.length)) continue
+      batchLimit.done()
+    } else if (batchLimit.refused(part.length)) continue
     else refused.push(...part)
     rest = rest.slice(part.length)
   }

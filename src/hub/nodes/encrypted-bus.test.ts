@@ -2,15 +2,15 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { test } from 'node:test'
 import { MemoryBus } from '../memory-bus.ts'
-import { type ParcelOptions, Parcels } from './parcels.ts'
+import { type EncryptedBusOptions, EncryptedBus } from './encrypted-bus.ts'
 
 const key = randomBytes(32)
 const turns = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
 
-const open = (bus: MemoryBus, sender: number, options: Partial<ParcelOptions> = {}): Parcels =>
-  new Parcels(bus, { wire: 1, sender, key, dropped: () => undefined, ...options })
+const open = (bus: MemoryBus, sender: number, options: Partial<EncryptedBusOptions> = {}): EncryptedBus =>
+  new EncryptedBus(bus, { wire: 1, sender, key, dropped: () => undefined, ...options })
 
-function listen(bus: Parcels, topic: string): string[] {
+function listen(bus: EncryptedBus, topic: string): string[] {
   const heard: string[] = []
   bus.subscribe(topic, {
     heard: ({ seq, body }) => void heard.push(`${seq} ${body}`),

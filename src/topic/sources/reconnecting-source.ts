@@ -57,7 +57,7 @@ const provenMs = 5000
  * A source with one connection, which reconnects forever and rotates through the endpoints. Each bus supplies
  * a `Dial`.
  */
-export class KeptSource implements Source {
+export class ReconnectingSource implements Source {
   readonly #url: SourceUrl
   readonly #maxBodyBytes: number
   readonly #confirmMs: number

@@ -2,7 +2,7 @@
  * A cooperative scheduler: it runs tasks round-robin, one step each, for up to `ms` per turn of the event
  * loop.
  */
-export class Slices {
+export class Scheduler {
   readonly #ms: number
   readonly #onError: (error: unknown) => void
   #works: Iterator<unknown>[] = []

@@ -1,9 +1,9 @@
 /** Rate-limits the logging of a frequent event, and counts its occurrences. */
-export class Seldom {
+export class LogThrottle {
   readonly #everyMs: number
   readonly #clock: () => number
   #count = 0
-  #saidAt = -Infinity
+  #loggedAt = -Infinity
 
   /** `everyMs` is the minimum interval between log entries. `clock` returns milliseconds. */
   constructor(everyMs: number, clock: () => number) {
@@ -14,13 +14,13 @@ export class Seldom {
   /**
    * Counts `times` occurrences. If a log entry is due, returns the count since the last one; otherwise null.
    */
-  happened(times = 1): number | null {
+  record(times = 1): number | null {
     this.#count += times
     const now = this.#clock()
-    if (now - this.#saidAt < this.#everyMs) return null
+    if (now - this.#loggedAt < this.#everyMs) return null
     const count = this.#count
     this.#count = 0
-    this.#saidAt = now
+    this.#loggedAt = now
     return count
   }
 }

@@ -3,9 +3,9 @@ import type { Socket } from 'node:net'
 import process from 'node:process'
 
 /** A socket with more to write than may go at once. */
-export type Pourer = {
+export type ChunkWriter = {
   /** Writes a part; returns how many bytes, and whether it is to be asked again. */
-  pour: () => { bytes: number; again: boolean }
+  writeChunk: () => { bytes: number; again: boolean }
 }
 
 const perTurn = 1024 * 1024
@@ -14,11 +14,11 @@ const writesPerTurn = 1000
 /** Scheduling the budget's reset costs as much as a write, so it is only done after this many writes. */
 const fewWrites = 50
 const minCost = Math.ceil(perTurn / writesPerTurn)
-const waiting: Pourer[] = []
+const waiting: ChunkWriter[] = []
 let writesLeft = writesPerTurn
 let isRenewing = false
 
-/** Takes one write from this event-loop turn's budget. If it returns false, use `pourLater`. */
+/** Takes one write from this event-loop turn's budget. If it returns false, use `scheduleWrite`. */
 export function mayWriteNow(): boolean {
   if (!isRenewing && writesLeft <= writesPerTurn - fewWrites) {
     isRenewing = true
@@ -34,22 +34,22 @@ export function mayWriteNow(): boolean {
  * Queues a socket for chunked round-robin writing, with a shared budget per turn of the event loop. The
  * kernel copies only a few GB/s, so a large broadcast would otherwise block everybody else.
  */
-export function pourLater(pourer: Pourer): void {
-  if (waiting.push(pourer) === 1) setImmediate(pour)
+export function scheduleWrite(writer: ChunkWriter): void {
+  if (waiting.push(writer) === 1) setImmediate(writeChunk)
 }
 
-function pour(): void {
+function writeChunk(): void {
   let left = perTurn
   while (left > 0) {
-    const [pourer] = waiting
-    if (!pourer) return
-    const { bytes, again } = pourer.pour()
+    const [writer] = waiting
+    if (!writer) return
+    const { bytes, again } = writer.writeChunk()
     left -= Math.max(bytes, minCost)
     // Push before shifting, so that the queue is never empty while there is work.
-    if (again) waiting.push(pourer)
+    if (again) waiting.push(writer)
     waiting.shift()
   }
-  if (waiting.length > 0) setImmediate(pour)
+  if (waiting.length > 0) setImmediate(writeChunk)
 }
 
 /** Hands several pieces to a connection in one write, behind all that was written to it before. */

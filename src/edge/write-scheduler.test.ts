@@ -4,24 +4,24 @@ import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { buffer } from 'node:stream/consumers'
 import { test } from 'node:test'
-import { pourLater, writeTogether } from './pour.ts'
+import { scheduleWrite, writeTogether } from './write-scheduler.ts'
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
 
 test('each in its turn, and only so much in a turn of the event loop', async () => {
   const order: string[] = []
-  const pourer = (name: string, parts: number, bytes: number) => {
+  const writer = (name: string, parts: number, bytes: number) => {
     let left = parts
     return {
-      pour() {
+      writeChunk() {
         order.push(name)
         return { bytes, again: --left > 0 }
       },
     }
   }
-  pourLater(pourer('a', 3, 600_000))
-  pourLater(pourer('b', 1, 10))
-  pourLater(pourer('c', 2, 600_000))
+  scheduleWrite(writer('a', 3, 600_000))
+  scheduleWrite(writer('b', 1, 10))
+  scheduleWrite(writer('c', 2, 600_000))
   assert.deepEqual(order, [])
   await turn()
   assert.equal(order.join(''), 'abc')
@@ -30,7 +30,7 @@ test('each in its turn, and only so much in a turn of the event loop', async () 
   await turn()
   assert.equal(order.join(''), 'abcaca')
   await turn()
-  pourLater(pourer('d', 1, 1))
+  scheduleWrite(writer('d', 1, 1))
   await turn()
   assert.equal(order.join(''), 'abcacad')
 })

@@ -1,7 +1,7 @@
 import { explainRefusal } from '../db/failure.ts'
 import { codeOf } from '../db/pool.ts'
 import { rollState } from './assembly/schema.ts'
-import type { Crossing } from '../hub/nodes/crossing.ts'
+import type { RoomCodec } from '../hub/nodes/contracts.ts'
 import type { Millis } from '../hub/telling.ts'
 import { idOfClient, idOfNode } from './protocol.ts'
 import { withAwaited } from './rules/awaited.ts'
@@ -100,7 +100,7 @@ function unpack({ attendees, banned, crowd, poll, assembly, ...rest }: Packed, n
 }
 
 /** Serializes a meeting's jobs, answers and view for other nodes. */
-export const meetingCrossing: Crossing<Meeting, Job, Fact, Answer> = {
+export const meetingCodec: RoomCodec<Meeting, Job, Fact, Answer> = {
   isForOwner: ({ type }) => type === 'site',
   job: (job) => job,
   jobFrom: (packed) => packed as Job,

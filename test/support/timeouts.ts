@@ -6,16 +6,16 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 
 /** A quiet machine, too, may halt a process for a moment; and a limit that is never reached costs nothing. */
 const minFactor = 3
-const greatestFactor = 40
+const maxFactor = 40
 /** However slow the machine is, what hangs says so after that, unless a quiet machine would have waited longer. */
-const longestMs = 600_000
+const maxMs = 600_000
 const readEveryMs = 200
 
 let known = { factor: minFactor, at: -Infinity }
 
 /** The limit in milliseconds, a whole number, that holds now, for one that is `milliseconds` on a quiet machine. */
-export function patience(milliseconds: number): number {
-  return Math.ceil(Math.min(milliseconds * factor(), longestFor(milliseconds)))
+export function scaledTimeout(milliseconds: number): number {
+  return Math.ceil(Math.min(milliseconds * factor(), maxFor(milliseconds)))
 }
 
 /** How many times as long as on a quiet machine something takes that is to happen in the middle of other work: 1 or more. */
@@ -32,7 +32,7 @@ export class Deadline {
 
   constructor(milliseconds: number) {
     this.#left = milliseconds
-    this.#latest = this.#at + longestFor(milliseconds)
+    this.#latest = this.#at + maxFor(milliseconds)
   }
 
   /** Milliseconds that are left as things are; 0 when it is over. */
@@ -50,16 +50,16 @@ export class Deadline {
 }
 
 /** Tells all tests that read `file` how many times slower than a quiet machine this one is. */
-export function tellSlowness(file: string, slowness: number): void {
-  const factor = Math.min(greatestFactor, minFactor * slowness)
+export function publishSlowness(file: string, slowness: number): void {
+  const factor = Math.min(maxFactor, minFactor * slowness)
   writeFileSync(`${file}.new`, String(factor))
   renameSync(`${file}.new`, file)
 }
 
-const longestFor = (milliseconds: number): number => Math.max(longestMs, milliseconds * minFactor)
+const maxFor = (milliseconds: number): number => Math.max(maxMs, milliseconds * minFactor)
 
 function factor(): number {
-  const file = process.env['PLENUM_TEST_PATIENCE']
+  const file = process.env['PLENUM_TEST_SLOWNESS_FILE']
   if (!file || performance.now() - known.at < readEveryMs) return known.factor
   let read = NaN
   try {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { GrowingBuffer, owned } from './growing.ts'
+import { GrowingBuffer, owned } from './growing-buffer.ts'
 
 test('parts of any size are joined, in no more than twice the memory and never more than there may be', () => {
   const growing = new GrowingBuffer(100_000)

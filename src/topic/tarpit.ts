@@ -6,14 +6,14 @@ const answersPerSecond = 40
 /**
  * The delay for a new client while `waiting` others wait. It grows with them, to bound the total retry rate.
  */
-export const patienceMs = (waiting: number): number =>
+export const tarpitDelayMs = (waiting: number): number =>
   Math.min(maxMs, Math.max(minMs, (waiting / answersPerSecond) * 1000))
 
 /**
  * Delays the answers to refused clients (a tarpit), because known clients retry at once and forever. If more
  * than `max` are waiting, the oldest is answered.
  */
-export class Patience {
+export class Tarpit {
   readonly #max: () => number
   /** In the order in which they came. */
   readonly #waiting = new Set<() => void>()
@@ -30,7 +30,7 @@ export class Patience {
         this.#waiting.delete(answer)
         resolve()
       }
-      const timer = setTimeout(answer, patienceMs(this.#waiting.size)).unref()
+      const timer = setTimeout(answer, tarpitDelayMs(this.#waiting.size)).unref()
       gone(answer)
       this.#waiting.add(answer)
       const [oldest] = this.#waiting

@@ -4,7 +4,13 @@ import { connect as connectTcp } from 'node:net'
 import { after, suite, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { createAssociation, createDatabase, createMeeting } from '../support/database.ts'
-import { farewell, gather, linesOf, settle, toldDuring } from '../support/meeting-fixture.ts'
+import {
+  disconnectText,
+  createMeetingFixture,
+  linesOf,
+  settle,
+  toldDuring,
+} from '../support/meeting-fixture.ts'
 import type { MeetingFixture, MeetingFixtureOptions } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import type { HeldTransaction } from '../support/held-transaction.ts'
@@ -15,7 +21,7 @@ import { startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { meetingStatus, serverStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
-import { patience } from '../support/patience.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 
 const notAllowed = 'You are not allowed to enter this meeting'
 const finished = 'This meeting is already finished and can no longer be joined.'
@@ -50,9 +56,9 @@ after(async () => {
 })
 
 const inMeeting = (size: number, options?: MeetingFixtureOptions): Promise<MeetingFixture> =>
-  gather(db.sql, plenum, size, options)
+  createMeetingFixture(db.sql, plenum, size, options)
 const inOtherMeeting = (size: number, options?: MeetingFixtureOptions): Promise<MeetingFixture> =>
-  gather(otherDb.sql, otherPlenum, size, options)
+  createMeetingFixture(otherDb.sql, otherPlenum, size, options)
 
 let addresses = 0
 /** The server slows down addresses from which many entries fail: so each of ours comes from another one. */
@@ -61,7 +67,7 @@ const fromNewAddress = (): JoinOptions => ({ headers: { 'x-forwarded-for': `192.
 /** The text with which an entry is refused. Nothing else comes. */
 async function refusalOf(meeting: MeetingFixture, index: number): Promise<string> {
   const refused = await meeting.connect(index, fromNewAddress())
-  const text = await farewell(refused)
+  const text = await disconnectText(refused)
   assert.deepEqual(
     refused.frames.map(({ type }) => type),
     ['disconnect'],
@@ -111,7 +117,7 @@ test('an unknown meeting, an unknown key, the key of another meeting and an IRC 
     [irc.id, irc.key(0)],
   ] as const) {
     const refused = await join(plenum, id, key, fromNewAddress())
-    await farewell(refused)
+    await disconnectText(refused)
     answers.push(
       refused.frames.map((frame) =>
         frame.type === 'disconnect' ? { ...frame, data: { ...frame.data, time: '', date: '' } } : frame,
@@ -133,9 +139,9 @@ for (const [state, name] of ['pending', 'open', 'finished', 'closed'].entries())
 
 test('who was kicked without return before the opening is refused before and after it', async () => {
   const meeting = await inMeeting(2)
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const [chair, member] = await meeting.joinAll(0, 1)
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
-  await farewell(member)
+  await disconnectText(member)
   const before = await refusalOf(meeting, 1)
   chair.send({ type: 'open' })
   await chair.next('status', ({ data }) => data.isopen)
@@ -144,9 +150,9 @@ test('who was kicked without return before the opening is refused before and aft
 
 test('an admin who was kicked without return is refused like anybody', async () => {
   const meeting = await inMeeting(2, { admins: 2 })
-  const [chair, admin] = await meeting.enterAll(0, 1)
+  const [chair, admin] = await meeting.joinAll(0, 1)
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
-  await farewell(admin)
+  await disconnectText(admin)
   assert.equal(await refusalOf(meeting, 1), notAllowed)
 })
 
@@ -157,14 +163,14 @@ test('a closed meeting is refused to everyone', async () => {
 
 test('a finished meeting is refused to members, and open to admins', async () => {
   const meeting = await inMeeting(2, { state: 2, allowrejoin: true })
-  const admin = await meeting.enter(0)
+  const admin = await meeting.join(0)
   assert.equal(await refusalOf(meeting, 1), finished)
   await settle(admin)
 })
 
 test('a meeting that is finished while people are in it is refused to members who left', async () => {
   const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const [chair, member] = await meeting.joinAll(0, 1)
   await member.close()
   await chair.next('removeuser')
   chair.send({ type: 'finish' })
@@ -186,13 +192,13 @@ test('an open meeting is refused to members whose allowrejoin is false, and to n
     await member.line(`Member ${allowed.name} joined the meeting`)
   }
   const refused = await join(plenum, id, keys.get(late.id), fromNewAddress())
-  assert.equal(await farewell(refused), inProgress)
+  assert.equal(await disconnectText(refused), inProgress)
 })
 
 test('a meeting may be entered long before and long after its time', async () => {
   for (const days of [60, -60]) {
     const meeting = await inMeeting(2, { dateandtime: new Date(Date.now() + days * 86_400_000) })
-    const member = await meeting.enter(1)
+    const member = await meeting.join(1)
     await member.line(joined(meeting, 1))
   }
 })
@@ -203,11 +209,11 @@ test('-joinwindow keeps members out until so many minutes before the time, and a
   })
   const tooEarly = await inOtherMeeting(2, minutesAhead(40))
   assert.equal(await refusalOf(tooEarly, 1), 'This meeting cannot be entered yet.')
-  const admin = await tooEarly.enter(0)
+  const admin = await tooEarly.join(0)
   await admin.line(joined(tooEarly, 0))
   for (const minutes of [20, -600]) {
     const meeting = await inOtherMeeting(2, minutesAhead(minutes))
-    const member = await meeting.enter(1)
+    const member = await meeting.join(1)
     await member.line(joined(meeting, 1))
   }
 })
@@ -216,7 +222,7 @@ test('-joinwindow keeps members out until so many minutes before the time, and a
 
 test('a refused entry is invisible to the others, to the record and to the tables', async () => {
   const meeting = await inMeeting(4, { admins: 1 })
-  const [chair, watcher] = await meeting.enterAll(0, 1)
+  const [chair, watcher] = await meeting.joinAll(0, 1)
   await ban(meeting, 2)
   chair.send({ type: 'open' })
   await chair.next('status', ({ data }) => data.isopen)
@@ -224,7 +230,7 @@ test('a refused entry is invisible to the others, to the record and to the table
   const seen = await toldDuring(chair, watcher, async () => {
     await refusalOf(meeting, 2)
     await refusalOf(meeting, 3)
-    await farewell(await join(plenum, meeting.id, newKey(), fromNewAddress()))
+    await disconnectText(await join(plenum, meeting.id, newKey(), fromNewAddress()))
   })
   assert.deepEqual(seen, [])
   assert.deepEqual(await meeting.texts(), [
@@ -244,8 +250,8 @@ test('a refused entry is invisible to the others, to the record and to the table
 
 test('a refused entry gives a meeting no room', async () => {
   const meeting = await inMeeting(1)
-  await farewell(await join(plenum, meeting.id, newKey(), fromNewAddress()))
-  await farewell(await join(plenum, 888_888, newKey(), fromNewAddress()))
+  await disconnectText(await join(plenum, meeting.id, newKey(), fromNewAddress()))
+  await disconnectText(await join(plenum, 888_888, newKey(), fromNewAddress()))
   const { meetings } = await serverStatus(plenum)
   assert.deepEqual(
     meetings.filter(({ id }) => id === meeting.id || id === 888_888),
@@ -255,7 +261,7 @@ test('a refused entry gives a meeting no room', async () => {
 
 test('what strangers, banned and late members send before their refusal is neither done nor answered', async () => {
   const meeting = await inMeeting(4)
-  const [chair, watcher] = await meeting.enterAll(0, 1)
+  const [chair, watcher] = await meeting.joinAll(0, 1)
   await ban(meeting, 2)
   chair.send({ type: 'open' })
   await chair.next('status', ({ data }) => data.isopen)
@@ -280,7 +286,7 @@ test('what strangers, banned and late members send before their refusal is neith
     }
     await keys.rollback()
     for (const intruder of intruders) {
-      await farewell(intruder)
+      await disconnectText(intruder)
       assert.deepEqual(typesOf(intruder.frames), ['disconnect'])
     }
   })
@@ -301,7 +307,7 @@ test('not even what is wrong with a frame is told before admission', async () =>
   }
   const early = [...stranger.frames, ...member.frames]
   await keys.rollback()
-  await farewell(stranger)
+  await disconnectText(stranger)
   await member.line(joined(meeting, 0))
   assert.deepEqual(typesOf(early), [])
   assert.deepEqual(typesOf(stranger.frames), ['disconnect'])
@@ -324,7 +330,7 @@ test('frames that come before admission wait, at most 16, and are then done in t
 
 test('a frame that comes in one packet with the upgrade request is done', async () => {
   const meeting = await inMeeting(2)
-  const watcher = await meeting.enter(0)
+  const watcher = await meeting.join(0)
   const path = `/ws/meeting/${meeting.id}/${meeting.key(1)}/0`
   const frame = clientFrame({ type: 'message', message: 'at once' })
   const socket = connectTcp(plenum.port, '127.0.0.1')
@@ -338,7 +344,7 @@ test('a frame that comes in one packet with the upgrade request is done', async 
 
 test('on entry allowrejoin becomes true, of the one who enters only', async () => {
   const meeting = await inMeeting(2)
-  const member = await meeting.enter(1)
+  const member = await meeting.join(1)
   await member.line(joined(meeting, 1))
   assert.deepEqual(
     [(await keyRow(meeting, 0)).allowrejoin, (await keyRow(meeting, 1)).allowrejoin],
@@ -348,9 +354,9 @@ test('on entry allowrejoin becomes true, of the one who enters only', async () =
 
 test('who enters gets users, status, poll, messages and then their join line; the others adduser and the line', async () => {
   const meeting = await inMeeting(2)
-  const [first] = await meeting.enterAll(0)
+  const [first] = await meeting.joinAll(0)
   const told = await toldDuring(first, first, async () => {
-    const second = await meeting.enter(1)
+    const second = await meeting.join(1)
     const line = await second.line(joined(meeting, 1))
     assert.deepEqual(typesOf(second.frames), ['users', 'status', 'poll', 'messages', 'message'])
     assert.deepEqual(second.frames.at(-1), { type: 'message', data: line })
@@ -376,7 +382,7 @@ test('the server sends text frames', async () => {
 
 test('who is alone gets a list of themselves and an empty history', async () => {
   const meeting = await inMeeting(1)
-  const member = await meeting.enter(0)
+  const member = await meeting.join(0)
   const color = String(meeting.keyId(0) % 10)
   assert.deepEqual(member.frames.slice(0, 4), [
     { type: 'users', data: { users: [{ name: meeting.name(0), color, id: meeting.user(0) }] } },
@@ -388,13 +394,13 @@ test('who is alone gets a list of themselves and an empty history', async () => 
 
 test('users lists everyone in the order of their coming, also who is away for less than the grace time', async () => {
   const meeting = await inMeeting(4)
-  const [, away] = await meeting.enterAll(2, 0, 1)
+  const [, away] = await meeting.joinAll(2, 0, 1)
   await away.reset()
   await until('their absence is noticed', async () => {
     const status = await meetingStatus(plenum, meeting.id)
     return status?.disconnectedmembers.length === 1
   })
-  const last = await meeting.enter(3)
+  const last = await meeting.join(3)
   const { data } = await last.next('users')
   assert.deepEqual(
     data.users.map(({ id }) => id),
@@ -409,13 +415,13 @@ for (const [state, data] of [
 ].entries())
   test(`status at entry in state ${state} is ${JSON.stringify(data)}`, async () => {
     const meeting = await inMeeting(1, { state: state as 0 | 1 | 2 })
-    const chair = await meeting.enter(0)
+    const chair = await meeting.join(0)
     assert.deepEqual((await chair.next('status')).data, data)
   })
 
 test('with a poll under way its null comes first, and only admins get who has voted', async () => {
   const meeting = await inMeeting(4, { admins: 2, state: 1, allowrejoin: true })
-  const [chair] = await meeting.enterAll(0, 2)
+  const [chair] = await meeting.joinAll(0, 2)
   chair.send({ type: 'newpoll', question: 'Agreed?', answers: ['yes', 'no'], minutes: 2 })
   chair.send({ type: 'vote', question: 'Agreed?', vote: 1 })
   await chair.line(`${meeting.name(0)} voted no`)
@@ -425,7 +431,7 @@ test('with a poll under way its null comes first, and only admins get who has vo
     [1, [meeting.user(0)]],
     [3, null],
   ] as const) {
-    const late = await meeting.enter(index)
+    const late = await meeting.join(index)
     assert.deepEqual(typesOf(late.frames).slice(0, 5), ['users', 'status', 'poll', 'poll', 'messages'])
     assert.deepEqual(late.frames.slice(2, 4), [
       { type: 'poll', data: null },
@@ -438,7 +444,7 @@ test('with a poll under way its null comes first, and only admins get who has vo
 
 async function withHistory(): Promise<{ meeting: MeetingFixture; chair: Member; lines: Line[] }> {
   const meeting = await inMeeting(2)
-  const chair = await meeting.enter(0)
+  const chair = await meeting.join(0)
   for (const text of ['one', 'two', 'three']) chair.say(text)
   await chair.line('three')
   return { meeting, chair, lines: chair.lines() }
@@ -450,7 +456,7 @@ function historyOf(member: Member): Line[] {
 }
 
 async function historyAfter(meeting: MeetingFixture, first: number | string): Promise<Line[]> {
-  return historyOf(await meeting.enter(1, { first }))
+  return historyOf(await meeting.join(1, { first }))
 }
 
 test('first 0 gives the whole history', async () => {
@@ -480,7 +486,7 @@ for (const [what, first] of [
 ] as const)
   test(`a first ${what} gives an empty history and then what is said from now on`, async () => {
     const { meeting } = await withHistory()
-    const member = await meeting.enter(1, { first })
+    const member = await meeting.join(1, { first })
     await settle(member)
     assert.deepEqual(historyOf(member), [])
     assert.equal(member.texts()[0], joined(meeting, 1))
@@ -494,7 +500,7 @@ test('first may have leading zeros', async () => {
 
 test('the history is that of the meeting only', async () => {
   const elsewhere = await inMeeting(1)
-  const stranger = await elsewhere.enter(0)
+  const stranger = await elsewhere.join(0)
   const { meeting, chair } = await withHistory()
   await settle(stranger)
   await settle(chair)
@@ -505,7 +511,7 @@ test('the history is that of the meeting only', async () => {
 
 test('between history and live there is no gap and no repeat, however much the others talk', async () => {
   const meeting = await inMeeting(6, { state: 1, allowrejoin: true })
-  const talkers = await meeting.enterAll(0, 1)
+  const talkers = await meeting.joinAll(0, 1)
   let talking = true
   const talks = talkers.map(async (talker) => {
     for (let n = 0; talking; n++) {
@@ -519,7 +525,7 @@ test('between history and live there is no gap and no repeat, however much the o
     for (let entry = 0; entry < 4; entry++) {
       await connections.at(-1)?.reset(entry % 2 === 0 ? 'fin' : 'rst')
       const enough = ids().length + 20
-      connections.push(await meeting.enter(index, { first: Math.max(0, ...ids()) }))
+      connections.push(await meeting.join(index, { first: Math.max(0, ...ids()) }))
       await until('many lines', () => ids().length >= enough)
     }
     return { ids, last: connections.at(-1)! }
@@ -540,10 +546,10 @@ test('between history and live there is no gap and no repeat, however much the o
 
 test('a second entry takes over: the first one is told and ended, and the others see nobody come or go', async () => {
   const meeting = await inMeeting(2)
-  const [chair, older] = await meeting.enterAll(0, 1)
+  const [chair, older] = await meeting.joinAll(0, 1)
   const told = await toldDuring(chair, chair, async () => {
-    const newer = await meeting.enter(1)
-    assert.equal(await farewell(older), takenOver)
+    const newer = await meeting.join(1)
+    assert.equal(await disconnectText(older), takenOver)
     const { data } = await newer.next('users')
     assert.deepEqual(
       data.users.map(({ id }) => id),
@@ -562,8 +568,8 @@ test('a second entry takes over: the first one is told and ended, and the others
 
 test('the end of a connection that was taken over is no departure, not even after the grace time', async () => {
   const meeting = await inMeeting(3)
-  const [chair, , third] = await meeting.enterAll(0, 1, 2)
-  const newer = await meeting.enter(1)
+  const [chair, , third] = await meeting.joinAll(0, 1, 2)
+  const newer = await meeting.join(1)
   await newer.line(rejoined(meeting, 1))
   // Their grace time begins after the older connection's end, so that their departure shows that the time is over.
   await third.reset()
@@ -578,13 +584,13 @@ test('the end of a connection that was taken over is no departure, not even afte
 
 test('an entry with a key that was changed takes over, and the old key is worth nothing', async () => {
   const meeting = await inMeeting(2)
-  const [chair, older] = await meeting.enterAll(0, 1)
+  const [chair, older] = await meeting.joinAll(0, 1)
   const key = newKey()
   await db.sql`update membership_membermeetingkey set key = ${key} where id = ${meeting.keyId(1)}`
   const told = await toldDuring(chair, chair, async () => {
     const newer = await join(plenum, meeting.id, key)
     await newer.line(rejoined(meeting, 1))
-    assert.equal(await farewell(older), takenOver)
+    assert.equal(await disconnectText(older), takenOver)
     assert.equal(await refusalOf(meeting, 1), notAllowed)
     newer.say('still here')
     await newer.line('still here')
@@ -594,7 +600,7 @@ test('an entry with a key that was changed takes over, and the old key is worth 
 
 test('of many entries of one member at once the last stays, and they are listed once', async () => {
   const meeting = await inMeeting(2)
-  const chair = await meeting.enter(0)
+  const chair = await meeting.join(0)
   const keys = await lock('membership_membermeetingkey')
   const sessions: Member[] = []
   for (let n = 0; n < 5; n++) {
@@ -604,7 +610,7 @@ test('of many entries of one member at once the last stays, and they are listed 
   }
   await keys.rollback()
   const last = sessions.pop()!
-  for (const session of sessions) assert.equal(await farewell(session), takenOver)
+  for (const session of sessions) assert.equal(await disconnectText(session), takenOver)
   await settle(last, chair)
   const others = typesOf(chair.frames).filter((type) => type === 'adduser' || type === 'removeuser')
   assert.deepEqual(others, ['adduser'])
@@ -617,7 +623,7 @@ test('of many entries of one member at once the last stays, and they are listed 
 
 test('a refused second entry leaves the first one in', async () => {
   const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
-  const [chair, member] = await meeting.enterAll(0, 1)
+  const [chair, member] = await meeting.joinAll(0, 1)
   chair.send({ type: 'finish' })
   await member.next('status', ({ data }) => data.isfinished)
   const told = await toldDuring(chair, chair, async () => {
@@ -631,16 +637,16 @@ test('a refused second entry leaves the first one in', async () => {
 
 test("people are named by their member's id in every message, live and in history", async () => {
   const meeting = await inMeeting(3, { admins: 2, state: 1, allowrejoin: true })
-  const chair = await meeting.enter(0)
+  const chair = await meeting.join(0)
   const told = await toldDuring(chair, chair, async () => {
-    const member = await meeting.enter(2)
+    const member = await meeting.join(2)
     member.say('hello')
     chair.send({ type: 'newpoll', question: 'Q', answers: ['a', 'b'], minutes: 1 })
     await chair.next('poll', ({ data }) => data !== null)
     member.send({ type: 'vote', question: 'Q', vote: 0 })
     await chair.next('poll', ({ data }) => data?.tally[0] === 1)
     chair.send({ type: 'kick', user: meeting.user(2), canrejoin: true })
-    await farewell(member)
+    await disconnectText(member)
   })
   const id = meeting.user(2)
   const named: Record<string, number | undefined> = {}
@@ -649,7 +655,7 @@ test("people are named by their member's id in every message, live and in histor
     else if (frame.type === 'message' && frame.data.from !== -1) named['message'] = frame.data.from
     else if (frame.type === 'poll' && frame.data?.voted?.length === 1) named['poll'] = frame.data.voted[0]
   assert.deepEqual(named, { adduser: id, message: id, poll: id, removeuser: id })
-  const other = await meeting.enter(1)
+  const other = await meeting.join(1)
   const history = historyOf(other)
   assert.deepEqual(
     history.filter(({ message }) => message === 'hello').map(({ from, fromname }) => [from, fromname]),
@@ -663,10 +669,10 @@ test("people are named by their member's id in every message, live and in histor
 
 test("a member's color is the last digit of their key's id: live, in history, in lists and after re-entry", async () => {
   const meeting = await inMeeting(2)
-  const chair = await meeting.enter(0)
+  const chair = await meeting.join(0)
   const colors: Record<string, string> = {}
   for (const visit of ['first', 'second']) {
-    const member = await meeting.enter(1)
+    const member = await meeting.join(1)
     const own = (await member.next('users')).data.users.find(({ id }) => id === meeting.user(1))
     colors[`users, ${visit}`] = own?.color ?? 'not listed'
     colors[`adduser, ${visit}`] = (await chair.next('adduser')).data.color
@@ -675,7 +681,7 @@ test("a member's color is the last digit of their key's id: live, in history, in
     await member.close()
     colors[`removeuser, ${visit}`] = (await chair.next('removeuser')).data.color
   }
-  const late = await meeting.enter(1)
+  const late = await meeting.join(1)
   for (const { message, from, color } of historyOf(late))
     if (from === meeting.user(1)) colors[`history, ${message}`] = color
   assert.equal(Object.keys(colors).length, 10)
@@ -684,9 +690,9 @@ test("a member's color is the last digit of their key's id: live, in history, in
 
 test('the color of what the system says is sys, live and in history', async () => {
   const meeting = await inMeeting(2)
-  const chair = await meeting.enter(0)
+  const chair = await meeting.join(0)
   const live = await chair.line(joined(meeting, 0))
-  const member = await meeting.enter(1)
+  const member = await meeting.join(1)
   const history = historyOf(member)
   assert.deepEqual([live.color, history[0]?.color], ['sys', 'sys'])
 })
@@ -695,7 +701,7 @@ test('the color of what the system says is sys, live and in history', async () =
 
 test('many who come at once are told by one users frame', async () => {
   const meeting = await inMeeting(12)
-  const chair = await meeting.enter(0)
+  const chair = await meeting.join(0)
   const told = await toldDuring(chair, chair, async () => {
     const keys = await lock('membership_membermeetingkey')
     const crowd = await Promise.all(meeting.members.slice(1).map((_, index) => meeting.connect(index + 1)))
@@ -717,8 +723,8 @@ test('many who come at once are told by one users frame', async () => {
 
 test('a few who come at once into a large meeting are told one by one', async () => {
   const meeting = await inMeeting(44)
-  const chair = await meeting.enter(0)
-  for (let index = 1; index < 40; index++) await meeting.enter(index)
+  const chair = await meeting.join(0)
+  for (let index = 1; index < 40; index++) await meeting.join(index)
   const told = await toldDuring(chair, chair, async () => {
     const keys = await lock('membership_membermeetingkey')
     const crowd = await Promise.all([40, 41, 42, 43].map((index) => meeting.connect(index)))
@@ -734,14 +740,14 @@ test('a few who come at once into a large meeting are told one by one', async ()
 
 test('who waits to enter a meeting holds nobody up elsewhere', async () => {
   const [stuck, other] = [await inMeeting(4), await inMeeting(2)]
-  const chair = await stuck.enter(0)
+  const chair = await stuck.join(0)
   const waiting: Member[] = []
   await db.sql.begin(async (tx) => {
     await tx`select from membership_meeting where id = ${stuck.id} for update`
     waiting.push(await stuck.connect(1), await stuck.connect(2))
-    await other.enter(0)
+    await other.join(0)
     waiting.push(await stuck.connect(3))
-    await other.enter(1)
+    await other.join(1)
     for (const member of waiting) assert.deepEqual(member.frames, [])
   })
   for (const member of waiting) await member.next('messages')
@@ -750,9 +756,9 @@ test('who waits to enter a meeting holds nobody up elsewhere', async () => {
 
 test('many who go at once are told by one users frame', async () => {
   const meeting = await inMeeting(12)
-  const chair = await meeting.enter(0)
+  const chair = await meeting.join(0)
   const crowd: Member[] = []
-  for (let index = 1; index < 12; index++) crowd.push(await meeting.enter(index))
+  for (let index = 1; index < 12; index++) crowd.push(await meeting.join(index))
   const told = await toldDuring(chair, chair, async () => {
     const record = await lock('membership_meetingmessagelog', 'share')
     for (const member of crowd) await member.close()
@@ -778,17 +784,17 @@ test('after ten failed entries in a minute an address gets its refusals a second
   const guesser = fromNewAddress()
   const guess = async (options = guesser): Promise<number> => {
     const asked = performance.now()
-    const text = await farewell(await join(plenum, meeting.id, newKey(), options))
+    const text = await disconnectText(await join(plenum, meeting.id, newKey(), options))
     assert.equal(text, notAllowed)
     return performance.now() - asked
   }
   let firstTen = 0
   for (let n = 0; n < 10; n++) firstTen += await guess()
-  assert.ok(firstTen < patience(5000), `the first ten took ${firstTen} ms, so they were delayed`)
+  assert.ok(firstTen < scaledTimeout(5000), `the first ten took ${firstTen} ms, so they were delayed`)
 
   let answered = false
   const late = Promise.all([guess(), guess()]).finally(() => (answered = true))
-  const member = await meeting.enter(1, guesser)
+  const member = await meeting.join(1, guesser)
   await guess(fromNewAddress())
   assert.equal(answered, false, 'a good key and another address do not wait')
   for (const time of await late) assert.ok(time > 900, `a refusal came after ${time} ms`)
@@ -844,14 +850,14 @@ test('a request without an upgrade, or with one to something else, is 426', asyn
   assert.equal(await meetingStatus(plenum, meeting.id), undefined)
 })
 
-function enterFrom(origin: string, from: Plenum, meeting: MeetingFixture): Promise<Member> {
+function joinFrom(origin: string, from: Plenum, meeting: MeetingFixture): Promise<Member> {
   return join(from, meeting.id, meeting.key(0), { headers: { origin } })
 }
 
 for (const origin of ['http://localhost', 'http://localhost:80', 'HTTP://LOCALHOST'])
   test(`an origin is compared by scheme, host and port: ${origin} may come in`, async () => {
     const meeting = await inMeeting(1)
-    const member = await enterFrom(origin, plenum, meeting)
+    const member = await joinFrom(origin, plenum, meeting)
     await settle(member)
   })
 
@@ -866,7 +872,7 @@ for (const origin of [
 ])
   test(`a foreign origin is 403: ${origin}`, async () => {
     const meeting = await inMeeting(1)
-    await assert.rejects(enterFrom(origin, plenum, meeting), new UpgradeRefused(403))
+    await assert.rejects(joinFrom(origin, plenum, meeting), new UpgradeRefused(403))
     assert.deepEqual(await meeting.texts(), [])
   })
 
@@ -877,20 +883,20 @@ for (const origin of [
 ])
   test(`of several allowed origins, written with slash or path, ${origin} may come in`, async () => {
     const meeting = await inOtherMeeting(1)
-    const member = await enterFrom(origin, otherPlenum, meeting)
+    const member = await joinFrom(origin, otherPlenum, meeting)
     await settle(member)
   })
 
 for (const origin of ['http://www.domain.example', 'https://domain.example', 'http://other.example'])
   test(`what is not among several allowed origins is 403: ${origin}`, async () => {
     const meeting = await inOtherMeeting(1)
-    await assert.rejects(enterFrom(origin, otherPlenum, meeting), new UpgradeRefused(403))
+    await assert.rejects(joinFrom(origin, otherPlenum, meeting), new UpgradeRefused(403))
   })
 
 test('with -behindproxy the address is the last entry of X-Forwarded-For', async () => {
   const meeting = await inMeeting(2)
   const headers = { 'x-forwarded-for': '203.0.113.9, 198.51.100.7' }
-  const member = await meeting.enter(1, { headers })
+  const member = await meeting.join(1, { headers })
   await member.line(joined(meeting, 1))
   const status = await meetingStatus(plenum, meeting.id)
   assert.deepEqual(status?.members, [
@@ -900,7 +906,7 @@ test('with -behindproxy the address is the last entry of X-Forwarded-For', async
 
 test('without -behindproxy the address is the peer, whatever X-Forwarded-For says', async () => {
   const meeting = await inOtherMeeting(1)
-  const member = await meeting.enter(0, { headers: { 'x-forwarded-for': '198.51.100.7' } })
+  const member = await meeting.join(0, { headers: { 'x-forwarded-for': '198.51.100.7' } })
   await settle(member)
   const status = await meetingStatus(otherPlenum, meeting.id)
   assert.deepEqual(
@@ -911,11 +917,11 @@ test('without -behindproxy the address is the peer, whatever X-Forwarded-For say
 
 test('the status page has the state in words, who is connected and who is not, and lists that are never null', async () => {
   const meeting = await inMeeting(2)
-  const [chair] = await meeting.enterAll(0)
+  const [chair] = await meeting.joinAll(0)
   const alone = await meetingStatus(plenum, meeting.id)
   assert.deepEqual(alone?.disconnectedmembers, [])
   assert.equal(alone?.state, 'pending')
-  const member = await meeting.enter(1)
+  const member = await meeting.join(1)
   await member.close()
   await chair.line(left(meeting, 1))
   chair.send({ type: 'open' })
@@ -951,13 +957,13 @@ for (const [timeZone, what, gatherThere] of [
 ] as const)
   test(`all times are in ${what}: live, in history and in disconnect frames`, async () => {
     const meeting = await gatherThere(2)
-    const [chair, member] = await meeting.enterAll(0, 1)
+    const [chair, member] = await meeting.joinAll(0, 1)
     const before = shownIn(timeZone, new Date())
     chair.say('what time is it')
     const live = await chair.line('what time is it')
     chair.send({ type: 'kick', user: meeting.user(1), canrejoin: true })
     const { data: goodbye } = await member.next('disconnect')
-    const late = await meeting.enter(1)
+    const late = await meeting.join(1)
     const history = await late.line('what time is it')
     const now = shownIn(timeZone, new Date())
     for (const line of [live, goodbye])
@@ -975,12 +981,12 @@ suite('keep-alive', { concurrency: true }, () => {
 
   test('who gives no sign of life is cut without a close frame, and has left after the grace time', async () => {
     const meeting = await inOtherMeeting(2)
-    const chair = await meeting.enter(0)
-    const entered = performance.now()
-    const silent = await meeting.enter(1, { autoPong: false })
+    const chair = await meeting.join(0)
+    const joinedAt = performance.now()
+    const silent = await meeting.join(1, { autoPong: false })
     await until('the connection ends', () => silent.isClosed, 15_000)
     const { code } = await silent.closed
-    const lasted = performance.now() - entered
+    const lasted = performance.now() - joinedAt
     assert.equal(code, 1006)
     assert.ok(lasted > 2400, `cut after ${lasted} ms`)
     await chair.line(left(meeting, 1))
@@ -994,7 +1000,7 @@ suite('keep-alive', { concurrency: true }, () => {
   ] as const)
     test(`who ${what} stays`, async () => {
       const meeting = await inOtherMeeting(1)
-      const member = await meeting.enter(0, { autoPong: giveSign === null })
+      const member = await meeting.join(0, { autoPong: giveSign === null })
       const signs = setInterval(() => giveSign?.(member), 500)
       try {
         await pings(member, 5)

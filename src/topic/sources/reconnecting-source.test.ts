@@ -3,7 +3,7 @@ import { after, test } from 'node:test'
 import { until } from '../../../test/support/until.ts'
 import { readSourceUrl } from '../../edge/bus-url.ts'
 import type { SourceHandlers } from '../source.ts'
-import { KeptSource, type Link, type LinkHandlers } from './kept-source.ts'
+import { ReconnectingSource, type Link, type LinkHandlers } from './reconnecting-source.ts'
 
 const url = readSourceUrl('some://localhost', { some: { defaultPort: 1, parameters: [] } })
 const nothing = (): void => undefined
@@ -20,7 +20,7 @@ test('a connection that is of no use any more is closed before there is another,
   const open = new Set<number>()
   let dialled = 0
   let max = 0
-  const source = new KeptSource(
+  const source = new ReconnectingSource(
     url,
     { maxBodyBytes: 1, confirmMs: 1 },
     async (_, handlers): Promise<Link> => {
@@ -48,7 +48,7 @@ test('a connection that is of no use any more is closed before there is another,
 test('what a lost connection still brings is neither told nor taken for read', async () => {
   const told: string[] = []
   let link: LinkHandlers | null = null
-  const source = new KeptSource(
+  const source = new ReconnectingSource(
     url,
     { maxBodyBytes: 9, confirmMs: 1 },
     async (_, handlers): Promise<Link> => {

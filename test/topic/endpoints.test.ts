@@ -30,7 +30,7 @@ test('at / are the chat and topics, told apart by the key of a session; at an ad
   })
   try {
     const ann = new ChatClient(plenum, await invite(db.sql, 'Ann', 1))
-    await ann.entered()
+    await ann.joined()
     ann.say('Hello')
     await ann.hears('Hello')
     await hearTopics(plenum.listen, '/')

@@ -43,7 +43,7 @@ const noTitle = reject('An item needs a title')
 const enough = reject('Your other proposals wait for the chair')
 const maxProposals = 3
 
-/** What makes `after` of the agenda, and is said of it in the record. */
+/** Returns the change that turns the agenda into `after` and adds `lines` to the record. */
 function become(
   before: Agenda,
   after: Agenda | Rejection,
@@ -68,7 +68,7 @@ function patchItem(
   if (isRejection(after)) return after
   const [known, item] = [itemOf(before, id), itemOf(after, id)]
   const lines: string[] = []
-  // What is planned before the opening is no part of the record.
+  // Planning before the opening is not recorded.
   if (known && item && isFixed && !known.proposed) {
     if (known.amended && !item.amended) lines.push(`The text of item ${item.label} is confirmed as amended`)
     if (known.state !== item.state && item.state !== 'planned')
@@ -155,7 +155,7 @@ function tell(meeting: InAssembly, fact: Fact): PartTelling[] {
     : []
 }
 
-/** The agenda: what the meeting deals with, in which order, and what has become of it. */
+/** The agenda: the meeting's items, their order and their states. */
 export const agenda: Part<'agenda'> = {
   commands: {
     item: { for: 'secretary', read: reading(ItemFields, (fields) => ({ type: 'item', fields })) },

@@ -31,9 +31,9 @@ const isSame = (one: Person, other: Person): boolean =>
 function withCandidate(candidates: Candidates, person: Person, stands: boolean): Candidates | Rejection {
   const known = candidates.find((one) => isSame(one, person))
   if (known && (known.stands || !stands)) return candidates
-  // On paper they could not be told apart.
+  // Equal names could not be told apart on the ballot paper.
   if (!known && candidates.some(({ name }) => name === person.name)) return sameName
-  // Counted apart: however many are nominated, who wants to stand can.
+  // Nominees are counted separately, so that they cannot crowd out people who want to stand.
   if (candidates.filter((one) => one.stands === stands).length >= maxNames) return tooMany
   const candidate = { user: person.user ?? known?.user ?? null, name: known?.name ?? person.name, stands }
   return known ? candidates.map((one) => (one === known ? candidate : one)) : [...candidates, candidate]
@@ -97,7 +97,7 @@ export function changeCandidates(
   const recorded = stands && !isOwn ? `${by.name} recorded that ` : ''
   return {
     agenda: agenda.map((one) => (one === item ? { ...one, candidates: after } : one)),
-    // What is planned before the opening is no part of the record.
+    // Planning before the opening is not recorded.
     lines: meeting.state === 'open' ? [recorded + line] : [],
   }
 }

@@ -1,4 +1,4 @@
-// What clients of `plenum.v1` are told of the agenda (docs/assembly-protocol.md): pages have their types from here.
+// The agenda data sent to `plenum.v1` clients (docs/assembly-protocol.md). Pages import these types.
 
 import type { MemberId } from '../rules/member.ts'
 
@@ -9,17 +9,17 @@ export type ItemState = 'planned' | 'now' | 'done' | 'withdrawn' | 'postponed'
 
 /** Somebody who may be elected; `stands`: they have accepted, and are on the paper. */
 export type Candidate = {
-  /** Null: no member, as far as is known. */
+  /** This is null if the candidate is not a known member. */
   user: MemberId | null
   name: string
   stands: boolean
 }
 
-/** What everybody sees of an item. */
+/** An item's public fields. */
 export type ItemData = {
   /** Unique within the meeting; everything else refers to the item by it. */
   id: number
-  /** What members call it, as 3 or 3.1; empty as long as it is only proposed. */
+  /** The displayed number, such as 3 or 3.1. It is empty while the item is only proposed. */
   label: string
   kind: ItemKind
   /** The motion that an amendment would change. */
@@ -28,7 +28,7 @@ export type ItemData = {
   text: string
   /** The name of the mover, or several names. */
   mover: string
-  /** By a member; no chair has taken it up yet. */
+  /** Whether it is a member's proposal that no chair has accepted yet. */
   proposed: boolean
   state: ItemState
   /** Whether there was a vote on it. */
@@ -39,7 +39,7 @@ export type ItemData = {
   candidates: readonly Candidate[]
 }
 
-/** What chairs and secretaries see besides. */
+/** The fields that only chairs and secretaries see. */
 export type DeskData = {
   id: number
   notes: string
@@ -47,7 +47,7 @@ export type DeskData = {
   draft: Readonly<Record<string, unknown>> | null
 }
 
-/** What is new of an item: at first all that one may see, then the fields that have changed. */
+/** An item update: all visible fields at first, then only the changed ones. */
 export type ItemNews = { id: number } & Partial<ItemData & DeskData>
 
 /** `agenda`: all items at entry, then those that have changed. `order`: the ids of all, where that has changed. */

@@ -6,10 +6,10 @@ import type { DeskData, ItemData, ItemNews, ItemState } from './data.ts'
 /** `by`: the member who has proposed it. */
 export type Item = ItemData & DeskData & { by: MemberId | null }
 
-/** All items in their order: amendments behind their motion. */
+/** All items in order. Amendments follow their motion. */
 export type Agenda = readonly Item[]
 
-/** What is asked for of an item; what is not there stays as it is. */
+/** A requested change to an item. Omitted fields stay unchanged. */
 export type Patch = Partial<
   Pick<Item, 'kind' | 'parent' | 'title' | 'text' | 'mover' | 'notes' | 'draft'> & {
     state: Exclude<ItemState, 'now' | 'done'>
@@ -50,14 +50,14 @@ export const itemNow = (agenda: Agenda): Item | undefined => agenda.find(({ stat
 /** Whether it has its place in the meeting, and is not to come only perhaps. */
 export const isOn = ({ proposed, state }: Item): boolean => !proposed && state !== 'withdrawn'
 
-/** What has become of the items: those that are others, and the order of all. */
+/** The changed items and the order of all items. */
 export type Changed = {
   /** How many there were before. */
   known: number
   items: readonly Item[]
   order: readonly number[]
   isMoved: boolean
-  /** What of it everybody is told, and what chairs and secretaries are told besides. */
+  /** The updates for everybody, and the additional ones for chairs and secretaries. */
   shown: readonly ItemNews[]
   forDesk: readonly ItemNews[]
 }
@@ -101,7 +101,7 @@ function placed(agenda: Agenda, item: Item, before: number | null): Agenda {
     .flatMap((one) => [one, ...all.filter(({ parent }) => parent === one.id)])
 }
 
-/** Before the opening items are counted anew when they have moved; then each keeps its number, and new ones get the next. */
+/** Numbers the items. Moving renumbers them only before the opening; afterwards new items get the next number. */
 function labelled(agenda: Agenda, isFixed: boolean): Agenda {
   const counts = new Map<number | null, number>()
   const labels = new Map<number, string>()
@@ -135,7 +135,7 @@ export function proposeItem(
 ): Agenda | Rejection {
   const after = addItem(agenda, patch, by, isFixed)
   if (isRejection(after)) return after
-  // Those that were declined stay, and have no label either.
+  // Declined proposals remain, and have no label either.
   const proposed = after.filter(({ by, label }) => by !== null && label === '')
   const isTooMuch = proposed.length > maxProposed.items || sumOf(proposed, textOf) > maxProposed.texts
   return isTooMuch ? tooManyProposed : after
@@ -204,15 +204,18 @@ export function goTo(agenda: Agenda, id: number | null, isAsking: boolean): Agen
 }
 
 /**
- * The item of a question that does not say on which it is: the one under way, but for motions and amendments. What is asked beside
- * these, as for a break, is no vote on them.
+ * Returns the item for a question that names none: the current one, unless it is a motion or amendment. A side
+ * question, such as one about a break, must not count as the vote on those.
  */
 export function defaultItem(agenda: Agenda): number | null {
   const now = itemNow(agenda)
   return !now || now.kind === 'motion' || now.kind === 'amendment' ? null : now.id
 }
 
-/** Why no question can be put on an item now; null if it can. `names`: those of an election, who have to stand where anybody does. */
+/**
+ * Returns why no question can be put on an item now, or null. `names` are an election's candidates, who must all be
+ * standing if anybody is.
+ */
 export function putRefusal(agenda: Agenda, id: number, names: readonly string[] = []): Rejection | null {
   const item = itemOf(agenda, id)
   if (!item || !isOn(item)) return noItem
@@ -224,7 +227,7 @@ export function putRefusal(agenda: Agenda, id: number, names: readonly string[] 
   return agenda.some((one) => one.parent === id && isOpen(one)) ? amendmentsFirst : null
 }
 
-/** What has become of the items by a vote on one of them; `carried`: with what result. */
+/** Returns the agenda after a vote on one item. */
 export function votedOn(agenda: Agenda, id: number, carried: boolean): Agenda {
   const item = itemOf(agenda, id)
   return agenda.map((one) => {

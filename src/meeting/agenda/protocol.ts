@@ -10,7 +10,7 @@ const maxDraft = 10_000
 const text = (name: string, limit: number) =>
   v.pipe(textField(`Invalid or no ${name}`), v.trim(), atMost(limit))
 
-/** In one line, as it stands in the record. */
+/** The text is folded into one line, as in the record. */
 const line = (name: string) =>
   v.pipe(
     text(name, maxTitle),
@@ -29,7 +29,7 @@ const isDeeper = (value: unknown, than: number): boolean =>
 
 const cleaned = (_: string, value: unknown): unknown => (typeof value === 'string' ? cleanText(value) : value)
 
-/** What is asked about a question that will be put is looked at when it is. */
+/** A draft is fully validated only when the question is put. */
 const Draft = v.pipe(
   v.looseObject({ question: v.string('Invalid draft') }, 'Invalid draft'),
   v.check((draft) => !isDeeper(draft, deepest), 'Invalid draft'),

@@ -1,6 +1,6 @@
 /**
- * The agenda. Items are numbered in the order in which they were added (`id`), and that is what all else refers to; `position` is their
- * place, and `label` what members call them, as 3 or 3.1.
+ * The agenda. `id` numbers items in order of creation, and is used in all references. `position` is an item's place,
+ * and `label` its displayed number, such as 3 or 3.1.
  */
 export const itemTables = `
   create table plenum.item (

@@ -44,8 +44,8 @@ function tellMandates(meeting: Meeting, members: Iterable<MemberId>): Telling[] 
 }
 
 /**
- * What a fact has clients of `plenum.v1` told besides, in a meeting that decides by rules. Null is none: the meeting was read anew,
- * and all that they know may be different.
+ * Returns the extra frames that a fact causes for `plenum.v1` clients in an assembly. A null fact means that the
+ * meeting was reloaded, so anything may have changed.
  */
 export function tellAssembly(meeting: Meeting, fact: Fact | null, wallAt: WallAt): Telling[] {
   return [...tellRules(meeting, fact), ...tellParts(meeting, fact, wallAt)]
@@ -82,7 +82,7 @@ function tellPaper(meeting: Meeting, paper: Paper): Telling[] {
   return tellOne(meeting, by, () => paperFrame(data))
 }
 
-/** Tells the tellers who countersign papers of those that they have not signed; `only`: of the votes of these members. */
+/** Sends countersigning tellers their unsigned papers. `only` restricts this to the papers of these members. */
 function tellSigners(meeting: Meeting, only?: readonly MemberId[]): Telling[] {
   const unsignedOf = unsignedFor(meeting, only)
   return (meeting.poll?.assembly?.signers ?? []).flatMap(({ member }) => {
@@ -91,7 +91,7 @@ function tellSigners(meeting: Meeting, only?: readonly MemberId[]): Telling[] {
   })
 }
 
-/** What has become of a secret vote. */
+/** Returns the frames for a fact about a secret vote. */
 function tellBallot(meeting: Meeting, fact: BallotFact): Telling[] {
   switch (fact.type) {
     case 'paperDrawn': {
@@ -178,14 +178,14 @@ function tellFact(meeting: Meeting, assembly: Assembly, fact: AssemblyFact): Tel
   }
 }
 
-/** What is shown of it, apart from votes. */
+/** Serializes the assembly's visible state, apart from votes. */
 export const pictureOfAssembly = (meeting: Meeting): Buffer =>
   Buffer.concat([
     mandatesFrame(mandatesIn(meeting)('all')),
     Buffer.from(JSON.stringify(meeting.assembly ? packParts(meeting.assembly.parts, 0) : null)),
   ])
 
-/** What a screen is told of it first: no names. */
+/** Returns a screen's initial assembly frames, which contain no names. */
 export function greetScreenInAssembly(meeting: Meeting, wallAt: WallAt): Buffer[] {
   const data = meeting.assembly && assemblyData(meeting.assembly)
   return [...(data ? [assemblyFrame(data)] : []), ...greeterOfParts(meeting, wallAt)(null)]

@@ -10,15 +10,15 @@ export type People = Readonly<{
   barred?: readonly MemberId[]
 }>
 
-/** Those by whom votes can be cast now; `question`: by whom on that one. */
+/** Returns the people who can cast votes now, optionally on a given question. */
 export const peopleIn = (
   { attendees, assembly }: Pick<Meeting, 'attendees' | 'assembly'>,
   question?: { barred: readonly MemberId[] },
 ): People => ({ attendees, mandates: assembly?.valid ?? new Map(), barred: question?.barred ?? [] })
 
 /**
- * By whom a member could vote now: by themselves, by somebody who speaks with their key, or by a holder of their vote, who has to be
- * here in person, and not barred. Null where they could not.
+ * Returns how a member could vote now: in person, through somebody using their key, or through a mandate holder who is
+ * present in person and not barred. Returns null if they could not.
  */
 export function standingOf(
   { attendees, mandates, barred = [] }: People,

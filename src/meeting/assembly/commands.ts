@@ -13,7 +13,7 @@ import type { Assembly } from './state.ts'
 
 type Checked<Fields> = Fields | Rejection
 
-/** What only an assembly knows. As everywhere, what is wrong in a chair's command stands inside it. */
+/** The commands specific to assemblies. As elsewhere, a chair's command carries its own validation error. */
 export type AssemblyCommand =
   | { type: 'setRules'; rules: Checked<Rules> }
   | { type: 'changeRoll'; change: Checked<{ member: MemberId; entitled: boolean; reason: string }> }
@@ -25,7 +25,7 @@ export type AssemblyCommand =
 export const noRules = reject('This meeting has no rules')
 const noMember = reject('There is no such member')
 
-/** What one of these commands does. `by` is an attendee whose right has been checked. */
+/** Decides one of these commands. The permission of `by` has already been checked. */
 export function decideAssembly(meeting: Meeting, by: Attendee, command: AssemblyCommand): Change | Rejection {
   if (command.type === 'setRules') return setRules(meeting, by, command.rules)
   const { assembly } = meeting

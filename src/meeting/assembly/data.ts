@@ -1,5 +1,5 @@
-// What clients of `plenum.v1` are told of an assembly (docs/assembly-protocol.md). It is plain data, and imports nothing that a page could
-// not: pages have their types from here.
+// The assembly data sent to `plenum.v1` clients (docs/assembly-protocol.md). Pages import these types, so this file
+// must import nothing server-only.
 
 import type { MemberId } from '../rules/member.ts'
 import type { AgendaData } from '../agenda/data.ts'
@@ -14,15 +14,15 @@ export type { Fraction, Majority, Rules, SealData }
 /** Counts of the people who could vote at one moment; each person on the roll counts once. */
 export type Census = {
   entitled: number
-  /** In the meeting, by themselves. */
+  /** The number of members present in person. */
   present: number
-  /** In it by a proxy of the site, or absent with a mandate whose holder is in it. */
+  /** The number represented by a site proxy, or by a mandate holder who is present. */
   represented: number
   /** How many have to be present or represented; 0 where that is not asked. */
   needed: number
   quorate: boolean
   call: 1 | 2
-  /** Where those who are represented do not count for the quorum. */
+  /** This is set if represented members do not count towards the quorum. */
   presentAlone?: true
 }
 
@@ -39,7 +39,7 @@ export type Mandate = {
 /** How a tie was broken, by whom, and for which answer (its index). */
 export type Tiebreak = { answer: number; by: 'chair' | 'lot'; name: string }
 
-/** What came of a question that is decided by rules: numbers alone, of which each page makes its sentences. */
+/** The outcome of a question decided by rules. It holds only numbers, from which each page builds its sentences. */
 export type Outcome = {
   /** Null while a tie awaits a decision. For a choice: whether an answer has won. */
   carried: boolean | null
@@ -56,14 +56,14 @@ export type Outcome = {
   unread?: number
   notVoted: number
   electors: number
-  /** What `of` adds up, and the part of it that was needed; null for a choice that the most votes decide. */
+  /** The base that `of` counts; `need` is the required share of it. Both are null for a plurality vote. */
   base: Majority['base'] | null
   of: number
   need: Fraction | null
   atLeast: boolean
   /** How many votes were needed. */
   needed: number
-  /** How many had to be for it besides, of all entitled members; null where the rules ask for none. */
+  /** The additional minimum of yes votes among all entitled members, or null if the rules have none. */
   minimum: { needed: number; met: boolean } | null
   /** The index of the winning answer of a choice. */
   winner: number | null
@@ -80,23 +80,23 @@ export type Method = (typeof methods)[number]
 
 export type Election = { method: Method; seats: number }
 
-/** For each name on the paper 1 where it is marked, and else 0; -1 is a no, in the method `each`. */
+/** One mark per name on the paper: 1 if marked, otherwise 0. In the method `each`, -1 means no. */
 export type Marks = (1 | 0 | -1)[]
 
-/** What somebody has voted: an answer (its index), or in an election marks. */
+/** A vote: the index of an answer, or the marks in an election. */
 export type Choice = number | Marks
 
 /** The result of an election; candidates are given by their indexes. */
 export type Elected = {
-  /** Those with the most votes first. */
+  /** The elected candidates, most votes first. */
   elected: number[]
-  /** Those of them whom the lot has drawn. */
+  /** The candidates elected by lot. */
   drawn: number[]
   /** Between whom a new vote would decide: those with equal votes for the last seat, or the best of whom nobody has enough. */
   runOff: number[]
-  /** For each name: the votes for it and against it, and how many of how many were needed; null where that is withheld. */
+  /** Each candidate's votes for and against, base and required number; null if they are withheld. */
   counts: ({ yes: number; no: number; of: number; needed: number } | null)[]
-  /** Those whose votes the rules keep out of the result; not there without any. */
+  /** The candidates whose counts the rules withhold. It is omitted if there are none. */
   withheld?: number[]
 }
 
@@ -108,7 +108,7 @@ export type Mode = 'named' | 'hidden' | 'secret'
 /** `motion`: its answers have roles; `choice`: one of several wins; `election`: its answers are persons. */
 export type Kind = 'motion' | 'choice' | 'election'
 
-/** What is fixed when a question is put. */
+/** The terms that are fixed when a question is put. */
 export type QuestionTerms = {
   /** Counted over the meeting. */
   number: number
@@ -132,9 +132,9 @@ export type QuestionTerms = {
 /** A teller who countersigns the papers of a secret vote. */
 export type Signer = { member: MemberId; name: string }
 
-/** What the result of a poll has besides where rules have decided it. */
+/** The extra fields of a poll result that rules decided. */
 export type QuestionResult = QuestionTerms & {
-  /** Null where it was aborted. */
+  /** This is null if the question was aborted. */
   outcome: Outcome | null
 }
 
@@ -151,14 +151,14 @@ export type MandatesData = (Mandate & {
   counts: boolean
 })[]
 
-/** What `poll` has besides where it is a question that is decided by rules. */
+/** The extra fields of `poll` for a question decided by rules. */
 export type QuestionData = QuestionTerms & {
   /** How many votes are in. While a hidden or secret vote goes on `tally` is null. */
   cast: number
   electors: number
 } & Partial<BallotData>
 
-/** What `poll` has besides of a secret ballot. */
+/** The extra fields of `poll` for a secret ballot. */
 export type BallotData = {
   phase: 'papers' | 'urn' | 'closed'
   /** The public key that signs papers: SPKI in base64url. `keyHash`: its SHA-256, in hex. */
@@ -168,9 +168,9 @@ export type BallotData = {
   stampKey: string
   /** How many papers have been drawn. */
   papers: number
-  /** For chairs: those electors who have drawn none. */
+  /** The electors who have not drawn a paper. Only chairs get this. */
   without?: MemberId[]
-  /** Where the urn is sealed: whose keys open it. */
+  /** The tellers whose keys open the urn, if it is sealed. */
   tellers?: readonly {
     member: MemberId
     name: string
@@ -190,7 +190,7 @@ export type VotesData = {
   votes: { for: MemberId; name: string; state: 'open' | 'cast' | 'drawn' | 'taken'; answer: Choice | null }[]
 }
 
-/** What its parts tell, by the names of the events. */
+/** The data of the parts' events, by event name. */
 export type PartEvents = { offices: OfficesData; agenda: AgendaData; floor: FloorData; seal: SealData }
 
 export type PartEvent = {
@@ -202,7 +202,7 @@ export type PaperData = {
   poll: number
   for: MemberId
   signed: string
-  /** By the tellers, where they countersign papers. */
+  /** The tellers' signatures, if papers are countersigned. */
   countersigned?: readonly string[]
 }
 

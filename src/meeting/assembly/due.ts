@@ -14,12 +14,12 @@ const steadyMs = 30_000
 /** Clients are told at most so often how many are here, but at once whether there is a quorum. */
 const tellEveryMs = 1000
 const tellCrowdEveryMs = 10_000
-/** A chair is told all mandates, of about 140 bytes each: so many milliseconds apart for each of them it is 20 kB a second. */
+/** Chairs get all mandates, about 140 bytes each. This delay per mandate limits that to 20 kB a second. */
 const tellMandateMs = 7
 
 /**
- * What is due in an assembly by itself: the roll is read, the record says whether there is a quorum, clients are told who is here, and
- * latecomers may vote. Null where nothing is.
+ * Returns the assembly's next automatic change, or null: reading the roll, recording the quorum, telling clients the
+ * attendance, or giving latecomers a vote.
  */
 export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
   const { assembly, state, poll } = meeting
@@ -31,7 +31,7 @@ export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
     const ended = endInvalid(assembly)
     if (ended) return ended
     if (recorded === null) {
-      // What was said before the opening is not in the permanent record.
+      // Lines from before the opening are not in the permanent record.
       const held = listLines('Proxies: ', heldVotes(valid.values()))
       return recordCensus(census, [rollLine(census.entitled), ...held])
     }

@@ -28,7 +28,7 @@ export type Standings = {
   entitled: number
   present: Set<MemberId>
   represented: Set<MemberId>
-  /** Those who have come since the question under way was put, and are to have a vote. */
+  /** Members who arrived after the current question was put and are due a vote. */
   late: Map<MemberId, Elector>
 }
 
@@ -50,7 +50,7 @@ export function lookAtAll(meeting: Meeting, assembly: Assembly): void {
   }
 }
 
-/** Looks at these, who have come, gone, or given or taken a vote, and at those whose votes they hold. */
+/** Updates the standing of members who arrived, left, or gave or took a mandate, and of their principals. */
 export function lookAtSome(meeting: Meeting, assembly: Assembly, members: readonly MemberId[]): void {
   const changed = new Set(members)
   for (const { principal, holder } of assembly.mandates.values())
@@ -58,7 +58,7 @@ export function lookAtSome(meeting: Meeting, assembly: Assembly, members: readon
   for (const member of changed) lookAtMember(meeting, assembly, member)
 }
 
-/** Where a mandate counts and did not, or the other way round, its holder and the chairs are to be told. */
+/** Schedules an update for the holder and the chairs when a mandate starts or stops counting. */
 function lookAtMandate(
   { mandates, counting, untold }: Assembly,
   principal: MemberId,
@@ -99,8 +99,8 @@ function lookAtMember(meeting: Meeting, assembly: Assembly, member: MemberId): v
 }
 
 /**
- * Whether anybody is here whose vote could be missing: of a question by rules its electors alone. A lost network must not end a
- * poll, however many stay who may not vote.
+ * Whether any possible voter is present; for a question by rules, only electors count. A network outage must not end a
+ * poll, however many non-voters remain.
  */
 export function isAnyVoterHere(meeting: Meeting): boolean {
   const question = meeting.poll?.assembly

@@ -5,26 +5,26 @@ import type { Countersigned } from '../ballot/countersign.ts'
 import type { InUrn, Paper, Teller } from '../ballot/state.ts'
 import type { Rules } from './rules.ts'
 
-/** What has become of an assembly: plain data, as all facts are. */
+/** A change to an assembly. Like all facts, it is plain data. */
 export type AssemblyFact =
   | { type: 'rulesSet'; rules: Rules }
-  /** Null: it is to be read again. */
+  /** If `people` is null, the roll must be read again. */
   | { type: 'rollRead'; people: [MemberId, string, boolean][] | null; isFixed: boolean }
   | { type: 'rollChanged'; member: MemberId; name: string; entitled: boolean }
   /** `ended`: those that hold no more, or were given to somebody else. */
   | { type: 'mandated'; given: Mandate[]; ended: Mandate[] }
-  /** What the record says of the quorum from now on. */
+  /** The quorum state that the record now shows. */
   | { type: 'quorumRecorded'; quorate: boolean }
   /** The attendance counts that everybody is sent. */
   | { type: 'counted'; census: Census }
-  /** These, who hold votes, and all chairs are told of the mandates. */
+  /** These holders and all chairs are sent the mandates. */
   | { type: 'mandatesTold'; holders: MemberId[] }
   /** They may vote on the question under way too. */
   | { type: 'electorsJoined'; members: MemberId[] }
   | { type: 'pollExtended'; endsInMs: number }
   | { type: 'tieBroken'; outcome: Outcome }
   | { type: 'paperDrawn'; paper: Paper }
-  /** By the teller at this place. */
+  /** `place` is the index of the teller who signed. */
   | { type: 'papersSigned'; place: number; papers: readonly Countersigned[] }
   | { type: 'urnOpened'; endsInMs: number }
   | { type: 'tellerJoined'; teller: Teller }
@@ -32,7 +32,7 @@ export type AssemblyFact =
   /** They are in the urn; or it was opened, and this is what they say. */
   | { type: 'ballotsCast'; ballots: InUrn[] }
 
-/** Those about a secret vote. */
+/** The facts about a secret vote. */
 export type BallotFact = Extract<
   AssemblyFact,
   { type: 'paperDrawn' | 'papersSigned' | 'tellerJoined' | 'urnOpened' | 'urnClosed' | 'ballotsCast' }
@@ -50,7 +50,7 @@ export type MandateWrite = {
   by: MemberId
 }
 
-/** What of an assembly is to become durable. */
+/** The assembly changes to store. */
 export type AssemblyWrite = {
   /** New rules; the roll is read along with them. */
   rules?: { rules: Rules; by: MemberId }
@@ -60,13 +60,13 @@ export type AssemblyWrite = {
   opening?: Census
   roll?: { member: MemberId; name: string; entitled: boolean; reason: string; by: MemberId }
   mandates?: MandateWrite[]
-  /** What the operator has changed of these is in the record now. */
+  /** The mandates whose changes by the operator are now in the record. */
   said?: Pick<Mandate, 'principal' | 'holder'>[]
   electors?: { poll: number; people: Elector[] }
   outcome?: { poll: number; outcome: Outcome }
   extension?: { poll: number; minutes: number }
 }
 
-/** What is to be written, and what is true of the assembly then. */
+/** Builds a change from a write and the resulting assembly facts. */
 export const changeOf = (write: Write, ...facts: AssemblyFact[]): Change =>
   change(write, ...facts.map((fact) => ({ type: 'assembly', fact }) as const))

@@ -10,8 +10,8 @@ import type { Assembly } from './state.ts'
 const none = { mandates: new Map<MemberId, Mandate>() }
 
 /**
- * What is shown of the votes while they come in. In a hidden vote that is how many there are: `isV1` clients have a field for
- * it, the stock page adds up what it gets.
+ * Returns the tally shown during voting. A hidden vote shows only the total: `isV1` clients have a field for it, and
+ * the stock page adds up the tally.
  */
 export function shownTally(poll: Poll, { mode }: Question, isV1: boolean): number[] | null {
   if (mode === 'named') return tally(poll)
@@ -28,7 +28,7 @@ export function questionData(
   return { ...termsOf(question), cast, electors: question.electors.size, ...ballotData(question, audience) }
 }
 
-/** Null as long as it is not known who may vote. */
+/** Returns null until the roll is known. */
 export function assemblyData({ rules, isFixed, told, census }: Assembly): AssemblyData | null {
   const counted = told ?? census
   return counted && { rules, ...counted, forecast: !isFixed }

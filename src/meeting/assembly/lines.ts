@@ -25,7 +25,7 @@ export function percent(part: number, of: number): string {
   return `${Math.floor(thousandths / 10)}.${thousandths % 10} %`
 }
 
-/** How many are here, and whether that is a quorum: of those who count for it. */
+/** Returns the line that says how many count towards the quorum, and whether it is met. */
 export function censusLine(census: Census): string {
   const { entitled, represented, needed, quorate, call, presentAlone } = census
   const here = countedIn(census)
@@ -60,7 +60,7 @@ export function ruleLines({
   ]
 }
 
-/** What came of a question, with its arithmetic. */
+/** Returns the lines that state a question's outcome and its arithmetic. */
 export function outcomeLines(
   { number, majority, roles }: Pick<Question, 'number' | 'majority' | 'roles'>,
   answers: readonly string[],
@@ -87,7 +87,7 @@ export function outcomeLines(
   return [...sums, `${carried ? 'Carried' : 'Not carried'}: ${share}; abstentions: ${abstain}`]
 }
 
-/** What is listed behind `begin`, in lines of no more than a member may write. */
+/** Lists `items` after `begin`, split into lines no longer than a member's message. */
 export function listLines(begin: string, items: readonly string[]): string[] {
   const lines: string[] = []
   let line = ''

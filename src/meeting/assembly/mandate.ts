@@ -29,8 +29,8 @@ export function mandateRefusal(
 }
 
 /**
- * Those mandates that the rules and the roll allow, of too many the oldest: the rules may have changed since they were given, and
- * nobody knows before the opening who will be on the roll.
+ * Returns the mandates that the rules and the roll allow, preferring the oldest. The rules may have changed since they
+ * were given, and the roll is not final before the opening.
  */
 export function allowedMandates(
   { allowed, perHolder }: Rules['mandates'],

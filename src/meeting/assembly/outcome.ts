@@ -4,10 +4,10 @@ import { type Majority, neededOf } from './rules.ts'
 
 type Counted = Pick<Outcome, 'yes' | 'no' | 'abstain' | 'blank'>
 
-/** What the votes are counted against. */
+/** The totals against which votes are counted. */
 export type Basis = Readonly<{ electors: number; entitled: number }>
 
-/** What a base adds up. */
+/** Returns the size of a majority's base. */
 function baseOf(base: Majority['base'], { yes, no, abstain, blank }: Counted, basis: Basis): number {
   switch (base) {
     case 'decided':
@@ -23,10 +23,10 @@ function baseOf(base: Majority['base'], { yes, no, abstain, blank }: Counted, ba
 
 type Decided = Pick<Outcome, 'carried' | 'tied' | 'of' | 'needed' | 'minimum'>
 
-/** Whether so many votes are enough; of nothing no part is. */
+/** Whether the yes votes suffice. They never do if the base is zero. */
 const isEnough = (yes: number, of: number, needed: number): boolean => of > 0 && yes >= needed
 
-/** What part of all entitled members has to be for something besides, and whether it is. */
+/** Returns the additional minimum among all entitled members, and whether it is met. */
 function minimumOf(majority: Majority | null, yes: number, { entitled }: Basis): Outcome['minimum'] {
   if (!majority?.minimum) return null
   const needed = neededOf(entitled, majority.minimum)
@@ -66,11 +66,11 @@ function decideChoice(
   return { carried, tied: false, of, needed, minimum, winner: carried ? leader : null }
 }
 
-/** What a question is decided by. */
+/** The fields needed to decide a question. */
 export type Terms = Pick<Question, 'roles' | 'majority' | 'census'> &
   Readonly<{ barred: { length: number }; electors: { size: number } }>
 
-/** What came of a question; `tally`: votes for each answer, `blank`: papers of a secret ballot without one. */
+/** Decides a question. `tally` holds the votes per answer, and `blank` counts a secret ballot's blank papers. */
 export function outcomeOf(question: Terms, tally: readonly number[], blank = 0): Outcome {
   const { roles, majority, census, barred, electors } = question
   const all = tally.reduce((sum, votes) => sum + votes, 0)

@@ -16,21 +16,21 @@ export const isInAssembly = (meeting: Meeting): meeting is InAssembly => meeting
 /** The role that a command requires. Chairs may give every command, including those of an office. */
 export type Right = 'everybody' | 'chair' | Role
 
-/** What clients of `plenum.v1` are told; `everyone` is members, chairs and screens. The same event is encoded once for all who get it. */
+/** An event for `plenum.v1` clients, encoded once for all recipients. `everyone` means members, chairs and screens. */
 export type PartTelling = { to: 'everyone' | 'admins' | 'screens' | readonly MemberId[]; event: PartEvent }
 
 /** The wall's clock at a moment of the steady one, in milliseconds; without one it is now. */
 export type WallAt = (at?: Millis) => number
 
-/** What a part does by itself, and when. */
+/** A part's scheduled change. */
 export type Due = { at: Millis; change: () => Change }
 
 /**
- * What a part of an assembly, as its agenda, is to the rest: plain functions, which import nothing that knows the parts. What is stored of
- * it stands in `PartStore` (`src/meeting/store/parts.ts`).
+ * The interface of a part of an assembly, such as the agenda: plain functions, which must not import anything that
+ * knows the parts. Its storage is a `PartStore` (`src/meeting/store/parts.ts`).
  */
 export type Part<Name extends PartName> = {
-  /** By their names on the wire. What is wrong in a command is told to those alone who may give it. */
+  /** The commands by wire name. Only people who may give a command see its validation errors. */
   commands: Readonly<
     Record<string, { for: Right; read: (json: object) => PartTypes[Name]['command'] | Rejection }>
   >
@@ -45,11 +45,11 @@ export type Part<Name extends PartName> = {
   pack: (state: PartTypes[Name]['state'], now: Millis) => PartTypes[Name]['stored']
   /** Changes its state in `meeting.assembly` by any fact, which the meeting itself has already. */
   apply: (meeting: InAssembly, fact: Fact, now: Millis) => void
-  /** What is due next without a command; null: nothing is. */
+  /** Returns the next scheduled change, or null. */
   due?: (meeting: InAssembly) => Due | null
-  /** What any fact has somebody told. */
+  /** Returns the events that a fact causes. It is called for facts of every kind. */
   tell: (meeting: InAssembly, fact: Fact, wallAt: WallAt) => PartTelling[]
-  /** What somebody is told at entry, and after the meeting was read anew; null: a screen. */
+  /** Returns the events sent on joining and after a reload. A null member is a screen. */
   greet: (meeting: InAssembly, wallAt: WallAt) => (member: MemberId | null) => readonly PartEvent[]
 }
 
@@ -63,7 +63,7 @@ function factOf<Name extends PartName>(part: Name, fact: PartTypes[Name]['fact']
   return whole as PartFact
 }
 
-/** What is to be said in the record, written and true then of one part; without `write` there is nothing to write but the lines. */
+/** Builds a part's change from record lines, a write and facts. Without `write`, only the lines are stored. */
 export const changeIn = <Name extends PartName>(
   part: Name,
   lines: readonly string[],

@@ -9,7 +9,7 @@ import type { Change, Fact } from '../rules/facts.ts'
 import type { Attendee, Meeting } from '../rules/view.ts'
 import { type Due, type InAssembly, isInAssembly, type Part, type Right } from './part.ts'
 
-/** The types of each part: its commands, facts, state, what is stored of that, and what is written. */
+/** Each part's types: commands, facts, state, stored state and writes. */
 export type PartTypes = { office: OfficeTypes; agenda: AgendaTypes; floor: FloorTypes; minutes: MinutesTypes }
 export const parts: Parts = { office, agenda, floor, minutes }
 
@@ -61,7 +61,7 @@ const pack = <Name extends PartName>(
   now: Millis,
 ): PartTypes[Name]['stored'] => parts[name].pack(state, now)
 
-/** What is made of each part, by its name. */
+/** Maps each part's name to the result of `make`. */
 const each = (make: (name: PartName) => unknown): Record<PartName, never> =>
   Object.fromEntries(partNames.map((name) => [name, make(name)])) as Record<PartName, never>
 
@@ -75,7 +75,7 @@ export function applyToParts(meeting: InAssembly, fact: Fact, now: Millis): void
   for (const name of partNames) parts[name].apply(meeting, fact, now)
 }
 
-/** What is due first in one of the parts; null: nothing is. */
+/** Returns the earliest scheduled change of any part, or null. */
 export function dueInParts(meeting: Meeting): Due | null {
   if (!isInAssembly(meeting)) return null
   const due = partNames.flatMap((name) => parts[name].due?.(meeting) ?? [])

@@ -3,7 +3,7 @@ import type { Majority, Rules } from './rules.ts'
 const moreThanHalf = { need: [1, 2], atLeast: false } satisfies Partial<Majority>
 const ofDecided = { base: 'decided', tie: 'fails' } satisfies Partial<Majority>
 
-/** Where statutes say nothing else. */
+/** These defaults apply unless the statutes say otherwise. */
 const common = {
   version: 1,
   call: 1,

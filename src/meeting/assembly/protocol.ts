@@ -53,7 +53,7 @@ const fields = {
   }),
 } as const
 
-/** As long as the modulus of 2048 bits, in base64url without padding. */
+/** A value as long as the 2048-bit modulus, in unpadded base64url. */
 const signable = (invalid: string) => v.pipe(v.string(invalid), v.regex(/^[\w-]{342}$/, invalid))
 
 /** Fields of the commands of a secret ballot. */
@@ -176,7 +176,7 @@ const QuestionFields = v.pipe(
   }, badRoles),
 ) satisfies v.GenericSchema<unknown, QuestionDraft>
 
-/** What makes a poll one that rules decide. */
+/** Any of these fields makes a poll a question decided by rules. */
 const ofQuestions = [
   'kind',
   'mode',
@@ -197,7 +197,7 @@ export function parseDraft(
   json: Readonly<Record<string, unknown>>,
   parsePoll: (json: object, isElection?: boolean) => PollDraft | Rejection,
 ): PollDraft | Rejection {
-  // Without any of them it is a poll as everywhere; with one a slip must not make it that.
+  // Without these fields it is a plain poll. With any of them, a mistake must not turn it into one.
   if (!ofQuestions.some((field) => field in json)) return parsePoll(json)
   const asked = json['kind'] === 'motion' && json['answers'] === undefined ? { ...json, ...defaults } : json
   const draft = parsePoll(asked, json['kind'] === 'election')

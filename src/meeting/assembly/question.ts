@@ -4,20 +4,20 @@ import type { Millis } from '../../hub/telling.ts'
 import { type PackedSecret, packSecret, type SecretVote, unpackSecret } from '../ballot/state.ts'
 import type { MajorityChoice } from './rules.ts'
 
-/** What a chair has asked for besides question, answers and minutes. */
+/** The chair's options beyond question, answers and minutes. */
 export type QuestionDraft = {
   kind: Kind
   mode: Mode
-  /** One for each answer of a motion. */
+  /** The role of each answer of a motion. */
   roles: Role[] | null
   /** Set only for an election. */
   election?: Election
-  /** Null: the ordinary one for a motion, the most votes for a choice; for elections see `majorityFor`. */
+  /** Null means the ordinary majority for a motion and plurality for a choice. For elections see `majorityFor`. */
   majority: MajorityChoice | null
   barred: MemberId[]
   /** The poll of which this is a new vote. */
   repeats: number | null
-  /** Without a quorum, and yet. */
+  /** Whether to put the question even without a quorum. */
   anyway: boolean
   /** The item of the agenda on which it is. */
   item?: number | null
@@ -34,7 +34,7 @@ export type Question = QuestionTerms & {
   /** For each vote cast by proxy, the member who cast it. */
   casters: Map<MemberId, MemberId>
   secret?: SecretVote
-  /** Since when all who may vote secretly have a paper. */
+  /** The time since which every elector of a secret vote has a paper. */
   completeAt?: Millis
 }
 
@@ -59,7 +59,7 @@ export const unpackQuestion = ({ electors, casters, secret, ...terms }: PackedQu
   casters: new Map(casters),
 })
 
-/** What of a question was fixed when it was put. */
+/** Returns the terms that were fixed when the question was put. */
 export const termsOf = (question: QuestionTerms): QuestionTerms => {
   const { number, kind, mode, roles, majority, repeats, barred, census, item, election, seal, signers } =
     question

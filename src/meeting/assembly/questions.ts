@@ -47,7 +47,7 @@ function majorityFor(
 ): Majority | null | undefined {
   if (majority === null) {
     if (election?.method === 'single') return moreThanHalf
-    // Where each name is voted on it is as a motion.
+    // A vote on each name is treated like a motion.
     return kind === 'motion' || election?.method === 'each' ? majorities['ordinary'] : null
   }
   // A name may be one that every object has, as `constructor`.

@@ -17,7 +17,7 @@ export const packRoll = (roll: Roll): PackedRoll =>
 
 export const isEntitled = (roll: Roll, member: MemberId): boolean => roll.get(member)?.struck === false
 
-/** All who may vote. */
+/** Yields the members who may vote. */
 export function* entitledBy(roll: Roll): Generator<MemberId> {
   for (const [member, { struck }] of roll) if (!struck) yield member
 }

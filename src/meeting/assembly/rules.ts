@@ -23,9 +23,9 @@ const ThresholdFields = v.pipe(
 )
 
 /**
- * What a question needs to be carried. `base`, of which the part is taken, is named by what it adds up: `decided` has yes and no,
- * `cast` abstentions too, `present` all who may vote, `entitled` all who could if they were here. `minimum`: a part of all entitled
- * members that has to say yes besides. `quorum`: a stricter one than that of the meeting.
+ * The majority that carries a question. `base` names the total of which a share is needed: `decided` counts yes and no,
+ * `cast` adds abstentions, `present` counts all electors, and `entitled` adds absent members. `minimum` is a share of
+ * all entitled members who must also vote yes. `quorum` is stricter than the meeting's.
  */
 const MajorityFields = v.pipe(
   v.strictObject({
@@ -45,7 +45,7 @@ const days = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1000))
 const RulesFields = v.strictObject({
   version: v.literal(1),
   preset: v.optional(v.nullable(name), null),
-  /** Where these rules are from. */
+  /** The origin of these rules. */
   source: v.optional(shortText, ''),
   /** The minutes print the association's name, and how members could take part (a link or a text). */
   association: v.optional(shortText),
@@ -62,14 +62,14 @@ const RulesFields = v.strictObject({
   firstCall: v.optional(v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(1))), null),
   /** The first call was on this day. The desk counts from it, as the site may know no such meeting. */
   firstCallDate: v.optional(v.pipe(v.string(), v.isoDate())),
-  /** So many days after the first call the second one may be. */
+  /** The allowed range of days between the first and the second call. */
   secondCall: v.optional(v.nullable(v.strictObject({ days: v.strictTuple([days, days]) })), null),
   mandates: v.strictObject({
     allowed: v.boolean(),
-    /** Null: as many as are given. */
+    /** Null means no limit. */
     perHolder: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1000))),
     until: v.picklist(['opening', 'end']),
-    /** What becomes of a mandate when its principal joins. */
+    /** The effect on a mandate when its principal joins. */
     presence: v.picklist(['suspends', 'revokes']),
   }),
   latecomersVote: v.boolean(),

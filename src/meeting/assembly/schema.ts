@@ -1,7 +1,7 @@
 /** SQLSTATE that `plenum.entitled` raises where the site's list of a meeting's members may not be read. */
 export const rollState = 'PL005'
 
-/** What a meeting has that decides by rules; the site's tables are not referenced (see `src/meeting/schema.ts`). */
+/** The tables of an assembly. They do not reference the site's tables (see `src/meeting/schema.ts`). */
 export const assemblyTables = `
   create table plenum.assembly (
     meeting_id bigint primary key,

@@ -7,15 +7,17 @@ import { type AssemblyFact, changeOf } from './facts.ts'
 import { changeIn } from './part.ts'
 import type { Rules } from './rules.ts'
 
-/** What an operator can change on the command line while the meeting is served. */
+/** The state that an operator can change on the command line while the meeting is served. */
 export type SiteAssembly = {
   rules: Rules
   mandates: readonly Mandate[]
-  /** As long as the meeting is not open. */
+  /** The agenda is included only before the opening. */
   agenda?: Agenda | null
 }
 
-/** What brings the view in line with it, where nothing has changed here since `asOf`; null where it is. */
+/**
+ * Returns the change that syncs the view with the database, except for local changes since `asOf`; null if they agree.
+ */
 export function followAssembly(
   { assembly }: Meeting,
   { rules, mandates, agenda }: SiteAssembly,

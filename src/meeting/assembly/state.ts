@@ -12,24 +12,24 @@ import { buildParts, packParts, type PartStates, type StoredParts } from './part
 import { isEntitled, type PackedRoll, packRoll, type Roll, rollOf } from './roll.ts'
 import type { Rules } from './rules.ts'
 
-/** What a meeting has that decides by rules. */
+/** The state of a meeting that decides by rules. */
 export type Assembly = {
   rules: Rules
-  /** By member; null before it has been read. */
+  /** The roll is null until it has been read. */
   roll: Roll | null
-  /** Else it is who would be on it if the meeting were opened now. */
+  /** Until it is fixed, the roll shows who would be on it if the meeting opened now. */
   isFixed: boolean
-  /** By principal. */
+  /** All mandates, keyed by principal. */
   mandates: Map<MemberId, Mandate>
-  /** Those of them that the rules and the roll allow: they alone count. */
+  /** The mandates that the rules and the roll allow. Only these count. */
   valid: Map<MemberId, Mandate>
   /** The numbers of the questions that were put, by the ids of their polls. */
   questions: Map<number, number>
   /** Whether there is a quorum, as the record said last; null before it has said so. */
   recorded: boolean | null
-  /** Null as long as there is no roll. */
+  /** This is null until there is a roll. */
   census: Census | null
-  /** What clients were told of it last, and when. */
+  /** The census last sent to clients, and when it was sent. */
   told: Census | null
   toldAt: Millis
   /** The principals whose holder could vote for them now. */
@@ -37,7 +37,7 @@ export type Assembly = {
   /** Whose mandates are others, or count otherwise, than those holders and the chairs were told, and when they were. */
   untold: Set<MemberId>
   mandatesToldAt: Millis
-  /** Since when the record does not say what is true. */
+  /** The time since which the recorded quorum state has been out of date. */
   crossedAt: Millis | null
   standings: Standings
   /** The meeting's revision of the newest change that the site could make too. */
@@ -45,7 +45,7 @@ export type Assembly = {
   parts: PartStates
 }
 
-/** What of it is stored. */
+/** The stored form of an assembly. */
 export type StoredAssembly = Pick<Assembly, 'rules' | 'isFixed' | 'recorded'> & {
   roll: PackedRoll | null
   mandates: Mandate[]
@@ -73,7 +73,7 @@ export function buildAssembly(stored: StoredAssembly, revision: number, now: Mil
   return { ...assembly, valid: allowedMandates(rules.mandates, assembly.roll, assembly.mandates) }
 }
 
-/** What of it other nodes need. */
+/** The form of an assembly that is sent to other nodes. */
 export type PackedAssembly = StoredAssembly & Pick<Assembly, 'census' | 'told'>
 
 export function packAssembly(assembly: Assembly, now: Millis): PackedAssembly {
@@ -94,8 +94,8 @@ export const unpackAssembly = ({ census, told, ...stored }: PackedAssembly, now:
 })
 
 /**
- * Judges anew the mandates that these members gave or hold, and all others of the same holders: where one ends, the next may become
- * valid. Returns the members and the principals of these mandates.
+ * Revalidates the mandates that these members gave or hold, and all others of the same holders: when one ends, the next
+ * may become valid. Returns the members and the principals of these mandates.
  */
 function judgeMandates({ rules, roll, mandates, valid }: Assembly, members: readonly MemberId[]): MemberId[] {
   const holders = new Set(
@@ -111,7 +111,7 @@ function judgeMandates({ rules, roll, mandates, valid }: Assembly, members: read
   return judged
 }
 
-/** Counts anew what has changed with these members, or everybody where it is not said with whom. */
+/** Updates the counts for these members, or for everybody if none are given. */
 export function countAssembly(meeting: Meeting, now: Millis, members?: readonly MemberId[]): void {
   const { assembly } = meeting
   if (!assembly) return

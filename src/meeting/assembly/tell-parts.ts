@@ -32,7 +32,7 @@ export function greeterOfParts(meeting: Meeting, wallAt: WallAt): (member: Membe
   return (member) => greeters.flatMap((greet) => greet(member).map(encode))
 }
 
-/** What a fact has the parts tell; null: the meeting was read anew, and everybody is told all. */
+/** Returns the parts' events for a fact. A null fact means a reload, after which everybody gets the full state. */
 export function tellParts(meeting: Meeting, fact: Fact | null, wallAt: WallAt): Telling[] {
   if (!isInAssembly(meeting)) return []
   if (!fact) {

@@ -8,7 +8,7 @@ const prefixLength = 32
 
 const maxTries = 10
 
-/** What one of those signs who must not see the paper; `inverse` takes the blinding off. */
+/** The blinded paper for one signer. `inverse` removes the blinding. */
 type Veiled = Readonly<{ blinded: string; inverse: string }>
 
 /** A paper that nobody has signed yet; what the tellers are to countersign stands apart, in their order. */
@@ -38,7 +38,7 @@ export async function blind({ vote, papers }: Checker, pk: string): Promise<Blin
   }
 }
 
-/** The paper, of what server and tellers have signed; null where one of these is no signature of it. */
+/** Unblinds the signatures of server and tellers. Returns null if any of them is invalid. */
 export async function unblind(
   { vote, papers }: Checker,
   { pk, prefix, countersign = [], ...own }: Blinded,
@@ -60,7 +60,7 @@ export async function unblind(
   }
 }
 
-/** What a teller countersigns papers by: `signs` is the public half, SPKI in base64url. */
+/** A teller's key for countersigning. `signs` is the public key, as SPKI in base64url. */
 export type SigningKey = Readonly<{ signs: string; signer: OneTimeKey }>
 
 export async function makeSigningKey(): Promise<SigningKey> {

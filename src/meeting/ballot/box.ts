@@ -24,7 +24,7 @@ const timeoutMs = 8000
 /** Maximum number of votes whose keys are cached. */
 const maxKnown = 100
 
-/** What a ballot is answered: its stamp, or why it is not in the urn. */
+/** The response to a ballot: its stamp, or the reason why it is not in the urn. */
 export type Receipt =
   { stamp: string } | 'unknown' | 'closed' | 'used' | 'foreign' | 'invalid' | 'unavailable'
 
@@ -60,7 +60,7 @@ export class BallotBox {
     const [oldest] = this.#known.keys()
     if (oldest !== undefined && this.#known.size >= maxKnown) this.#known.delete(oldest)
     this.#known.set(poll, reading)
-    // What is not there now may be there later.
+    // A miss is not cached, because the vote may exist later.
     const forget = (): boolean => this.#known.delete(poll)
     void reading.then((found) => found ?? forget(), forget)
     return await reading
@@ -134,7 +134,7 @@ export class BallotBox {
     })
   }
 
-  /** Has the room cast them; none of the results where it does not answer. */
+  /** Passes the ballots to the room. Returns no results if the room does not answer. */
   #hand({ meeting, poll }: Vote, ballots: readonly Checked[]): Promise<readonly CastResult[]> {
     return new Promise((resolve) => {
       const { cast } = this.#deps()

@@ -1,6 +1,6 @@
 import { type Ballot, ballotText, fromBase64url, paperText, stampText, type Vote } from './texts.ts'
 
-// By WebCrypto alone: the server, "plenum verify" and the pages of members check ballots by the same code.
+// This file uses only WebCrypto, so that the server, "plenum verify" and members' pages share it.
 const { subtle } = crypto
 type Key = Awaited<ReturnType<typeof subtle.importKey>>
 const papers = { name: 'RSA-PSS', hash: 'SHA-384', saltLength: 48 }
@@ -19,8 +19,8 @@ export const hexOf = (bytes: Uint8Array): string =>
 export type PublicKeys = Readonly<{ key: string; stampKey: string }>
 
 /**
- * What ballots are checked by: the vote that they are of, and its keys. `papers`: all that have to sign a paper, the server's first;
- * `stamps`: null in browsers that do not know this kind.
+ * A vote and the keys that verify its ballots. `papers` holds every required signer's key, the server's first. `stamps`
+ * is null in browsers that lack the algorithm.
  */
 export type Checker = Readonly<{ vote: Vote; papers: readonly Key[]; stamps: Key | null }>
 

@@ -9,7 +9,7 @@ import type { Paper, SecretVote, Teller } from './state.ts'
 
 // Papers that tellers sign too, as blindly as the server does: without each of them nobody can make one (docs/secret.md).
 
-/** What a teller has signed, by whose vote each paper is for. */
+/** A teller's signature on one member's paper. */
 export type Countersigned = { member: MemberId; signed: string }
 
 const notSigned = reject('Invalid signature')

@@ -9,7 +9,7 @@ const isCanonical = v.check(
     /^[\w-]*$/.test(text) && text.length % 4 !== 1 && toBase64url(fromBase64url(text)) === text,
 )
 
-/** So many bytes in base64url without padding. */
+/** A schema for `length` bytes in unpadded base64url. */
 export const bytes = (length: number) =>
   v.pipe(v.string(), v.length(Math.ceil((length * 4) / 3)), isCanonical)
 

@@ -4,7 +4,7 @@ import type { Meeting } from '../rules/view.ts'
 import { unsignedIn } from './state.ts'
 import type { Question } from '../assembly/question.ts'
 
-/** Gives what tellers are told, who countersign papers: those that they have not signed. `only`: of the votes of these members. */
+/** Returns a lookup of each teller's unsigned papers. `only` restricts it to the papers of these members. */
 export function unsignedFor(
   { poll, assembly }: Meeting,
   only?: readonly MemberId[],
@@ -23,7 +23,7 @@ export function unsignedFor(
   }
 }
 
-/** What everybody is told of a secret vote; chairs hear who has no paper. */
+/** Returns the public data of a secret vote. Chairs also learn who has no paper. */
 export function ballotData(
   { secret, electors }: Question,
   audience: 'admins' | 'members',

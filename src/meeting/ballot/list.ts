@@ -15,13 +15,16 @@ type Row = Pick<Published, 'question' | 'answers' | 'electors' | 'papers'> & {
   ballots: { body: string; stamp: string }[]
 }
 
-/** What was counted when a sealed urn was opened: that is not done anew for each who asks. As it is stored nothing is withheld. */
+/**
+ * Reuses the count made when a sealed urn was opened, rather than recounting per request. The stored outcome withholds
+ * nothing.
+ */
 const countedIn = ({ tally, blank, unread = 0, election }: Outcome) => ({
   ...{ tally: tally.map((votes) => votes ?? 0), blank, unread },
   ...(election && { against: election.counts.map((count) => count?.no ?? 0) }),
 })
 
-/** What is published of a secret vote (docs/verify.md); null where there is none that is over. */
+/** Reads the published list of a secret vote (docs/verify.md). Returns null unless the vote exists and has ended. */
 export async function readBallots(sql: Sql, meeting: number, poll: number): Promise<Published | null> {
   const [row] = await sql<Row[]>`
     select o.question, o.answers, o.election, o.outcome, k.public_key key, k.stamp_public stamp_key,

@@ -9,10 +9,10 @@ import { codeOf, digestText, tellerText } from './texts.ts'
 
 const format = 'plenum-ballots-1'
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
-/** Without line breaks, which part what is signed. */
+/** Line breaks are forbidden, because they separate the signed fields. */
 const line = v.pipe(v.string(), v.regex(/^[^\n]*$/))
 
-/** What is published of a secret vote when it is over (docs/verify.md). */
+/** The list that is published after a secret vote (docs/verify.md). */
 const PublishedFields = v.object({
   format: v.literal(format),
   meeting: count,
@@ -69,7 +69,7 @@ export type Checked = Readonly<{
   ballots: ReadonlyMap<string, Stamped & { says: Read }>
 }>
 
-/** Null where this is no list of ballots at all; else what was looked at, and what came of it. */
+/** Returns the checks and their results, or null if the text is not a ballot list. */
 export async function checkBallots(text: string): Promise<Checked | null> {
   const input = parse(text)
   if (!v.is(v.object({ format: v.literal(format) }), input)) return null
@@ -103,7 +103,7 @@ export async function checkBallots(text: string): Promise<Checked | null> {
     orderCheck(inOrder),
     ...countAll(list, said),
   ]
-  // Null is a blank one.
+  // Null means a blank ballot.
   const byCode = ballots.map(([code, ballot], n) => {
     const { [n]: says = 'unread' } = said
     return [code, { ...ballot, says }] as const
@@ -114,7 +114,7 @@ export async function checkBallots(text: string): Promise<Checked | null> {
 /** The keys by which its papers had to be countersigned. */
 export const signersOf = ({ tellers = [] }: Published): string[] => tellers.flatMap(({ signs = [] }) => signs)
 
-/** What each ballot says; a sealed urn is opened by the key that a teller's page has given away. */
+/** Reads each ballot's choice. Sealed ballots are decrypted with the key that a teller's page released. */
 export async function readChoices(list: Published): Promise<Read[]> {
   const { tellers, ballots } = list
   if (!tellers) return ballots.map(choiceIn)
@@ -209,7 +209,6 @@ const orderCheck = (ok: boolean): Check => ({
     : 'The ballots are not in the order of their hashes, each once',
 })
 
-/** What the ballots add up to. */
 export function countBallots(
   { answers, election }: { answers: readonly string[]; election?: Election },
   read: readonly Read[],

@@ -17,7 +17,7 @@ const tellersIn = ({ attendees, assembly }: Meeting): Signer[] =>
     return attendee ? [{ member: user, name: attendee.name }] : []
   })
 
-/** What a question has besides whose votes are secret, or why it cannot be put. `electors`: how many may vote. */
+/** Returns the extra fields of a secret question, or why it cannot be put. `electors` is the number of voters. */
 export function putSecretly(
   meeting: Meeting,
   { mode, seal, signers }: QuestionDraft,

@@ -28,10 +28,10 @@ import {
 import { fromBase64url, digestText, tellerText } from './texts.ts'
 import type { BlindedPaper } from './writes.ts'
 
-/** So long after the last paper was given out the urn is opened by itself. */
+/** The urn opens automatically this long after the last paper was issued. */
 const restMs = 10_000
 
-/** So long a sealed urn waits for a teller's key. */
+/** A sealed urn waits this long for a teller's key. */
 const keyMinutes = 30
 
 /** The public halves of a teller's keys, as in `Teller`. */
@@ -40,7 +40,7 @@ type Seal = Pick<Teller, 'key' | 'signs'> & { poll: number }
 /** A paper for the vote of `member`; `countersign`: what the tellers are to sign of it, in their order. */
 type AskedPaper = { poll: number; member: MemberId; blinded: string; countersign?: readonly string[] }
 
-/** What one may ask for in a secret vote. */
+/** The commands of a secret vote. */
 export type BallotCommand =
   | { type: 'sealUrn'; seal: Seal | Rejection }
   | { type: 'drawPaper'; paper: AskedPaper | Rejection }
@@ -80,12 +80,12 @@ export function decideBallot(meeting: Meeting, by: Attendee, command: BallotComm
 
 type PaperAsked = { by: MemberId; paper: AskedPaper | Rejection }
 
-/** So many papers share a commit: to sign one takes a millisecond, on Deno twelve, and what else is said waits for them. */
+/** The maximum number of papers per commit. Signing one takes 1 ms (12 ms on Deno) and delays other commands. */
 const maxPapers = 4
 
 /**
- * What a run of those does who ask for papers. It ends early, after so many papers and before one that is asked for a second time.
- * `answers` holds for each that was looked at its rejection, or null.
+ * Decides a run of paper requests. It stops after `maxPapers`, or before a repeated request. `answers` holds a
+ * rejection or null for each request handled.
  */
 export function drawPapers(
   meeting: Meeting,
@@ -204,7 +204,7 @@ export function urnDueAt(
   return (completeAt ?? 0) + restMs
 }
 
-/** For so long the urn stays open when a chair ends a secret vote. */
+/** The urn stays open this long after a chair ends a secret vote. */
 const lastCallMs = 15_000
 
 /**
@@ -241,10 +241,10 @@ export function lockUrn({ id, assembly }: Poll): Change | null {
   )
 }
 
-/** What came out of a sealed urn, by the key of a teller; `choices`: by the hashes of ballots. */
+/** A teller's key and the choices decrypted with it, by ballot hash. */
 export type Opened = SealKey & { choices: readonly (readonly [hash: string, choice: Read])[] }
 
-/** The vote with its ballots read, and what is written of that; null where this is not what its urn waits for. */
+/** Returns the vote with its decrypted ballots and the matching write, or null if the urn is not waiting for these. */
 export function readUrn(
   { poll }: Meeting,
   asked: number,

@@ -8,28 +8,28 @@ const { subtle } = crypto
 const curve = { name: 'ECDH', namedCurve: 'P-256' }
 const pointLength = 65
 const scalarLength = 32
-/** What is sealed is always as long, so that its length tells nothing: marks for thirty names need 89 bytes. */
+/** Choices are padded, so that their length reveals nothing. Marks for thirty names need 89 bytes. */
 const choiceLength = 96
 const tagLength = 16
 const partLength = choiceLength + scalarLength + tagLength
 
-/** So many tellers can have a key of one urn: each of them makes all ballots longer. */
+/** The maximum number of tellers per urn. Each one makes every ballot longer. */
 export const maxTellers = 10
 
-/** So many papers can a teller's page sign before it hands them over: to look at each takes a moment of the server's. */
+/** The maximum number of signatures that a teller's page submits at once. The server has to verify each. */
 export const maxSigned = 10
 
 /** A P-256 key of a teller, or of one ballot: the point as in `Ballot.pk`, and the private number, in base64url. */
 export type SealKey = Readonly<{ key: string; opens: string }>
 
-/** What is sealed by the keys of these tellers. */
+/** A vote that is sealed with these tellers' keys. */
 export type SealedVote = Pick<Vote, 'meeting' | 'poll' | 'answers' | 'election'> &
   Readonly<{ tellers: readonly string[] }>
 
-/** What a ballot says once it is open; `unread`: nothing that counts. */
+/** A decrypted choice. `unread` means that the ballot holds nothing valid. */
 export type Read = Choice | null | 'unread'
 
-/** What a ballot says as long as nobody opens it. */
+/** Returns a ballot's choice without decrypting it. */
 export const choiceIn = ({ choice }: Pick<Ballot, 'choice'>): Read =>
   typeof choice === 'string' ? 'unread' : choice
 
@@ -151,7 +151,7 @@ function readChoice(vote: SealedVote, padded: string): Read {
   return isRight && text.padEnd(choiceLength) === padded ? (choice as Choice | null) : 'unread'
 }
 
-/** Opens all of them, some at a time: of a large vote there are thousands. */
+/** Decrypts all ballots in batches, because a large vote has thousands. */
 export async function openAll(
   vote: SealedVote,
   teller: SealKey,

@@ -37,7 +37,7 @@ export async function makeBallotKeys(): Promise<BallotKeys> {
   }
 }
 
-/** What signs papers, of the private key in DER. */
+/** The key pair that signs papers. */
 export type PaperSigner = Readonly<{ privateKey: KeyObject; publicKey: KeyObject }>
 
 export function openSigner(pkcs8: Buffer): PaperSigner {
@@ -49,8 +49,8 @@ export const privateKeyOf = (pkcs8: Buffer): KeyObject =>
   createPrivateKey({ key: pkcs8, format: 'der', type: 'pkcs8' })
 
 /**
- * Signs what it cannot read (RFC 9474, 4.3): the plain RSA operation of OpenSSL, which guards itself against timing. A wrong
- * result would give the key away, so each is checked. Null for what is no number below the modulus.
+ * Signs a blinded message (RFC 9474, 4.3) with OpenSSL's raw RSA operation, which resists timing attacks. A faulty
+ * result would leak the key, so each is verified. Returns null unless the input is a number below the modulus.
  */
 export function signBlinded({ privateKey, publicKey }: PaperSigner, blinded: Uint8Array): Buffer | null {
   const padding = constants.RSA_NO_PADDING

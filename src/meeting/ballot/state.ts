@@ -11,7 +11,7 @@ export type Paper = {
   by: MemberId
   blinded: string
   signed: string
-  /** What the tellers sign of it, in their order; null as long as one has not done so. */
+  /** The blinded paper for each teller, in order. `signed` is null until that teller has signed. */
   countersigned?: readonly { blinded: string; signed: string | null }[]
 }
 
@@ -31,18 +31,18 @@ export type Teller = {
 export type PublishedKeys = { key: string; stampKey: string; keyHash: string }
 
 /**
- * What a question has besides whose votes are secret. First papers are given out, then the urn is open; a sealed one is then closed, until a
- * teller's key opens it.
+ * The extra state of a secret question. Papers are issued first, and then the urn opens. A sealed urn then stays closed
+ * until a teller's key opens it.
  */
 export type SecretVote = PublishedKeys & {
   phase: 'papers' | 'urn' | 'closed'
   /** How long the urn is open. */
   minutes: number
-  /** By the member whose vote it is. */
+  /** The papers, keyed by the member whose vote they carry. */
   papers: Map<MemberId, Paper>
-  /** By the hash of the ballot's key. */
+  /** The ballots, keyed by the hash of their key. */
   urn: Map<string, InUrn>
-  /** Where it is sealed. */
+  /** Only a sealed urn has tellers. */
   tellers?: readonly Teller[]
 }
 
@@ -65,7 +65,6 @@ export const unpackSecret = ({ papers, urn, ...rest }: PackedSecret): SecretVote
 export const papersMinutes = 60
 /** The one answer that pages are shown which cannot vote secretly. */
 export const whereToVote = 'Where do I vote?'
-/** What it leads to. */
 export const voteElsewhere = reject(
   'This is a secret ballot: open this meeting on the page of Plenum to vote',
 )
@@ -76,7 +75,7 @@ export const withPage = (rejection: Rejection, page: string | null): Rejection =
   return page !== null && isElsewhere === '' ? { ...rejection, text: `${what}. Vote at ${page}` } : rejection
 }
 
-/** A secret vote that begins, of a poll that lasts so long with its papers. */
+/** Returns the initial state of a secret vote. `minutes` includes the time for issuing papers. */
 export const newSecret = (
   minutes: number,
   { seal }: Pick<QuestionTerms, 'seal'> = {},
@@ -110,7 +109,7 @@ export const closingOf = ({ endsAt, assembly }: Poll): number => endsAt + (assem
 export const isFull = ({ phase, urn, papers }: SecretVote): boolean =>
   phase === 'urn' && urn.size === papers.size
 
-/** With fewer than these everybody would know how each has voted. */
+/** With fewer voters, everybody could tell how each voted. */
 export const minVoters = 5
 export const tooFew = reject(`A secret ballot needs at least ${minVoters} voters`)
 

@@ -1,4 +1,4 @@
-// What is signed in a secret ballot, as text (docs/verify.md). Pages make the same of it as the server: this runs in browsers too.
+// The texts that are signed in a secret ballot (docs/verify.md). This file runs on the server and in browsers.
 
 import type { Choice, Election } from '../assembly/data.ts'
 
@@ -12,14 +12,14 @@ export type Vote = Readonly<{
   election?: Election
   /** The public keys that can open a sealed urn, encoded as `Ballot.pk`, in order of the tellers' ids. */
   tellers?: readonly string[]
-  /** Where its papers are countersigned: the public keys by which the same tellers do so, SPKI in base64url. */
+  /** The same tellers' public keys for countersigning, as SPKI in base64url, if papers are countersigned. */
   signers?: readonly string[]
   keyHash: string
 }>
 
 /**
- * What is put into the urn. All but `choice` is in base64url without padding: that is an answer's index, or null for a blank one; in
- * an election marks. Where the urn is sealed it is a text too, which tellers can open.
+ * A ballot. All fields but `choice` are unpadded base64url. `choice` is an answer's index, an election's marks, or null
+ * for a blank ballot; in a sealed urn it is ciphertext that tellers can decrypt.
  */
 export type Ballot = Readonly<{
   /** The public half of a key that signs this ballot and nothing else: a point of P-256, not compressed. */
@@ -28,21 +28,23 @@ export type Ballot = Readonly<{
   prefix: string
   /** The server's signature of that, which it gave without seeing it. */
   paper: string
-  /** Those of the same that the tellers gave, in their order, where the vote has `signers`. */
+  /** The tellers' signatures of the same text, in order, if the vote has `signers`. */
   countersigned?: readonly string[]
   choice: Choice | null | string
-  /** That of `pk`, of the choice. */
+  /** The signature of the choice, made with the key `pk`. */
   signature: string
 }>
 
 /** A choice as it is signed, and sealed. */
 export const choiceOnPaper = (choice: Ballot['choice']): string => String(choice ?? 'blank')
 
-/** What makes `pk` a ballot paper once it is signed. It names who has to countersign it, so that nobody can leave them out later. */
+/**
+ * The text whose signature makes `pk` a ballot paper. It names the countersigners, so that nobody can omit them later.
+ */
 export const paperText = ({ meeting, poll, keyHash, signers = [] }: Vote, pk: string): string =>
   ['plenum-paper-1', meeting, poll, keyHash, ...signers, pk].join('\n')
 
-/** What of a teller's keys is hashed, for the record to name them: that by which they countersign too, if there is one. */
+/** The text whose hash identifies a teller's keys in the record. It includes the countersigning key, if any. */
 export const tellerText = ({ key, signs }: { key: string; signs?: string | undefined }): string =>
   signs === undefined ? key : `${key}\n${signs}`
 
@@ -68,7 +70,7 @@ export const stampText = ({ meeting, poll }: Pick<Vote, 'meeting' | 'poll'>, bal
 
 const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'
 
-/** By what a member finds their ballot in the list: the first 40 bits of the hash of its key, in base32 (RFC 4648). */
+/** Returns the code by which a member finds their ballot: the first 40 bits of its key's hash, in base32 (RFC 4648). */
 export function codeOf(hash: Uint8Array): string {
   const bits = Array.from(hash.subarray(0, 5), (byte) => byte.toString(2).padStart(8, '0')).join('')
   const code = bits.replace(/.{5}/g, (five) => letters.charAt(Number.parseInt(five, 2)))

@@ -6,12 +6,12 @@ import type { Paper, Teller } from './state.ts'
 /** A ballot paper that is given out once it is signed. */
 export type BlindedPaper = Omit<Paper, 'signed'>
 
-/** What of a secret vote is to become durable. */
+/** The changes to store for a secret vote. */
 export type BallotWrite = {
   poll: number
   /** Nothing else is written with them. */
   papers?: readonly BlindedPaper[]
-  /** What the teller at this place has signed of them. */
+  /** The signatures of the teller at index `place`. */
   countersigned?: { place: number; papers: readonly Countersigned[] }
   /** The urn is opened for so long. */
   urnMinutes?: number

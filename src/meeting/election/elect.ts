@@ -32,7 +32,7 @@ export function elect(
   const elected = isTied ? enough.filter((one) => one.yes > last.yes) : enough.slice(0, seats)
   const equal = isTied ? enough.filter((one) => one.yes === last.yes) : []
   const best = method === 'single' && enough.length === 0 ? bestTwo(decided) : []
-  // All votes are theirs, and divided equally: a new vote between the same need not end otherwise.
+  // The leaders share all votes equally, so a run-off between them might end the same way.
   const isDivided = best.length > 1 && best.every((one) => one.yes * best.length === papers - blank)
   return {
     elected: namesOf(elected),
@@ -43,7 +43,7 @@ export function elect(
   }
 }
 
-/** Those with the most votes and the second most; more than two where some have as many as the second one. */
+/** Returns the top two candidates, plus any who are tied with the second. */
 function bestTwo(standings: readonly Standing[]): Standing[] {
   const sorted = standings.filter(({ yes }) => yes > 0).sort(byVotes)
   const second = sorted[1]

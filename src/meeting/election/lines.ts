@@ -36,7 +36,7 @@ export function rulesOf(
 
 type Decided = Pick<Question, 'number' | 'majority' | 'roles' | 'election'>
 
-/** What came of a question, with its arithmetic. */
+/** Returns the lines that state a question's outcome and its arithmetic. */
 export const resultLines = (question: Decided, answers: readonly string[], outcome: Outcome): string[] => [
   ...decisionLines(question, answers, outcome),
   ...(outcome.unread

@@ -2,7 +2,7 @@ import type { Choice, Election, Marks } from '../assembly/data.ts'
 
 export const methods = ['single', 'limited', 'approval', 'each'] as const
 
-/** So many names can stand on a paper. */
+/** The maximum number of names on a ballot paper. */
 export const maxNames = 30
 
 /** How many names may be marked on a paper of so many. */
@@ -42,7 +42,7 @@ export function countMarks(names: number, choices: readonly (Choice | null)[]): 
   return { yes: count(1), no: count(-1), papers: cast.length, blank }
 }
 
-/** What somebody has voted, in the words of the record; undefined where there is no such answer. */
+/** Formats a choice for the record. Returns undefined if there is no such answer. */
 export function choiceText(
   answers: readonly string[],
   choice: Choice,

@@ -3,7 +3,7 @@ import type { Terms } from '../assembly/outcome.ts'
 import { draw, elect } from './elect.ts'
 import type { Counted } from './marks.ts'
 
-/** What came of an election, in the form that all questions have; `yes` are the papers with a mark. */
+/** Returns an election's outcome in the form common to all questions. `yes` counts the papers with a mark. */
 export function electionOutcome(question: Terms, election: Election, counted: Counted): Outcome {
   const { majority, census, barred, electors } = question
   const basis = { electors: electors.size, entitled: census.entitled - barred.length }

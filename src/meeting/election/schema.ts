@@ -1,4 +1,4 @@
-/** What polls and votes have besides in which persons are elected. */
+/** The extra columns of polls and votes for elections. */
 export const electionColumns = `
   alter table plenum.poll
     add column election jsonb,

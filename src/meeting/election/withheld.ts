@@ -2,8 +2,9 @@ import type { Outcome } from '../assembly/data.ts'
 import { neededOf, type Rules } from '../assembly/rules.ts'
 
 /**
- * Marks the names whose votes the rules keep out of the result. The numbers stay in it until it is given out: the list of a sealed urn has
- * its sums from them. Whoever may still get a seat, by run-off or lot, is shown, as their numbers are the reason for that.
+ * Marks the candidates whose counts the rules withhold. The numbers are removed only on output, because a sealed urn's
+ * list takes its sums from them. Candidates who may still win by run-off or lot are shown, as their counts justify
+ * that.
  */
 export function markWithheld(outcome: Outcome, rules: Pick<Rules, 'elections'> | undefined): Outcome {
   const { election, tally, of: papers } = outcome

@@ -11,9 +11,9 @@ import { type Floor, leftOf } from './state.ts'
 
 export type FloorCommand =
   | { type: 'raise'; kind: RequestKind; note: string }
-  /** Null: one's own hand; all kinds. */
+  /** A null `user` means the sender, and a null `kind` means all kinds. */
   | { type: 'lower'; user: MemberId | null; kind: RequestKind | null }
-  /** Null: whose turn it is. */
+  /** A null `user` means the next speaker. */
   | { type: 'call'; user: MemberId | null }
   | { type: 'enqueue'; user: MemberId; kind: RequestKind }
   | { type: 'pause'; isPaused: boolean }
@@ -29,7 +29,7 @@ export type InFloor = Pick<Meeting, 'attendees' | 'state'> & {
   item: number | null
 }
 
-/** What a command does: what the record says, what is written, and what is true then. */
+/** A command's effect: record lines, a write and facts. */
 export type Done = { lines: string[]; write: FloorWrite; facts: FloorFact[] }
 
 const done = (write: FloorWrite, facts: FloorFact[], lines: string[] = []): Done => ({ lines, write, facts })
@@ -46,7 +46,7 @@ export function waitingIn({ attendees, floor, rules = defaultFloor, item }: InFl
   return inOrder(here, rules.quietFirst ? floor.turns.get(item) : undefined)
 }
 
-/** What one of these commands does. `by` is an attendee whose right has been checked. */
+/** Decides one of these commands. The permission of `by` has already been checked. */
 export function decideFloor(
   meeting: InFloor,
   by: Attendee,
@@ -123,7 +123,7 @@ function raise(
 ): Done | Rejection {
   if (requestOf(floor, by.id, kind)) return reject('You have asked already')
   if (!floor.isOpen && kind !== 'order') return reject('The list of speakers is closed')
-  // Else it would be a way to get ahead of all others.
+  // Otherwise a reply would be a way to jump the queue.
   if (kind === 'reply' && !floor.speech) return nobodySpeaks
   return enlist(floor, by, kind, note)
 }
@@ -160,7 +160,7 @@ function call(meeting: InFloor, by: Attendee, user: MemberId | null): Done | Rej
   )
 }
 
-/** What somebody who is here has asked for first, or a speech. */
+/** Returns an attendee's first waiting request, or a new request to speak. */
 function requestToCall(meeting: InFloor, user: MemberId): Request | undefined {
   const attendee = meeting.attendees.get(user)
   return (

@@ -1,8 +1,9 @@
-// What clients of `plenum.v1` are told of the floor (docs/assembly-protocol.md): plain data, which imports nothing that a page could not.
+// The floor data sent to `plenum.v1` clients (docs/assembly-protocol.md). Pages import these types, so this file must
+// import nothing server-only.
 
 import type { MemberId } from '../rules/member.ts'
 
-/** What somebody wants to say: a speech, a point of order, a reply to the speaker, or a question. */
+/** A request is for a speech, a point of order, a reply to the speaker, or a question. */
 export type RequestKind = 'speak' | 'order' | 'reply' | 'question'
 
 /** Somebody who wants to speak, or does so. */
@@ -31,9 +32,9 @@ export type FloorData = {
   /** The recipient's place in the queue, 1 being next; null if they are not waiting. */
   yourPlace: number | null
   yourKinds: RequestKind[]
-  /** What they have said in the show of hands. */
+  /** The recipient's answer in the show of hands. */
   yourHand: boolean | null
 }
 
-/** By what those ask for the floor whose page has no button for it: a line of this one word. */
+/** People whose page has no button for it request the floor with this one-word message. */
 export const handInWords = /^\s*(hand|main|\u{270b}|\u{1f64b})\s*[.!]?\s*$/iu

@@ -1,41 +1,40 @@
 import type { MemberId } from '../rules/member.ts'
 import type { Request } from './data.ts'
 
-/** `item`: of the agenda, null outside of one. `leftMs`: how long they may speak, null for as long as they want. */
+/** `item` is the agenda item, if any. `leftMs` is the speaking time, or null for no limit. */
 type Call = { request: Request; item: number | null; leftMs: number | null }
 
-/** What has become of the floor: plain data, as all facts are. */
+/** A change to the floor. Like all facts, it is plain data. */
 export type FloorFact =
   | { type: 'requested'; request: Request }
-  /** By their numbers. */
+  /** `requests` holds request numbers. */
   | { type: 'withdrawn'; requests: number[] }
   /** They have the floor now, and nobody else. */
   | ({ type: 'called' } & Call)
   | { type: 'speechEnded' }
   | { type: 'timed'; leftMs: number; isPaused: boolean }
   | { type: 'listSet'; isOpen: boolean }
-  /** Null: the show of hands is over. */
+  /** A null question ends the show of hands. */
   | { type: 'handsAsked'; question: string | null }
   | { type: 'handShown'; user: MemberId; isYes: boolean }
   /** Clients are told how the floor stands. */
   | { type: 'floorTold' }
 
-/** What of the floor is to become durable. */
+/** The floor changes to store. */
 export type FloorWrite = {
   requests?: Request[]
-  /** Those that wait no more, or whose speech is over. */
+  /** The requests that no longer wait, or whose speech has ended. */
   ended?: { requests: number[]; by: MemberId }
   called?: Call
   time?: { request: number; leftMs: number; isPaused: boolean }
   isOpen?: boolean
-  /** Null: it is over. */
+  /** Null ends the show of hands. */
   question?: string | null
   hand?: { user: MemberId; isYes: boolean }
 }
 
-/** What is stored. */
 export type StoredFloor = {
-  /** Those that wait, by their numbers. */
+  /** The waiting requests, ordered by number. */
   requests: Request[]
   /** The highest number that there was. */
   last: number

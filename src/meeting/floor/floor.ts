@@ -29,7 +29,7 @@ const floorIn = ({ attendees, state, assembly }: InAssembly): InFloor => ({
   item: itemNow(assembly.parts.agenda)?.id ?? null,
 })
 
-/** The steady clock's time, of which parts are told by the wall's. */
+/** Derives the monotonic time from `wallAt`, the only clock that parts get. */
 const nowBy = (wallAt: WallAt): Millis => wallAt() - wallAt(0)
 
 /** Gives what somebody is told, or a screen (null): most get the same event. */

@@ -5,7 +5,7 @@ import type { FloorData, RequestKind } from './data.ts'
 import { defaultFloor } from './rules.ts'
 import { leftOf } from './state.ts'
 
-/** So many of those who wait are told by name: everybody is told, and in a large meeting everybody may wait. */
+/** Only this many waiting speakers are named, because everybody gets the list and everybody may be on it. */
 const maxNamed = 20
 
 const noOne = { yourPlace: null, yourKinds: [], yourHand: null } satisfies Partial<FloorData>

@@ -13,5 +13,4 @@ export const FloorRules = v.strictObject({
 })
 export type FloorRules = v.InferOutput<typeof FloorRules>
 
-/** Where the rules say nothing of it. */
 export const defaultFloor: FloorRules = { mode: 'free', quietFirst: false, seconds: {} }

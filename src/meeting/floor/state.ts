@@ -9,7 +9,7 @@ export type SpeakingTime =
 
 /** The speaker, the requests to speak, and the current show of hands. */
 export type Floor = {
-  /** Those who wait, by number. */
+  /** The waiting requests, keyed by number. */
   requests: Map<number, Request>
   /** The highest number that there was. */
   last: number
@@ -18,7 +18,7 @@ export type Floor = {
   turns: Map<number | null, Map<MemberId, number>>
   isOpen: boolean
   hands: { question: string; shown: Map<MemberId, boolean> } | null
-  /** What clients have not been told: nothing, something that can wait, or what they are to know at once. */
+  /** The urgency of the changes that clients have not been sent yet. */
   news: 'none' | 'some' | 'urgent'
   toldAt: Millis
 }
@@ -76,7 +76,7 @@ export const packFloor = (
   hands: hands && { question: hands.question, shown: Array.from(hands.shown) },
 })
 
-/** Changes the floor by one fact. What chairs do is told at once, hands are many and can wait. */
+/** Applies a fact to the floor. Chairs' actions are sent at once; raised hands are frequent and can wait. */
 export function applyToFloor(floor: Floor, fact: FloorFact, now: Millis): void {
   if (fact.type === 'floorTold') return void Object.assign(floor, { news: 'none', toldAt: now })
   const canWait = fact.type === 'requested' || fact.type === 'withdrawn' || fact.type === 'handShown'

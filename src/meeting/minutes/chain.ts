@@ -9,10 +9,10 @@ function sha256(...parts: readonly (string | Buffer)[]): Buffer {
   return hash.digest()
 }
 
-/** With its length before it no value can pass for a part of the next one. */
+/** The length prefix keeps a value from passing for part of the next one. */
 const field = (value: string | number): string => `${Buffer.byteLength(`${value}`)}:${value}`
 
-/** What the chain of a meeting's record begins with (docs/verify.md). `opening`: the id of the line that opened it. */
+/** Returns the first hash of a record's chain (docs/verify.md). `opening` is the id of the meeting's opening line. */
 export const beginChain = (meeting: number, opening: number): Buffer =>
   sha256(`plenum-record-1\n${meeting}\n${opening}`)
 

@@ -1,4 +1,4 @@
-// What clients of `plenum.v1` are told of the record's digests (docs/assembly-protocol.md): pages have their types from here.
+// The record digests sent to `plenum.v1` clients (docs/assembly-protocol.md). Pages import these types.
 
 /** `seal`: the digest of the record up to the line of this id, a SHA-256 in hex. */
 export type SealData = Readonly<{ line: number; hash: string }>

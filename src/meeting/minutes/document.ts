@@ -81,7 +81,7 @@ function itemOf({ label, kind, title, text, mover, state, notes }: MinutesItem, 
   ]
 }
 
-/** Those that were put on an item; null: on none. */
+/** Returns the blocks for the questions put on an item, or on no item if it is null. */
 const questions = ({ polls }: MinutesFacts, item: number | null, language: Language): Block[] =>
   polls.flatMap((poll, index) => (poll.item === item ? question(poll, index, language) : []))
 
@@ -184,7 +184,7 @@ function question(poll: MinutesPoll, index: number, language: Language): Block[]
   ]
 }
 
-/** What was fixed when the question was put, as the record says it. */
+/** Returns a question's terms as the record states them. */
 function termsOf({ decision, answers }: MinutesPoll): string[] {
   if (!decision) return []
   const { number, repeats, barred, census, outcome } = decision

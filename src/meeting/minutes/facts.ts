@@ -40,7 +40,7 @@ export type MinutesPoll = Omit<RecordPoll, 'decision'> & {
   ballots: Published | null
 }
 
-/** What was there and then: a meeting that decided by rules, as its tables say it. The signature is of this (docs/verify.md). */
+/** The facts of an assembly, as read from its tables. The signature covers these (docs/verify.md). */
 export type MinutesFacts = {
   format: 'plenum-minutes-1'
   /** Counted over the endings of the meeting. `previous`: the SHA-256 of the version before it. */
@@ -64,11 +64,11 @@ export type MinutesFacts = {
   mandates: GivenMandate[]
   items: MinutesItem[]
   polls: MinutesPoll[]
-  /** What the record was like up to these lines, the last one at its end. */
+  /** The record's digests up to certain lines. The last one covers the whole record. */
   seals: (SealData & { isChanged: boolean })[]
 }
 
-/** What was added later, in its order. */
+/** A note that was added to the minutes afterwards. */
 export type Note = {
   kind: 'correction' | 'approval'
   name: string

@@ -26,7 +26,7 @@ export type SealJob = SealData &
 
 const changedLine = (line: number): string => `The record does not match its digest of line ${line}`
 
-/** What is said of a seal that is stored already; nothing where nobody can be there any more. */
+/** Announces a seal that is already stored, unless the meeting is closed. */
 export function tellSeal({ state }: Meeting, { line, hash, isSaid, changed, address }: SealJob): Change {
   if (state === 'closed') return changeIn('minutes', [])
   const digest = isSaid ? [`Digest up to here: ${digestText(hash)}`] : []

@@ -2,8 +2,8 @@ import type { Note } from './facts.ts'
 import { canonical, sha256 } from './sign.ts'
 
 /**
- * What is signed of a note (docs/verify.md): it names the minutes that it is about, by their SHA-256, and the note before it.
- * So none can be changed, left out, or put elsewhere.
+ * Returns the signed text of a note (docs/verify.md). It includes the minutes' SHA-256 and the previous note, so that
+ * no note can be changed, omitted or moved.
  */
 export const noteText = (
   minutes: string,

@@ -8,7 +8,7 @@ import { printScript, styleFor, tools } from '../record/page.ts'
 import type { RecordHead } from '../record/record.ts'
 import type { Block, Language } from './document.ts'
 
-/** As that of a record, and it may send what is written in its forms to where it is from. */
+/** The record's content security policy, but forms may post to the same origin. */
 export const minutesPolicy = (brand: Brand | null): string => inlinePolicy(styleFor(brand), printScript, true)
 
 /** Minutes as an HTML document. `mayAdd`: whether the reader may correct and approve them. */

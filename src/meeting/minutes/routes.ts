@@ -41,7 +41,7 @@ const text: Write = ({ minutes, head }, words) => {
   return [textOf(head.name, minutesDocument(minutes, language), language.own)]
 }
 
-/** All of it as JSON (docs/verify.md), with the lines of the record that its digest is of. */
+/** Streams the minutes as JSON (docs/verify.md), with the record lines that the digest covers. */
 async function* data({ minutes, head, sql, read }: Found): AsyncGenerator<string> {
   const { facts, text, signature, notes } = minutes
   yield `{"format":"plenum-minutes-1","facts":${text ?? canonical(facts)}`
@@ -89,7 +89,7 @@ export function minutesForms(signer: Signer | null): readonly DocumentForm[] {
 const maxBytes = 64 * 1024
 const maxNote = 10_000
 
-/** Where chairs add to minutes what is to be corrected, and approve them; and where the key is by which they are signed. */
+/** The routes for correcting and approving minutes, and for the public signing key. */
 export function minutesRoutes(deps: RecordRouteDeps, signer: Signer | null): Hono {
   const { sql, readers } = deps
   const app = new Hono()

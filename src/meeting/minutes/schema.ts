@@ -1,4 +1,4 @@
-/** What the minutes of an assembly need besides what it has decided by. */
+/** The additional tables and columns for an assembly's minutes. */
 export const minutesTables = `
   -- Who was here when the meeting was opened.
   alter table plenum.assembly add column opening jsonb;

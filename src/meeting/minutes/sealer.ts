@@ -13,7 +13,7 @@ import type { Signer } from './sign.ts'
 const everyMs = 5 * 60_000
 
 type Deps = Readonly<{
-  /** Where members find the minutes. Everybody reads it, so it holds nobody's key. */
+  /** The address of the minutes. It is public, so it contains nobody's key. */
   address: string
   /** Seals the record; `isWhole`: older seals are compared with it. */
   seal: (isWhole: boolean) => Promise<Sealed | null>
@@ -24,7 +24,7 @@ type Deps = Readonly<{
   failed: (error: unknown) => void
 }>
 
-/** What is asked of the sealer: each begins with what the one before it does. */
+/** A request to the sealer. Each flag adds to the work of the one before it. */
 type SealRequest = Readonly<{ isSaid: boolean; isWhole: boolean; isFinal: boolean }>
 
 const requestOf = (fact: Fact): SealRequest | null => {
@@ -80,7 +80,7 @@ export class Sealer {
     if (!this.#isBusy) void this.#work()
   }
 
-  /** Never rejects. What fails is done with the next seal. */
+  /** Never rejects. The next seal makes up for a failure. */
   async #work(): Promise<void> {
     this.#isBusy = true
     if (this.#timer) clearTimeout(this.#timer)
@@ -122,7 +122,7 @@ export type SealerOptions = Readonly<{
   push: (job: SealJob) => void
 }>
 
-/** The sealer of a meeting, of which this process has the owner half. */
+/** Creates the sealer for a meeting that this process owns. */
 export const openSealer = ({
   meeting,
   sql,

@@ -13,7 +13,7 @@ const kind = 'ed25519'
 /** Signs minutes. `key`: the public half, as SPKI in base64url. */
 export type Signer = Readonly<{ key: string; pem: string; sign: (text: string) => Signature }>
 
-/** By which key, and what it made of the text; both in base64url. */
+/** A public key and its signature of a text, both in base64url. */
 export type Signature = Readonly<{ key: string; signature: string }>
 
 const spki = (key: KeyObject): Buffer => key.export({ type: 'spki', format: 'der' })
@@ -47,7 +47,7 @@ export function isSignedBy(text: string, { key, signature }: Signature): boolean
   }
 }
 
-/** In hex. */
+/** Returns the hash in hex. */
 export const sha256 = (data: string | Buffer): string => createHash('sha256').update(data).digest('hex')
 
 /** The hash of a public key, by which people compare it. */

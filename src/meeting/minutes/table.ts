@@ -12,7 +12,7 @@ export const attendanceTable = ({ attendance }: MinutesFacts): string =>
     ),
   ].join('')
 
-/** What was voted on, as CSV: a row for each answer. */
+/** Returns the questions as CSV, with one row per answer. */
 export const questionTable = ({ polls }: MinutesFacts): string =>
   [
     byteOrderMark +

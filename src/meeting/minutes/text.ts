@@ -5,7 +5,7 @@ const underline = (title: string, line: string): string =>
   `\n${title}\n${line.repeat(Array.from(title).length)}\n`
 const blank = '_'.repeat(40)
 
-/** Minutes as plain text, with what they are called, and `name`, of which meeting they are. */
+/** Renders minutes as plain text, headed by their title and the meeting's `name`. */
 export const textOf = (name: string, blocks: readonly Block[], { minutes, colon }: MinutesWords): string =>
   `${minutes}\n${name}\n\n${blocks.map((block) => blockText(block, colon)).join('')}`
 

@@ -17,7 +17,7 @@ const text = v.nullable(v.string())
 const id = v.pipe(v.number(), v.safeInteger())
 const Signature = v.strictObject({ key: v.string(), signature: v.string() })
 
-/** Minutes as they are given out as JSON (docs/verify.md). What is in `facts` is checked where it is looked at. */
+/** The JSON form of minutes (docs/verify.md). The contents of `facts` are validated where they are used. */
 const MinutesFields = v.strictObject({
   format: v.literal(format),
   facts: v.looseObject({
@@ -144,7 +144,7 @@ async function checkPolls({ polls, rules }: MinutesFacts): Promise<MinutesCheck[
   }
 }
 
-/** What the votes come to by the rule, with what people have decided of a tie. */
+/** Recomputes an outcome from the votes, the rule and any tiebreak. */
 function recomputed(
   { answers, votes }: MinutesPoll,
   decision: Exclude<MinutesPoll['decision'], undefined>,
@@ -213,7 +213,7 @@ async function checkSecret(polls: readonly MinutesPoll[]): Promise<MinutesCheck[
   return found
 }
 
-/** What a digest that somebody has kept is of; it may be typed as it is read out. */
+/** Finds the seal that matches a digest somebody kept. The digest may be typed as it is read out. */
 function findDigest({ facts }: Fields, typed: string): MinutesCheck {
   const check = 'digest'
   const letters = typed.toLowerCase().replace(/[^0-9a-f]/g, '')

@@ -1,11 +1,11 @@
 import type { Mode } from '../assembly/data.ts'
 
-/** What minutes say besides what a record says (record/words.ts), in one language. */
+/** The texts that minutes need in addition to the record's (record/words.ts), in one language. */
 export type MinutesWords = {
   minutes: string
-  /** Between what something is called and what it is. */
+  /** The separator between a label and its value. */
   colon: string
-  /** While the meeting is not over. */
+  /** The notice shown until the meeting has ended. */
   draft: string
   association: string
   participation: string
@@ -270,5 +270,4 @@ const swedish: MinutesWords = {
 
 const words: Readonly<Record<string, MinutesWords>> = { en: english, de: german, fr: french, sv: swedish }
 
-/** Those of the language that a record's words are in. */
 export const minutesWords = (language: string): MinutesWords => words[language] ?? english

@@ -1,4 +1,4 @@
-// What clients of `plenum.v1` are told of offices (docs/assembly-protocol.md): pages have their types from here.
+// The office data sent to `plenum.v1` clients (docs/assembly-protocol.md). Pages import these types.
 
 import type { MemberId } from '../rules/member.ts'
 

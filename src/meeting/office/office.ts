@@ -15,7 +15,7 @@ export type OfficeTypes = {
 }
 
 const noMember = reject('There is no such member')
-/** All of them are told to everybody. */
+/** The number is limited because everybody gets the whole list. */
 const maxOfficers = 50
 const tooMany = reject(`Too many have an office, at most ${maxOfficers}`)
 

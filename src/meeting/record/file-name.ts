@@ -1,6 +1,6 @@
 import type { RecordHead } from './record.ts'
 
-/** In code points. It leaves room for the suffix within a file name's 255 bytes, in any script. */
+/** This limit in code points leaves room for the suffix within a file name's 255 bytes, in any script. */
 const maxName = 50
 
 /**

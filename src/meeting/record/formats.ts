@@ -13,10 +13,10 @@ export type Formats = {
   /** Whether the language uses the singular. */
   one: (count: number) => boolean
   day: (moment: Moment) => string
-  /** Without the day. */
+  /** Formats the time without the date. */
   clock: (moment: Moment) => string
   moment: (moment: Moment) => string
-  /** To the second. */
+  /** Formats the date and time with seconds. */
   exactMoment: (moment: Moment) => string
 }
 

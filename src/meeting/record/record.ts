@@ -20,7 +20,7 @@ export type RecordHead = {
   scheduled: Moment
   /** When this was read. Later lines are not included. */
   asOf: Moment
-  /** Null: it has never been opened, so that there is no record. */
+  /** This is null if the meeting was never opened and so has no record. */
   opened: Moment | null
   /** Null while the record is not final, and where nobody finished the meeting. */
   finished: Moment | null
@@ -81,7 +81,7 @@ export type RecordPoll = {
 /** A meeting's permanent record, read page by page while it is streamed. */
 export type MeetingRecord = {
   head: RecordHead
-  /** In the order of their names. */
+  /** Yields the attendees sorted by name. */
   attendees: () => AsyncGenerator<RecordAttendee[]>
   polls: () => AsyncGenerator<RecordPoll[]>
   lines: () => AsyncGenerator<RecordLine[]>

@@ -116,7 +116,7 @@ function give(c: Context, { head, write }: Opened, giving: Giving): Response {
   return c.body(body, 200, {
     ...(file === null ? pageHeaders(words, policy) : fileHeaders),
     'content-type': type,
-    // Without it the adapter reads ahead. HTTP/1.0 knows no chunks: there the end of the connection is the end.
+    // Without this header the adapter reads ahead. HTTP/1.0 has no chunks: closing the connection ends the body.
     ...(httpVersion === '1.0' ? {} : { 'transfer-encoding': 'chunked' }),
     ...(file === null ? {} : { 'content-disposition': contentDisposition(`${baseName(head)} ${file}`) }),
   })

@@ -111,8 +111,8 @@ export function newKey(): string {
 }
 
 /**
- * Makes sure that there are tables, these members and a web meeting of this name which can still be held, and returns that meeting.
- * What is there already stays, so that links handed out before go on working.
+ * Creates the tables, these members and an unfinished web meeting of this name if needed, and returns the meeting.
+ * Existing rows are kept, so that earlier links still work.
  */
 export async function ensureMeeting(
   sql: Sql,

@@ -35,7 +35,7 @@ export type AttendeeDeps = Readonly<{
   signal: AbortSignal
 }>
 
-/** As the pages wait before they come back. */
+/** These are the pages' own reconnect delays. */
 const returnMs = { stock: 2000, v1: 1000 }
 const againMs = 300
 

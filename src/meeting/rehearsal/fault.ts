@@ -1,2 +1,2 @@
-/** Something is not as a meeting needs it; the message says what, and what to do. */
+/** A problem that would hinder a real meeting. The message names it and the remedy. */
 export class Fault extends Error {}

@@ -1,16 +1,16 @@
 import { Histogram } from '../../edge/histogram.ts'
 
-/** What is measured while an evening is played. */
+/** The measurements of a rehearsal. */
 export class Figures {
-  /** From asking for the websocket until all that was said before is there. */
+  /** The time from requesting the websocket until the history has arrived. */
   readonly entry = new Histogram()
-  /** From sending a line until it is on a screen, for each screen. */
+  /** The time from sending a line until it arrives, for each recipient. */
   readonly line = new Histogram()
   /** Like `entry`, but for reconnecting, measured from the moment the server was killed. */
   readonly back = new Histogram()
   /** How often the web server has refused somebody while the server was there, by its status. */
   readonly refused = new Map<number, number>()
-  /** As they were sent, as the tables have them, and as the record counts them. */
+  /** The numbers of votes sent, stored in the tables, and counted in the record. */
   readonly votes = { sent: 0, stored: 0, counted: 0 }
   readonly #sent = new Map<string, number>()
 
@@ -34,7 +34,7 @@ export class Figures {
     if (sentAt !== undefined) this.line.add(performance.now() - sentAt)
   }
 
-  /** In words, '' where nobody was refused. */
+  /** Describes the refusals, or returns '' if there were none. */
   get refusals(): string {
     return Array.from(this.refused, ([status, count]) => `${count} with status ${status}`).join(', ')
   }

@@ -16,7 +16,7 @@ export type Front = Readonly<{
 }>
 
 const timeoutMs = 30_000
-/** Where nginx leads to a rehearsal (nginx.conf). */
+/** The path that nginx proxies to a rehearsal (nginx.conf). */
 const location = '/rehearsal'
 
 type Where = { socketPath: string } | { host: string; port: number; servername: string }
@@ -40,7 +40,7 @@ function askAt(where: Where, host: string, path: string, body?: string): Promise
   })
 }
 
-/** To a server's own Unix socket. */
+/** Connects directly to the server's Unix socket. */
 export const directFront = (socket: string): Front => ({
   socketUrl: (path) => `ws+unix://${socket}:${path}`,
   ask: (path, body) => askAt({ socketPath: socket }, 'localhost', path, body),
@@ -57,7 +57,7 @@ function placeOf({ hostname, port }: URL): { host: string; port: number; servern
   return { host, port: Number(port || 443), servername: isIP(host) ? '' : host }
 }
 
-/** What is to be known of a certificate. `isUsable`: browsers take it today. */
+/** The result of checking a certificate. `isUsable` means that browsers accept it today. */
 export type Shown = Readonly<{ days: number; fault: string | null; isUsable: boolean }>
 
 const dayMs = 86_400_000
@@ -166,7 +166,7 @@ const locationFor = (socket: string): string => `
       proxy_read_timeout 120s;
   }`
 
-/** What an operator can do about a refusal on the way through the web server. `socket`: where it has to lead. */
+/** Advises the operator on a refusal that came through the web server. `socket` is the required upstream. */
 export function explainRefusal({ status, body, message }: Refused, { origin }: URL, socket: string): string {
   const copy = `take over "location ${location}/" of Plenum's nginx.conf, or add this to the server block of this site; then nginx -t && systemctl reload nginx${locationFor(socket)}`
   if (status === null)

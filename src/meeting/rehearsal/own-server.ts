@@ -20,7 +20,7 @@ export class OwnServer {
   readonly #place: Place
   #child: ChildProcess | null = null
   #ready = false
-  /** What it has said last of trouble. */
+  /** The server's latest messages about problems. */
   #words: string[] = []
   #residentBytes = 0
 

@@ -5,7 +5,7 @@ import type { Refused } from './front.ts'
 import type { OwnServer } from './own-server.ts'
 import type { Talk } from './talk.ts'
 
-/** What an evening is played with. */
+/** The dependencies of a rehearsed evening. */
 export type Evening = Readonly<{
   meeting: SampleMeeting
   around: AttendeeDeps
@@ -13,16 +13,16 @@ export type Evening = Readonly<{
   sql: Sql
   /** How long it is to last, about. */
   ms: number
-  /** What somebody can do who is refused on the way. */
+  /** Returns advice for a refused connection. */
   explain: (refused: Refused) => string
   /** Says in a line that a step is done. */
   done: (step: string, text: string) => void
 }>
 
-/** What a step has of the ones before. */
+/** The state that a step gets from earlier steps. */
 export type Play = Evening &
   Readonly<{
-    /** All but the one who stays at home. The chair is the first. */
+    /** Everybody except the one absent member. The chair comes first. */
     people: Attendee[]
     chair: Attendee
     talk: Talk

@@ -23,7 +23,6 @@ import {
   withSite,
 } from './scratch.ts'
 
-/** What the operator wants. */
 export type RehearsalOptions = Readonly<{
   members: number
   minutes: number
@@ -35,15 +34,13 @@ export type RehearsalOptions = Readonly<{
   json: boolean
 }>
 
-/** What this machine serves besides comes first. */
+/** The machine's real services take priority. */
 const lowPriority = 10
-/** Those of the rehearsal itself: to its database, and to the site's. */
+/** The rehearsal's own connections: one to its database and one to the site's. */
 const ownConnections = 2
 const maxClockOffsetMs = 2000
 
-/**
- * Plays an evening, and says what came of it. Resolves to whether all was well. Whatever happens, what it has made is removed before.
- */
+/** Runs a rehearsal, reports on it, and resolves to whether it passed. It always cleans up before it returns. */
 export async function rehearse(stage: Stage, asked: RehearsalOptions): Promise<boolean> {
   const report = new Report(stage, asked.json)
   const figures = new Figures()

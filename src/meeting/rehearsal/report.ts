@@ -4,7 +4,7 @@ import type { Figures } from './figures.ts'
 
 type Step = { step: string; ok: boolean; text: string }
 
-/** What is known of the place beside what is measured; null or '' where it was not found out. */
+/** Facts about the environment. Unknown values are null or ''. */
 export type Place = {
   memoryBytes: number
   certificateDays: number | null
@@ -27,7 +27,7 @@ function spoken(durations: Histogram): string {
   return p50 === null || p99 === null ? '' : `${time(p50)} for half of them, ${time(p99)} for 99 %`
 }
 
-/** What a rehearsal has to say: a line a step as it goes on, then figures; or all of it as JSON at the end. */
+/** A rehearsal's output: one line per step and then the figures, or everything as JSON at the end. */
 export class Report {
   readonly #stage: Pick<Stage, 'say' | 'version' | 'runtime'>
   readonly #json: boolean
@@ -76,7 +76,7 @@ export class Report {
     say(this.ok ? 'All is well.' : 'Something is wrong: see the lines that begin with WRONG.')
   }
 
-  /** What there is to say of each figure, '' where it is not known. */
+  /** Formats each figure; an unknown one is ''. */
   #lines({ entry, line, back, votes, refusals }: Figures): [string, string][] {
     const { memoryBytes, certificateDays, clockOffsetMs, postgresql, webServer } = this.place
     const versions = [

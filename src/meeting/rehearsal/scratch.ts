@@ -9,7 +9,7 @@ import { Fault } from './fault.ts'
 /** A database that is there for one rehearsal. */
 export type Scratch = Readonly<{
   name: string
-  /** One connection to it. */
+  /** A single connection to the scratch database. */
   sql: Sql
   /** Removes all that a rehearsal has made there, and the database itself unless it was given. */
   remove(): Promise<void>
@@ -20,7 +20,7 @@ const prefix = 'plenum_rehearsal_'
 const staleSeconds = 3600
 /** Making or removing a database copies or syncs files. */
 const statementTimeoutMs = 60_000
-/** In a database that was given: what is in it is of a rehearsal. */
+/** This marks the contents of an operator-supplied database as a rehearsal's. */
 const mark = 'plenum_rehearsal'
 const siteTables = Array.from(
   pgeuSchema.matchAll(/create table if not exists (\w+)/g),
@@ -174,6 +174,6 @@ async function clear(sql: Sql): Promise<void> {
   })
 }
 
-/** In words, that something could not be removed, and how it can be. */
+/** Explains that the database could not be removed, and how to remove it. */
 export const notRemoved = ({ name }: Scratch, error: unknown): string =>
   `the database ${name} could not be removed (${describeError(error)}): run dropdb ${name}, or plenum rehearse again in an hour`

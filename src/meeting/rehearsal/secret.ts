@@ -61,7 +61,7 @@ async function fill(
   return await signBallot(checker, { ...paper, choice }, key)
 }
 
-/** As a page does, each ballot is sent until the urn has it. The urn takes those together that come within some seconds. */
+/** Retries each ballot until the urn has it, as a page does. The urn batches ballots over a few seconds. */
 async function cast({ around }: Play, poll: number, ballots: readonly Ballot[]): Promise<void> {
   const limit = pLimit(atOnce)
   await Promise.all(ballots.map((ballot) => limit(() => castOne(around, poll, ballot))))

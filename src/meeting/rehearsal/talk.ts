@@ -4,7 +4,7 @@ import type { AttendeeDeps, Attendee } from './attendee.ts'
 /** Little enough for a machine that serves other things too. */
 const linesPerSecond = 5
 
-/** What members say all evening: a line at a time, by one after the other. */
+/** Simulates the evening's chat: members take turns to send a line. */
 export class Talk {
   /** Lines that were acknowledged. */
   readonly said: string[] = []

@@ -30,7 +30,7 @@ const words: LogWords = {
   inShort: () => '',
 }
 
-/** Takes the key out of the address, where others could see it, and keeps it for when the page is loaded anew. */
+/** Removes the key from the address, where others could see it, and stores it for reloads. */
 function takeKey(): string | null {
   const stored = `key of ${location.pathname}`
   const given = new URLSearchParams(location.search).get('session_key')
@@ -177,7 +177,7 @@ function EntryView({ entry, phase, client, onEdit }: EntryProps): JSX.Element {
   )
 }
 
-/** Has what others say read aloud, once the history has come. */
+/** Announces other people's lines to screen readers, once the history has arrived. */
 function createAnnouncer(): (news: readonly LogLine[], talk: Talk) => void {
   const place = document.createElement('div')
   place.className = 'hidden'
@@ -193,7 +193,7 @@ function createAnnouncer(): (news: readonly LogLine[], talk: Talk) => void {
   }
 }
 
-/** What people see who come without a key: words, and not an empty chat. */
+/** Visitors without a key see this explanation instead of an empty chat. */
 const noKey = (
   <div class="page">
     <Header title={texts.title} />

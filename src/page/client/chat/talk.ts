@@ -12,7 +12,7 @@ import type { Vault } from '../kit/vault.ts'
 import { addLines } from './lines.ts'
 import type { Line } from './lines.ts'
 
-/** What was written and is not known to be stored. */
+/** A message that the server has not acknowledged yet. */
 export type MessageCommand = { type: 'message'; message: string }
 
 /** A line that was not taken, and would not be if it were sent again. `text`: what the server said. */
@@ -23,7 +23,7 @@ export type Talk = Reading & {
   user: string | null
   queue: CommandQueue<MessageCommand>
   refusals: readonly Refusal[]
-  /** What the server has said last of something else than a line. */
+  /** The server's latest error that was not about a line. */
   error: string | null
   /** How the connection has ended for good; 0 while it has not. */
   code: number
@@ -37,7 +37,7 @@ type Frame = Partial<Omit<Line, 'id'>> & {
   /** A line's number or, in a refusal, the id that the page gave its message. */
   id?: number | string
   authenticated?: boolean
-  /** What time it is, by the server's clock. */
+  /** The server's current time. */
   now?: number
   ack?: string
   live?: boolean
@@ -46,7 +46,7 @@ type Frame = Partial<Omit<Line, 'id'>> & {
 }
 
 const firstLines = 500
-/** So many lines are kept on the page. */
+/** The maximum number of lines kept on the page. */
 const maxLines = 5000
 /** How connections end that the page does not begin again (docs/chat.md). */
 export const badRequestCode = 4400
@@ -59,7 +59,7 @@ const lookEveryMs = 1000
 
 const names = { queue: 'outbox', refusals: 'refused', seen: 'seen' }
 
-/** What is known of an entry by this tab alone: others send it on connections of their own. */
+/** The per-tab state of an entry. Other tabs send it on their own connections. */
 type OfTab = Pick<Entry<MessageCommand>, 'onWire' | 'waitUntil' | 'tries'>
 
 /** The page's side of a chat: one websocket at a time, and what has come by it. */
@@ -73,9 +73,9 @@ export class ChatClient {
   #socket: WebSocket | null = null
   #retry: ReturnType<typeof setTimeout> | undefined
   #attempt = 0
-  /** What this tab sends: its own, and what it found when it came in. All tabs show what waits in one of them. */
+  /** The entries that this tab sends: its own and those it found on joining. Every tab shows all pending entries. */
   readonly #own = new Map<string, OfTab>()
-  /** By how much the server's clock is ahead of the page's, which may stand still in a sleep; null after one. */
+  /** The server clock's lead over the page's. It is null after a sleep, during which the page's clock may stop. */
   #ahead: number | null = null
   /** Lines that have come in this turn, to be shown together. */
   #arrived: Line[] = []
@@ -269,7 +269,7 @@ export class ChatClient {
     socket.close()
   }
 
-  /** Without the key, which the question does not need. */
+  /** Asks whether this origin is refused. The request does not need the key. */
   async #askForOrigin(): Promise<void> {
     const address = new URL(this.#address)
     address.search = ''
@@ -296,7 +296,7 @@ export class ChatClient {
       .map((entry) => ({ ...entry, ...(this.#own.get(entry.id) ?? commandQueue.untried) }))
   }
 
-  /** What waits is kept before it is shown, and outlives the page. Other tabs may have changed it meanwhile. */
+  /** Stores the queue before showing it, so that it survives a reload. Other tabs may have changed it meanwhile. */
   #change(
     change: (queue: CommandQueue<MessageCommand>) => CommandQueue<MessageCommand>,
     more: Partial<Talk> = {},

@@ -2,7 +2,7 @@ import { chooseTexts } from '../kit/language.ts'
 import { refusalsIn } from '../kit/refusals.ts'
 import { talkTexts } from '../kit/talk/texts.ts'
 
-/** What the server says to what this page never sends (src/chat/query.ts). */
+/** Server errors for requests that this page never sends (src/chat/query.ts). */
 const technical = [
   'Invalid after, a whole number is expected',
   'Invalid limit, a whole number is expected',
@@ -10,7 +10,7 @@ const technical = [
   'Invalid ids, 0 or 1 is expected',
 ]
 
-/** By what the server says (src/chat/protocol.ts). */
+/** The keys are the server's error texts (src/chat/protocol.ts). */
 const refusals = {
   'The message is empty': 'The message is empty: please write something.',
   'The chat is very busy, please try again':
@@ -96,5 +96,5 @@ const sv: Texts = {
   ),
 }
 
-/** What this page says to a reader of these languages. */
+/** Chooses the page's texts for the reader's preferred languages. */
 export const textsFor = (wanted: readonly string[]) => chooseTexts<Texts>({ en, de, fr, sv }, wanted)

@@ -31,12 +31,12 @@ export function QuorumFigure({ assembly }: { assembly: Assembly }): JSX.Element 
   )
 }
 
-/** What decides the question, where rules do. */
+/** Shows the question's decision rule, if it has one. */
 export function Rule({ poll }: { poll: Poll }): JSX.Element | null {
   return poll.kind ? <p class="rule">{ruleOf(poll)}</p> : null
 }
 
-/** What came of a question, with its arithmetic and a bar with a mark at what was needed. */
+/** Shows a question's outcome, its arithmetic, and a bar that marks the required majority. */
 export function Decided({ result }: { result: Result }): JSX.Element | null {
   const { kind, answers, outcome } = result
   if (!kind || !outcome) return null

@@ -5,7 +5,7 @@ import { words } from '../meeting/floor/words.ts'
 
 type SpeakerProps = { floor: Floor; speaker: Exclude<Floor['speaker'], null> }
 
-/** So many of those who wait are named. */
+/** The maximum number of waiting speakers shown by name. */
 const maxNext = 3
 
 /** Shows the speaker, their remaining time, and the next speakers. */
@@ -43,7 +43,7 @@ export const SpeakerFigure = ({ floor, speaker }: SpeakerProps): JSX.Element => 
   </p>
 )
 
-/** What is asked by a show of hands, with what has been counted so far. */
+/** Shows the question of a show of hands and the count so far. */
 export const HandsView = ({ hands }: { hands: Exclude<Floor['hands'], null> }): JSX.Element => (
   <section aria-labelledby="hands">
     <p class="eyebrow">{words.hands}</p>

@@ -33,7 +33,7 @@ export function Hall({ words }: { words: HallTexts }): JSX.Element {
   const stage = useRef<HTMLElement>(null)
   useFit(stage, [phase.type, meeting, poll?.id, result?.id, floor, isSpeakerShown, candidates.length])
   const isOver = phase.type === 'ended'
-  // What was decided stays to be read, until the next question.
+  // The last result stays visible until the next question.
   const last = poll || floor?.hands || isSpeakerShown || isItemShown ? null : result
   const tally = poll?.tally ?? last?.tally
   // A paper of an election may have several marks, not all of which are shown.
@@ -255,7 +255,7 @@ function FullScreen({ label }: { label: string }): JSX.Element | null {
   )
 }
 
-/** In percent. */
+/** These sizes are percentages. */
 const smallest = 40
 const step = 2
 

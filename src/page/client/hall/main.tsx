@@ -9,8 +9,8 @@ import { hallTextsFor } from './texts.ts'
 import { stayAwake } from './wake-lock.ts'
 
 /**
- * The address of the websocket. The key that is in it goes out of the page's own address, which everybody in the hall may
- * read, and is kept for when the page is loaded anew.
+ * Returns the websocket's address. The key is removed from the address bar, which everybody in the hall can read, and
+ * stored for reloads.
  */
 function takeAddress(): string {
   const [, meeting = '', key] = /^\/meeting\/(\d+)(?:\/([\w-]+))?\/hall\/*$/.exec(location.pathname) ?? []
@@ -18,7 +18,7 @@ function takeAddress(): string {
   const stored = `key of ${shown}`
   if (key !== undefined) {
     keepInTab(stored, key)
-    // Where the browser keeps nothing the address is all there is.
+    // If the browser stores nothing, the key must stay in the address.
     if (keptInTab(stored) === key) replaceAddress(shown)
   }
   // The server refuses what is no key.

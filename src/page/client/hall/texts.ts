@@ -86,7 +86,7 @@ const sv: HallTexts = {
   fullScreen: 'Helskärm',
 }
 
-/** What this page says beside the meeting page's own words. */
+/** Chooses the texts that this page needs in addition to the meeting page's. */
 export const hallTextsFor = (wanted: readonly string[]): HallTexts =>
   chooseTexts({ en, de, fr, sv }, wanted).texts
 

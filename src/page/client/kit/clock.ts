@@ -1,7 +1,7 @@
 /**
- * Milliseconds by a clock that nobody sets, from which all durations, limits and countdowns are taken: a laptop's own clock
- * goes wrong by minutes, and jumps when it is mended. Only differences mean anything. While a machine sleeps it may stand
- * still (it does in most browsers), so that what must be right after a sleep is asked anew then: see `onWake`.
+ * Monotonic time in milliseconds, used for all durations, timeouts and countdowns: a laptop's wall clock can be minutes
+ * off, and jumps when corrected. Most browsers stop this clock during sleep, so anything that must be right afterwards
+ * is requested again: see `onWake`.
  */
 export const steadyNow = (): number => performance.now()
 

@@ -1,17 +1,17 @@
 import type { RefObject } from 'preact'
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 
-/** So near to the end one is at the end. */
+/** A scroll position this close to the end counts as the end. */
 const nearPx = 48
 
 export type Following = {
-  /** What scrolls, and what is in it. */
+  /** The scroll container and its content. */
   box: RefObject<HTMLDivElement | null>
   content: RefObject<HTMLDivElement | null>
   isAtEnd: boolean
   /** Whether somebody is at the end now, where what is new is seen; false where the box is not shown. */
   follows: () => boolean
-  /** For the box's `onScroll`. */
+  /** The container's `onScroll` handler. */
   scrolled: () => void
   /** Goes to the end, and stays there. */
   toEnd: () => void

@@ -5,7 +5,7 @@ type HeaderProps = {
   title: string
   /** How things stand: in words, and as little as that takes. */
   children?: ComponentChildren
-  /** What one can do wherever one is on the page. */
+  /** Controls that are available everywhere on the page. */
   tools?: ComponentChildren
 }
 
@@ -27,7 +27,7 @@ export function Header({ title, children, tools }: HeaderProps): JSX.Element {
 }
 
 type ConnectionProps = {
-  /** In words; what is said aloud is this alone. */
+  /** The state as text. Screen readers announce only this. */
   words: string
   /** Whether it is as it should be: then it is for those who ask. */
   isWell: boolean
@@ -53,7 +53,6 @@ export function Connection(props: ConnectionProps): JSX.Element {
 type ToggleProps = {
   name: string
   isOn: boolean
-  /** While it is on, and while it is off. */
   icons: readonly [on: JSX.Element, off: JSX.Element]
   /** Whether it changes only what is read out. */
   isForEars?: boolean

@@ -9,16 +9,16 @@ type Connection = {
   lost: () => void
 }
 
-/** After so long without a word from the server it is asked for one; earlier where an answer is awaited. */
+/** The page pings the server after this much silence, and sooner while it awaits an answer. */
 const silenceMs = { default: 25_000, awaiting: 5000 }
-/** So long may the answer take: in the middle of everything, and where the network may have been away. */
+/** The timeout for the answer: normally, and after the network may have been down. */
 const answerMs = { default: 10_000, awake: 5000 }
-/** So long may a connection take to be made, and then from one word to the next until one is in. */
+/** The timeout for connecting, and then between frames until the join is complete. */
 const joinMs = { default: 20_000, awake: 10_000 }
-/** What comes so soon after the page was away may have been on its way, or have waited, since before. */
+/** A frame that arrives this soon after waking may have been sent before the sleep. */
 const staleMs = 500
 const lookEveryMs = 1000
-/** For a page, which has its connection for as long as it is there. */
+/** The default signal, for pages that stay connected as long as they are open. */
 const never = new AbortController().signal
 
 function everyLook(look: () => void, ends: AbortSignal): void {
@@ -36,7 +36,7 @@ export class Heartbeat {
   readonly #clock: () => number
   #phase: 'off' | 'joining' | 'in' = 'off'
   #heardAt = 0
-  /** Since when something from the server is awaited, and for how long at most; null: nothing is. */
+  /** The start and timeout of the current wait for the server, or null if nothing is awaited. */
   #awaited: { since: number; limitMs: number } | null = null
   #isLate = false
   /** Whether something has come that is no sign of life yet, so that the server is to be asked once more. */
@@ -59,7 +59,7 @@ export class Heartbeat {
     this.heard()
   }
 
-  /** One is in: from now on what is asked is answered. */
+  /** Marks the join as complete. From now on the server answers pings. */
   joined(): void {
     this.heard()
     this.#phase = 'in'
@@ -94,7 +94,7 @@ export class Heartbeat {
     this.#await(limitMs)
   }
 
-  /** To be called about every second; a page in the background has fewer turns. */
+  /** Call this about once a second. Background tabs get fewer timer ticks. */
   look(): void {
     if (this.#phase === 'off') return
     const now = this.#clock()
@@ -121,7 +121,9 @@ export class Heartbeat {
   }
 }
 
-/** Where so much more has passed between two looks, or by one clock alone, the machine has slept, or its clock was set. */
+/**
+ * A gap this large between two checks, or between the two clocks, means that the machine slept or its clock was set.
+ */
 const gapMs = 5000
 
 /**
@@ -154,7 +156,7 @@ export function onWake(callback: () => void, ends = never): void {
   window.addEventListener('pageshow', restored, until)
 }
 
-/** Calls back when there is no network. What is under way may still arrive if it is only a cable that is changed. */
+/** Calls back when the network is down. Data in flight may still arrive if only a cable is being swapped. */
 export function onOffline(callback: () => void, ends = never): void {
   const offline = (): void => {
     setTimeout(() => {

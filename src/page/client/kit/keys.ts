@@ -1,10 +1,10 @@
-/** What of a `keydown` decides what it is for. */
+/** The fields of a `keydown` event that determine its meaning. */
 export type Press = Pick<
   KeyboardEvent,
   'key' | 'keyCode' | 'isComposing' | 'shiftKey' | 'ctrlKey' | 'metaKey'
 >
 
-/** What `keyCode` is while an input method takes the key (UI Events, 7.3.1). */
+/** The value of `keyCode` while an input method handles the key (UI Events, 7.3.1). */
 const processedCode = 229
 
 /**

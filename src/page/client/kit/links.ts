@@ -22,7 +22,7 @@ export function findLinks(text: string): Piece[] {
   return pieces
 }
 
-/** Without the punctuation of the sentence around it: a bracket stays if it was opened in the address. */
+/** Strips the surrounding sentence's punctuation. A bracket stays if it was opened within the address. */
 function trimEnd(found: string): string {
   // How many of each closing bracket have nothing to close: counted once, as a text may be nothing but brackets.
   const loose = new Map<string, number>()

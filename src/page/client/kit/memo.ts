@@ -1,7 +1,7 @@
 import { Component, h } from 'preact'
 import type { ComponentChild, FunctionComponent } from 'preact'
 
-/** A component that is drawn anew only when one of its properties is another one. */
+/** Wraps a component so that it renders again only when a prop changes. */
 export function memo<Props extends object>(Drawn: FunctionComponent<Props>): FunctionComponent<Props> {
   class Memo extends Component<Props> {
     override shouldComponentUpdate(next: Readonly<Props>): boolean {

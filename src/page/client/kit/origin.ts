@@ -1,6 +1,6 @@
 /**
- * Whether the server refuses the websocket at `address` to pages of this page's own origin (`-origin`): of a refused
- * websocket a browser tells its page nothing, so that the page asks by itself. False where nobody answers.
+ * Whether the server refuses this page's origin (`-origin`) for the websocket at `address`. Browsers hide why a
+ * websocket was refused, so the page asks over HTTP. Returns false if the server does not answer.
  */
 export async function isRefusedHere(address: string): Promise<boolean> {
   try {

@@ -8,9 +8,9 @@ declare const PAGE_PARTS: Readonly<Record<string, string>>
 const waitMs = 2000
 
 /**
- * Loads what stands in `parts/` of this page's folder and is not needed by all who open it. `hooks`: the page's hooks.ts, which it
- * shares with them. It is tried again for as long as it takes, and `failed` is told each time: there may be no network, or the
- * server is of another version by now, and only a page that is loaded anew finds it.
+ * Lazily loads a module from this page's `parts/` folder. `hooks` is the page's hooks.ts, which the module shares. It
+ * retries forever and calls `failed` after each failure: the network may be down, or the server may have been upgraded,
+ * in which case only a reload helps.
  */
 export async function loadPart<Part>(
   name: string,

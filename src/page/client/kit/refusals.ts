@@ -2,10 +2,10 @@ import { speak } from './language.ts'
 
 type Language = 'en' | 'de' | 'fr' | 'sv'
 
-/** What the reader is told, by what the server says: # stands for each of its numbers, and any number for any other. */
+/** Maps server errors to texts for the reader. # stands for each number, and any number matches any other. */
 export type RefusalTexts = Readonly<Record<string, string>>
 
-/** Those of every page on which somebody speaks or draws: of the database (src/db/failure.ts), and of all doors. */
+/** The errors shared by all pages that write: the database's (src/db/failure.ts) and those of every door. */
 const common = {
   en: {
     'The database refuses this: please change it, or tell the organisers':
@@ -52,7 +52,7 @@ const common = {
   },
 } as const satisfies Record<Language, RefusalTexts>
 
-/** What is said by every door to what no page of this version sends. */
+/** Every door's errors for requests that no page of this version sends. */
 const misunderstood = [
   'Only text frames of UTF-8 are understood',
   'Invalid JSON',
@@ -77,8 +77,8 @@ const unknown: Record<Language, (said: string) => string> = {
 }
 
 /**
- * Says in a language what the server has said in English. `texts`: the page's own, beside those of all pages; `technical`: what
- * is said to what the page never sends. What is in none of them is shown as the server's words.
+ * Returns a translator for the server's English errors. `texts` adds the page's own to the common ones; `technical`
+ * lists errors for requests that the page never sends. Unknown errors are quoted as they are.
  */
 export function refusalsIn(
   language: Language,
@@ -103,7 +103,7 @@ export function knownRefusals(
     const found = known.get(withoutNumbers(said))
     if (found === undefined) return withNames(known, said)
     const numbers = (said.match(/\d+/g) ?? []).values()
-    // One for which there is no number is a # itself.
+    // A # without a matching number is literal.
     return found.replaceAll('#', (sign) => {
       const { value } = numbers.next()
       return value === undefined ? sign : number(Number(value))
@@ -111,7 +111,7 @@ export function knownRefusals(
   }
 }
 
-/** What is said with somebody's name in it. */
+/** Translates an error that contains a person's name. */
 function withNames(known: ReadonlyMap<string, string>, said: string): string | null {
   for (const [pattern, text] of known) {
     if (!pattern.includes('#')) continue

@@ -1,6 +1,6 @@
 /**
- * What a page keeps for as long as its tab lives, also when it is loaded anew. Where a browser stores nothing for the site
- * it stands with the entry in the tab's history, and where that is refused too the page works on without. Null: nothing any more.
+ * Stores a value for the life of the tab, across reloads; null deletes it. If session storage is unavailable, the value
+ * goes into the history entry. If that fails too, the page works without it.
  */
 export function keepInTab(name: string, value: string | null): void {
   try {
@@ -13,14 +13,14 @@ export function keepInTab(name: string, value: string | null): void {
   }
 }
 
-/** What `keepInTab` was given under this name; null where that is nothing, or could not be kept. */
+/** Returns the value stored by `keepInTab`, or null if there is none. */
 export function keptInTab(name: string): string | null {
-  // What stands with the entry is there because it could not be stored: what is stored may be older.
+  // The history entry wins: it has a value only if storing failed, so the stored one may be older.
   const value = entryState()[name]
   return typeof value === 'string' ? value : stored(name)
 }
 
-/** Null also where nothing is stored because there is no room: then it can be read all the same. */
+/** Reads session storage, which works even when it is full. */
 function stored(name: string): string | null {
   try {
     return sessionStorage.getItem(name)

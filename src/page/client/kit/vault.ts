@@ -1,19 +1,19 @@
 import { nameFor } from './hash.ts'
 
-/** What the browser keeps for one address. Where it keeps nothing (private windows, full disks) this page does, while it is open. */
+/** Browser storage for one address. If that is unavailable (private window, full disk), values are kept in memory. */
 export type Vault = {
   read: <Value>(name: string, fallback: Value) => Value
   write: (name: string, value: unknown) => void
   /** The names of all that is stored. */
   names: () => string[]
-  /** Calls back when another tab has written it. What is returned ends that. */
+  /** Calls back when another tab writes the value. Returns a function that unsubscribes. */
   watch: (name: string, changed: () => void) => () => void
 }
 
 /** `secret`: whose it is. It shows in no name. */
 export function openVault(secret: string): Vault {
   const prefix = `plenum:${nameFor(secret)}:`
-  /** What could not be stored, as it would have been. */
+  /** The serialized values that could not be stored. */
   const unstored = new Map<string, string | null>()
   return {
     read<Value>(name: string, fallback: Value) {

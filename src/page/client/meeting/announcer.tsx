@@ -16,7 +16,7 @@ const maxLines = 3
 const maxCharacters = 300
 const keptMs = 8000
 
-/** What the system said, as the log shows it. */
+/** Returns a system line as the log shows it. */
 const inWords = (text: string): string => translated(text)?.join('') ?? text
 
 type Said = { key: number; text: string }
@@ -92,7 +92,7 @@ export function Announcer({ readsLines, spokenResult }: AnnouncerProps): JSX.Ele
       const left = secondsLeft(pollEndsAt, steadyNow())
       const mark = [10, 30, 60].find((mark) => left <= mark)
       if (mark === undefined || mark >= warned.at || left === 0) return
-      // One who comes in late has just been told that there is a poll.
+      // A latecomer has only just been told about the poll.
       if (warned.at !== Infinity || left > mark - 2) tell(setCalm, texts.secondsLeft(left))
       warned.at = mark
     }, 1000)

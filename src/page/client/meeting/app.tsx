@@ -109,7 +109,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
           class="skip"
           href="#message"
           onClick={(event) => {
-            // Without an entry in the history.
+            // This avoids a history entry.
             event.preventDefault()
             document.getElementById('message')?.focus()
           }}
@@ -294,7 +294,7 @@ function Tabs({ views, labels, counts, shown, onShow, name }: TabsProps): JSX.El
   )
 }
 
-/** The state of the connection in words. What is said aloud does not change each second. */
+/** Shows the connection state. The text for screen readers does not change every second. */
 function HowConnected({ phase, wasIn }: { phase: Phase; wasIn: boolean }): JSX.Element {
   const { texts } = useTools()
   const isLost = phase.type === 'waiting' || (phase.type === 'connecting' && phase.again)
@@ -332,12 +332,12 @@ function Retry({ until }: { until: number }): JSX.Element {
   )
 }
 
-/** What is left when the meeting goes on without this page, or not at all. */
+/** The view shown after the user has left or the connection has ended for good. */
 function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Element {
   const { texts, client } = useTools()
   const heading = useRef<HTMLHeadingElement>(null)
   useLayoutEffect(() => {
-    // What had the focus went with the meeting.
+    // The focused element was removed along with the meeting view.
     if (wasIn && document.activeElement === document.body) heading.current?.focus()
   }, [])
   const { gone } = texts

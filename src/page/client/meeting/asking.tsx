@@ -122,7 +122,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
   }
 }
 
-/** Not for each of a hundred who come in at once. */
+/** This delay avoids one request per person when a hundred join at once. */
 const askAgainMs = 500
 
 /** Shows the present and the absent members. */

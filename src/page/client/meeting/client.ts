@@ -11,7 +11,7 @@ import type { Command, Frame } from './protocol.ts'
 import * as states from './state.ts'
 import type { Refusal, State } from './state.ts'
 
-/** So often is looked whether something may be sent that had to wait. */
+/** The interval for checking whether delayed commands can be sent. */
 const lookEveryMs = 1000
 /** History is drawn when no further page of it has come for so long. */
 const historyPauseMs = 200
@@ -34,7 +34,7 @@ export class MeetingClient {
   #frames: Frame[] = []
   #isDrawing = false
   readonly #heartbeat: Heartbeat
-  /** By the steady clock, as all that is counted here. */
+  /** All times in this class use the monotonic clock. */
   #heardAt = 0
   /** The ids of what was sent on this connection to be answered, and nothing else. */
   readonly #probes = new Set<string>()
@@ -42,10 +42,10 @@ export class MeetingClient {
   #mayHaveSlept = false
   /** The state whose queue and refusals were last saved to the vault. */
   #kept: State
-  /** So many commands may go out at once (the server's limit), and since when that is known. */
+  /** A token bucket that mirrors the server's rate limit. */
   #tokens = { left: 1, at: 0 }
 
-  /** `address`: of the websocket, without the last part. */
+  /** `address` is the websocket's address without its last segment. */
   constructor(address: string, vault: Vault, dayOf: (instant: number) => string) {
     this.#address = address
     this.#vault = vault
@@ -140,7 +140,7 @@ export class MeetingClient {
     if (this.state.phase.type === 'waiting') this.#connect()
   }
 
-  /** Comes back after the end or a departure. What another tab has kept meanwhile counts. */
+  /** Rejoins after leaving or being disconnected, picking up whatever other tabs have stored meanwhile. */
   comeBack(): void {
     this.state = { ...this.state, ...this.#stored() }
     this.#kept = this.state
@@ -259,7 +259,7 @@ export class MeetingClient {
 
   #update(state: State): void {
     this.state = state
-    // Before anything is sent or shown: what was typed survives whatever comes.
+    // Store before sending or rendering, so that typed text is never lost.
     if (state.phase.type !== 'ended') {
       const kept = this.#kept
       this.#kept = state

@@ -5,7 +5,7 @@ import type { Command } from './protocol.ts'
 export type Entry = commandQueue.Entry<Command>
 export type CommandQueue = commandQueue.CommandQueue<Command>
 
-/** For how long a chair's command that was lost on its way is worth to be done without being asked for again. */
+/** A chair's lost command is resent without confirmation for this long. */
 const deskMs = 60_000
 
 /** Queues a command. A vote replaces unsent votes for the same member. */
@@ -20,7 +20,7 @@ export function enqueue(queue: CommandQueue, id: string, command: Command, now: 
   return commandQueue.enqueue(others, id, command, now)
 }
 
-/** What everybody says and votes, and what pages send by themselves in a secret vote. */
+/** Messages, votes, and the commands that pages send automatically in a secret vote. */
 const lasting: readonly Command['type'][] = ['message', 'vote', 'paper', 'sealurn', 'countersign']
 
 /** `rememberedMs`: for how long the server knows what it has done. */

@@ -13,7 +13,7 @@ import { randomId } from '../kit/id.ts'
 import { isUnderWay, missingVoters } from './state.ts'
 import type { State } from './state.ts'
 
-/** What the chair wants to do that has no way back: it is asked first. */
+/** An irreversible action that the chair must confirm. */
 export type Ask =
   | { type: 'open' }
   | { type: 'finish' }
@@ -30,7 +30,7 @@ type DeskProps = {
   /** A poll that could not be started, to be changed; `onTaken` says that it is being. */
   refused: Draft | null
   onTaken: () => void
-  /** What the desk has besides in an assembly; null: that is not loaded. */
+  /** The assembly module, or null if it is not loaded. */
   assembly: AssemblyPart | null
   /** The chair wants rules for this meeting, which has none. */
   onRules: () => void
@@ -93,7 +93,7 @@ export function DeskView(props: DeskProps): JSX.Element {
         )}
       </section>
       {poll && <PollUnderWay state={state} onAsk={onAsk} assembly={assembly} />}
-      {/* In the order of an evening: rules are there before questions, which are all that counts then. */}
+      {/* Rules come first before the opening; afterwards questions matter most. */}
       {meetingState === 'pending' && ofAssembly}
       <PollDesk {...props} />
       {meetingState !== 'pending' && ofAssembly}
@@ -136,7 +136,7 @@ function PollUnderWay({
   )
 }
 
-/** A draft as it is sent, of what has more than that. */
+/** Reduces a draft to the fields that are sent. */
 function draftOf({ question, answers, minutes, kind, ...more }: Draft): Draft {
   if (!kind || kind === 'plain') return { question, answers, minutes }
   const { election, seal, signers } = more
@@ -167,7 +167,7 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
     edit(poll)
     onTaken()
   }, [refused])
-  // What was aborted is still to be held.
+  // An aborted poll does not count as held.
   useEffect(() => {
     if (state.result?.tally) keepPolls(holdOf(polls, state.result))
   }, [state.result?.id])

@@ -7,13 +7,13 @@ import type { Vault } from '../kit/vault.ts'
 import type { MeetingClient } from './client.ts'
 import type { Texts } from './texts/texts.ts'
 
-/** What every part of the page needs. */
+/** The context shared by all components of the page. */
 export type Tools = { texts: Texts; language: string; client: MeetingClient; vault: Vault }
 
 export const ToolsContext = createContext<Tools>(null as never)
 export const useTools = (): Tools => useContext(ToolsContext)
 
-/** The page's steady clock, drawn anew so often. */
+/** Returns the monotonic time, and renders again every `everyMs`. */
 export function useNow(everyMs: number): number {
   const [now, set] = useState(steadyNow)
   useEffect(() => {
@@ -26,7 +26,7 @@ export function useNow(everyMs: number): number {
 /** Somebody who writes a name does not ask for each letter. */
 const askAfterMs = 300
 
-/** Has the server asked for a name that somebody writes; `ask`: null where all names are known here. */
+/** Searches on the server for the name being typed. `ask` is null if the page knows all names. */
 export function useSearch(name: string, ask: ((name: string) => void) | null): void {
   const canAsk = ask !== null
   useEffect(() => {

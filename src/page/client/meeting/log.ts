@@ -42,7 +42,7 @@ function kindOf(from: number, message: string): LineKind {
   if (tallied.test(message)) return 'tally'
   if (/^Member .*( joined the meeting| left the meeting|\(through proxy .*\))$/s.test(message))
     return 'presence'
-  // What it is about may have any words in it.
+  // The subject of a point of order can contain any words.
   if (/ raised a point of order: /.test(message)) return 'system'
   if (/ (voted|changed their vote (to|for)) /.test(message)) return 'vote'
   return 'system'

@@ -12,7 +12,7 @@ type MissingProps = {
 /** Number of names shown until the list is expanded. */
 const fewNames = 12
 
-/** Those who are missing, by name. */
+/** Lists missing people by name. */
 export function MissingView({ summary, people, more = 0 }: MissingProps): JSX.Element {
   const { texts } = useTools()
   return (

@@ -10,10 +10,10 @@ export type Notice =
   | { type: 'pollBegan'; poll: Poll }
   | { type: 'pollEnded'; result: Result }
   | { type: 'lines'; lines: LogLine[] }
-  /** What one has said or done is found not to get through. */
+  /** One of the user's commands is not getting through. */
   | { type: 'trouble'; entry: Entry }
 
-/** What has happened between two states: history that is read in at entry is nothing new. */
+/** Returns the events between two states. History loaded on joining does not count. */
 export function noticesOf(before: State, after: State): Notice[] {
   const notices: Notice[] = []
   if (after.poll && after.newestPoll > before.newestPoll)

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useTools } from './hooks.ts'
 
-/** What comes next, for those who are in before the meeting is opened. */
+/** Tells people who join before the opening what happens next. */
 export function PendingView({ chair }: { chair: boolean }): JSX.Element {
   const { texts } = useTools()
   return (

@@ -16,7 +16,7 @@ type PeopleProps = {
   admins: readonly number[]
   you: number | null
   voted: readonly number[] | null
-  /** What the chair's buttons do; null for everyone else. */
+  /** The handler of the chair's remove button; null for everybody else. */
   onRemove: ((person: Person) => void) | null
 }
 

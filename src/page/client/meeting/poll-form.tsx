@@ -31,11 +31,11 @@ type FormProps = {
   onStart: (draft: Draft) => void
   onCancel: () => void
   state: State
-  /** What a question has besides in an assembly. */
+  /** The assembly module, which adds fields to the form. */
   assembly: AssemblyPart | null
 }
 
-/** Where the chair writes a poll, or changes one that is prepared (`edited`). */
+/** The form in which the chair writes a poll or edits a prepared one (`edited`). */
 export function PollForm(props: FormProps): JSX.Element {
   const { edited, limits, canStart, onKeep, onStart, onCancel, state, assembly } = props
   const { texts } = useTools()
@@ -159,7 +159,7 @@ type AnswerFieldsProps = {
   onChange: (draft: Draft) => void
 }
 
-/** So many fields for answers are there at first. */
+/** The initial number of answer fields. */
 const firstFields = 3
 
 function AnswerFields({ draft, limits, fault, onChange }: AnswerFieldsProps): JSX.Element {

@@ -8,7 +8,7 @@ import type { Texts } from './texts/texts.ts'
 
 type PollViewProps = {
   poll: Poll
-  /** By the page's steady clock. */
+  /** The deadline on the page's monotonic clock. */
   endsAt: number
   own: number | null
   pending: number | null
@@ -89,13 +89,13 @@ type BallotCardProps = {
   question: string
   /** How it stands; folded it is hidden where `status` says more. */
   eyebrow: string
-  /** By the page's steady clock; null while no time runs. */
+  /** The deadline on the page's monotonic clock, or null while no time is running. */
   endsAt: number | null
   /** Whether one could vote, and has not. */
   isOpen: boolean
   /** Whether all that one has to do is stored. */
   isDone: boolean
-  /** What has become of one's vote. */
+  /** The status of the user's vote. */
   status: string
   onVote: () => void
   button: JSX.Element | null
@@ -216,7 +216,7 @@ export function Answers({ name, poll, current, choice, showsSums, onChoose }: An
 
 type FoldProps = {
   isSmall: boolean
-  /** What the button does: while all is shown, and while it is folded. */
+  /** The button's labels when expanded and when collapsed. */
   names: readonly [fold: string, unfold: string]
   onFold: (isSmall: boolean) => void
 }
@@ -275,7 +275,7 @@ function turnoutOf({ tally, present }: Result, texts: Texts): string {
   return present === undefined || all === 0 ? '' : texts.turnoutWas(all, Math.max(all, present))
 }
 
-/** So long a result is shown whole, unless somebody speaks before. */
+/** A result stays expanded this long, unless somebody speaks first. */
 const shownMs = 20_000
 
 type ResultViewProps = {

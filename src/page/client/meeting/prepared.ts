@@ -25,8 +25,8 @@ export const remove = (polls: PreparedPolls, id: string): PreparedPolls =>
   polls.filter((poll) => poll.id !== id)
 
 /**
- * What the server would refuse; `index`: of the answer at which it is told. What is too long is told at its field all the
- * time: see `excess`.
+ * A reason why the server would refuse a draft. `index` is the answer at which it is shown. Excess length is always
+ * shown at its field: see `excess`.
  */
 export type Fault = { type: 'question' | 'minutes' | 'long' } | { type: 'answers' | 'equal'; index: number }
 
@@ -36,11 +36,13 @@ export const isSame = (
   other: Pick<Draft, 'question' | 'answers'>,
 ): boolean => one.question === other.question && one.answers.join('\n') === other.answers.join('\n')
 
-/** The polls, of which those that ask the same as this one have been held. */
+/** Marks the polls that match `held` as held. */
 export const holdOf = (polls: PreparedPolls, held: Pick<Draft, 'question' | 'answers'>): PreparedPolls =>
   polls.map((poll) => (isSame(poll, held) ? { ...poll, held: true } : poll))
 
-/** By how many characters a text is too long, 0 at least, as the server counts: code points, with white space folded. */
+/**
+ * Returns the number of characters over the limit, counted as the server does: code points, with white space folded.
+ */
 export const excess = (text: string, limit: number): number =>
   text.length <= limit ? 0 : Math.max(0, Array.from(fold(text)).length - limit)
 

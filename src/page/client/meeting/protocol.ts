@@ -1,4 +1,4 @@
-// What the page is told and what it says: docs/protocol.md of the repository, with plenum.v1.
+// The page's frames and commands: see plenum.v1 in docs/protocol.md.
 
 import type {
   AssemblyCommand,
@@ -24,7 +24,7 @@ export type MeetingState = 'pending' | 'open' | 'finished' | 'closed'
 export type Meeting = { id: number; name: string; state: MeetingState; admins: number[] }
 export type Ending = 'voted' | 'time' | 'finished' | 'aborted' | 'ended'
 
-/** In an assembly it may be a question that is decided by rules. */
+/** A poll. In an assembly it may be a question decided by rules. */
 export type Poll = {
   id: number
   question: string
@@ -71,10 +71,10 @@ export type Welcome = {
   limits: Limits
 }
 
-/** Those who have a key and are not here; `people`: the first of them by name. */
+/** Members who have a key but are absent. `people` holds the first few by name. */
 export type Absent = { count: number; people: { id: number; name: string }[] }
 
-/** Those who are here and were looked for; `people`: the first of them by name. */
+/** Attendees who match a search. `people` holds the first few by name. */
 export type Present = { count: number; people: Person[] }
 
 export type Frame =
@@ -109,7 +109,7 @@ export type Command =
   | { type: 'kick'; user: number; canrejoin: boolean }
   | AssemblyCommand
 
-/** What the server says to what this page never sends. */
+/** Server errors for requests that this page never sends. */
 export const technical: readonly string[] = [
   'Invalid or no type',
   'Unknown command',

@@ -1,4 +1,4 @@
-/** One answer of a poll with what it has got. */
+/** One answer of a poll with its votes. */
 export type Share = {
   answer: string
   votes: number
@@ -22,12 +22,12 @@ export function sharesOf(answers: readonly string[], tally: readonly (number | n
 export const cutPart = (votes: number, of: number): number =>
   of === 0 ? 0 : Math.floor((votes * 1000) / of) / 1000
 
-/** What is left of a poll, in whole seconds; both by the same clock. */
+/** Returns a poll's remaining whole seconds. Both arguments must use the same clock. */
 export function secondsLeft(endsAt: number, now: number): number {
   return Math.max(0, Math.ceil((endsAt - now) / 1000))
 }
 
-/** As a clock shows it: 4:05, and 1:04:05 from an hour on. */
+/** Formats seconds as 4:05, or 1:04:05 from an hour on. */
 export function clockText(seconds: number): string {
   const two = (n: number): string => String(n).padStart(2, '0')
   const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60]

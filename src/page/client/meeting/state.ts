@@ -70,7 +70,7 @@ export type State = Reading &
     result: Result | null
     /** Null in a meeting without rules. */
     assembly: Assembly | null
-    /** Those that one has given or holds; all of them for admins. */
+    /** The mandates that the user gave or holds. Admins get all of them. */
     mandates: readonly Mandate[]
     /** The votes that one has in the question under way. */
     votes: Votes | null
@@ -82,7 +82,7 @@ export type State = Reading &
     offices: readonly Officer[]
     limits: Limits
     rememberedMs: number
-    /** By how much the page's steady clock is ahead of the server's, at most. */
+    /** An upper bound on how far the page's monotonic clock is ahead of the server's clock. */
     skew: number
     queue: CommandQueue
     refusals: readonly Refusal[]
@@ -101,7 +101,7 @@ export type Given = {
 /** A refusal text that comes from the page, not from the server. */
 const lateText = 'The poll was over before your vote could be sent'
 
-/** What the page knows before it is told anything. */
+/** Returns the state before the first frame. */
 export function firstState({ queue, refusals, seen, looking }: Given): State {
   return {
     phase: { type: 'connecting', again: false },
@@ -170,7 +170,7 @@ function welcome(state: State, data: Welcome, now: number): State {
   }
 }
 
-/** What a frame of the server makes of what the page knows; `now` is the page's steady clock. */
+/** Applies a server frame to the state. `now` is the page's monotonic time. */
 export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): State {
   switch (frame.type) {
     case 'welcome':
@@ -232,8 +232,8 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
 }
 
 /**
- * What the server's clock says after what may have been a sleep: if the steady clock has stood still in it, the poll ends
- * so much earlier by that one.
+ * Resynchronizes with the server's clock after a possible sleep. If the monotonic clock stopped, the poll's deadline
+ * moves earlier by that amount.
  */
 export function afterWake(state: State, now: number, serverNow: number): State {
   const skew = Math.min(state.skew, now - serverNow)
@@ -284,7 +284,7 @@ function completeJoin(state: State, { poll, vote, mandates }: Joining, now: numb
     disconnectText: '',
     poll: null,
     mandates,
-    // In an election `votes` has it.
+    // An election's choice is in `votes`.
     vote: poll && typeof vote === 'number' ? { poll: poll.id, answer: vote } : null,
     queue: commandQueue.joined(state.queue, momentAt(state, now), freshFor(state.rememberedMs)),
   }
@@ -294,7 +294,7 @@ function completeJoin(state: State, { poll, vote, mandates }: Joining, now: numb
 function takeLines(state: State, lines: Parameters<typeof addLines>[1], dayOf: DayOf): State {
   const log = addLines(state.log, lines, state.clock, dayOf)
   if (log === state.log) return state
-  // What was said, voted and asked: not who came and went.
+  // Messages, votes and questions count as unread; arrivals and departures do not.
   return extended(state, log, ({ kind, from }) => kind !== 'presence' && from !== state.you?.id)
 }
 
@@ -317,7 +317,7 @@ const refuse = (state: State, refusal: Refusal): State => ({
   refusals: keepRefusals([...state.refusals, refusal]),
 })
 
-/** What somebody has written stays until they have done with it; of all else the last few are enough. */
+/** Keeps refused text until its author dismisses it, but only the last few other refusals. */
 function keepRefusals(refusals: readonly Refusal[]): readonly Refusal[] {
   const last = new Set(refusals.slice(-5))
   return refusals.filter((refusal) => last.has(refusal) || isWritten(refusal.command))
@@ -352,7 +352,7 @@ export function command(state: State, id: string, command: Command, now: number)
 export const isChair = ({ you, meeting }: State): boolean =>
   you !== null && meeting !== null && meeting.admins.includes(you.id)
 
-/** The vote that has not been confirmed yet; `principal`: of a member for whom one votes. */
+/** Returns the unconfirmed vote: the user's own, or the one cast for `principal`. */
 export function pendingVote({ queue, poll }: State, principal?: number): Choice | null {
   const entry = queue.findLast(
     ({ command, asks }) =>
@@ -364,7 +364,7 @@ export function pendingVote({ queue, poll }: State, principal?: number): Choice 
 /** A vote for an answer; null for none, and for the marks of an election. */
 export const answerOf = (choice: Choice | null): number | null => (typeof choice === 'number' ? choice : null)
 
-/** What the person who gave it is to be shown as not done: it waits for their word, or cannot be done now. */
+/** Returns the commands to show as not done: they need the user's confirmation or are stuck. */
 export const blockedEntries = ({ queue }: State): Entry[] =>
   queue.filter((entry) => entry.asks || commandQueue.isStuck(entry))
 
@@ -385,7 +385,7 @@ export function isAsked(state: State): boolean {
 export const isUnderWay = ({ queue }: State, type: Command['type']): boolean =>
   queue.some((entry) => entry.command.type === type && !entry.asks)
 
-/** Those present who have not voted, as far as one may know it; null: not known. */
+/** Returns the attendees who have not voted, or null if the user cannot know. */
 export function missingVoters({ poll, people }: State): Person[] | null {
   if (!poll?.voted || poll.mode === 'secret') return null
   const voted = new Set(poll.voted)

@@ -28,7 +28,7 @@ type TalkProps = {
 export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Element {
   const tools = useTools()
   const { texts, client } = tools
-  // With an assembly's part more lines are known.
+  // The assembly module can translate more lines.
   const words = useMemo(() => logWords(tools), [tools, assemblyPart()])
   const [text, write] = useKept('draft', '')
   const [said, setSaid] = useState(0)
@@ -36,7 +36,7 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
     write(text.trim() === '' ? refused : `${text}\n${refused}`)
     document.getElementById('message')?.focus()
   }
-  // Not what is on its way for the blink of an eye.
+  // Commands that are only briefly in flight are not shown.
   const isConnected = state.phase.type === 'in'
   const waiting = state.queue.filter((entry) => {
     const { command, asks } = entry
@@ -140,7 +140,7 @@ function EntryView({ entry, state, onEdit }: EntryProps): JSX.Element {
   )
 }
 
-/** So many are named of those who came in, or voted. */
+/** The maximum number of names in a summary of arrivals or votes. */
 const maxNames = 2
 
 const logWords = ({ texts, language, client }: Tools): LogWords => ({
@@ -162,7 +162,7 @@ const logWords = ({ texts, language, client }: Tools): LogWords => ({
   },
 })
 
-/** What the system said, in the reader's language where it is known there; in the record it is English. */
+/** Shows a system line, translated if possible. The record has it in English. */
 function SystemText({ text }: { text: string }): JSX.Element {
   const pieces = translated(text)
   return (

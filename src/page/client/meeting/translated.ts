@@ -5,8 +5,8 @@ import { assemblyPart } from './assembly/load.ts'
 const ofMeeting = translator(meetingLines)
 
 /**
- * What the system said, in the reader's language (see `translator`); null where it is to be shown as it is. What is said of an
- * assembly alone comes with its part of the page.
+ * Translates a system line (see `translator`), or returns null to show it unchanged. The translations for assemblies
+ * come with the assembly module.
  */
 export const translated = (text: string): string[] | null =>
   (assemblyPart()?.translate ?? ofMeeting)(text, document.documentElement.lang)

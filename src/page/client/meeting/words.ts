@@ -3,7 +3,7 @@ import type { Command } from './protocol.ts'
 import type { State } from './state.ts'
 import type { Texts } from './texts/texts.ts'
 
-/** What a command does, in words. */
+/** Describes a command to the user. */
 export function wordsOf(command: Command, { people }: State, { commands }: Texts): string {
   if (command.type === 'message') return commands.message(command.message)
   if (command.type === 'newpoll') return commands.newpoll(command.question)
@@ -15,8 +15,8 @@ export function wordsOf(command: Command, { people }: State, { commands }: Texts
 }
 
 /**
- * What is said when the connection has ended for good with this close code (src/meeting/rejection.ts), and what more there is
- * to say; 0: one has left. Null for a code that the page does not know.
+ * Returns the heading and explanation for a final close code (src/meeting/disconnects.ts), or null for an unknown one.
+ * Code 0 means that the user left.
  */
 export function goneWords(code: number, { gone }: Texts): readonly [words: string, more: string] | null {
   const told: Record<number, [words: string, more: string]> = {

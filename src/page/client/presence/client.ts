@@ -33,7 +33,7 @@ export type State = {
   people: readonly Person[]
   links: readonly LinkView[]
   news: readonly News[]
-  /** What the server has said to the last thing that was asked for. */
+  /** The server's refusal of the latest request. */
   refusal: string | null
 }
 
@@ -125,7 +125,7 @@ export class PresenceClient {
 
   #connection(connection: PresenceState): void {
     this.#update({ connection })
-    // From now on nobody tells.
+    // No more presence updates will arrive.
     if (connection.phase === 'ended')
       this.#update({ people: this.state.people.map(({ user }) => ({ user, isOnline: null })) })
     this.#wasOnline ||= connection.phase === 'online'
@@ -222,7 +222,7 @@ async function measure(sid: string, { connection, isOpen }: Channel): Promise<Ch
   return view
 }
 
-/** What is read of the browser's figures (w3c.github.io/webrtc-stats). */
+/** The fields used from the browser's statistics (w3c.github.io/webrtc-stats). */
 type Report = {
   type: string
   nominated?: boolean

@@ -23,7 +23,7 @@ export function LinksView({ links, onSay, onEnd }: Props): JSX.Element {
   )
 }
 
-/** One person, with each of their tabs, and what was said between them and this tab. */
+/** Shows one linked person, their tabs, and the messages exchanged with them. */
 function OneLink(props: LinkView & Omit<Props, 'links'>): JSX.Element {
   const { link, name, isWanted, channels, lines, onSay, onEnd } = props
   const [text, write] = useState('')

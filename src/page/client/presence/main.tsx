@@ -28,7 +28,7 @@ function takeFragment(): ReturnType<typeof readFragment> {
 const showPeople = (people: readonly string[]): boolean =>
   replaceAddress(location.pathname + location.search + writeFragment(people))
 
-/** What all tabs of this browser have in common. */
+/** Returns the device id, which all tabs of this browser share. */
 function device(): string {
   const kept = vault.read<string | null>('device', null) ?? randomId()
   vault.write('device', kept)
@@ -83,7 +83,7 @@ function App({ state, client }: { state: State; client: PresenceClient }): JSX.E
   )
 }
 
-/** What this tab is to the server, and what may happen to it. */
+/** Shows how the server identifies this tab, and the tab's actions. */
 function TabView({ self, client }: { self: Self; client: PresenceClient }): JSX.Element {
   const facts = [
     [texts.sid, self.sid],

@@ -6,7 +6,7 @@ import { tag, texts } from './words.ts'
 const clock = new Intl.DateTimeFormat(tag, { timeStyle: 'medium' })
 const moment = new Intl.DateTimeFormat(tag, { dateStyle: 'full', timeStyle: 'long' })
 
-/** What has happened since the page was opened, the newest at the end, which is read aloud. */
+/** Lists the events since the page was opened. The newest comes last and is announced to screen readers. */
 export function NewsView({ news }: { news: readonly News[] }): JSX.Element {
   const { box, content, scrolled } = useFollowing(0)
   return (

@@ -6,7 +6,7 @@ const inGerman = speak('de')
 const inFrench = speak('fr')
 const inSwedish = speak('sv')
 
-/** What the server says to what this page never sends (src/presence/protocol.ts). */
+/** Server errors for requests that this page never sends (src/presence/protocol.ts). */
 const technical: readonly string[] = [
   'Invalid or no type',
   'Unknown command',
@@ -316,5 +316,5 @@ const sv: Texts = {
   leave: 'Gå offline',
 }
 
-/** What this page says to a reader of these languages. */
+/** Chooses the page's texts for the reader's preferred languages. */
 export const textsFor = (wanted: readonly string[]) => chooseTexts<Texts>({ en, de, fr, sv }, wanted)

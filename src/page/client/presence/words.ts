@@ -1,4 +1,4 @@
 import { textsFor } from './texts.ts'
 
-/** What this page says to its reader, and how it writes dates. */
+/** The reader's texts and date locale. */
 export const { texts, language, tag } = textsFor(navigator.languages)

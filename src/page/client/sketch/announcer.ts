@@ -2,7 +2,7 @@ import type { Entry } from './entries.ts'
 import type { Names } from './painter.ts'
 import type { Texts } from './texts.ts'
 
-/** What others draw is gathered for so long before it is said. */
+/** Other people's strokes are collected for this long before they are announced. */
 const gatherMs = 2000
 
 /** Tells people who do not see the sheet what happens on it. */

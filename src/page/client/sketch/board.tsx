@@ -16,7 +16,7 @@ type BoardProps = {
   texts: Texts
   pen: Pen
   strokes: readonly Stroke[]
-  /** Those that are shown. */
+  /** The names to show. */
   names: Names
   others: ReadonlyMap<string, Pointer>
   mayDraw: boolean

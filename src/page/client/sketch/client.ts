@@ -13,15 +13,15 @@ import {
   setKeyMessage,
 } from './protocol.ts'
 
-/** Where somebody is on the sheet, if they are. `drawing` is another number for each of their strokes, 0 while they draw none. */
+/** A person's position on the sheet, if any. `drawing` differs for each of their strokes, and is 0 between strokes. */
 export type Pointer = { by: string; color: number; x: number | null; y: number | null; drawing: number }
 
 export type Sketch = {
   /** `refused`: the server does not open it; it is tried again when somebody asks for it. */
   phase: 'connecting' | 'in' | 'waiting' | 'gone' | 'denied' | 'refused'
-  /** What the server has, in its order. */
+  /** The stored entries, in the server's order. */
   entries: readonly Entry[]
-  /** What was done here and is not known to be stored. */
+  /** Local entries that the server has not confirmed yet. */
   pending: readonly Entry[]
   /** Others who are here, by the names of their keys. */
   others: ReadonlyMap<string, Pointer>
@@ -29,21 +29,21 @@ export type Sketch = {
   isOriginRefused: boolean
   /** Why nothing can be added, if so. */
   closed: 'readOnly' | 'full' | null
-  /** What the server has complained of. */
+  /** The server's error, if any. */
   fault: string | null
   /** Whether a step was taken back because the server refuses it for good. */
   stepRefused: boolean
 }
 
 const maxWaitMs = 15_000
-/** So often is told where one's own pointer is. */
+/** The interval for broadcasting the user's pointer. */
 const pointerMs = 50
-/** So much is appended at once at most, in characters. */
+/** The maximum size of one append, in characters. */
 const maxAtOnce = 1_000_000
-/** So much of what is not stored yet outlives the page, in characters: what was done first. */
+/** At most this many characters of pending entries survive a reload, oldest first. */
 const maxKept = 250_000
 
-/** Where a page finds what the one before it has not got stored, as lines of the document. */
+/** Keeps pending entries across reloads, as lines of the document. */
 export type DraftStorage = { read: () => string | null; write: (lines: string | null) => void }
 
 /**
@@ -80,7 +80,7 @@ export class SketchClient {
   #underWay: { offset: number; data: Bytes; entries: number } | null = null
   /** The server's error for the append in flight. If set, a refusal is about the content, not the sender's rights. */
   #complaint: string | null = null
-  /** So many steps are appended at once at most: fewer after a refusal, until the one stands alone that it is for. */
+  /** The maximum number of steps per append. It shrinks after a refusal until the refused step is isolated. */
   #max = Infinity
   /** The document's length when an append was refused: what makes it so long has to come first. */
   #awaited = 0
@@ -169,7 +169,7 @@ export class SketchClient {
     const heard = parseMessage(message)
     switch (heard.type) {
       case 'append':
-        // Bytes are missing, or come twice: what is here is right, and the rest is asked for anew.
+        // Bytes are missing or duplicated. The local copy is still valid, so reconnect and fetch the rest.
         if (heard.offset !== this.#length) return this.#drop()
         this.#take(heard.data)
         if (this.sketch.phase !== 'in') this.#joined()
@@ -217,7 +217,7 @@ export class SketchClient {
     this.#flush()
   }
 
-  /** For good: one of so many steps, which came first among those that are pending. */
+  /** Handles the permanent refusal of one of the first `entries` pending steps. */
   #refused(entries: number): void {
     this.#max = Math.max(1, Math.ceil(entries / 2))
     if (entries > 1) return
@@ -288,7 +288,7 @@ export class SketchClient {
     for (const frame of framesOf(message)) this.#socket?.send(frame)
   }
 
-  /** Without waiting for an answer, which may never come. */
+  /** Drops the connection without waiting for the closing handshake, which may never finish. */
   #drop(): void {
     const socket = this.#socket
     if (!socket) return
@@ -325,7 +325,7 @@ export class SketchClient {
     this.#changed(this.sketch, news)
   }
 
-  /** What belongs to a sketch that is no more is for no other one. */
+  /** Saves the pending entries. Those of a deleted sketch are discarded, so that they cannot end up in another. */
   #keep(): void {
     let lines = ''
     for (const entry of this.sketch.phase === 'gone' ? [] : this.sketch.pending) {

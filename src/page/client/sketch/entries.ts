@@ -7,13 +7,13 @@ export const maxPoints = 2000
 
 export type Point = { x: number; y: number }
 export type Stroke = { type: 'stroke'; id: string; by: string; color: number; width: number; points: Point[] }
-/** What was drawn before it is gone; undone itself, all is there again. */
+/** Hides everything drawn before it. Undoing it restores the drawing. */
 export type Clear = { type: 'clear'; id: string; by: string }
 /** Takes back what the same person has done. */
 export type Undo = { type: 'undo'; id: string; by: string; target: string }
 /** Does again what the same person has taken back. */
 export type Redo = { type: 'redo'; id: string; by: string; target: string }
-/** What a person wants to be called, for all that they have drawn and will draw; '' ends that. The last one holds. */
+/** Sets the name shown on all of a person's strokes; '' removes it. The latest entry wins. */
 export type Name = { type: 'name'; id: string; by: string; name: string }
 /** The document is a log of these, one JSON object a line, in the order in which the server took them. */
 export type Entry = Stroke | Clear | Undo | Redo | Name
@@ -94,22 +94,22 @@ function parsePoints(steps: unknown): Point[] | null {
 export type Picture = {
   strokes: readonly Stroke[]
   people: number
-  /** What each person would take back next. */
+  /** The step that each person would undo next. */
   undoable: ReadonlyMap<string, string>
-  /** What each person would do again next. */
+  /** The step that each person would redo next. */
   redoable: ReadonlyMap<string, string>
   /** The names of those who want to have one. */
   names: ReadonlyMap<string, string>
 }
 
-/** What there is to see after all entries. */
+/** Computes the visible picture from all entries. */
 export function pictureOf(entries: readonly Entry[]): Picture {
   const { undone, again, names } = historyOf(entries)
   const standing = entries.filter((entry) => isStep(entry) && !undone.has(nameOf(entry.by, entry.id)))
   const cleared = standing.findLast(({ type }) => type === 'clear')
   const left = cleared ? standing.slice(standing.indexOf(cleared)) : standing
   const strokes = left.filter((entry) => entry.type === 'stroke')
-  // What stood before the last clearing would not be seen if it were done again.
+  // A step from before the last clear would be invisible if it were redone.
   const since = cleared ? entries.slice(entries.indexOf(cleared)) : entries
   const steps = new Set(again.size === 0 ? [] : since.filter(isStep).map(({ by, id }) => nameOf(by, id)))
   const redoable = new Map<string, string>()
@@ -132,7 +132,7 @@ const isStep = ({ type }: Entry): boolean => type === 'stroke' || type === 'clea
 /** People take back what is their own: by and id together name it. */
 const nameOf = (by: string, id: string): string => `${by} ${id}`
 
-/** What is taken back after all entries; what each person could do again, the next one last; and the names. */
+/** Returns the undone steps, each person's redo stack (next step last), and the names. */
 function historyOf(entries: readonly Entry[]): {
   undone: ReadonlySet<string>
   again: ReadonlyMap<string, readonly string[]>

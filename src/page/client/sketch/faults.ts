@@ -1,6 +1,6 @@
 import { refusalsIn } from '../kit/refusals.ts'
 
-/** What the server says to what this page never sends (src/document/protocol.ts). */
+/** Server errors for requests that this page never sends (src/document/protocol.ts). */
 const technical = [
   'the message is shorter than its fields',
   'a message began before the last one had ended',
@@ -15,7 +15,7 @@ const technical = [
   'already exists',
 ]
 
-/** By what the server says, with # for each number (src/document/). */
+/** The keys are the server's errors (src/document/); # stands for a number. */
 const en = {
   'does not exist': 'This sketch does not exist (any more). Load the page anew, or begin another sketch.',
   'invalid offset': 'This sketch is not what it was. Load the page anew to see what is there now.',
@@ -105,7 +105,7 @@ const sv: Faults = {
     'Servern har ingen plats kvar för skisser: säg till arrangörerna.',
 }
 
-/** What a fault of the server's is to the reader, by language. */
+/** Translators for server errors, by language. */
 export const faultsIn = {
   en: refusalsIn('en', en, technical),
   de: refusalsIn('de', de, technical),

@@ -6,7 +6,7 @@ export type Label = { text: string; at: Point }
 /** Strokes of one person that begin in the same field of so many letters' heights have one name. */
 const fieldInSizes = { width: 10, height: 6 }
 
-/** Where a text that should begin at `x` begins, so that it is whole on the sheet; `size` is its height. */
+/** Clamps a text's start `x` so that the text fits on the sheet. `size` is its height. */
 export const beginOnSheet = (x: number, width: number, size: number): number =>
   Math.max(size / 4, Math.min(x, sheet.width - width - size / 2))
 

@@ -23,7 +23,7 @@ const randomName = (bytes: number): string =>
     byte.toString(16).padStart(2, '0'),
   ).join('')
 
-/** The sketch that the address names, if any. What follows # is not sent to the server with the address. */
+/** Returns the sketch named in the address, if any. The fragment is not sent to the server. */
 function givenName(): string {
   const given = new URLSearchParams(location.search).get('document')
   if (given !== null) return given
@@ -225,7 +225,7 @@ function Share(): JSX.Element {
   const [address, setAddress] = useState<HTMLInputElement | null>(null)
   const copy = async (): Promise<void> => {
     address?.select()
-    // Without TLS there is no clipboard to write to; what is selected can be copied by hand.
+    // The clipboard API requires TLS. Without it the user can copy the selection by hand.
     await navigator.clipboard?.writeText(location.href)
     if (navigator.clipboard) announcer.say(texts.copied)
   }

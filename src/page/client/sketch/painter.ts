@@ -26,12 +26,12 @@ export class Painter {
   /** The font size of names, in the sheet's units. */
   #nameSize = nameSize
   #strokes: readonly Stroke[] = []
-  /** Those that are on the canvas, in this order. */
+  /** The strokes on the canvas, in order. */
   #painted: readonly Stroke[] = []
   #names: Names = new Map()
   #labelsAreDue = false
   #overlay: Overlay = { own: null, pen: null, others: new Map() }
-  /** Where others draw now, until the whole stroke has come. */
+  /** Other people's strokes in progress, shown until the complete stroke arrives. */
   readonly #trails = new Map<string, { drawing: number; points: Point[] }>()
   #frame: number | null = null
 
@@ -41,7 +41,7 @@ export class Painter {
     this.#labels = labels
   }
 
-  /** After a change of size or of colors. */
+  /** Call this after the size or the colors change. */
   fit(): void {
     this.#palette = paletteOf(this.#still, 'pen')
     for (const canvas of [this.#still, this.#moving, this.#labels]) {
@@ -99,7 +99,7 @@ export class Painter {
     this.#paintMoving()
   }
 
-  /** What is new at the end is painted over the rest; anything else paints all anew. */
+  /** Paints appended strokes on top. Any other change repaints everything. */
   #paintStill(): void {
     const isMore = this.#painted.every((stroke, index) => stroke === this.#strokes[index])
     const context = contextOf(this.#still, !isMore || this.#painted.length === 0)
@@ -192,7 +192,7 @@ export function paintNames(
 
 export const fontOf = ({ font }: Palette, size: number): string => `600 ${size}px ${font}`
 
-/** With an edge of the sheet's color, so that it can be read on any stroke. */
+/** Paints text outlined in the sheet's color, so that it is legible on any stroke. */
 function paintText(
   context: CanvasRenderingContext2D,
   palette: Palette,
@@ -209,7 +209,7 @@ function paintText(
   context.fillText(text, x, y)
 }
 
-/** In the sheet's units. */
+/** Returns a context scaled to the sheet's units. */
 function contextOf(canvas: HTMLCanvasElement, clear: boolean): CanvasRenderingContext2D | null {
   const context = canvas.getContext('2d')
   context?.setTransform(canvas.width / sheet.width, 0, 0, canvas.height / sheet.height, 0, 0)

@@ -1,6 +1,6 @@
 import type { Point } from './entries.ts'
 
-/** What a path is drawn to: a canvas, or the text of an SVG path. */
+/** A target for drawing a path: a canvas, or the text of an SVG path. */
 export type PathTarget = {
   moveTo: (x: number, y: number) => void
   lineTo: (x: number, y: number) => void

@@ -3,7 +3,7 @@ import { placeLabels } from './labels.ts'
 import { fontOf, type Names, paintNames, paintStroke, type Palette } from './painter.ts'
 import { tracePath } from './path.ts'
 
-/** What a saved picture shows; `palette` is the one for paper, whatever the screen is like. */
+/** The content of a saved picture. `palette` is the print palette, whatever the screen's theme. */
 export type Shown = { title: string; strokes: readonly Stroke[]; names: Names; palette: Palette }
 
 /** Height of a name's letters in a saved picture, in the sheet's units. */
@@ -58,7 +58,7 @@ export function measureNames(palette: Palette): (text: string) => number {
   return (text) => context?.measureText(text).width ?? text.length * nameSize
 }
 
-/** Has the browser save it as a file of this name. */
+/** Downloads the blob under this file name. */
 export function saveFile(blob: Blob, name: string): void {
   const address = URL.createObjectURL(blob)
   const link = document.createElement('a')

@@ -16,7 +16,7 @@ export type ServerMessage =
 const [init, setKey, append2, append3, error, answer, keys, more] = [1, 3, 2, 5, 0x80, 0x81, 0x82, 0xff]
 const headLengths = { init: 25, append: 14, setKey: 13 }
 const results = ['refused', 'accepted', 'notPermitted'] as const
-/** What both sides take in one frame unless they say something else. */
+/** The default frame size limit of both sides. */
 const maxFrame = 102_400
 
 const encoder = new TextEncoder()
@@ -99,7 +99,7 @@ export class Reassembler {
   }
 }
 
-/** What the server says. Throws on a message that is shorter than its fields. */
+/** Parses a server message. Throws if it is shorter than its fields. */
 export function parseMessage(message: Bytes): ServerMessage {
   const view = new DataView(message.buffer, message.byteOffset, message.byteLength)
   switch (view.getUint8(0)) {

@@ -267,5 +267,5 @@ const sv: Texts = {
   gone: 'Skissen har raderats eller ersatts. Ladda om sidan för att se vad som finns där nu.',
 }
 
-/** What this page says to a reader of these languages. */
+/** Chooses the page's texts for the reader's preferred languages. */
 export const textsFor = (wanted: readonly string[]) => chooseTexts<Texts>({ en, de, fr, sv }, wanted)

@@ -12,7 +12,7 @@ type ToolsProps = {
   texts: Texts
   pen: Pen
   onPen: (pen: Pen) => void
-  /** Null where there is nothing to do. */
+  /** Each action is null while it is unavailable. */
   undo: (() => void) | null
   redo: (() => void) | null
   clear: (() => void) | null

@@ -6,7 +6,7 @@ import { axisEnd, bytesAxisEnd } from './scale.ts'
 const percent = (value: number): string => `${number(value)} %`
 const MiB = 2 ** 20
 
-/** What the process does and how it is: each figure with its value now and its last ten minutes. */
+/** Shows the process's load and health: each figure's current value and last ten minutes. */
 export function Figures({ report }: { report: StatusReport }) {
   const { figures, history, maxDatabaseConnections } = report
   const series = (name: SeriesName): Series => history.series[name] ?? []

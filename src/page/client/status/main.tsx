@@ -13,7 +13,7 @@ import type { StatusReport } from './report.ts'
 const everyMs = 2000
 const timeoutMs = 5000
 
-/** What the page knows: the last report, when it came (by the page's steady clock), and since when the server is silent. */
+/** The last report, its arrival time on the monotonic clock, and the time since which the server has been silent. */
 type Known = { report: StatusReport | null; at: number; silentSince: number | null }
 
 async function read(): Promise<StatusReport> {
@@ -59,7 +59,7 @@ function Page() {
   const silent = silentSince !== null
   const waits = report?.waitsFor ?? null
   const state = silent ? 'silent' : waits === null ? 'serving' : 'waiting'
-  // In the same moment as what it says.
+  // The title changes together with the content.
   useLayoutEffect(() => {
     document.title = { silent: 'No answer – Plenum', serving: 'Plenum', waiting: 'Waiting – Plenum' }[state]
   }, [state])

@@ -97,7 +97,7 @@ function Meeting({
       {shown && (
         <tr class="people">
           <td colSpan={8}>
-            {/* Asked for anew whenever the numbers change. */}
+            {/* The list is fetched again whenever the numbers change. */}
             <PeopleOf id={id} banned={banned} version={`${here} ${away} ${banned.join()}`} />
           </td>
         </tr>

@@ -10,7 +10,7 @@ type PlotProps = {
   name: string
   /** The value now, in words. */
   now: string
-  /** What stands behind it, smaller: its unit, or which quantile it is. */
+  /** A suffix in smaller type: the unit or the quantile. */
   unit?: string
   note: string
   /** Oldest first; null where there was nothing to measure. */

@@ -1,6 +1,6 @@
-/** What `/status.json` answers: the server makes it and the page reads it. */
+/** The response of `/status.json`, shared by server and page. */
 export type StatusReport = {
-  /** Null while this process serves the meetings, else what it waits for, in words. */
+  /** A description of what this process is waiting for, or null while it serves meetings. */
   waitsFor: string | null
   version: string
   runtime: string
@@ -23,7 +23,7 @@ export type StatusReport = {
   }
   history: { everySeconds: number; at: number; series: { [Name in SeriesName]?: (number | null)[] } }
   meetings: MeetingReport[]
-  /** Those that serve meetings together, this one among them; none without -bus. */
+  /** All nodes that serve meetings, including this one. The list is empty without -bus. */
   nodes: NodeReport[]
   /** Warnings and errors, the newest first; `first` and `last` are ISO 8601. */
   recent: { first: string; last: string; count: number; entry: { level: string; event: string } }[]

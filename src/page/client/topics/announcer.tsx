@@ -4,11 +4,11 @@ import type { Row } from './feed.ts'
 import { summaryOf } from './summary.ts'
 import { texts } from './words.ts'
 
-/** What comes is gathered for so long before it is said; more than so much of it is said by its number. */
+/** Messages are collected for `gatherMs` before being announced. Above `maxRead`, only their count is announced. */
 const gatherMs = 3000
 const maxRead = 3
 
-/** Has what is new in `rows` read aloud, from when it is wanted on. */
+/** Announces new rows to screen readers while `isWanted` is set. */
 export function Announcer({ rows, isWanted }: { rows: readonly Row[]; isWanted: boolean }): JSX.Element {
   const [text, say] = useState('')
   const newest = useRef(rows)

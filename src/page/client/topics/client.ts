@@ -20,10 +20,10 @@ export type State = {
   isSourceUp: boolean | null
   /** Why no other connection is made; null where one is. */
   ending: Exclude<Ending, 'lost'> | null
-  /** What the server has said of a pattern that it does not take. */
+  /** The server's errors for refused patterns. */
   refusals: readonly string[]
   patterns: readonly string[]
-  /** Those by which messages come, where the server has said so: less than was asked for where not all may be read. */
+  /** The active patterns, once the server has reported them. Permissions may narrow the requested ones. */
   served: readonly string[] | null
   rows: readonly Row[]
   count: number
@@ -62,9 +62,9 @@ export class FeedClient {
   #failures = 0
   #last: string | null = null
   #lastAt = 0
-  /** Where it was in the last minutes, the first of which is where another filter begins: not all that there is. */
+  /** The cursors of the last few minutes. A new filter replays from the oldest, rather than all history. */
   readonly #places: string[] = []
-  /** What has come since it was last shown. */
+  /** The messages received since the last render. */
   #arrived: Message[] = []
   #isDrawing = false
 
@@ -117,7 +117,7 @@ export class FeedClient {
     if (this.state.phase === 'waiting') this.#connect()
   }
 
-  /** What has come of them in the last minutes, while this page was open, comes first. */
+  /** Changes the patterns, first replaying matches from the last few minutes in which the page was open. */
   filter(patterns: readonly string[]): void {
     if (patterns.join(' ') === this.state.patterns.join(' ')) return
     this.#arrived = []
@@ -133,7 +133,7 @@ export class FeedClient {
     this.#connection?.close()
     const way = chooseTransport(this.#failures, this.#worked)
     const connect = way === 'websocket' ? connectByWebSocket : connectByEvents
-    // After a night there may be more than a phone should fetch for a page that shows the newest. No other clock tells of a sleep.
+    // A night's backlog may be too much for a phone to fetch. Only the wall clock reveals a sleep.
     if (this.#last !== null && wallNow() - this.#lastAt > maxAwayMs) {
       this.#last = null
       this.#tellGap()
@@ -191,7 +191,7 @@ export class FeedClient {
 
   #goOnFrom(cursor: string): void {
     if (this.#places.length === 0) this.#places.push(cursor)
-    // Before messages come the server says where it is, and not how far this page is.
+    // Before the replay, the server's cursor is its own position, not this page's.
     if (this.state.phase !== 'in' && this.#last !== null) return
     this.#last = cursor
     this.#lastAt = wallNow()

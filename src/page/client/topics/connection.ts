@@ -9,21 +9,21 @@ export type Replay = 'live' | 'exact' | 'overlap' | 'gap'
  */
 export type Ending = 'lost' | 'token' | 'expired' | 'origin' | 'patterns'
 
-/** What comes by a connection, whichever kind it is. */
+/** An event from a connection of either transport. */
 export type Arrival =
   | { type: 'message'; message: Message }
   /** How one goes on from here, where nothing else has come. */
   | { type: 'tick'; cursor: string }
   /** Something that says no more than that the connection lives. */
   | { type: 'sign' }
-  /** By which patterns messages come: fewer than were asked for, where not all may be read. */
+  /** The active patterns. Permissions may narrow the requested ones. */
   | { type: 'served'; patterns: readonly string[] }
-  /** From now on they come. */
+  /** Messages arrive from now on. */
   | { type: 'joined'; replay: Replay }
   | { type: 'source'; isUp: boolean; hasGap: boolean }
-  /** What the server does not take of what was asked for, in its words. */
+  /** The server's error for a refused part of the request. */
   | { type: 'refusal'; text: string }
-  /** The browser makes the connection anew by itself. */
+  /** The browser is reconnecting automatically. */
   | { type: 'away' }
   | { type: 'ended'; ending: Ending }
 
@@ -79,7 +79,7 @@ const servedBy = ({ topics = [], prefixes = [] }: Served): Arrival => ({
   patterns: [...topics, ...prefixes.map((prefix) => `${prefix}…`)],
 })
 
-/** What a frame of `plenum.v1` tells this page. */
+/** Parses a `plenum.v1` frame. */
 export function readFrame(text: string): Arrival[] {
   const { type, cursor = '', topic = '', body, msg = '', id, data = {} } = JSON.parse(text) as Frame
   switch (type) {
@@ -105,7 +105,7 @@ export function readFrame(text: string): Arrival[] {
   }
 }
 
-/** A websocket. What browsers tell nobody of a refused one is found out by asking for the same address. */
+/** Connects by websocket. Browsers hide the reason for a refusal, so it is fetched from the same address. */
 export const connectByWebSocket: Connect = ({ page, patterns, after, token }, heard) => {
   const address = new URL('ws/topics', page)
   address.protocol = address.protocol.replace('http', 'ws')
@@ -136,7 +136,7 @@ export const connectByWebSocket: Connect = ({ page, patterns, after, token }, he
   }
 }
 
-/** What a server-sent event tells this page; `name` is `message` where it has none. */
+/** Parses a server-sent event. `name` is `message` for unnamed events. */
 export function readEvent(name: string, id: string, data: string): Arrival[] {
   switch (name) {
     case 'message': {
@@ -209,7 +209,7 @@ async function whyRefused(address: URL): Promise<Arrival[]> {
   } catch {
     return [{ type: 'ended', ending: 'lost' }]
   } finally {
-    // Where it is served after all the answer has no end.
+    // If the request succeeds after all, its response never ends.
     asking.abort()
   }
 }

@@ -18,7 +18,7 @@ type FeedProps = {
   vault: Vault
   /** How many have come, and how many come in a second. */
   counted: string
-  /** What there is to say where nothing has come. */
+  /** The text shown while there are no messages. */
   silence: string
   /** Asks for the messages of one topic alone. It stays the same function. */
   onFilter: (topic: string) => void
@@ -103,7 +103,7 @@ export function FeedView({ rows, vault, counted, silence, onFilter }: FeedProps)
 
 const steps: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowDown: 1, Home: -Infinity, End: Infinity }
 
-/** From one message to another. */
+/** Moves the focus between messages. */
 function walk(event: KeyboardEvent, from: HTMLElement): void {
   const step = steps[event.key]
   if (step === undefined) return
@@ -117,7 +117,7 @@ type TableProps = { rows: readonly Row[]; onRead: () => void; onFilter: (topic: 
 function Table({ rows, onRead, onFilter }: TableProps): JSX.Element {
   const [opened, setOpened] = useState<ReadonlySet<number>>(new Set())
   const [reached, setReached] = useState(0)
-  // One of them is reached by Tab, and the others from there by arrows: nobody wants to pass five hundred.
+  // Only one row is a tab stop, and arrow keys reach the others: nobody wants to tab through five hundred.
   const isThere = rows.some(({ number }) => number === reached)
   const stop = isThere ? reached : rows.findLast(({ type }) => type === 'message')?.number
   const reach = useCallback((number: number) => {

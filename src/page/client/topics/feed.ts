@@ -16,12 +16,12 @@ const maxRows = 500
 const maxCharacters = 16_000_000
 /** Another node may begin 2 s early: with what came later than that before the end, by this page's clock. */
 const repeatedMs = 5000
-/** They come first. What says the same later is news: of a sensor, say. */
+/** Duplicates arrive first. An identical message after this time is new, such as a sensor's next reading. */
 const repeatingMs = 5000
 
 /**
- * By what a message is known on every node (docs/topic.md): the end of a cursor, where the broker counts its messages the
- * whole of it.
+ * Returns a message's key, which is the same on every node (docs/topic.md): the end of its cursor, or the whole cursor
+ * if the broker numbers its messages.
  */
 export const keyOf = (cursor: string): string => /^n\.[^.]*\.[^.]*\.(.+)$/.exec(cursor)?.[1] ?? cursor
 
@@ -37,7 +37,7 @@ export class Feed {
   readonly #repeats = new Map<string, number>()
   #repeatsEnd = 0
 
-  /** What came just before the connection ended may come again from `at` on: of messages that say the same each is told once. */
+  /** Starts deduplicating at `at`, because messages from just before the disconnect may arrive again. */
   expectRepeats(at: number): void {
     this.#repeats.clear()
     this.#repeatsEnd = at + repeatingMs
@@ -62,7 +62,7 @@ export class Feed {
     if (this.rows.at(-1)?.type === 'message') this.#append([{ type: 'gap', at, number: ++this.#number }])
   }
 
-  /** Another filter: what is here is not what it asks for. */
+  /** Empties the feed when the filter changes. */
   clear(): void {
     this.rows = []
     this.count = 0

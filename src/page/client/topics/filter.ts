@@ -1,4 +1,4 @@
-/** What the address of the page says behind its #, by the names that `GET /topics/events` has for the same. */
+/** The parameters in the page's URL fragment, named as in `GET /topics/events`. */
 export type Fragment = { patterns: readonly string[]; token: string | null }
 
 /** Every topic: what is asked for where nothing is. */
@@ -8,7 +8,7 @@ const everything = '#'
 export const patternsOf = (text: string): string[] =>
   Array.from(new Set(text.split(/\s+/).filter((pattern) => pattern !== '')))
 
-/** What the server is asked for. */
+/** Returns the patterns to request from the server. */
 export const askedOf = (patterns: readonly string[]): readonly string[] =>
   patterns.length > 0 ? patterns : [everything]
 

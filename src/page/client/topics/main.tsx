@@ -52,7 +52,7 @@ function App({ state, client }: { state: State; client: FeedClient }): JSX.Eleme
       <main>
         <FilterView state={state} onFilter={filter} />
         <FeedView
-          // Another filter begins anew.
+          // A new filter resets the view.
           key={patterns.join(' ')}
           rows={state.rows}
           vault={vault}

@@ -1,12 +1,12 @@
 const maxLength = 300
 
-/** What Fedora's messages have around what they say: `msg` is that, `timestamp` when, in seconds since 1970. */
+/** The envelope of Fedora's messages. `msg` is the payload, and `timestamp` is in Unix seconds. */
 type Envelope = { msg: unknown; timestamp?: unknown }
 
 const isEnvelope = (body: unknown): body is Envelope =>
   typeof body === 'object' && body !== null && 'msg' in body && 'topic' in body
 
-/** A message in one line, `name: value` by `name: value`. What is cut away costs nothing. */
+/** Summarizes a message as one line of `name: value` pairs. The truncated rest is never visited. */
 export function summaryOf(body: unknown): string {
   let text = ''
   const isFull = (): boolean => text.length > maxLength
@@ -17,7 +17,7 @@ export function summaryOf(body: unknown): string {
       const isList = Array.isArray(value)
       if (!isWhole) text += isList ? '[' : '{'
       let isFirst = true
-      // Not Object.entries: a body may have a hundred thousand.
+      // Object.entries would be slow: a body may have a hundred thousand keys.
       for (const name in value) {
         if (isFull()) return
         if (!isFirst) text += ', '

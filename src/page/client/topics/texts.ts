@@ -6,7 +6,7 @@ const inGerman = speak('de')
 const inFrench = speak('fr')
 const inSwedish = speak('sv')
 
-/** By what the server says of a pattern (src/topic/pattern.ts and grants.ts), which … stands for. */
+/** The keys are the server's pattern errors (src/topic/pattern.ts and grants.ts); … stands for the pattern. */
 const refusals = {
   'Invalid pattern …: a word is empty': '…: a word is missing between two dots.',
   'Invalid pattern …: # is for its end': '…: # goes at the end only.',
@@ -22,7 +22,7 @@ const refusals = {
 
 type Refusals = Record<keyof typeof refusals, string>
 
-/** What the server says to what this page never sends. */
+/** Server errors for requests that this page never sends. */
 const technical: readonly string[] = []
 
 function patternRefusals(language: 'en' | 'de' | 'fr' | 'sv', texts: Refusals): (said: string) => string {
@@ -244,5 +244,5 @@ const sv: Texts = {
   onlyThis: 'Bara detta ämne',
 }
 
-/** What this page says to a reader of these languages. */
+/** Chooses the page's texts for the reader's preferred languages. */
 export const textsFor = (wanted: readonly string[]) => chooseTexts<Texts>({ en, de, fr, sv }, wanted)

@@ -1,20 +1,20 @@
-/** What somebody gives to the server. What is stuck holds up only what has the same type. */
+/** A command for the server. A stuck command blocks only commands of the same type. */
 type Given = { type: string }
 
 /**
- * A command that has not been answered yet. It outlives the page, so that its age is told by the server's clock: the page's
- * own begins anew with each page, and the device's may be set.
+ * An unanswered command. It survives reloads, so its age is measured by the server's clock: the page's clock restarts
+ * with each load, and the device's can be changed.
  */
 export type Entry<Command extends Given> = {
   id: string
   command: Command
-  /** By the server's clock, in milliseconds since 1970; null where that was not known. */
+  /** The server's time in Unix milliseconds, or null if it was unknown. */
   madeAt: number | null
   /** When it was sent for the first time, by the server's clock. */
   sentAt: number | null
   /** Whether it was sent on the connection that there is now, and is not answered. */
   onWire: boolean
-  /** Not to be sent before, by the page's steady clock. */
+  /** The earliest time to send it, on the page's monotonic clock. */
   waitUntil: number
   /** Whether it waits for the user to say that it is to be sent. */
   asks: boolean
@@ -24,19 +24,19 @@ export type Entry<Command extends Given> = {
 
 export type CommandQueue<Command extends Given> = readonly Entry<Command>[]
 
-/** One moment by the page's steady clock and by the server's, where that is known. */
+/** An instant on the page's monotonic clock and, if known, on the server's. */
 export type Moment = { steady: number; server: number | null }
 
-/** For how long a command is worth to be sent without being asked for again, in milliseconds. */
+/** Returns how many milliseconds a command may be sent without asking the user again. */
 export type FreshFor<Command extends Given> = (command: Command) => number
 
 /** It is tried again soon, and less often once it is stuck: still within the five seconds in which all goes on again. */
 const againMs = 2000
 const stuckMs = 4000
-/** After so many tries it is shown as what cannot be sent now, and holds up nothing but what is of its kind. */
+/** After this many tries a command is shown as stuck, and blocks only commands of its own type. */
 const stuckTries = 3
 
-/** What is true of a command on a connection on which it was not sent yet. */
+/** The state of a command that has not been sent on the current connection. */
 export const untried = { onWire: false, waitUntil: 0, tries: 0 } as const
 
 /** Puts a command in line. */
@@ -77,11 +77,11 @@ export const sent = <Command extends Given>(
 ): CommandQueue<Command> =>
   change(queue, id, (entry) => ({ ...entry, onWire: true, sentAt: entry.sentAt ?? server }))
 
-/** The connection has ended: nobody knows what became of what was under way. */
+/** Updates the queue after a disconnect. The fate of commands in flight is unknown. */
 export const lost = <Command extends Given>(queue: CommandQueue<Command>): CommandQueue<Command> =>
   queue.map((entry) => ({ ...entry, onWire: false }))
 
-/** One is in again. */
+/** Updates the queue after a rejoin. */
 export const joined = <Command extends Given>(
   queue: CommandQueue<Command>,
   moment: Moment,
@@ -90,8 +90,8 @@ export const joined = <Command extends Given>(
   queue.map((entry) => ({ ...entry, ...untried, asks: entry.asks || isOld(entry, moment, freshFor) }))
 
 /**
- * What the server may have forgotten asks before it is sent, and so does what has grown old unsent: nobody expects their
- * words of yesterday to be said now.
+ * Whether the user must confirm a command before it is sent: the server may have forgotten it, or it has waited too
+ * long. Nobody expects yesterday's words to be posted now.
  */
 function isOld<Command extends Given>(
   { command, sentAt, madeAt }: Entry<Command>,

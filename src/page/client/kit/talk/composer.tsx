@@ -7,16 +7,16 @@ import type { TalkTexts } from './texts.ts'
 type ComposerProps = {
   texts: TalkTexts
   text: string
-  /** So many characters may be said at once. */
+  /** The maximum length of a message, in characters. */
   limit: number
   onWrite: (text: string) => void
   onSay: (text: string) => void
 }
 
-/** So near to the limit it is said how much is left. */
+/** The remaining length is shown from this distance to the limit. */
 const nearLimit = 500
 
-/** Where one writes what one says. */
+/** The input field for messages. */
 export function Composer({ texts, text, limit, onWrite, onSay }: ComposerProps): JSX.Element {
   const isTouch = useMedia('(pointer: coarse)')
   const isWide = useMedia('(min-width: 60rem)')

@@ -16,7 +16,7 @@ export type LogWords = {
   language: string
   /** The time of a line for those who ask: as it came, or with its zone. */
   timeOf: (line: LogLine) => string
-  /** What is shown of a line that nobody has said. */
+  /** Renders a system line. */
   SystemText: FunctionComponent<{ text: string }>
   /** Lines of many who do the same one after the other, in a few words. */
   inShort: (lines: readonly LogLine[]) => string
@@ -38,7 +38,7 @@ type LogViewProps = {
   children: ComponentChildren
 }
 
-/** What was said, in pieces that a browser need not lay out before they are scrolled to. */
+/** Renders the log in chunks, which the browser need not lay out until they scroll into view. */
 export function LogView(props: LogViewProps): JSX.Element {
   const { log, words, seen, unseen, you, said, isKnown, onLook, children } = props
   const { texts, language } = words
@@ -65,7 +65,7 @@ export function LogView(props: LogViewProps): JSX.Element {
       <div
         class="log"
         role="log"
-        // What is new is said aloud by itself: here all of a history would be.
+        // New lines are announced separately. A live region here would read out the whole history.
         aria-live="off"
         aria-label={texts.log}
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reached by keyboard
@@ -119,7 +119,7 @@ type ChunkProps = {
   /** The first line that is drawn has its day above it, wherever that began. */
   isFirst: boolean
   isPast: boolean
-  /** Which day it is: at midnight the headings of days change. */
+  /** The current day, because day headings change at midnight. */
   today: string
 }
 
@@ -128,7 +128,7 @@ const ChunkView = memo(function ChunkView(props: ChunkProps): JSX.Element {
   const marked = markAfter === null ? undefined : chunk.lines.find(({ id }) => id > markAfter)
   return (
     <div class={isPast ? 'chunk past' : 'chunk'}>
-      {/* One list: Preact has a component for each list in a list, and a line is soon drawn. */}
+      {/* The list is flat, because Preact creates a component for each nested list and lines are cheap to render. */}
       {runsOf(chunk.lines, marked).flatMap((run) => {
         const [first] = run.lines
         const newDay = first?.newDay === true || (isFirst && first === chunk.lines[0])
@@ -180,7 +180,7 @@ function Run({ lines, words, children }: RunProps): JSX.Element {
 
 type HeadingProps = { line: LogLine; words: LogWords; isMarked: boolean; today: string }
 
-/** What stands above the first line of a day, and of what is new. */
+/** The heading above the first line of a day or the first unread line. */
 function Heading({ line: { at, newDay }, words, isMarked, today }: HeadingProps): JSX.Element {
   return (
     <>

@@ -24,7 +24,7 @@ export type LogLine = ToldLine & {
   newDay: boolean
 }
 
-/** So many lines that a browser lays out and skips as one. */
+/** A group of lines that the browser lays out or skips as a unit. */
 export type Chunk = { readonly key: number; readonly lines: readonly LogLine[] }
 
 export type Log = {
@@ -40,7 +40,7 @@ const chunkSize = 100
 /** A pause after which a speaker is named again. */
 const pauseMs = 300_000
 
-/** Which day an instant is on for the reader. */
+/** Returns the day of an instant in the reader's time zone. */
 export type DayOf = (instant: number) => string
 
 /** The day in the browser's zone. It is asked twice for each line, and `Intl` takes many times as long. */
@@ -65,7 +65,7 @@ export function extendLog<Raw extends { id: number | string }>(
     if (Number(raw.id) <= last) continue
     const added = placed(read(raw, before), before, dayOf)
     if (!isOurs || open.length >= chunkSize) {
-      // What others hold is not changed: the first chunk that is added to is a copy.
+      // Existing chunks are immutable, so the first one appended to is copied.
       const current = chunks.at(-1)
       if (!isOurs && current && current.lines.length < chunkSize) {
         open = [...current.lines]
@@ -91,7 +91,7 @@ function placed(line: ToldLine, before: LogLine | undefined, dayOf: DayOf): LogL
   return { ...line, named: line.kind === 'said' && !goesOn, newDay }
 }
 
-/** Without its oldest chunks, as long as at least `max` lines stay. */
+/** Drops the oldest chunks, keeping at least `max` lines. */
 export function shortenLog(log: Log, max: number): Log {
   let [from, count] = [0, log.count]
   for (const { lines } of log.chunks) {
@@ -109,7 +109,7 @@ export const lastSaid = ({ chunks }: Log): number =>
 /** Lines that are shown together: folded where many come, go or vote, and the sums of a poll. */
 export type Run = { readonly lines: readonly LogLine[]; readonly isFolded: boolean }
 
-/** From so many on they are folded. */
+/** Runs of at least this many lines are collapsed. */
 const minFolded: Readonly<Partial<Record<LineKind, number>>> = { presence: 3, vote: 3, tally: 2 }
 
 /**

@@ -7,7 +7,7 @@ export type Reading = {
   /** The last line that was on the screen while somebody looked; null: there was none. */
   seen: number | null
   looking: boolean
-  /** What has come since, but for what is no news. */
+  /** The number of unread lines that count as news. */
   unseen: number
 }
 

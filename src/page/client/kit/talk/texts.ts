@@ -1,7 +1,7 @@
 import { speak } from '../language.ts'
 import { originRefusedIn } from '../refusals.ts'
 
-// What pages say on which people talk: of the connection, the log, the field to write in, and what waits to be sent.
+// Texts shared by the pages with a chat: connection, log, composer and pending messages.
 
 const english = speak('en')
 const en = {
@@ -153,5 +153,4 @@ const sv: TalkTexts = {
   dismiss: 'Stäng',
 }
 
-/** By language. */
 export const talkTexts = { en, de, fr, sv }

@@ -9,13 +9,13 @@ type WaitingProps = {
   hint: string | null
   /** Whether something is to be done about it. */
   isTroubled: boolean
-  /** What can be done; null: not now. */
+  /** Each action is null while it is unavailable. */
   onSend: (() => void) | null
   onEdit: (() => void) | null
   onDiscard: (() => void) | null
 }
 
-/** What one has said and is not stored yet, at the end of the log. */
+/** Shows a message of the user's that is not stored yet, at the end of the log. */
 export function WaitingView(props: WaitingProps): JSX.Element {
   const { texts, text, hint, isTroubled, onSend, onEdit, onDiscard } = props
   const buttons = [
@@ -49,16 +49,16 @@ export function WaitingView(props: WaitingProps): JSX.Element {
 
 type RefusalProps = {
   texts: TalkTexts
-  /** What was refused, and why. */
+  /** A description of the refused command. */
   what: string
   why: string
-  /** What somebody has written, if that is what was refused. */
+  /** The user's text, if the refused command was a message. */
   text: string | null
   onEdit: (() => void) | null
   onDismiss: () => void
 }
 
-/** What was refused for good: it stays until the one who wrote it has done with it. */
+/** Shows a permanent refusal until the user edits or dismisses it. */
 export function RefusalView({ texts, what, why, text, onEdit, onDismiss }: RefusalProps): JSX.Element {
   return (
     <div class="refusal">

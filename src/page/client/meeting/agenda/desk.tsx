@@ -15,7 +15,7 @@ export type AgendaDeskProps = { state: State; onAsk: (ask: Ask) => void }
 
 const maxTitle = 200
 
-/** Where chairs and secretaries have the agenda: what is dealt with, its texts, questions and notes. */
+/** The agenda editor for chairs and secretaries: items with their texts, questions and notes. */
 export function AgendaDesk({ state, onAsk }: AgendaDeskProps): JSX.Element {
   const { agenda } = state
   return (
@@ -37,7 +37,7 @@ export function AgendaDesk({ state, onAsk }: AgendaDeskProps): JSX.Element {
   )
 }
 
-/** For secretaries who are no chairs: they have no desk. */
+/** The agenda editor for secretaries who are not chairs and so have no desk. */
 export const SecretaryView = (props: AgendaDeskProps): JSX.Element | null => {
   const { state } = props
   const isSecretary = state.you !== null && hasOffice(state.offices, state.you.id, 'secretary')
@@ -76,7 +76,7 @@ function AddForm({ state }: { state: State }): JSX.Element {
 
 type UploadProps = { state: State; polls: PreparedPolls; onKeep: (polls: PreparedPolls) => void }
 
-/** What this browser alone knows is offered to all chairs, once: then it is on the agenda, and here no more. */
+/** Offers to move polls prepared in this browser to the agenda, where all chairs see them. */
 export function Upload({ state, polls, onKeep }: UploadProps): JSX.Element | null {
   const { client } = useTools()
   const waiting = polls.filter(({ held }) => !held)

@@ -26,7 +26,7 @@ const hasAmendmentsToOrder = ({ id }: Item, { agenda }: State): boolean =>
       parent === id && kind === 'amendment' && !voted && (state === 'planned' || state === 'now'),
   ).length > 1
 
-/** One item at the desk, with all that can be done with it. */
+/** Shows one agenda item at the desk, with its actions. */
 export function ItemDesk({ item, state, onAsk }: ItemProps): JSX.Element {
   const { client } = useTools()
   const { id, parent, proposed } = item
@@ -218,7 +218,7 @@ function ItemFields({ item, state, onChange, draft, onPrepare }: FieldsProps & D
   )
 }
 
-/** What will be asked on an item, and for an election how persons are elected. */
+/** Edits the question prepared for an item, including an election's method. */
 function QuestionToPut({
   item: { id, kind, title },
   state,
@@ -244,7 +244,7 @@ function QuestionToPut({
   )
 }
 
-/** What an item says: it is sent as a whole, as everybody reads it. */
+/** Edits an item's wording. It is sent only when complete, because everybody reads it. */
 function Wording({ item, onChange }: Omit<FieldsProps, 'state'>): JSX.Element {
   const { id, amended } = item
   const [changed, change] = useState<Partial<Pick<Item, 'title' | 'text' | 'mover' | 'kind'>>>({})

@@ -8,7 +8,7 @@ import type { State } from '../state.ts'
 import type { Item } from './items.ts'
 import { words } from './words.ts'
 
-/** What members call an item, with its title. */
+/** Returns an item's label and title. */
 export const nameOf = ({ label, title }: Item): string => (label === '' ? title : `${label} ${title}`)
 
 /** The item under way, and the first one that is still to come. */
@@ -18,7 +18,7 @@ export function nowAndNext(agenda: readonly Item[]): { now: Item | undefined; ne
   return { now: agenda[at], next: agenda.slice(at + 1).find(isToCome) ?? agenda.find(isToCome) }
 }
 
-/** What is dealt with now, and what next; behind it the whole agenda, and a form to propose something. */
+/** Shows the current and next items, and expands to the whole agenda and a form for proposals. */
 export function AgendaStrip({ state }: { state: State }): JSX.Element | null {
   const { agenda } = state
   const { now, next } = nowAndNext(agenda)

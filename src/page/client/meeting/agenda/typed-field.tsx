@@ -8,14 +8,13 @@ const pauseMs = 700
 type TypedFieldProps = {
   id: string
   label: string
-  /** What is stored. */
   stored: string
   limit: number
   isLong?: boolean
   onSave: (value: string) => void
 }
 
-/** A field that is saved while one types, after each short pause. What others save appears where nobody types. */
+/** A field that saves after each short pause in typing. Other people's changes appear while the user is not typing. */
 export function TypedField({ stored, onSave, ...field }: TypedFieldProps): JSX.Element {
   const [typed, type] = useState<string | null>(null)
   const latest = useRef({ typed, onSave })

@@ -5,5 +5,5 @@ import type { AgendaTexts } from './texts/en.ts'
 import { fr } from './texts/fr.ts'
 import { sv } from './texts/sv.ts'
 
-/** What is said of agenda and offices to the one who reads this page. */
+/** The texts for agenda and offices, in the reader's language. */
 export const words = chooseTexts<AgendaTexts>({ en, de, fr, sv }, navigator.languages).texts

@@ -3,16 +3,16 @@ import { loadPart } from '../../kit/part.ts'
 import * as hooks from '../hooks.ts'
 import type * as part from '../parts/assembly.ts'
 
-/** What the page shows of an assembly, which is loaded where there is one. */
+/** The page's assembly module, which is loaded only for assemblies. */
 export type AssemblyPart = typeof part
 
 let loaded: AssemblyPart | null = null
 let loading: Promise<void> | null = null
 
-/** Null as long as it is not loaded. */
+/** Returns null until the module is loaded. */
 export const assemblyPart = (): AssemblyPart | null => loaded
 
-/** So many times in vain, and it is said that the page had better be loaded anew. */
+/** After this many failures the page suggests a reload. */
 const manyTimes = 3
 
 /** Loads it once it is needed. `isMissing`: it could not be had for a while. */

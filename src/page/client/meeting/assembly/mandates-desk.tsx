@@ -11,7 +11,7 @@ import { words } from './words.ts'
 
 type MandatesProps = { state: State; onAsk: (ask: Ask) => void }
 
-/** All proxies, and where the chair records one that is on paper. */
+/** Lists all proxies, and lets the chair record one given on paper. */
 export function MandatesDesk({ state, onAsk }: MandatesProps): JSX.Element | null {
   const { client } = useTools()
   const { assembly, mandates, phase } = state

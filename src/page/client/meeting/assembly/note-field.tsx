@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 
 type NoteFieldProps = { id: string; label: string; value: string; onWrite: (value: string) => void }
 
-/** Where a chair writes why, which goes on the record. */
+/** A field for the chair's reason, which goes on the record. */
 export const NoteField = ({ id, label, value, onWrite }: NoteFieldProps): JSX.Element => (
   <div class="field">
     <label for={id}>{label}</label>

@@ -7,7 +7,7 @@ import { Elected } from '../election/elected.tsx'
 import { verdictSentence } from '../election/rule.ts'
 import { words } from './words.ts'
 
-/** What came of a question, for those who listen; null where no rule has decided. */
+/** Returns a question's outcome for screen readers, or null if no rule decided it. */
 export function spokenResult(result: Result): string | null {
   const verdict = verdictSentence(result)
   return verdict === null || !result.outcome ? null : `${verdict} ${turnoutOf(result.outcome)}`
@@ -20,13 +20,13 @@ export const turnoutOf = ({ electors, notVoted, blank, unread = 0 }: Outcome): s
     ...(unread > 0 ? [words.secret.seal.unread(unread)] : []),
   ].join(' ')
 
-/** What each answer got, in one line. */
+/** Formats the votes for each answer as one line. */
 export const sumsOf = (answers: readonly string[], tally: Outcome['tally']): string =>
   answers.map((answer, index) => words.answers(answer, tally[index] ?? 0)).join(' · ')
 
 type OutcomeProps = { result: Result; isSmall: boolean }
 
-/** What came of a question, its arithmetic, and a bar with a mark at what was needed. */
+/** Shows a question's outcome, its arithmetic, and a bar that marks the required majority. */
 export function OutcomeView({ result, isSmall }: OutcomeProps): JSX.Element | null {
   const { kind, answers, outcome, election } = result
   if (!kind || !outcome) return null

@@ -7,7 +7,7 @@ import { words } from './words.ts'
 
 type OwnProps = { rules: Rules; onChange: (rules: Rules) => void }
 
-/** What statutes usually ask for. Whatever else they do is written into a file (docs/assembly.md). */
+/** The majorities that statutes usually require. Others need a rules file (docs/assembly.md). */
 const majorities: readonly Pick<Majority, 'base' | 'need' | 'atLeast'>[] = [
   { base: 'decided', need: [1, 2], atLeast: false },
   { base: 'cast', need: [1, 2], atLeast: false },
@@ -87,7 +87,7 @@ export function OwnRules({ rules, onChange }: OwnProps): JSX.Element {
   )
 }
 
-/** So many proxies may a member hold at most, where there is a limit. */
+/** The highest limit that can be set for proxies per member. */
 const max = 1000
 
 function MajorityField({ name, rules, onChange }: OwnProps & { name: 'ordinary' | 'statutes' }): JSX.Element {

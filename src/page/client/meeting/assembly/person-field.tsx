@@ -15,14 +15,14 @@ type PersonFieldProps = {
   but?: readonly (number | null)[]
   chosen: number | null
   onChoose: (id: number | null) => void
-  /** Has the server look for a name, where `people` are only some. */
+  /** Searches for a name on the server, if `people` is incomplete. */
   onSearch?: ((name: string) => void) | null
 }
 
 /** Nobody reads a longer list, and drawing it takes a while: one writes a part of the name first. */
 const maxOptions = 100
 
-/** Where one of several people is chosen, by name. */
+/** A field for choosing a person by name. */
 export function PersonField(props: PersonFieldProps): JSX.Element {
   const { id, label, people, but = [], chosen, onChoose, onSearch = null } = props
   const { language, texts } = useTools()
@@ -87,7 +87,7 @@ type MemberFieldProps = Omit<PersonFieldProps, 'people' | 'onSearch'> & { state:
 export const everyone = ({ people, members }: Pick<State, 'people' | 'members'>): Map<number, Named> =>
   new Map([...members.people, ...people])
 
-/** Where a chair chooses anybody, here or not. */
+/** A field in which a chair chooses any member, present or not. */
 export function MemberField({ state: { people, members }, ...field }: MemberFieldProps): JSX.Element {
   const { client } = useTools()
   const all = useMemo(() => everyone({ people, members }), [members, people])
@@ -100,6 +100,6 @@ export function MemberField({ state: { people, members }, ...field }: MemberFiel
   )
 }
 
-/** What somebody is called whom a chair has chosen. */
+/** Returns the name of a member whom a chair has chosen. */
 export const nameIn = ({ people, members }: State, id: number): string =>
   (people.get(id) ?? members.people.get(id))?.name ?? String(id)

@@ -11,7 +11,7 @@ import { Recounts } from './recount-view.tsx'
 import { useSpentSecrets } from './secret.ts'
 import { Strip } from './strip.tsx'
 
-// Where the parts of an assembly stand on the page.
+// This file places the assembly's views on the page.
 
 /** Under the header, for everybody. */
 export function Strips({ state, assembly }: { state: State; assembly: Assembly }): JSX.Element {

@@ -1,4 +1,4 @@
-// What the page is told of an assembly, and what it says there (docs/assembly-protocol.md). What it is told has the server's own types.
+// The frames and commands of an assembly (docs/assembly-protocol.md). Frames use the server's own types.
 
 import type {
   AssemblyData,
@@ -40,11 +40,11 @@ export type Question = QuestionData
 export type QuestionRules = QuestionTerms
 export type Votes = VotesData
 export type Vote = Votes['votes'][number]
-/** What the page was told of the papers of secret votes. */
+/** The ballot papers that the page has received for secret votes. */
 export type Papers = {
-  /** One's own, signed. */
+  /** The user's own signed papers. */
   papers: readonly PaperData[]
-  /** Those that one was asked to countersign as a teller, in this vote and others. */
+  /** The papers that the user was asked to countersign as a teller, in any vote. */
   unsigned?: readonly CountersignData[]
 }
 export type Seal = SealData
@@ -52,7 +52,7 @@ export type Answers = { answers: readonly string[] }
 
 export type Officer = Extract<PartEvent, { type: 'offices' }>['data'][number]
 
-/** What a chair or a secretary says of an item; without `item` it is a new one. */
+/** A chair's or secretary's change to an item. Without `item` it creates one. */
 export type ItemPatch = Partial<
   Pick<Item, 'title' | 'text' | 'kind' | 'parent' | 'mover' | 'notes' | 'draft'>
 > & {
@@ -102,7 +102,7 @@ export type AssemblyCommand =
   | { type: 'tiebreak'; poll: number; answer: number; by: 'chair' | 'lot' }
   | FloorCommand
 
-/** Those who were looked for: how many there are, and the first of them by name. */
+/** A search result: the number of matches, and the first few by name. */
 export type Found = { count: number; people: { id: number; name: string }[] }
 
 export type AssemblyFrame =
@@ -116,7 +116,7 @@ export type AssemblyFrame =
   | { type: 'seal'; data: Seal }
   | PartEvent
 
-/** What the server says to what this page never sends. */
+/** Server errors for requests that this page never sends. */
 export const technical: readonly string[] = [
   'Invalid or no entitled',
   'Invalid or no holder',

@@ -11,7 +11,7 @@ export function ProxiesView({ state }: { state: State }): JSX.Element | null {
   const { client } = useTools()
   const [holder, choose] = useState<number | null>(null)
   const { assembly, mandates, you, people, present, here, phase } = state
-  // In a crowd one knows only some.
+  // In a large meeting the page knows only some of the people.
   const known = useMemo(
     () => new Map([...(present?.people ?? []).map((one) => [one.id, one] as const), ...people]),
     [present, people],

@@ -15,7 +15,7 @@ const moreMinutes = [1, 5]
 
 type DeskProps = { state: State; onAsk: (ask: Ask) => void }
 
-/** What the chair can do with a question under way: give it more time, or end it. */
+/** The chair's controls for extending or ending the current question. */
 export function QuestionDesk({ state, onAsk }: DeskProps): JSX.Element | null {
   const { client } = useTools()
   const { poll, phase } = state
@@ -52,7 +52,7 @@ export function QuestionDesk({ state, onAsk }: DeskProps): JSX.Element | null {
   )
 }
 
-/** While a sealed urn waits for a key: whose it could be, and the end of the waiting. */
+/** Shows whose key a sealed urn is waiting for, and lets the chair stop waiting. */
 function ClosedDesk({ state, poll, onAsk }: DeskProps & { poll: Poll }): JSX.Element {
   const { seal } = words.secret
   return (
@@ -127,7 +127,7 @@ function PapersDesk({ state, onAsk }: DeskProps): JSX.Element {
   )
 }
 
-/** After a sealed vote without a result: it can be put once more. */
+/** Lets the chair repeat a sealed vote that had no result. */
 function VoidDesk({ result, onPrepare }: Pick<AfterProps, 'onPrepare'> & { result: Result }): JSX.Element {
   const { id, question, answers, kind = 'motion', election, seal, signers } = result
   return (
@@ -149,7 +149,7 @@ function VoidDesk({ result, onPrepare }: Pick<AfterProps, 'onPrepare'> & { resul
 
 type AfterProps = DeskProps & { onPrepare: (draft: Draft) => void }
 
-/** What the last question has left to the chair: a tie to be decided, or a choice that nobody has won. */
+/** Lets the chair resolve the last question if it was tied or had no winner. */
 export function TieDesk({ state, onAsk, onPrepare }: AfterProps): JSX.Element | null {
   const { client } = useTools()
   const { result, poll } = state

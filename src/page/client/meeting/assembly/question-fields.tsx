@@ -11,7 +11,7 @@ import { Select } from './select.tsx'
 import { hereOf, shareOf } from './sentences.ts'
 import { words } from './words.ts'
 
-/** What a new question is unless the chair says otherwise. */
+/** The defaults for a new question. */
 export const firstQuestion: QuestionDraft = {
   kind: 'motion',
   mode: 'named',
@@ -28,7 +28,7 @@ const modesOf = ({ secretVotes }: Rules): readonly Mode[] =>
 
 type FieldsProps = { state: State; draft: Draft; onChange: (draft: Draft) => void }
 
-/** What a question is, and how it is decided: fields of the form in which the chair writes it. */
+/** The form fields for a question's kind and decision rule. */
 export function QuestionFields({ state, draft, onChange }: FieldsProps): JSX.Element | null {
   const { texts } = useTools()
   const rules = state.assembly?.rules
@@ -49,7 +49,7 @@ export function QuestionFields({ state, draft, onChange }: FieldsProps): JSX.Ele
   )
 }
 
-/** What decides a question, who sees its votes, and who may not vote on it. `id` begins those of its fields. */
+/** The fields for a question's majority, voting mode and barred members. `id` is the prefix of their ids. */
 export function DecisionFields({
   id,
   state,
@@ -102,7 +102,7 @@ function withMode({ seal, signers, ...draft }: Draft, mode: Mode): Draft {
   return { ...draft, mode, ...(mode === 'secret' && sealing({ seal, signers })) }
 }
 
-/** What a draft says of its urn; papers are countersigned of a sealed one alone. */
+/** Returns a draft's sealing options. Countersigning requires a sealed urn. */
 export const sealing = ({
   seal,
   signers,

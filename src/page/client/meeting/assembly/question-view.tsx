@@ -21,7 +21,7 @@ type QuestionProps = {
   isStuck: boolean
 }
 
-/** One's own vote, or one that one holds: `current` is what was chosen, `choice` what will be. */
+/** The user's own vote or one held as proxy. `current` is the submitted choice, `choice` the selected one. */
 export type Row = Vote & { current: Choice | null; isPending: boolean; choice: Choice | null }
 
 /** The question under way in an assembly: its rule, and a row of answers for each vote that one has. */
@@ -143,7 +143,7 @@ function useVotes(
   }
 }
 
-/** What decides the question, and who sees the votes. */
+/** Shows the decision rule and who can see the votes. */
 function Rule({ poll }: { poll: Poll }): JSX.Element {
   return (
     <p class="rule" id="poll-rule">

@@ -2,7 +2,7 @@ import { takeItems } from '../agenda/items.ts'
 import type { Members, State } from '../state.ts'
 import type { AssemblyFrame, Found } from './protocol.ts'
 
-/** What a frame about an assembly makes of what the page knows; `now` is the page's steady clock. */
+/** Applies an assembly frame to the state. `now` is the page's monotonic time. */
 export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: number): State {
   switch (frame.type) {
     case 'assembly':

@@ -10,14 +10,14 @@ import { words } from './words.ts'
 
 const { secret } = words
 
-/** Not everybody asks for the list at once. */
+/** A random delay keeps pages from all fetching the list at once. */
 const maxWaitMs = 5000
 const maxAttempts = 3
 
 /** `found` is null while the count is under way. */
 type Count = { result: Result; found: Recount | 'unread' | null; isStray: boolean; isDismissed: boolean }
 
-/** By the id of the poll. Counts outlast the card of their result, which the next question takes away. */
+/** Recounts by poll id. They outlive the result card, which the next question removes. */
 const counts = new Map<number, Count>()
 /** The polls whose result is on the page. */
 const shown = new Set<number>()
@@ -69,7 +69,7 @@ export function Recounts({ result }: { result: Result | null }): JSX.Element {
   )
 }
 
-/** What this page has found when it counted a secret vote by itself, and where all ballots are to be had. */
+/** Shows this page's own recount of a secret vote, and links to the list of ballots. */
 export function RecountView({
   result: { id },
   isSmall,

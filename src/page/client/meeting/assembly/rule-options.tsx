@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import type { Rules } from './protocol.ts'
 import { words } from './words.ts'
 
-/** A chair sets these beside whichever rules they choose. What is said of the association outlasts a choice too. */
+/** Options that a chair sets independently of the chosen rules. The association's details also survive a new choice. */
 export type Options = Pick<Rules, 'secretVotes' | 'call' | 'firstCallDate' | 'association' | 'participation'>
 
 export const optionsOf = ({

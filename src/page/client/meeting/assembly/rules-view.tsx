@@ -55,7 +55,7 @@ const Explained = ({ rules }: { rules: Rules }): JSX.Element => (
   </>
 )
 
-/** Where rules are chosen; each is explained before it is used. */
+/** Lets the chair choose rules, and explains them before they apply. */
 function NewRules({ state, onAsk, onChosen }: RulesProps & { onChosen: () => void }): JSX.Element {
   const { client } = useTools()
   const known = state.assembly?.rules

@@ -164,7 +164,7 @@ function Papers({ state, poll, votes, ballots }: PapersProps): JSX.Element {
 
 type StateProps = { paper: Paper; vote: Vote; isOwn: boolean; poll: Poll }
 
-/** What has become of a paper that cannot be written on now. */
+/** Shows the state of a paper that cannot be marked now. */
 function PaperState({ paper, vote, isOwn, poll }: StateProps): JSX.Element {
   const [isShown, show] = useState(false)
   switch (paper.state) {

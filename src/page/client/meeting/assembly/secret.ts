@@ -9,7 +9,7 @@ import type { Poll } from '../protocol.ts'
 import { secondsLeft } from '../results.ts'
 import type { State } from '../state.ts'
 
-/** By the id of the poll: what this browser has of a secret vote is wanted once more when it is counted. */
+/** This browser's ballots by poll id. The recount needs them again. */
 const opened = new Map<number, Ballots>()
 const listeners = new Set<() => void>()
 
@@ -30,8 +30,8 @@ export function useSecretChanges(): number {
 }
 
 /**
- * Deletes ballots, codes and a teller's keys from the browser once their vote has ended. That no poll is shown is not enough: the
- * server says so for a moment whenever it has loaded the meeting anew.
+ * Deletes ballots, codes and teller keys from the browser once their vote has ended. The absence of a poll is not
+ * enough: the server briefly reports none whenever it reloads the meeting.
  */
 export function useSpentSecrets({ poll, result }: State): void {
   const { vault } = hooks.useTools()
@@ -46,10 +46,10 @@ export function useSpentSecrets({ poll, result }: State): void {
   }, [lastEnded, changes])
 }
 
-/** Where the list of all ballots is published once the vote is over. */
+/** The address of the ballot list, which is published when the vote ends. */
 export const listAddress = (poll: number): string => `${pagePath}/ballots/${poll}.json`
 
-/** Where its ballots are cast. */
+/** The address to which ballots are posted. */
 export const urnAddress = (poll: number): string => `${pagePath.replace(/\/meeting\/.*$/, '')}/ballot/${poll}`
 
 /** Whether nothing that is put into this browser's storage stays: then a reload would lose the paper. */
@@ -76,7 +76,7 @@ function announcedKey({ log }: State, number: number): string | null {
   return null
 }
 
-/** By which keys a choice is sealed, and which of them the record names to everybody; undefined where the urn is not sealed. */
+/** Returns the keys that seal a choice and those that the record announces, or undefined if the urn is not sealed. */
 export function sealOf({ log }: State, { tellers, number = 0 }: Poll): Seal | undefined {
   const line = `Question ${number} is sealed with key `
   const announced = log.chunks.flatMap(({ lines }) =>

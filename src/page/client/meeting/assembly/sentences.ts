@@ -20,7 +20,7 @@ export const hereOf = (
   { quorum }: Pick<Rules, 'quorum'>,
 ): number => (quorum?.represented === false ? present : present + represented)
 
-/** What decides a question, in plain words, for those who are to vote on it. */
+/** Explains a question's decision rule to voters. */
 export function ruleSentence(
   { kind, roles, majority, answers }: Pick<QuestionRules, 'kind' | 'roles' | 'majority'> & Answers,
   texts: AssemblyTexts,
@@ -32,14 +32,14 @@ export function ruleSentence(
   return [
     kind === 'choice' || yes === undefined ? texts.oneNeeds(share) : texts.needs(yes, share),
     ...(minimum ? [texts.besides(shareOf({ ...minimum, base: 'entitled' }, texts))] : []),
-    // Only where half is enough or more is needed can both be equal and matter.
+    // A tie matters only if the threshold is one half.
     ...(kind === 'motion' && majority.need[0] * 2 === majority.need[1] ? [texts.ties[tie]] : []),
   ]
     .filter((sentence) => sentence !== '')
     .join(' ')
 }
 
-/** What came of a question, with its arithmetic. */
+/** Describes a question's outcome with its arithmetic. */
 export function outcomeSentence(
   { kind, answers, majority }: Pick<QuestionRules, 'kind' | 'majority'> & Answers,
   outcome: Outcome,
@@ -61,7 +61,7 @@ export function outcomeSentence(
   return `${verdict}. ${texts.leads(leaders, counted)}.`
 }
 
-/** In a word or two. */
+/** Returns the outcome in a word or two. */
 export function verdictOf(
   kind: QuestionRules['kind'],
   { carried, winner }: Outcome,
@@ -73,7 +73,7 @@ export function verdictOf(
   return carried && winner !== null ? texts.wins(answers[winner] ?? '') : texts.noWinner
 }
 
-/** What rules mean, a sentence for each. */
+/** Explains the rules, one sentence each. */
 export function explain(
   { quorum, call, mandates, majorities, latecomersVote, secretVotes }: Rules,
   texts: AssemblyTexts,

@@ -39,7 +39,7 @@ export function TellerView({ state, poll }: { state: State; poll: Poll }): JSX.E
   )
 }
 
-/** For whom this page has countersigned papers: a teller looks whether these people are here. */
+/** Lists the members whose papers this page countersigned, so that the teller can check that they are present. */
 function SignedView({ signed }: { signed: Exclude<TellerStanding['signed'], null> }): JSX.Element {
   const { names, twice } = signed
   return (

@@ -11,14 +11,14 @@ import { sealOf, urnAddress } from './secret.ts'
 const load = (): Promise<typeof part> => loadPart<typeof part>('ballot', hooks, () => undefined)
 
 /**
- * What a teller's page has of a vote: the key that the record names as theirs; one of which the record does not say so, which others could
- * have replaced by their own; or none. `signed`: what it has countersigned, where it does.
+ * A teller's state in a vote. The key is `named` if the record lists it as theirs, and `unnamed` if not, in which case
+ * somebody could have replaced it. `signed` tracks countersigned papers, if the vote has them.
  */
 export type TellerStanding = { key: 'named' | 'unnamed' | 'none'; signed: Countersigner | null }
 
 /**
- * Has the page of a teller do its part in a sealed vote: it makes keys while papers are given out, countersigns papers where that is asked
- * for, and opens the urn once it is closed. Null where one is no teller of it, or the page does not know yet.
+ * Performs a teller's duties in a sealed vote: creates keys while papers are issued, countersigns papers if required,
+ * and opens the closed urn. Returns null if the user is not a teller, or that is not known yet.
  */
 export function useTeller(state: State, poll: Poll): TellerStanding | null {
   const { vault, client } = hooks.useTools()
@@ -63,7 +63,7 @@ function useNamed(state: State, poll: Poll, keys: TellerKeys | null): boolean {
   return isNamed
 }
 
-/** Has this page countersign what the server asks for, once it knows the keys. */
+/** Countersigns the papers that the server requests, once the keys are known. */
 function useCountersigner(
   { unsigned = [] }: State,
   { id: poll, phase }: Poll,

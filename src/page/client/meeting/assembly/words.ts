@@ -1,4 +1,4 @@
 import { assemblyTextsFor } from './texts/texts.ts'
 
-/** What is said of an assembly to the one who reads this page. */
+/** The assembly texts in the reader's language. */
 export const words = assemblyTextsFor(navigator.languages)

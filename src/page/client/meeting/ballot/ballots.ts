@@ -16,7 +16,7 @@ import {
 import { recount } from './recount.ts'
 import { signedFor } from './teller.ts'
 
-/** One vote, as the browser keeps it. What has served is deleted: a key, and what ties it to a paper that was asked for. */
+/** One vote as stored in the browser. The key, and its link to the requested paper, are deleted after use. */
 export type Kept =
   | { step: 'asked'; blinded: Blinded; key: OneTimeKey }
   | ({ step: 'ready'; key: OneTimeKey } & SignedPaper)
@@ -38,7 +38,7 @@ export class OwnBallots implements Ballots {
   readonly #options: Options
   readonly #name: string
   #kept: Record<string, Kept>
-  /** What has been begun, and is not kept yet. */
+  /** The members whose papers are being prepared and are not stored yet. */
   readonly #drawing = new Set<number>()
   readonly #timers = new Map<number, ReturnType<typeof setTimeout>>()
   /** Whose ballot has been told that the vote ends soon: each sum that comes then says so again. */
@@ -79,7 +79,7 @@ export class OwnBallots implements Ballots {
   async #makePaper(member: number): Promise<void> {
     const { pk, key } = await makeBallotKey()
     const blinded = await blind(this.#checker, pk)
-    // Before it is asked for: the server gives no second one.
+    // Store it before requesting the paper, because the server issues only one.
     this.#keep(member, { step: 'asked', blinded, key })
     this.#drawing.delete(member)
     const latest = Math.min(maxDrawMs, (this.#options.vote.electors / papersPerSecond) * 1000)

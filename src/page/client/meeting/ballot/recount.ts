@@ -38,7 +38,7 @@ export async function recount(
       there.says !== 'unread'
     )
   }
-  // Else papers were made of which the list says nothing, or in the name of somebody else than the teller was told.
+  // A mismatch means that papers are missing from the list, or were issued under another name than the teller saw.
   const named = new Map(list?.papers.map(({ id, name }) => [`${id}`, name]))
   const isNamed = Object.entries(countersigned ?? {}).every(
     ([member, { name }]) => named.get(member) === name,

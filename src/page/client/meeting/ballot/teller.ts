@@ -6,7 +6,7 @@ import { type PaperToSign, tellerKeys, type Vault } from './types.ts'
 
 const retryMs = 2000
 
-/** What a teller's browser has of a vote: a key that opens its urn, and one that countersigns papers where that is asked for. */
+/** A teller's keys for a vote: one opens the urn, and an optional one countersigns papers. */
 export type TellerKeys = SealKey & Partial<SigningKey> & { poll: number }
 
 /** The keys that this browser has of a sealed urn; null where there are none. */
@@ -40,12 +40,12 @@ export async function openUrn(urn: string, { key, opens }: SealKey): Promise<voi
   }
 }
 
-/** By the member whose vote it is: their name, and the hash of what was signed for them. */
+/** Maps each member to their name and the hash of the paper signed for them. */
 export type Signed = Readonly<Record<string, { name: string; hash: string }>>
 /** Each vote has a name of its own: else a server that says another one has begun could have papers of this one signed twice. */
 const signedPapers = (poll: number): string => `signed.${poll}`
 
-/** For whose votes this browser has countersigned papers; null where it has none of this vote. */
+/** Returns the members whose papers this browser countersigned in this vote, or null if there are none. */
 export const signedFor = (vault: Vault, poll: number): Signed | null =>
   vault.read<Signed | null>(signedPapers(poll), null)
 
@@ -62,7 +62,7 @@ export class Countersigner {
   readonly #waiting: PaperToSign[] = []
   /** Signatures by blinded paper, to answer repeated requests. */
   readonly #signatures = new Map<string, string>()
-  /** For whom the server has wanted to have a second paper, which was not signed; null where it has not. */
+  /** The member for whom the server requested a second paper, which was refused; otherwise null. */
   twice: string | null = null
   isBusy = false
 
@@ -116,7 +116,7 @@ export class Countersigner {
     if (known !== undefined) return known
     // The page shows that first.
     await new Promise((resolve) => setTimeout(resolve))
-    // What cannot be signed must not keep the others waiting.
+    // A paper that cannot be signed must not block the others.
     const signature = await signUnseen(keys, blinded).catch(() => null)
     if (signature !== null) this.#signatures.set(blinded, signature)
     return signature

@@ -1,4 +1,4 @@
-// What the page of a meeting loads once a secret vote begins: keys, paper, urn and list, without markup.
+// The types of the module that is loaded when a secret vote begins: keys, paper, urn and list, without markup.
 
 import type { Choice, CountersignData, Election, PaperData } from '../../../../meeting/assembly/data.ts'
 
@@ -7,7 +7,7 @@ export const tellerKeys = 'seal'
 /** Papers and ballots are kept under this name, followed by the id of their poll. */
 export const ballotsPrefix = 'ballot.'
 
-/** What the frame `poll` says of a secret vote, with its meeting. */
+/** A secret vote's fields from the `poll` frame, plus the meeting id. */
 export interface SecretVote {
   meeting: number
   poll: number
@@ -18,13 +18,14 @@ export interface SecretVote {
   stampKey: string
   electors: number
   election?: Election
-  /** Where papers are countersigned: the keys of the tellers, by which each has to be. */
+  /** The keys of the tellers who must countersign each paper, if the vote requires that. */
   signers?: readonly string[]
 }
 
 /**
- * What has become of one's own vote, or of one that one holds for somebody. `asked`: the paper is under way; `ready`: one can choose;
- * `sealed`: it is chosen, for good, and on its way to the urn; `cast`: it is in the urn, and has a code; `failed`: it will not get there.
+ * The state of the user's own vote or one held as proxy. `asked`: the paper is requested; `ready`: the user can choose;
+ * `sealed`: the final choice is on its way to the urn; `cast`: it is in the urn and has a code; `failed`: it will not
+ * arrive.
  */
 export type Paper =
   | { state: 'none' | 'asked' | 'ready' | 'sealed' }
@@ -52,17 +53,17 @@ export interface Vault {
   write: (name: string, value: unknown) => void
 }
 
-/** What the page has found in the published list. */
+/** The result of checking the published list. */
 export interface Recount {
   /** Whether everything in it is right, and all of one's own ballots are there. */
   isRight: boolean
-  /** In English, what was looked at. */
+  /** The checks performed, described in English. */
   checks: readonly { ok: boolean | null; text: string }[]
   ballots: number
   /** The codes of one's own ballots that are counted, and those that are missing although the urn has stamped them. */
   counted: readonly string[]
   missing: readonly string[]
-  /** Where one is missing: what proves it, as the text of a file to keep. */
+  /** If a ballot is missing, this is the proof, as the text of a file to save. */
   proof: string | null
   /** The list says that these members were given a paper. */
   listed: readonly number[]

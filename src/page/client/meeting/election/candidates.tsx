@@ -36,7 +36,7 @@ export function Candidates({ item, state }: CandidatesProps): JSX.Element | null
       {waiting.length > 0 && <p class="hint">{texts.waiting(waiting)}</p>}
       {isOpen && (
         <>
-          {/* Else one is asked above the agenda. */}
+          {/* Otherwise the prompt appears above the agenda. */}
           {!isAsked(item, state) && <OwnCandidacy item={item} state={state} />}
           <NominationForm item={item} state={state} />
         </>

@@ -7,7 +7,7 @@ import { words } from './words.ts'
 
 type DeskProps = { result: Result; onAsk: (ask: Ask) => void; onPrepare: (draft: Draft) => void }
 
-/** What an election has left to the chair: a run-off, or a lot that people draw. */
+/** Lets the chair settle an undecided election by a run-off or by drawing lots. */
 export function ElectionDesk({ result, onAsk, onPrepare }: DeskProps): JSX.Element | null {
   const { client } = useTools()
   const { answers, election, outcome } = result

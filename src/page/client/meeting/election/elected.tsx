@@ -6,7 +6,7 @@ import { words } from './words.ts'
 
 type ElectedProps = { answers: readonly string[]; election: Election; outcome: Outcome }
 
-/** What each name has got, those who are elected first: for the eye with a bar, of all votes that count. */
+/** Shows each candidate's votes, elected candidates first, with a bar for their share of the votes that count. */
 export function Elected({ answers, election: { method }, outcome }: ElectedProps): JSX.Element | null {
   const { election, base } = outcome
   if (!election) return null

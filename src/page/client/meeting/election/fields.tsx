@@ -49,7 +49,7 @@ export function NamesField({ state, draft, fault, onChange }: NamesProps): JSX.E
 
 type FieldsProps = { id: string; rules: Rules; draft: Draft; onChange: (draft: Draft) => void }
 
-/** How persons are elected: seats, what may be marked, and what one needs. `id` begins those of its fields. */
+/** The fields for an election's seats, method and majority. `id` is the prefix of their ids. */
 export function ElectionFields({ id, rules, draft, onChange }: FieldsProps): JSX.Element | null {
   const { election, majority = null, mode } = draft
   if (!election) return null
@@ -68,7 +68,7 @@ export function ElectionFields({ id, rules, draft, onChange }: FieldsProps): JSX
           value={seats}
           onInput={({ currentTarget }) => {
             const wanted = Math.min(maxNames, Math.max(1, Math.trunc(currentTarget.valueAsNumber) || 1))
-            // One name a paper would fill one seat alone.
+            // One mark per paper could fill only one seat.
             const possible = method === 'single' && wanted > 1 ? 'limited' : method
             onChange({ ...draft, election: { method: possible, seats: wanted } })
           }}

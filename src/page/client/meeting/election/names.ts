@@ -1,7 +1,7 @@
 import type { Item } from '../agenda/items.ts'
 import type { Rules } from '../assembly/protocol.ts'
 
-/** By the last word of each, as on most papers, in the order of the reader's language. */
+/** Compares names by their last word, as most ballot papers do, in the collation of the reader's language. */
 export const byLastName = (one: string, other: string): number => {
   const [last, otherLast] = [one, other].map((name) => name.trim().split(/\s+/).at(-1) ?? '')
   return (last ?? '').localeCompare(otherLast ?? '') || one.localeCompare(other)
@@ -25,7 +25,7 @@ export function candidatesOf({ candidates }: Pick<Item, 'candidates'>): {
   return { standing: namesOf(true), waiting: namesOf(false) }
 }
 
-/** Those who stand, in the order that the rules want on the paper: each call draws it anew where it is drawn. */
+/** Returns the candidates in the order that the rules require. A random order is drawn again on every call. */
 export function paperOf(item: Pick<Item, 'candidates'>, rules: Rules | undefined): string[] {
   const { standing } = candidatesOf(item)
   return isDrawn(rules) ? shuffled(standing) : standing.toSorted(byLastName)

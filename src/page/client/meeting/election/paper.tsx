@@ -9,7 +9,7 @@ type PaperProps = {
   name: string
   answers: readonly string[]
   election: Election
-  /** Null as long as nothing has been marked: a blank paper is one that somebody wanted so. */
+  /** This is null until something is marked, so that a blank paper is always deliberate. */
   marks: Marks | null
   onMark: (marks: Marks | null) => void
 }

@@ -4,14 +4,14 @@ import type { Poll, Result } from '../protocol.ts'
 import { electedSentence, electionRule } from './sentences.ts'
 import { words } from './words.ts'
 
-/** What decides a question, in plain words, for those who are to vote on it; of an election also how papers are marked. */
+/** Explains a question's decision rule to voters, and for an election how to mark the paper. */
 export function ruleOf({ kind = 'motion', roles = null, majority = null, answers, election }: Poll): string {
   return election
     ? electionRule(election, majority, words, shared)
     : ruleSentence({ kind, roles, majority, answers }, shared)
 }
 
-/** What came of a question, with its arithmetic; null where no rule has decided. */
+/** Describes a question's outcome with its arithmetic. Returns null if no rule decided it. */
 export function verdictSentence({
   kind,
   majority = null,

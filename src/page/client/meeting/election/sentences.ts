@@ -3,7 +3,7 @@ import type { Answers, Election, Marks, Outcome, QuestionRules } from '../assemb
 import type { AssemblyTexts } from '../assembly/texts/texts.ts'
 import type { ElectionTexts } from './texts/en.ts'
 
-/** What a person needs; people vote on each name by itself, or mark papers. */
+/** Describes the share that a candidate needs, which depends on whether each name is voted on separately. */
 export function electionShare(
   { method }: Election,
   { need, atLeast, base }: Exclude<QuestionRules['majority'], null>,
@@ -29,7 +29,7 @@ export function electionRule(
   ].join(' ')
 }
 
-/** What is on a paper. */
+/** Describes the marks on a paper. */
 export function paperText(
   answers: readonly string[],
   { method }: Election,
@@ -44,7 +44,7 @@ export function paperText(
   return marked.length === 0 ? blankPaper : list(marked)
 }
 
-/** By how many marks a paper has too many; less than 0 where there may be more. */
+/** Returns the number of marks over the limit; it is negative if more are allowed. */
 export const excessOf = (election: Election, marks: Marks): number =>
   markedIn(marks) - maxMarks(election, marks.length)
 

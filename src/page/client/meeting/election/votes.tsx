@@ -59,7 +59,7 @@ export function ElectionVotes({ poll, election, rows, you, onMark }: VotesProps)
 type ReviewProps = {
   poll: Poll
   election: Election
-  /** What is to be cast. */
+  /** The votes about to be cast. */
   rows: readonly Pick<Row, 'for' | 'name' | 'choice'>[]
   you: number | null
   onYes: () => void

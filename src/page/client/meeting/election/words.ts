@@ -5,7 +5,7 @@ import type { ElectionTexts } from './texts/en.ts'
 import { fr } from './texts/fr.ts'
 import { sv } from './texts/sv.ts'
 
-/** What is said of elections to a reader of these languages. */
+/** Chooses the election texts for the reader's preferred languages. */
 export const electionTextsFor = (wanted: readonly string[]): ElectionTexts =>
   chooseTexts<ElectionTexts>({ en, de, fr, sv }, wanted).texts
 

@@ -132,7 +132,7 @@ function YourHand({ state, floor, isYou }: HandProps): JSX.Element {
 
 type HandsProps = { floor: Floor; hands: Exclude<Floor['hands'], null>; canSend: boolean }
 
-/** What is asked by a show of hands. */
+/** Shows the question of a show of hands. */
 function Hands({ floor, hands, canSend }: HandsProps): JSX.Element {
   const { client } = useTools()
   return (

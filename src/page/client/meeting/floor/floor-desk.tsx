@@ -12,7 +12,7 @@ import { words } from './words.ts'
 
 type DeskProps = { state: State; floor: Floor }
 
-/** Where the chair gives people the floor. */
+/** The chair's controls for the speakers' list. */
 export function FloorDesk({ state }: { state: State }): JSX.Element | null {
   const { client } = useTools()
   const { floor, meeting, phase } = state
@@ -111,7 +111,7 @@ function SpeakerDesk({ floor, speaker, canSend }: SpeakerProps): JSX.Element {
 /** How many recent lines are searched for written requests to speak. */
 const lastLines = 100
 
-/** Those who use a page without a button for it, and have written that they want to speak. */
+/** Lists people who asked for the floor in a message, because their page has no button for it. */
 function Written({ state, floor }: DeskProps): JSX.Element | null {
   const { client } = useTools()
   const lines = state.log.chunks
@@ -176,7 +176,7 @@ function Somebody({ state }: DeskProps): JSX.Element {
   )
 }
 
-/** Where the chair asks for a show of hands. */
+/** The chair's controls for a show of hands. */
 function HandsDesk({ floor: { hands } }: DeskProps): JSX.Element {
   const { client } = useTools()
   const [question, write] = useState('')

@@ -33,7 +33,10 @@ export function endOf({ speaker, toldAt }: Floor, before: SpeechEnd): SpeechEnd 
 const marks = [30, 0] as const
 export type Mark = (typeof marks)[number]
 
-/** Which mark has been passed between two looks at what is left, in seconds; null: none. Nobody hears one twice, or one that is long gone. */
+/**
+ * Returns the time mark passed between two readings of the remaining seconds, or null. No mark is announced twice or
+ * long after it passed.
+ */
 export function markPassed(before: number | null, left: number | null): Mark | null {
   if (before === null || left === null) return null
   return marks.find((mark) => before > mark && left <= mark && left > mark - 5) ?? null
@@ -48,7 +51,7 @@ export function handsWritten(
   for (const { from, name, text } of lines) {
     if (typeof from !== 'number') continue
     if (handInWords.test(text) && !isKnown(from)) found.set(from, name)
-    // What the system says of them.
+    // A system line says that they got the floor.
     else if (name === '')
       for (const [id, called] of found) if (text === `${called} has the floor`) found.delete(id)
   }

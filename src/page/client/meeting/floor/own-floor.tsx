@@ -6,7 +6,7 @@ import { words } from './words.ts'
 type FloorRules = Exclude<Rules['floor'], undefined>
 
 const defaults: FloorRules = { mode: 'free', quietFirst: false, seconds: {} }
-/** So many minutes a speech may last, at most, where there is a limit. */
+/** The highest time limit that can be set for a speech. */
 const maxMinutes = 60
 
 /** How people get to speak, among the rules that an association has of its own: each kind of speech has the same time. */
@@ -56,7 +56,7 @@ export function OwnFloor({
   )
 }
 
-/** What these rules mean, a sentence for each. */
+/** Explains the floor rules, one sentence each. */
 export const explainFloor = ({ floor }: Rules): string[] =>
   floor
     ? [

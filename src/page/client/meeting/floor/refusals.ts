@@ -47,5 +47,5 @@ const sv: Refusals = {
     'Bara den som har ordet kan skriva nu: begär ordet.',
 }
 
-/** By what the server says of the floor. */
+/** Translations of the server's floor errors. */
 export const floorRefusals: Readonly<Record<Language, Refusals>> = { en, de, fr, sv }

@@ -276,6 +276,6 @@ const sv: FloorTexts = {
   },
 }
 
-/** What is said of the floor, in the reader's language. */
+/** Chooses the floor texts for the reader's preferred languages. */
 export const floorTextsFor = (wanted: readonly string[]): FloorTexts =>
   chooseTexts({ en, de, fr, sv }, wanted).texts

@@ -1,4 +1,4 @@
 import { floorTextsFor } from './texts.ts'
 
-/** What is said of the floor to the one who reads this page. */
+/** The floor texts in the reader's language. */
 export const words = floorTextsFor(navigator.languages)

@@ -1,4 +1,4 @@
-/** All that the page has for meetings that decide by rules: see assembly/load.ts. */
+/** The entry point of the assembly module: see assembly/load.ts. */
 import '../assembly.css'
 import '../agenda/agenda.css'
 import '../floor/floor.css'

@@ -5,7 +5,7 @@ import { technical } from '../protocol.ts'
 
 const { number, percent, plural, list } = speak('en')
 
-/** By what the server says, with # for each number (src/meeting/), and the page itself. */
+/** The keys are errors of the server (src/meeting/) and of the page itself; # stands for a number. */
 const refusals = {
   'The poll was over before your vote could be sent': 'The poll was over before your vote could be sent.',
   'Permission denied': 'You may not do this: only the chair may.',
@@ -254,5 +254,5 @@ export const en = {
   titlePoll: 'Poll!',
 }
 
-/** What each catalogue has to say. */
+/** The texts that every language must provide. */
 export type Texts = typeof en

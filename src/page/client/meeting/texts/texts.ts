@@ -7,5 +7,5 @@ import { sv } from './sv.ts'
 
 export type { Texts } from './en.ts'
 
-/** What this page says to a reader of these languages. */
+/** Chooses the page's texts for the reader's preferred languages. */
 export const textsFor = (wanted: readonly string[]) => chooseTexts<Texts>({ en, de, fr, sv }, wanted)

@@ -1,6 +1,4 @@
-/**
- * What `/presence/client.js` gives to applications, as it is served beside it in `/presence/client.d.ts`: types and no code.
- */
+/** The public types of `/presence/client.js`. This file is served as `/presence/client.d.ts`, so it has no code. */
 
 export interface Options {
   /** The server's websocket, `wss://…/ws/presence`. Without it that of the server from which the module comes. */
@@ -37,7 +35,7 @@ export interface Self {
   resumed: boolean
 }
 
-/** What the application answers to an action. */
+/** The application's reply to an action. */
 export interface Reply {
   status: number
   content: unknown
@@ -46,7 +44,7 @@ export interface Reply {
 /** A command was not done, and `message` says why: in the words of the server, or of `Ending`. */
 export declare class Refusal extends Error {}
 
-/** A tab that is online, until `leave()`. Its connection is made anew by itself; what is asked for meanwhile waits. */
+/** A tab that is online until `leave()`. It reconnects automatically, and queues requests meanwhile. */
 export interface Presence {
   readonly state: State
   onstate: ((state: State) => void) | null
@@ -56,7 +54,7 @@ export interface Presence {
   onpresence: ((user: string, isOnline: boolean) => void) | null
   /** Somebody has made a link to this person, or another tab of theirs has made one. */
   onlink: ((link: Link) => void) | null
-  /** Has `onpresence` tell of these people from now on. Returns who of them is online now. */
+  /** Subscribes `onpresence` to these users. Returns those who are online now. */
   watch(users: readonly string[]): Promise<string[]>
   unwatch(users: readonly string[]): Promise<void>
   /**
@@ -83,11 +81,11 @@ export interface Presence {
  */
 export interface Link {
   readonly token: string
-  /** By what this side knows the other. */
+  /** The query by which this side identifies the other. */
   readonly query: unknown
-  /** To each tab of the other side, by its `sid`. */
+  /** A channel to each of the other side's tabs, by `sid`. */
   readonly channels: ReadonlyMap<string, Channel>
-  /** One of these tabs has said something. */
+  /** Called when one of these tabs sends a message. */
   onmessage: ((text: string, from: string) => void) | null
   /** A channel has come, has opened or has ended. */
   onchange: (() => void) | null
@@ -99,7 +97,7 @@ export interface Link {
   close(): Promise<void>
 }
 
-/** To one tab. */
+/** A channel to one tab. */
 export interface Channel {
   /** The browser's own: both sides may add tracks to it at any time (`addTrack`), and hear of the other's (`track`). */
   readonly connection: RTCPeerConnection

@@ -1,6 +1,6 @@
 import type * as api from './api.ts'
 
-/** What one browser tells another by the server, so that they find each other. */
+/** A WebRTC signaling message, relayed by the server. */
 export type Signal =
   { sdp: { type: 'offer' | 'answer'; sdp: string } } | { ice: RTCIceCandidateInit } | { bye: true }
 
@@ -21,12 +21,12 @@ export type ChannelEvents = {
 export class Channel implements api.Channel {
   readonly connection: RTCPeerConnection
   readonly #events: ChannelEvents
-  /** By a number that both know: nobody has to tell the other of it. */
+  /** The channel has a fixed id, so neither side has to announce it. */
   readonly #data: RTCDataChannel
   readonly #givesWay: boolean
   #isOffering = false
   #ignores = false
-  /** In their order, each after the one before it. */
+  /** Signals are handled one at a time, in order. */
   #signals: Promise<void> = Promise.resolve()
   #hasEnded = false
 
@@ -99,7 +99,7 @@ export class Channel implements api.Channel {
     const { connection } = this
     if ('bye' in signal) return this.close()
     if ('ice' in signal) {
-      // Those of an offer that was passed over are of no use.
+      // The candidates of an ignored offer are useless.
       if (!this.#ignores) await connection.addIceCandidate(signal.ice)
       return
     }

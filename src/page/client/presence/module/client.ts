@@ -3,7 +3,7 @@ import { Presence, Refusal } from './presence.ts'
 
 export { Refusal }
 
-/** What the module is for: see api.ts. */
+/** The module's entry point: see api.ts. */
 export const connect: typeof api.connect = (options = {}) => {
   const url = new URL('../ws/presence', import.meta.url)
   url.protocol = url.protocol.replace('http', 'ws')

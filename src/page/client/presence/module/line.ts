@@ -2,7 +2,7 @@ import { Heartbeat, onOffline, onWake } from '../../kit/heartbeat.ts'
 
 /** The server takes a close frame without a code, or with 1000, as leaving for good. */
 const lostCode = 4000
-/** At first well within the time after which somebody who is lost is gone. */
+/** The first retry comes well within the grace period for lost connections. */
 const firstWaitMs = 250
 const maxWaitMs = 15_000
 
@@ -15,7 +15,7 @@ export type LineDeps = {
   changed: (phase: 'connecting' | 'waiting') => void
 }
 
-/** One websocket after another, until it is ended. */
+/** A websocket that reconnects until it is ended. */
 export class Line {
   readonly #deps: LineDeps
   readonly #end = new AbortController()

@@ -1,7 +1,7 @@
 import type * as api from './api.ts'
 import { Channel, type Signal } from './channel.ts'
 
-/** What the server tells of a link's other side (docs/presence.md). */
+/** The server's news about a link's other side (docs/presence.md). */
 export type PeerNews = {
   from?: string
   init?: true
@@ -12,7 +12,7 @@ export type PeerNews = {
 
 export type LinkDeps = {
   iceServers: () => RTCIceServer[]
-  /** Has the server tell that connection of the other side. */
+  /** Sends a signal through the server to one of the other side's connections. */
   signal: (to: string, signal: Signal) => void
   unlink: () => Promise<void>
 }
@@ -44,7 +44,7 @@ export class Link implements api.Link {
     await this.#deps.unlink()
   }
 
-  /** For the client alone: what the server tells of it. */
+  /** Handles the server's news about this link. It is not part of the public API. */
   receive(news: PeerNews): void {
     const { from, init, gone, renamed, closed } = news
     if (closed) return this.end()
@@ -61,14 +61,14 @@ export class Link implements api.Link {
     else if (news.bye) channel?.close()
   }
 
-  /** For the client alone. */
+  /** This is not part of the public API. */
   end(): void {
     for (const channel of [...this.#channels.values()]) channel.close()
     this.onclose?.()
   }
 
   #open(from: string, isOfferer: boolean): Channel {
-    // What there was is of no use to the other side, or it would not begin anew.
+    // The other side is starting over, so the old channel is useless.
     this.#channels.get(from)?.close()
     const sidOf = (): string | undefined => Array.from(this.#channels).find(([, one]) => one === channel)?.[0]
     const channel: Channel = new Channel(isOfferer, this.#deps.iceServers(), {

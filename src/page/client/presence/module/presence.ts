@@ -25,7 +25,7 @@ type Answer = { online?: string[]; token?: string }
 
 type Command = { type: string; [field: string]: unknown }
 
-/** What was asked for and is not answered. */
+/** An unanswered request. */
 type Asked = { command: Command; resolve: (answer: unknown) => void; reject: (error: Error) => void }
 
 const gotMs = 300
@@ -42,7 +42,7 @@ export class Presence implements api.Presence {
   readonly #line: Line
   readonly #asked = new Map<string, Asked>()
   readonly #links = new Map<string, Link>()
-  /** Those that this tab has asked for. */
+  /** The links that this tab requested. */
   readonly #own = new Set<Link>()
   /** The watched people, and the online state last reported for each. */
   readonly #watched = new Map<string, boolean>()

@@ -2,7 +2,7 @@ import { speak } from '../../../kit/language.ts'
 
 const { plural } = speak('en')
 
-/** By what the server says of the agenda: # stands for numbers. */
+/** The keys are the server's agenda errors; # stands for a number. */
 export const refusals = {
   'An item needs a title': 'An item needs a title.',
   'An amendment needs its motion': 'An amendment needs a motion that it would change.',

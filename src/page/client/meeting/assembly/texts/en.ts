@@ -16,7 +16,7 @@ const parts: Record<string, string> = {
   '3/4': 'three quarters',
 }
 
-/** By what the server says in an assembly: # stands for numbers and names. */
+/** The keys are the server's assembly errors; # stands for a number or a name. */
 const refusals = {
   'Invalid rules: #': 'These rules are not understood, at: #.',
   'The roll is fixed, its rules cannot be changed':

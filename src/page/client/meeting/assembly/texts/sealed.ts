@@ -1,6 +1,6 @@
 import { speak } from '../../../kit/language.ts'
 
-// What is said of an urn that tellers seal, and of papers that they sign.
+// Texts for sealed urns and countersigned papers.
 
 const enSpeech = speak('en')
 const en = {

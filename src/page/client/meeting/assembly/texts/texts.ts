@@ -7,6 +7,6 @@ import { sv } from './sv.ts'
 
 export type { AssemblyTexts } from './en.ts'
 
-/** What the page says of quorum, rules and proxies to a reader of these languages. */
+/** Chooses the texts for quorum, rules and proxies by the reader's preferred languages. */
 export const assemblyTextsFor = (wanted: readonly string[]): AssemblyTexts =>
   chooseTexts<AssemblyTexts>({ en, de, fr, sv }, wanted).texts

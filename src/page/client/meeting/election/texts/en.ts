@@ -10,7 +10,7 @@ const voted = (votes: number, against: number | null): string =>
 export const en = {
   list,
   voted,
-  /** What is to be done with a paper; `seats`: to how many places persons are elected. */
+  /** Instructions for marking the paper. `seats` is the number of seats to fill. */
   howTo: {
     single: () => 'Mark one name.',
     limited: (seats: number) => plural(seats, 'Mark one name.', 'Mark up to # names.'),

@@ -12,7 +12,7 @@ import {
   setKeyMessage,
 } from '../test/support/document-client.ts'
 
-// One who wants to stop a server, in a process of their own: attacker.ts WAY PORT DATABASE SECONDS
+// An attacker in a separate process: attacker.ts WAY PORT DATABASE SECONDS
 
 const [, , way = '', port = '', database = '', seconds = '0'] = process.argv
 const end = performance.now() + Number(seconds) * 1000
@@ -36,7 +36,7 @@ async function isRead(ws: WebSocket): Promise<void> {
   ended.abort()
 }
 
-/** One message that never ends, in frames of one byte, on three connections. */
+/** Sends an endless message in one-byte frames, on three connections. */
 async function tinyFrames(): Promise<void> {
   const part = Buffer.from([0xff, 1, 0])
   const attack = async (): Promise<void> => {

@@ -3,7 +3,7 @@ import type { Histogram } from '../src/edge/histogram.ts'
 
 export type Target = { port: number } | { socketPath: string }
 
-/** What all clients of one process share: the clock's readings and who wants to hear of what. */
+/** The latency histogram and callbacks shared by all clients of a process. */
 export type Listeners = {
   latencies: Histogram
   /** The whole history that there was at entry has come. */
@@ -34,7 +34,7 @@ const indexDigits = 6
 const timeDigits = 16
 const tail = 3
 
-/** One buffer for all sockets of the process: what is read is looked at before the next read. */
+/** All sockets of the process share this buffer: each read is handled before the next. */
 const readBuffer = Buffer.allocUnsafe(256 * 1024)
 
 export const microseconds = (): number => Number(process.hrtime.bigint() / 1000n)
@@ -61,7 +61,7 @@ export class Client {
   /** Bytes of a frame that need not be looked at. */
   #skip = 0
   #seen = 0
-  /** With a history that is known to be long: admitted when this line has come. */
+  /** With a long history, the join is complete when this line arrives. */
   readonly #historyEnd: number
   #joined = false
   /** The highest id seen; history after it is asked for. */
@@ -197,7 +197,7 @@ export class Client {
       const start = from + header
       const end = start + length
       if (end > data.length) {
-        // Of a list of people nothing is read: it may be long.
+        // User lists can be long, so they are skipped.
         if (
           data.length - start > afterMessage &&
           data[start + typeAt] !== letterM &&

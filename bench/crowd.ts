@@ -113,7 +113,7 @@ export class Crowd {
     await this.#ask({ do: 'command', client, command: JSON.stringify(command) })
   }
 
-  /** From here on lines with ids above `after` (by room) count. */
+  /** Starts counting the lines with ids above `after`, per room. */
   async measure(after: Record<number, number>): Promise<void> {
     await this.#ask({ do: 'measure', after })
   }

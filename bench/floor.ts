@@ -4,9 +4,8 @@ import type { AddressInfo } from 'node:net'
 import { WebSocketServer } from 'ws'
 import { tarpitDelayMs } from '../src/topic/tarpit.ts'
 
-// The least that a websocket server can do: it takes everyone in and passes each message on to all. It prints its port,
-// or listens on the Unix socket that it is given.
-// Who comes by /refused waits as long as at the topic door, and is refused.
+// A minimal websocket server, which accepts everybody and broadcasts every message. It prints its port, or listens on
+// the given Unix socket. Requests for /refused are delayed as at the topic door, and then refused.
 
 let refused = 0
 

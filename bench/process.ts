@@ -20,7 +20,7 @@ export function residentBytes(pid: number): number {
   return Number(kilobytes) * 1024
 }
 
-/** What a server started by the stage holds in memory, in bytes, its garbage collected. */
+/** Returns a server's resident memory in bytes, after garbage collection. */
 export async function heldBytes(pid: number): Promise<number> {
   process.kill(pid, 'SIGUSR2')
   await wait(1500)

@@ -184,7 +184,7 @@ function print(
   console.log(JSON.stringify({ scenario: name, ...server, ...rounded, lost, repeated, reached }))
 }
 
-/** Of each figure: the other build's, this one's, their ratio, and between which it was in the rounds. */
+/** Prints each figure for both builds, with their ratio and its range over the rounds. */
 function printRatios(
   { name, about }: Scenario,
   { comparisons, wrong }: { comparisons: Comparison[]; wrong: number },

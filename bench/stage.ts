@@ -41,7 +41,7 @@ type Given = {
   bundle?: string
   /** How often a scenario measures, for medians of its own. */
   rounds: number
-  /** Where the server leaves its CPU profile when it ends (Node). */
+  /** The folder for the server's CPU profile (Node only). */
   profileFolder: string | null
 }
 
@@ -55,7 +55,7 @@ type Setting = Given & {
   remove: () => Promise<void>
 }
 
-/** What a scenario plays on: a PostgreSQL that forces each commit to disk, members, servers and crowds. */
+/** A scenario's environment: a PostgreSQL that syncs every commit, members, servers and crowds. */
 export class Stage {
   readonly #setting: Setting
   #ends: (() => Promise<unknown>)[] = []
@@ -95,7 +95,7 @@ export class Stage {
     return this.#setting.rounds
   }
 
-  /** Which build is played, and on which runtime. */
+  /** The build and runtime under test. */
   get program(): Pick<Given, 'runtime' | 'bundle'> {
     const { runtime, bundle } = this.#setting
     return { runtime, ...(bundle === undefined ? {} : { bundle }) }
@@ -130,7 +130,7 @@ export class Stage {
     return meeting
   }
 
-  /** So many of them. */
+  /** Creates `count` meetings. */
   async meetings(count: number, size: number): Promise<Meeting[]> {
     const members = this.#setting.members.slice(0, size)
     const meetings: Meeting[] = []
@@ -143,7 +143,7 @@ export class Stage {
       })
       meetings.push({ id, members, keys })
     }
-    // What autovacuum would do in its time: a plan for an empty table is no plan.
+    // Autovacuum would do this eventually. Plans made for empty tables are unrealistic.
     await this.sql`analyze membership_membermeetingkey, membership_meetingmessagelog`
     return meetings
   }
@@ -163,13 +163,13 @@ export class Stage {
     return plenum
   }
 
-  /** `given` is its argument: of `floor` the path of a Unix socket to listen on. */
+  /** `given` is the server's argument; for `floor` it is the path of a Unix socket to listen on. */
   async floor(given?: string, kind: keyof typeof floors = 'floor'): Promise<Floor> {
     const { pid, line, stop } = await this.#spawn(kind, given === undefined ? [] : [given])
     return { pid, target: line.startsWith('/') ? { socketPath: line } : { port: Number(line) }, stop }
   }
 
-  /** What an application does with socket.io; its JWTs are signed by `secret`. */
+  /** Starts the socket.io comparison server, whose JWTs are signed with `secret`. */
   async socketIo(secret: string): Promise<{ pid: number; port: number }> {
     const { pid, line } = await this.#spawn('socketIo', [this.database, secret])
     return { pid, port: Number(line) }
@@ -218,7 +218,7 @@ export class Stage {
     return row?.id ?? 0
   }
 
-  /** The same of several meetings, by their places in `meetings`. */
+  /** Returns each meeting's last line id, keyed by its index in `meetings`. */
   async lastIds(meetings: readonly Meeting[]): Promise<Record<number, number>> {
     const ids: Record<number, number> = {}
     for (const [room, { id }] of meetings.entries()) ids[room] = await this.lastId(id)
@@ -235,7 +235,7 @@ export class Stage {
     await this.sql`analyze membership_meetingmessagelog`
   }
 
-  /** What the record says that everyone in the meeting must have got, once there are `count` lines or more. */
+  /** Waits until the record has at least `count` lines, and returns what everybody should have received. */
   async expected(meeting: number, after: number, count = 0): Promise<Expected> {
     for (const deadline = performance.now() + 5000; ; await wait(20)) {
       const [row] = await this.sql<[Expected]>`
@@ -245,7 +245,7 @@ export class Stage {
     }
   }
 
-  /** The same of several meetings, with `count` lines in each or more. */
+  /** Like `expected`, for several meetings with at least `count` lines each. */
   async expectedIn(
     meetings: readonly Meeting[],
     after: Record<number, number>,
@@ -280,7 +280,7 @@ export function guestsOf(meeting: Meeting, first = 0, room = 0, from = 0): Guest
   }))
 }
 
-/** As many guests of a bare server, which says nothing at their entry. */
+/** Creates guests for a bare server, which sends no greeting. */
 export function bareGuests(count: number): Guest[] {
   return Array.from({ length: count }, (_, index) => ({
     index,

@@ -2,7 +2,7 @@ import type { Sql } from 'postgres'
 import { presets } from '../src/meeting/assembly/presets.ts'
 import type { SampleMeeting } from '../src/meeting/rehearsal/association.ts'
 
-/** Of the others half have to be there or be represented: three windows are enough, as two have given a proxy. */
+/** Half of the others must be present or represented. Three windows suffice, because two members gave proxies. */
 const rules = {
   ...presets['pgeu'],
   preset: null,
@@ -11,8 +11,8 @@ const rules = {
 }
 
 /**
- * Has the sample meeting decide by rules, with two proxies and a word of its chair on what is to be decided. Nothing is done where it
- * has rules already, or was opened without any. The server's tables have to be there.
+ * Gives the sample meeting rules, two proxies and an introduction by the chair, unless it already has rules or was
+ * opened without them. The server's tables must exist.
  */
 export async function ensureRules(sql: Sql, { id, seats }: SampleMeeting): Promise<void> {
   const [chair, holder] = seats

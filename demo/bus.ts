@@ -20,7 +20,7 @@ const pages = ['Home', 'Bylaws', 'How to become a member', 'Board']
 const anyOf = <Item>(items: readonly Item[]): Item => items[Math.floor(Math.random() * items.length)] as Item
 const upTo = (max: number): number => 1 + Math.floor(Math.random() * max)
 
-/** What the other programs of an association would say. */
+/** Sample messages from an association's other programs. */
 const life: readonly (() => News)[] = [
   () => ({ topic: 'membership.renewed', msg: { member: anyOf(members), years: upTo(3) } }),
   () => ({ topic: 'website.page.edited', msg: { page: anyOf(pages), by: anyOf(members), lines: upTo(40) } }),
@@ -33,8 +33,8 @@ const life: readonly (() => News)[] = [
 ]
 
 /**
- * Publishes what happens in the sample association, in the envelope of fedmsg: what is said in its meeting and its chat, and
- * besides what its other programs would say. It ends by `signal`, and never rejects. `key` is that of -topic-jwtkey.
+ * Publishes the sample association's meeting lines, chat lines and other sample events in fedmsg envelopes. It runs
+ * until `signal` aborts, and never rejects. `key` is the value of -topic-jwtkey.
  */
 export async function tellBus(
   sql: Sql,

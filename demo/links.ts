@@ -11,7 +11,7 @@ export type Samples = {
 type Link = { path: string; words: string }
 type Group = { words: string; links: Link[] }
 
-/** What there is to open, the first one first. */
+/** Returns the demo's links, the main one first. */
 export function linksOf({ meeting, chat, presence }: Samples): [first: Link, ...Group[]] {
   const seatPath = (key: string): string => `/meeting/${meeting.id}/${key}`
   const seats = meeting.seats.map(({ name, key, isChair, proxyName }) => ({

@@ -17,10 +17,10 @@ const run = promisify(execFile)
 export interface Postgres {
   /** A connection URL over TCP, password included. */
   url(database: string): string
-  /** The same over the Unix socket, which asks for no password. */
+  /** The URL for the Unix socket, which needs no password. */
   socketUrl(database: string): string
   readonly port: number
-  /** Where the data really is: the folder that was asked for, or another one if that cannot be used. */
+  /** The actual data folder: the requested one, or a fallback if that is unusable. */
   readonly folder: string
   readonly socketDir: string
   readonly logFile: string
@@ -40,9 +40,9 @@ export interface Postgres {
 }
 
 export interface PostgresOptions {
-  /** Where data, log and socket go. It is made if missing and kept when the server stops. */
+  /** The folder for data, log and socket. It is created if missing, and kept when the server stops. */
   folder: string
-  /** Without it nothing is forced to disk: fast, safe against crashes of the process, not of the machine. */
+  /** Whether to sync to disk. Without it the server is fast and survives process crashes, but not machine crashes. */
   durable?: boolean
   /** More server settings, as in postgresql.conf. */
   settings?: Record<string, string>
@@ -253,8 +253,8 @@ async function idOf(flag: '-u' | '-g', name: string): Promise<number | undefined
   }
 }
 
-// The account may have no way into the folder that was asked for (root's home, say). Then one in /var/tmp is used,
-// always the same for the same wish, so that a later start finds its data.
+// The account may have no access to the requested folder (root's home, say). The fallback in /var/tmp is derived from
+// the requested path, so that a later start finds its data.
 async function usableFolder(requested: string, account: Account | undefined): Promise<string> {
   await mkdir(requested, { recursive: true })
   const real = realpathSync(requested)

@@ -38,7 +38,7 @@ let database: Postgres | undefined
 let server: ChildProcess | undefined
 let isStopping = false
 
-// From the first moment on: a data folder that is being made must not be left half way either.
+// Signals are handled from the start, so that no data folder is left half created.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
   process.on(signal, () => {
     if (isStopping) return
@@ -156,7 +156,7 @@ function isReady(address: string): Promise<boolean> {
   })
 }
 
-/** All of them are on a page, and the first one here. */
+/** Writes all links to the home page, and prints the first one. */
 async function showLinks(samples: Samples, server: string, data: string): Promise<void> {
   const [first, ...groups] = linksOf(samples)
   await writeFile(home, homeFile(groups), { mode: 0o600 })

@@ -5,7 +5,7 @@ import { ask } from '../test/support/assembly.ts'
 import { join, type Member } from '../test/support/meeting-client.ts'
 import type { Plenum } from '../test/support/server.ts'
 
-/** Where pictures are taken: a server with a meeting, and a browser. */
+/** The setup for screenshots: a server with a meeting, and a browser. */
 export type Studio = {
   plenum: Plenum
   meeting: SampleMeeting
@@ -56,7 +56,7 @@ export async function takeAssembly({ plenum, meeting, open, take }: Studio): Pro
   )
   for (const one of others.slice(2, 4)) await give(one, { type: 'raise' })
   const screen = await open(`/meeting/${meeting.id}/${key(10)}/hall`, { width: 1160, height: 652 })
-  // Who comes back from a lost connection is in the record only once.
+  // A member who returns from a lost connection appears in the record only once.
   chair.ws.terminate()
   const desk = await open(`/meeting/${meeting.id}/${key(0)}`, { width: 1160, height: 900 })
   const clickAndConfirm = async (button: string, yes: string): Promise<void> => {

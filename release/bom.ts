@@ -24,7 +24,7 @@ type Component = {
   pedigree?: { patches: { type: 'unofficial' }[]; notes: string }
 }
 
-/** What is in the bundle otherwise than it was published. */
+/** The bundled packages that differ from their published versions. */
 const repaired: Readonly<Record<string, string>> = {
   postgres: 'Repaired by patches/postgres+3.4.9.patch; the hash is that of the package before.',
   '@nats-io/transport-node':
@@ -87,7 +87,7 @@ function purl({ name, version }: BundledPackage): string {
   return `pkg:npm/${name.replace('@', '%40')}@${version}`
 }
 
-/** Of a subresource integrity string, as package-lock.json has it. */
+/** Converts a subresource integrity string from package-lock.json. */
 function hash(integrity: string): { alg: string; content: string } {
   const [, bits, base64 = ''] = /^sha(256|384|512)-([\w+/]+=*)$/.exec(integrity) ?? []
   if (!bits) throw new Error('an integrity in package-lock.json is not a SHA-2 hash')

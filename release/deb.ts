@@ -148,7 +148,7 @@ async function place(stage: string, { path, content, mode = 0o644 }: Entry): Pro
   await chmod(file, mode)
 }
 
-/** What a file system adds by itself, the umask and the time of writing, is made the same everywhere. */
+/** Normalizes file modes and times, so that the package is reproducible. */
 async function settle(stage: string, date: Date): Promise<void> {
   const entries = await readdir(stage, { recursive: true, withFileTypes: true })
   for (const entry of entries) {

@@ -1,7 +1,7 @@
 import { commands } from '../src/config/commands.ts'
 import { flags } from '../src/config/flags.ts'
 
-/** What docs/flags.md says, in Markdown: the commands and flags of src/config/ and of the doors. */
+/** Generates docs/flags.md from the commands and flags in src/config/ and the doors. */
 export function flagsDocument(): string {
   const entries = flags.map(({ name, env, value, default: normal, meaning, live }) => {
     const set = normal === null ? 'required' : normal === '' ? 'not set' : `default \`${normal}\``

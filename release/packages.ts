@@ -10,16 +10,16 @@ export type BundledPackage = Readonly<{
   /** An SPDX identifier, one of `knownLicences`. */
   licence: string
   licenceText: string
-  /** What the Apache licence wants to be passed on, where there is one. */
+  /** The notice that the Apache licence requires to be passed on, if there is one. */
   notice: string | null
   homepage: string | null
-  /** Of the package as it was downloaded, in the form of package-lock.json; null where that does not say it. */
+  /** The downloaded package's hash from package-lock.json, or null if it has none. */
   integrity: string | null
   /** Names of the bundled packages that it imports. */
   imports: readonly string[]
 }>
 
-/** Which licences may be in a release, and by which words their text is known. */
+/** The licences allowed in a release, with a pattern that recognizes each text. */
 const knownLicences: Readonly<Record<string, RegExp>> = {
   MIT: /Permission is hereby granted, free of charge.*shall be\s+included in\s+all/s,
   'Apache-2.0': /Apache License\s+Version 2\.0, January 2004/,
@@ -37,7 +37,7 @@ const own = ''
 /** Texts for those packages that do not carry the whole one of their licence, or that of what else is in them (`NAME.notice.txt`). */
 const suppliedTexts = new URL('licences/', import.meta.url)
 
-/** What is in a bundle besides our own code, which imports the `direct` ones. */
+/** The third-party packages in a bundle. Our own code imports the `direct` ones. */
 export type Contents = Readonly<{ direct: readonly string[]; packages: readonly BundledPackage[] }>
 
 /**

@@ -33,7 +33,7 @@ try {
   await cluster.remove()
 }
 
-/** Has pictures taken in a meeting that has not begun. */
+/** Runs `takeAll` with a meeting that has not begun. */
 async function inMeeting(takeAll: (studio: Studio) => Promise<void>): Promise<void> {
   const database = await cluster.createDatabase()
   const meeting = await ensureAssociation(database.sql)
@@ -53,7 +53,7 @@ async function inMeeting(takeAll: (studio: Studio) => Promise<void>): Promise<vo
   await database.drop()
 }
 
-/** That of the README. */
+/** Takes the README's screenshot. */
 async function takeMeeting({ plenum, meeting, open, take }: Studio): Promise<void> {
   const page = await open(`/meeting/${meeting.id}/${meeting.seats[watcher]?.key}`)
   await page.getByText('Connected', { exact: true }).waitFor()
@@ -99,7 +99,7 @@ async function hold(plenum: Plenum, meeting: SampleMeeting): Promise<Member[]> {
   return present
 }
 
-/** As it is on a light screen and on a dark one, in WebP, which Playwright itself does not make. */
+/** Takes light and dark screenshots. It uses DevTools, because Playwright cannot write WebP. */
 async function takePictures(page: Page, name: string): Promise<void> {
   await page.bringToFront()
   const devtools = await page.context().newCDPSession(page)

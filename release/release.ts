@@ -76,7 +76,7 @@ async function build(): Promise<{ bundle: Uint8Array; metafile: Contents }> {
   }
 }
 
-/** Not of today: the same source makes the same release at any time. */
+/** The date comes from the source rather than the clock, so that releases are reproducible. */
 async function releaseDate(): Promise<Date> {
   const seconds = process.env['SOURCE_DATE_EPOCH'] || (await commitSeconds())
   if (!/^\d+$/.test(seconds)) throw new Error('SOURCE_DATE_EPOCH takes seconds since 1970')

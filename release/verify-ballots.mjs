@@ -1,13 +1,13 @@
 #!/usr/bin/env node
 // Checks the published ballots of a secret vote, as docs/verify.md describes them: node verify-ballots.mjs FILE [CODE]
-// It is written from that description, and shares no code with Plenum: who trusts neither reads this, or writes another.
+// It is written from that description, and shares no code with Plenum. Sceptics can read it, or write their own.
 // It ends with 0 if everything is right, 1 if something is not, 2 if the file is no list of ballots.
 import { createDecipheriv, createECDH, createHash, createPublicKey, hkdfSync, verify } from 'node:crypto'
 import { readFileSync, realpathSync } from 'node:fs'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 
-/** What there is to say of a list of ballots, and the status to end with. `code`: of a ballot that is looked for. */
+/** Returns the report on a ballot list and the exit status. `code` identifies a ballot to look for. */
 export function checkList(text, code) {
   let list
   try {
@@ -116,7 +116,7 @@ function codeOf(pk) {
   return [7, 6, 5, 4, 3, 2, 1, 0].map(letter).join('')
 }
 
-/** In an election a number for each name: 1 is a mark, 0 none, -1 a no where each name is voted on. */
+/** An election's choice has a number per name: 1 is a mark, 0 none, and -1 a no if each name is voted on. */
 function isChoice({ answers, election }, choice) {
   if (typeof choice === 'string') return false
   if (!election) return choice === null || (isCount(choice) && choice < answers.length)

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // Checks the minutes of an assembly, as docs/verify.md describes them: node verify-minutes.mjs FILE [DIGEST]
-// It is written from that description, and shares no code with Plenum: who trusts neither reads this, or writes another.
+// It is written from that description, and shares no code with Plenum. Sceptics can read it, or write their own.
 // It ends with 0 if everything is right, 1 if something is not, 2 if the file has no minutes.
 import { createHash, createPublicKey, verify } from 'node:crypto'
 import { readFileSync, realpathSync } from 'node:fs'
@@ -8,7 +8,7 @@ import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { checkList } from './verify-ballots.mjs'
 
-/** What there is to say of minutes, and the status to end with. `digest`: one that somebody has kept. */
+/** Returns the report on minutes and the exit status. `digest` is a digest that somebody has kept. */
 export function checkMinutes(text, digest) {
   let minutes
   try {
@@ -118,7 +118,7 @@ function shown(sums, decision, rules) {
   const limit = rules.elections?.showAll ?? true
   if (!decision?.election || limit === true) return sums
   const { election, of: papers } = decision.outcome
-  // Who has lost a lot has as many votes as who was drawn.
+  // A candidate who lost a lot has as many votes as the one who was drawn.
   const isAhead = (n) =>
     [...election.elected, ...election.runOff].includes(n) ||
     (election.counts[n] !== null && election.drawn.some((drawn) => sums[drawn] === sums[n]))
@@ -127,7 +127,7 @@ function shown(sums, decision, rules) {
   return sums.map((votes, n) => (isAhead(n) || (limit && reaches(votes, limit)) ? votes : null))
 }
 
-/** By the rule of the question; null for a tie that nobody has decided. Of an election: whether each seat is taken. */
+/** Applies the question's rule; returns null for an undecided tie. An election is carried if every seat is filled. */
 function isCarried({ majority, roles, census, barred, election }, tally, outcome) {
   if (election) return outcome.election.elected.length === election.seats
   const { blank, electors, tiebreak } = outcome

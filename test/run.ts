@@ -15,19 +15,19 @@ import { publishSlowness } from './support/timeouts.ts'
 import { builtBundle, type Runtime } from './support/server.ts'
 import { isSummary, Tally } from './support/tally.ts'
 
-/** What takes long and breaks seldom: it is played with --all, or when files are named. */
+/** These folders are slow and rarely break. They run with --all, or when files are named. */
 const onlyWithAll = ['deployment', 'faults', 'hostile', 'page'].map((folder) => join('test', folder, '/'))
-/** The same of the other folders: each broker, and a database that fails. */
+/** These files in other folders are treated likewise: the brokers, and database failures. */
 const alsoOnlyWithAll = 'amqp mqtt nats redis zmq zmq-publishers database'.split(' ')
 /** A browser takes more than all servers: without --all it opens a meeting, an assembly and a chat. */
 const pagesAlways = 'page pages browser assembly-page chat-page'.split(' ')
 
-/** What is played on Deno as well. */
+/** These files always run on Deno as well. */
 const alwaysOnDeno = ['conformance']
 
 /**
- * With --all also what can be another thing on Deno than on Node: the bundle, sockets, TLS, signals, files, processes, memory.
- * The rules of the doors are the same code in both, and are played on Node only, unless files are named.
+ * With --all, Deno also runs the tests of what can differ from Node: bundle, sockets, TLS, signals, files, processes
+ * and memory. The doors' rules are the same code on both, and run only on Node unless files are named.
  */
 const playedOnDeno = (
   'bundle guards tls reload standby restart systemd profiles plenum-v1 chat document fuzz ' +
@@ -48,17 +48,17 @@ const lengthy = (
 /** Unit tests share so many processes: in a single one they would leave a core idle. */
 const unitProcesses = 4
 
-/** What --quick plays beside the unit tests, of which it leaves out those that start a PostgreSQL of their own. */
+/** --quick runs these files, and the unit tests that do not start their own PostgreSQL. */
 const quickFiles = [join('test', 'operations', 'doors.test.ts')]
 
 /** How long a process takes to start on a quiet machine of the kind that this was written on. */
 const quietStartMs = 60
-/** The last ones, of which one is made every five seconds: it takes a tenth of one. */
+/** The latest measurements. One is taken every five seconds, and costs a tenth of a second. */
 const measurements: number[] = []
 const maxMeasurements = 6
 
 const idleLookMs = 500
-/** Of all cores' time: then there is work for another file's process. */
+/** Another test process starts when at least this share of CPU time is idle. */
 const enoughIdle = 0.1
 
 // Arguments: [--quick | --all] [--runtime node|deno] [--long] [--pictures] [--concurrency N] [part of a test file's path ...]
@@ -86,7 +86,7 @@ const cluster = await openPostgres({
   folder,
   durable: false,
   settings: {
-    // A zone that is neither the process's nor UTC: whoever mixes up two clocks is found out.
+    // This zone is neither the process's nor UTC, so it exposes code that confuses them.
     timezone: 'Europe/Stockholm',
     // Nothing is kept, and hundreds of databases would be visited for nothing.
     autovacuum: 'off',
@@ -122,7 +122,7 @@ try {
   await runJobs()
 } finally {
   measuring.abort()
-  // What it writes is in the folder that is removed.
+  // The measurement writes into the folder that is about to be removed.
   await measured
   await cluster.remove()
 }
@@ -170,10 +170,10 @@ function readArguments(): Options {
   return { quick, all, runtimes, long, pictures, concurrency, patterns: positionals }
 }
 
-/** What one process plays: a file, or many of which none needs one for itself. */
+/** The work of one process: one file, or several that can share a process. */
 type Job = { name: string; files: string[]; runtime: Runtime }
 
-/** In the order in which they begin. */
+/** Returns the jobs in starting order. */
 async function listJobs(): Promise<Job[]> {
   const { quick, runtimes } = options
   const units = await testFiles('src')
@@ -188,7 +188,7 @@ async function listJobs(): Promise<Job[]> {
     const text = await readFile(file, 'utf8')
     const startsPostgres = text.includes('createCluster')
     if (quick && startsPostgres) continue
-    // With timers that a test turns by hand others in the same process would wait for ever.
+    // Mocked timers would make other tests in the same process wait forever.
     if (startsPostgres || text.includes('mock.timers'))
       jobs.push({ name: file, files: [file], runtime: 'node' })
     else together.push(file)
@@ -202,7 +202,7 @@ async function listJobs(): Promise<Job[]> {
 
 function isPlayedOn(runtime: Runtime, file: string): boolean {
   const { all, patterns } = options
-  // What fault tests do to a process is the same to both runtimes' servers.
+  // Faults affect the server in the same way on both runtimes.
   if (runtime === 'deno' && file.startsWith(join('test', 'faults', '/'))) return false
   if (patterns.length > 0) return true
   const name = basename(file, '.test.ts')
@@ -251,7 +251,7 @@ async function runJobs(): Promise<void> {
   await Promise.all(running)
 }
 
-/** What is said in a process is printed when it has ended, so that it stands together. */
+/** Runs a job and prints its output at the end, so that jobs do not interleave. */
 async function runJob(job: Job): Promise<void> {
   const { name, runtime } = job
   const begun = performance.now()
@@ -272,7 +272,7 @@ async function runJob(job: Job): Promise<void> {
   for await (const event of run({ files: [starter], signal: interrupted.signal })) {
     const { data } = event as { data?: Partial<Place> }
     if (data?.file) Object.assign(data, await compiled.source({ line: 1, column: 1, ...data } as Place))
-    // What is cut short by the interruption has not failed.
+    // An interrupted test has not failed.
     if (!interruption.signal.aborted) tally.count(event, name, what)
     if (!isSummary(event)) reporter.write(event)
   }
@@ -280,7 +280,7 @@ async function runJob(job: Job): Promise<void> {
   await new Promise((resolve) => reporter.once('end', resolve))
   clearInterval(watchdog)
   interruption.signal.removeEventListener('abort', interrupt)
-  // Of a process that was killed nothing is known.
+  // A killed process reports no CPU time.
   const cpu = Number(await readFile(cpuFile, 'utf8').catch(() => 0))
   tally.took(name, what, (performance.now() - begun) / 1000, cpu)
   process.stdout.write(`\n${name}, ${what}\n${text}`)

@@ -4,13 +4,13 @@ import { appendMessage, type Bytes, framesOf, initMessage } from '../../src/page
 import { microseconds } from '../client.ts'
 import type { Times } from './times.ts'
 
-/** Where the document protocol is spoken. */
+/** The address of a document server. */
 export type Door = { host: string; port: number; path: string }
 
 export type Listeners = {
   /** How long each change was under way from one screen to another. */
   times: Times
-  /** What there was at entry has come. */
+  /** Called when the initial content has arrived. */
   joined: (client: DocumentClient) => void
   gone: (client: DocumentClient) => void
 }
@@ -21,7 +21,7 @@ const [opText, opBinary, opPing, opPong] = [1, 2, 9, 10]
 const mark = Buffer.from('PLNM')
 const stampLength = mark.length + 8
 
-/** One buffer for all sockets of the process: what is read is looked at before the next read. */
+/** All sockets of the process share this buffer: each read is handled before the next. */
 const readBuffer = Buffer.allocUnsafe(1024 * 1024)
 
 export function stampedChange(length: number): Uint8Array {
@@ -47,10 +47,10 @@ export class DocumentClient {
   #joined = false
   /** More of an append's data is to come, or of another message. */
   #continues: 'append' | 'other' | null = null
-  /** What was sent and is not answered, and how long the document is with it. */
+  /** The unanswered appends, and the document's length including them. */
   #sent: Sent[] = []
   #end = 0
-  /** After a refusal: go on when the document is as long as this. */
+  /** After a refusal, the client resumes once the document has this length. */
   #awaited: { length: number; goOn: () => void } | null = null
   length = 0
   checksum = 0
@@ -214,7 +214,7 @@ export class DocumentClient {
       if (offset > this.length) this.lost++
       if (offset < this.length) this.repeated++
     }
-    // Who enters a document that has just been created may be told of its end alone.
+    // A client that joins a newly created document may be told only its end offset.
     this.length = offset
     this.#take(data)
   }

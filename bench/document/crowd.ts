@@ -12,7 +12,7 @@ export type Work =
   | { do: 'alone'; clients: number[]; count: number; size: number }
   | { do: 'fill'; client: number; bytes: number; piece: number }
   | { do: 'measure' }
-  /** Once everyone's document is as long. */
+  /** The worker reports once every client's document has this length. */
   | { do: 'report'; length: number }
   | { do: 'close' }
 
@@ -31,7 +31,7 @@ export type Report = {
   repeated: number
   refused: number
   ended: number
-  /** Those of the whole document, as each has received it: one, if all have the same. */
+  /** The distinct checksums of the clients' documents. There is only one if all agree. */
   checksums: number[]
   spread: Spread
 }
@@ -69,7 +69,7 @@ export class DocumentCrowd {
     return { milliseconds: answer.milliseconds?.[0] ?? NaN, length: answer.length ?? NaN }
   }
 
-  /** All change the document now and then. Returns how long it is when all is taken. */
+  /** Makes all clients change the document at intervals. Returns its final length. */
   async teach(given: { seconds: number; size: number; mean: number; deviation: number }): Promise<number> {
     return (await this.#ask({ do: 'teach', ...given })).length ?? NaN
   }
@@ -82,7 +82,7 @@ export class DocumentCrowd {
     return takenOf(await this.#ask({ do: 'pump', ...given }))
   }
 
-  /** One append at a time, at the clients in turn: milliseconds until it was answered, by client. */
+  /** Sends one append at a time, rotating through the clients. Returns each client's latencies in milliseconds. */
   async alone(clients: number[], count: number, size: number): Promise<number[][]> {
     return (await this.#ask({ do: 'alone', clients, count, size })).rounds ?? []
   }

@@ -44,5 +44,5 @@ export class Times {
   }
 }
 
-/** What goes from process to process. */
+/** The form that is sent between processes. */
 export type Spread = { counts: number[]; min: number; max: number; sum: number; count: number }

@@ -135,7 +135,7 @@ function noteTaken(taken: boolean, times: number[], at: number): void {
   times.push(performance.now() - at)
 }
 
-/** One append at a time, at the clients in turn. Times by client. */
+/** Sends one append at a time, rotating through the clients. Returns each client's latencies in milliseconds. */
 async function alone(
   these: readonly DocumentClient[],
   { count, size }: { count: number; size: number },

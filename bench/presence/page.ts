@@ -5,7 +5,7 @@ import { WebSocket } from 'ws'
 export type Kind = Readonly<{
   path: string
   protocol: string[]
-  /** What a page says to what it hears, before it is in; null: nothing. '' is heard when the connection is there. */
+  /** Returns the reply to a handshake frame, or null for none. It is called with '' when the connection opens. */
   says: (heard: string, token: string, resume: object | null) => string | null
   /** How a frame begins that lets it in, and one that has an event. '' is the connection itself. */
   welcome: string
@@ -41,7 +41,7 @@ export class BenchPage {
   events = 0
   /** The frame that has let it in. */
   welcome = ''
-  /** Is called with each frame that is neither its welcome nor an event, */
+  /** This is called with each frame that is neither the welcome nor an event, */
   onframe: ((text: string) => void) | null = null
   /** and after each event. */
   onevent: (() => void) | null = null
@@ -83,7 +83,7 @@ export class BenchPage {
     })
   }
 
-  /** Of `plenum.v1`. */
+  /** The resume state for `plenum.v1`. */
   get resume(): object {
     return { key: (JSON.parse(this.welcome) as { resume: string }).resume, n: this.events }
   }
@@ -114,7 +114,7 @@ export const percentile = (times: readonly number[], share: number): number =>
 
 const agent = new Agent({ keepAlive: true, maxSockets: 500 })
 
-/** What an application says to the server, over connections that stay. */
+/** Posts an application's request over a keep-alive connection. */
 export function post(port: number, path: string, secret: string, body: object): Promise<string> {
   return new Promise((resolve, reject) => {
     const headers = { authorization: `Bearer ${secret}`, 'content-type': 'application/json' }

@@ -6,8 +6,8 @@ import { verify } from 'hono/jwt'
 import { Pool } from 'pg'
 import { Server } from 'socket.io'
 
-// What an application does with socket.io for the same: whoever shows a good JWT is in a room of their name, and what it is told by
-// HTTP goes to rooms. Several of them know of each other by PostgreSQL.
+// The socket.io equivalent of the presence door: a client with a valid JWT joins a room named after its user, and HTTP
+// posts are emitted to rooms. Instances communicate through PostgreSQL.
 
 const [databaseUrl = '', secret = ''] = process.argv.slice(2)
 const hmac = { name: 'HMAC', hash: 'SHA-256' }

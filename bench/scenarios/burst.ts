@@ -2,12 +2,12 @@ import { cpuSeconds } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
 import { guestsOf, targetOf } from '../stage.ts'
 
-/** Of whom the first speaks. */
+/** The number of members per meeting. Only the first one speaks. */
 const size = 2
 const perSecond = 2
 const seconds = 6
 
-/** As many meetings, in each of which somebody says a line at the same instant. */
+/** A scenario in which every meeting gets a line at the same instant. */
 export const burst = (rooms: number, p99Ms: number): Scenario => ({
   name: `burst-${rooms}`,
   about: `${rooms} meetings of ${size}, a line in each at the same instant, twice a second`,
@@ -24,7 +24,7 @@ export const burst = (rooms: number, p99Ms: number): Scenario => ({
     const said = await crowd.speakAtOnce(speakers, perSecond, 60, seconds)
     const told = await crowd.report(await stage.expectedIn(meetings, after, said / rooms))
     const used = cpuSeconds(plenum.pid) - cpu
-    // What one statement has stored was written by one transaction.
+    // Rows stored by one statement share a transaction id.
     const [stored] = await stage.sql<{ commits: number }[]>`
       select count(distinct xmin::text)::int commits from membership_meetingmessagelog
       where id > ${Math.max(...Object.values(after))}`

@@ -13,7 +13,7 @@ const pumping = 20
 
 let lastRoom = 0
 
-/** As many clients of a chat room, each with a key of its own. */
+/** Creates `count` clients for a chat room, each with its own key. */
 async function chatters(stage: Stage, room: number, count: number, historyEnd = 0): Promise<Guest[]> {
   const keys = Array.from({ length: count }, (_, index) => `room ${room} key ${index}`)
   await stage.sql`
@@ -34,7 +34,7 @@ async function lastId(stage: Stage): Promise<number> {
   return row?.id ?? 0
 }
 
-/** What the log says that everyone in the room must have got, once there are `count` lines or more. */
+/** Waits until the log has at least `count` lines, and returns what everybody should have received. */
 async function expected(stage: Stage, room: number, after: number, count = 0): Promise<Expected> {
   for (const deadline = performance.now() + 5000; ; await wait(20)) {
     const [row] = await stage.sql<[Expected]>`
@@ -53,7 +53,7 @@ type Side = {
 }
 type Round = { perLine: number; perDelivery: number; p50: number; p99: number; pumped: number; wrong: number }
 
-/** One round at one door: some talk, then as many lines as go through. */
+/** Runs one round at one door: some paced talk, then as many lines as possible. */
 async function play(pid: number, { crowd, pump, ...side }: Side): Promise<Round> {
   const after = await side.lastId()
   await crowd.measure({ 0: after })

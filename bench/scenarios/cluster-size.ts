@@ -9,16 +9,16 @@ import { cpuSeconds, heldBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
 import { guestsOf, type Stage, targetOf } from '../stage.ts'
 
-/** What is calculated: one meeting of so many, on machines of so many cores, with a node on each core. */
+/** The extrapolated setup: one meeting of this size, on ten machines with a node on each of eight cores. */
 const members = 200_000
 const nodes = 10 * 8
 /** The share of a core that a node may take for long. */
 const load = 0.7
 
-/** Whoever is busy with one thing for so long is taken for lost by the other nodes. */
+/** The other nodes consider a node lost if it blocks for this long. */
 const silentMs = 1900
 
-/** What is measured, and how many say something of it. */
+/** The size of the measured sample. */
 const attendees = 1000
 const lines = 40
 
@@ -69,7 +69,7 @@ async function measureNodes(stage: Stage): ReturnType<typeof measure> {
   }
 }
 
-/** What a commit takes more because so many are in the meeting, and what it takes to tell another node how that is. */
+/** Measures the extra cost of a commit in a meeting of this size, and the cost of a snapshot for another node. */
 function measureView() {
   const meeting = meetingOf({
     attendees: Array.from({ length: members }, (_, n) => attendeeOf(n + 1)),
@@ -99,7 +99,7 @@ export const clusterSize: Scenario = {
   async play(stage) {
     const { entry, line, vote, held } = await measureNodes(stage)
     const view = measureView()
-    /** Seconds of a core for one each of all members: of the owner, and of any other node, which has its share of them. */
+    /** CPU seconds for one action per member, on the owner and on another node with its share of the members. */
     const inAll = ({ owner, door, listener }: Costs) => ({
       owner: (owner / attendees) * members,
       other: ((door - listener) / attendees) * (members / nodes) + (listener / attendees) * members,

@@ -34,7 +34,7 @@ async function assemble(
   return crowds
 }
 
-/** `pid`: of the server, where its processor time is to be read. */
+/** `pid` is the server's process id, if its CPU time should be measured. */
 async function teach({ teachers, students }: Class, seconds: number, pid: number | null): Promise<Round> {
   await Promise.all([teachers.measure(), students.measure()])
   const before = pid === null ? NaN : cpuSeconds(pid)
@@ -124,7 +124,7 @@ export const document = (given: Stress): Scenario => ({
   },
 })
 
-/** The same at any server of the protocol. */
+/** Runs the stress test against any server that speaks the protocol. */
 export async function stressAt(url: string, given: Stress): Promise<{ about: string; outcome: Outcome }> {
   const { protocol, hostname, port, pathname, search } = new URL(url)
   if (protocol !== 'ws:') throw new Error('--url takes ws://host:port/path')
@@ -191,7 +191,7 @@ export const documentRate: Scenario = {
     const cpus: Record<'rate' | 'pumped' | 'single', number[]> = { rate: [], pumped: [], single: [] }
     const pumped: number[] = []
     const single: Record<'ours' | 'memory' | 'insert', number[]> = { ours: [], memory: [], insert: [] }
-    /** What each of the appends takes of the processor (microseconds). */
+    /** Measures CPU microseconds per append. */
     const costing = async <Result>(
       list: number[],
       appends: (result: Result) => number,
@@ -242,7 +242,7 @@ export const documentRate: Scenario = {
   },
 }
 
-/** What 99 of 100 stay below. */
+/** Returns the 99th percentile. */
 const highest = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length * 0.99)] ?? NaN
 
@@ -266,7 +266,7 @@ async function insertFloor(stage: Stage): Promise<(count: number) => Promise<num
 const sizes = { '1 KB': 2 ** 10, '1 MB': 2 ** 20, '50 MB': 50 * 2 ** 20 } as const
 const piece = 4 * 2 ** 20
 
-/** How long the parts are in which 50 MB came, of bytes that cannot be compressed. */
+/** The part sizes in which 50 MB of incompressible data are appended. */
 const partSizes = { '1 KB': 2 ** 10, '1 MB': 2 ** 20 } as const
 
 /** Stores a document of 50 MB that came in parts of this length. */
@@ -289,7 +289,7 @@ export const documentSize: Scenario = {
     const crowd = stage.documentCrowd(doorAt(plenum.port))
     await crowd.connect(ids)
     for (const [index, bytes] of Object.values(sizes).entries()) await crowd.fill(index, bytes, piece)
-    // What the fill has left to do for the database and the garbage collector is not the appends'.
+    // Leftover work from the fill, in the database and the garbage collector, must not count against the appends.
     await stage.sql`checkpoint`
     await crowd.alone([0, 1, 2], 20, changeSize)
     const alone = await crowd.alone([0, 1, 2], aloneCount, changeSize)

@@ -14,7 +14,7 @@ const warmUpSeconds = 3
 const seconds = 6
 const records = [100, 1000, 10_000, 100_000]
 
-/** What a row of measurements has found, and what was wrong in it. */
+/** The plots and delivery errors of a series of measurements. */
 type Row = { plots: Plot[]; rounds: Pick<Round, 'lost' | 'repeated'>[] }
 
 /** How cost grows with attendees, lines, meetings and the length of the record. */

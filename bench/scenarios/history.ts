@@ -19,7 +19,7 @@ export const history: Scenario = {
     const crowd = stage.crowd(targetOf(plenum))
     await crowd.connect(guests.slice(0, talkers).map((guest) => ({ ...guest, first: end })))
 
-    // One after another, as the first of all and as later ones.
+    // These join one at a time, to measure both the first join and later ones.
     const alone = stage.crowd(targetOf(plenum))
     const singles: { first: number; all: number }[] = []
     for (const guest of guests.slice(-5)) {

@@ -8,7 +8,7 @@ import { bareGuests, guestsOf, type Stage, targetOf } from '../stage.ts'
 const attendees = 5000
 const seconds = 10
 
-/** What a connection costs in memory, in bytes: what is held for it, and how much more the process has. */
+/** Measures the bytes per connection: the memory retained, and the growth of the process. */
 async function memoryEach(
   stage: Stage,
   { pid, target }: { pid: number; target: Target },

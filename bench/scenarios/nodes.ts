@@ -88,7 +88,7 @@ const wrongIn = (
 
 const attendees = 2000
 
-/** What a machine does beside it meets a bare server alike: so each round is compared with one of that. */
+/** Background load affects a bare server equally, so each round is compared with one. */
 const tax: Scenario = {
   name: 'nodes-tax',
   about: `${attendees} in one meeting, 20 lines a second, at one node, two and four (with NATS)`,
@@ -163,7 +163,7 @@ const tax: Scenario = {
   },
 }
 
-/** So many that it is not the way of each that counts. */
+/** Enough lines are in flight that latency does not limit throughput. */
 const inFlight = 50
 
 const hotRoom: Scenario = {
@@ -277,7 +277,7 @@ const manyRooms: Scenario = {
             .filter(({ room, index }) => nodeOf(room, index) === n)
           const crowd = stage.crowd(targetOf(node))
           await crowd.connect(guests.map((guest, index) => ({ ...guest, index })))
-          // One of each meeting, wherever they are.
+          // Each meeting has one speaker, on any node.
           const speakers = guests.flatMap(({ index }, at) => (index === 0 ? [at] : []))
           return { crowd, speakers }
         }),
@@ -311,5 +311,5 @@ const manyRooms: Scenario = {
   },
 }
 
-/** What it costs that several nodes serve together. */
+/** The scenarios that measure the overhead of clustering. */
 export const nodes: readonly Scenario[] = [tax, hotRoom, latency, manyRooms]

@@ -8,7 +8,7 @@ import type { Stage } from '../stage.ts'
 
 const connections = 10_000
 const people = 8000
-/** So many are under way from this one process: with more it would measure itself. */
+/** The limit on concurrent requests. With more, this process would be the bottleneck. */
 const atOnce = 2000
 const later = 500
 const targets = 1000
@@ -19,7 +19,7 @@ type JoinResult = { pages: BenchPage[]; figures: Record<string, number>; seconds
 const tokens = (count: number): Promise<string[]> =>
   Promise.all(Array.from({ length: count }, (_, n) => tokenOf(`user-${n}`)))
 
-/** All come at once, and some more one after the other. */
+/** Connects all pages at once, and then some more one at a time. */
 async function come(
   { pid, port }: Server,
   kind: Kind,
@@ -193,7 +193,7 @@ export const presenceLoss: Scenario = {
     const open = async (n: number, resume: object | null = null): Promise<BenchPage> =>
       await BenchPage.open(plenum.port, kinds['plenum.v1'], known[n], resume)
     const first = await openAll(returning, 500, async (n) => void (pages[n] = await open(n)))
-    /** By which transaction each row was written. */
+    /** Returns each row with the transaction that wrote it. */
     const rows = async (): Promise<Set<string>> => {
       const found = await stage.sql<{ row: string }[]>`select user_id || ' ' || xmin row from plenum.presence`
       return new Set(found.map(({ row }) => row))

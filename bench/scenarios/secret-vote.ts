@@ -17,7 +17,7 @@ import { type Round, talk } from './talk.ts'
 
 const voters = 500
 const speakers = 20
-/** As pages do: papers are asked for at so many a second, and a ballot is on its way within so long. */
+/** Like real pages, clients request papers at this rate and cast ballots within this time. */
 const papersPerSecond = 50
 const maxCastMs = 30_000
 const calmSeconds = 5
@@ -55,7 +55,7 @@ export const secretVote: Scenario = {
     const during = (seconds: number, work: () => Promise<unknown>) =>
       whileTalking({ stage, meeting: meeting.id, pid: plenum.pid, crowd }, seconds, work)
 
-    // What pages do on the machines of members is not done while it is measured.
+    // Work that would run on the members' machines is done before measuring.
     const papers = await Promise.all([chair, ...others].map(() => makePaper(checker)))
     const calm = await during(calmSeconds, () => wait(0))
     const signed: string[] = []
@@ -114,7 +114,7 @@ function ignoreLines({ ws }: Member): void {
 
 type Place = { stage: Stage; meeting: number; pid: number; crowd: ReturnType<Stage['crowd']> }
 
-/** What lines are like for so long, and how long `work` takes beside them. */
+/** Measures lines for `seconds`, and the duration of `work` running alongside. */
 async function whileTalking(
   { stage, meeting, pid, crowd }: Place,
   seconds: number,

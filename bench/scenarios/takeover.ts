@@ -6,7 +6,7 @@ import { median } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Stage } from '../stage.ts'
 
-/** What happens to the node that owns the meeting, and for how long its members may wait then, in milliseconds. */
+/** The faults applied to the owning node, and the longest acceptable wait for its members in milliseconds. */
 const faults = {
   drained: { happen: (owner: Plenum) => owner.stop(), atMost: 100 },
   killed: { happen: (owner: Plenum) => owner.kill(), atMost: 1000 },

@@ -13,7 +13,7 @@ export type Round = {
   ended: number
 }
 
-/** One window of talk: what it cost the server for each line that reached somebody (microseconds), and how late. */
+/** Runs one period of talk, measuring latency and the server's CPU microseconds per delivered line. */
 export async function talk(
   given: {
     pid: number
@@ -41,7 +41,7 @@ export async function talk(
   return { cpu, p50, p99, delivered, lost, repeated, ended }
 }
 
-/** The same talk in a meeting and on a bare server, in turn. */
+/** Runs the same talk alternately in a meeting and on a bare server. */
 export async function sideBySide(
   stage: Stage,
   attendees: number,

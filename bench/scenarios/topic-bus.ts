@@ -21,7 +21,7 @@ import {
 } from '../topic/talk.ts'
 
 const patterns = 10_000
-/** Of each bus: how many messages it is asked to bring at once, and what is to be reached. */
+/** The burst size and the goals for each bus. */
 const expected = {
   ZeroMQ: { messages: 200_000, unwantedCpu: 6, perSecond: 60_000 },
   NATS: { messages: 200_000, unwantedCpu: 5, perSecond: 100_000 },
@@ -37,7 +37,7 @@ async function withEach(play: (bus: Bus, name: keyof typeof expected) => Promise
   }
 }
 
-/** Has so many messages said as fast as they are taken. Returns processor time for each, in microseconds. */
+/** Publishes messages as fast as they are accepted. Returns CPU microseconds per message. */
 async function flood({ plenum, bus }: Served, messages: number): Promise<number> {
   const unheard: Publication[] = say(atOnce, patterns)
   const publishMany = async (): Promise<number> => {
@@ -50,7 +50,7 @@ async function flood({ plenum, bus }: Served, messages: number): Promise<number>
     }
     return (await taken(plenum)) - before
   }
-  // What is compiled and what fills the memory does not count.
+  // A warm-up excludes compilation and heap growth.
   await publishMany()
   const before = cpuSeconds(plenum.pid)
   const count = await publishMany()
@@ -104,7 +104,7 @@ const one: Scenario = {
     const figures: Record<string, number> = {}
     const goals: Goal[] = []
     const played: Pick<Round, 'lost' | 'repeated'>[] = []
-    // Who is further behind than what is kept would be cut.
+    // A reader that fell behind the retained history would be disconnected.
     const messages = 40_000
     await withEach(async (bus, name) => {
       const server = await serve(stage, { bus })
@@ -226,5 +226,5 @@ const returning: Scenario = {
   },
 }
 
-/** What depends on the bus, and what readers cost who get nothing, or all at once. */
+/** The scenarios that depend on the bus, or measure readers that get nothing or everything at once. */
 export const busScenarios: readonly Scenario[] = [unwanted, one, memory, ...(hasNats ? [returning] : [])]

@@ -18,7 +18,7 @@ import {
 } from '../topic/talk.ts'
 import { busScenarios } from './topic-bus.ts'
 
-/** The same talk to readers of everything, against a bare server in turns, and beside others where that is asked for. */
+/** Compares fan-out to wildcard readers with a bare server, and with other servers if `beside` is set. */
 function compare(name: string, count: number, perSecond: number, goal: number, beside: boolean): Scenario {
   return {
     name,
@@ -88,7 +88,7 @@ const ownPatterns: Scenario = {
         for (let round = 0; round < rounds; round++) {
           played.push(await talk(server, ours, { perSecond, count, topics: count }))
           bares.push(await talk(floor, theirs, { perSecond, count, topics: count }))
-          // To look after so many connections costs something, too, whatever is said.
+          // Idle connections cost CPU time too.
           const before = cpuSeconds(server.pids[0] ?? 0)
           await wait(seconds * 1000)
           silent.push((cpuSeconds(server.pids[0] ?? 0) - before) * 1e6)
@@ -176,7 +176,7 @@ const refused: Scenario = {
   },
 }
 
-/** Has 1,000 come again and again to where they are refused, and measures once all have been there. */
+/** Makes 1,000 refused clients retry continuously, and measures after each has tried once. */
 async function beRefused(readers: Readers, { pids: [pid = 0], endpoint }: TopicServer, path: string) {
   const [count, first, during] = [1000, 5, 20]
   const insisting = readers.retryRefused(endpoint.port, path, count, first + during)
@@ -225,7 +225,7 @@ const stopped: Scenario = {
   },
 }
 
-/** What the topic door is measured by, beside a bare server and the brokers and servers that Debian has. */
+/** The topic door's scenarios, compared with a bare server and with Debian's brokers and servers. */
 export const topics: readonly Scenario[] = [
   compare('topic-fan-out', 1000, 50, 1.1, true),
   compare('topic-big', 5000, 10, 1.1, false),

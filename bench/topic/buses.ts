@@ -7,7 +7,6 @@ import { hasNats, startNats } from '../../test/support/nats-server.ts'
 import { hasRabbit, startRabbit } from '../../test/support/rabbitmq.ts'
 import { startPublisher, zmqMessage } from './servers.ts'
 
-/** What is said to a topic. */
 export type Publication = readonly [topic: string, body: string]
 
 /** A message bus for Plenum to read, and a way to say much on it. */
@@ -21,7 +20,7 @@ export type Bus = Readonly<{
   stop: () => Promise<void>
 }>
 
-/** As far as this machine has them. */
+/** The buses installed on this machine. */
 export const buses: Readonly<Record<string, () => Promise<Bus>>> = {
   ZeroMQ: startZeroMq,
   ...(hasNats && { NATS: () => startNatsBus('subject=org.%3E') }),

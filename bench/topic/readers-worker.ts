@@ -8,10 +8,10 @@ import { type Count, mark, markLength, type Order } from './readers.ts'
 // Readers of topics in a process of their own. Whatever they read by, they look for the marks in bodies only.
 
 const latencies = new Histogram()
-/** One buffer for all sockets of the process: what is read is looked at before the next read. */
+/** All sockets of the process share this buffer: each read is handled before the next. */
 const buffer = Buffer.allocUnsafe(1024 * 1024)
 const alive = 'are you there'
-/** In microseconds: since when is counted, and when something came last. */
+/** The times of the measurement's start and of the last arrival, in microseconds. */
 let begun = 0
 let lastAt = 0
 
@@ -22,7 +22,7 @@ class Reader {
   ended = false
   #last = 0
   #rest: Buffer | null = null
-  /** What is waited for, and who waits. */
+  /** The awaited text and its callback. */
   #awaited: { text: string; found: () => void } | null = null
 
   constructor(port: number) {
@@ -74,7 +74,7 @@ class Reader {
 }
 
 const readers: Reader[] = []
-/** Of those who read websockets. */
+/** The sockets of the websocket readers. */
 const speakers: Socket[] = []
 /** Nobody looks for pings in what is read: that they are there they say by themselves. */
 const pong = clientFrame('', { opcode: opcodes.pong })
@@ -163,7 +163,7 @@ async function work(order: Order): Promise<Count | number> {
       const judged = readers.slice(order.except)
       const of = (pick: (reader: Reader) => number): number =>
         judged.reduce((sum, reader) => sum + pick(reader), 0)
-      // As long as more comes it may be on its way.
+      // Keep waiting while messages are still arriving.
       for (let before = -1, now = 0; before !== now && now < order.expected; now = of(({ count }) => count)) {
         before = now
         await wait(1000)

@@ -9,7 +9,7 @@ export type Endpoint = Readonly<{
   port: number
   path: string
   protocol: string
-  /** What is said then, a frame each. */
+  /** The frames to send after connecting. */
   hello: readonly string[]
   /** It is read as server-sent events, and nothing can be said. */
   isEvents?: true
@@ -28,7 +28,7 @@ export type Count = {
   ended: number
   p50: number
   p99: number
-  /** Until the last one had come. */
+  /** The time until the last message arrived. */
   seconds: number
 }
 
@@ -62,12 +62,14 @@ export class Readers {
     await this.#ask({ do: 'pause', count })
   }
 
-  /** As many others ask for a websocket, and again as soon as they are refused. Returns how often in all. */
+  /**
+   * Makes `count` more clients request a websocket and retry as soon as they are refused. Returns the total attempts.
+   */
   async retryRefused(port: number, path: string, count: number, seconds: number): Promise<number> {
     return (await this.#ask({ do: 'retryRefused', port, path, count, seconds })) as number
   }
 
-  /** What comes from here on counts. */
+  /** Starts the measurement. */
   async measure(): Promise<void> {
     await this.#ask({ do: 'measure' })
   }

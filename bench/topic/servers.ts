@@ -127,7 +127,7 @@ async function startPushpin(): Promise<TopicServer> {
     command: 'pushpin',
     async prepare({ folder, port }) {
       const file = join(folder, 'pushpin.conf')
-      // Who asks its target `test` for /ws gets the channel `test`, and no other server is asked.
+      // With the target `test`, a request for /ws gets the channel `test` without any backend.
       await writeFile(join(folder, 'routes'), '* test\n')
       const endpoints = ['push_in_spec', 'push_in_sub_specs', 'stats_spec', 'command_spec']
       await writeFile(

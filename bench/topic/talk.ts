@@ -14,7 +14,7 @@ export const bodyLength = 500
 export const rounds = 3
 export const seconds = 4
 
-/** What clients of Moksha say. */
+/** Subscribes as Moksha's clients do. */
 export const endpointOf = (port: number, pattern: string): Endpoint => ({
   port,
   path: '/',
@@ -24,7 +24,7 @@ export const endpointOf = (port: number, pattern: string): Endpoint => ({
 
 let lastNumber = 0
 
-/** So many messages, to as many topics in turn. */
+/** Creates `count` messages, rotating through the topics. */
 export const say = (count: number, topics = 1): Publication[] =>
   Array.from({ length: count }, () => [
     `org.example.${lastNumber % topics}.end`,
@@ -67,7 +67,7 @@ export async function bare(stage: Stage): Promise<TopicServer> {
   }
 }
 
-/** The least that can be done for who wants one topic of ZeroMQ's. */
+/** Starts a minimal server that relays one ZeroMQ topic. */
 export async function bareTopics(stage: Stage, pattern: string): Promise<TopicServer> {
   const publisher = await startPublisher()
   const { pid, target } = await stage.floor(String(publisher.port), 'topicFloor')
@@ -82,7 +82,7 @@ export async function bareTopics(stage: Stage, pattern: string): Promise<TopicSe
 
 export type Round = Count & { lost: number; cpu: number; perDelivery: number }
 
-/** Says something `perSecond` times, to topics in turn, of which each reader gets one in `share`. */
+/** Publishes `perSecond` messages a second, rotating through the topics. */
 export async function talk(
   server: TopicServer,
   readers: Readers,
@@ -119,7 +119,7 @@ export const wrong = (
   repeated: list.reduce((sum, { repeated }) => sum + repeated, 0),
 })
 
-/** Has so many readers enter, does something, and sees them off. */
+/** Connects `count` readers, runs `work`, and disconnects them. */
 export async function withReaders<Result>(
   endpoint: Endpoint,
   count: number,

@@ -19,7 +19,7 @@ const news = (top: number, changes: Partial<News> = {}): News => ({
 let close = (): void => undefined
 afterEach(() => close())
 
-/** A feed, of which `answers` are what the log says, one after the other; an error is thrown. */
+/** Creates a feed whose log reads return `answers` in order. Errors among them are thrown. */
 function play() {
   const answers: (News | Error)[] = []
   const rooms = new Map<number, FeedRoom>()
@@ -175,7 +175,7 @@ test('a room that was opened while the log was being read was not asked for', as
   open(8)
   await looked
   assert.deepEqual(told.splice(0), ['7 takes 11', '8 lacks what came after 10'])
-  // Where nothing was new it lacks nothing.
+  // If nothing was new, nothing is missing.
   answers.push(news(12))
   const again = feed.look()
   await Promise.resolve()

@@ -12,7 +12,7 @@ import {
   refusals,
 } from './protocol.ts'
 
-/** What a frame asks for; a refusal as its text. */
+/** Parses a frame. A rejection is returned as its text. */
 function understood(text: string, ids = false): { id: string | null; command: unknown } {
   const { id, command } = parseRequest(text, ids)
   return { id, command: isRejection(command) ? command.text : command }

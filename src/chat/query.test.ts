@@ -5,7 +5,7 @@ import { parseQuery } from './query.ts'
 
 const nothing = { key: 'k', ids: false, after: null, since: null, limit: null }
 
-/** What the query of an address asks for; a refusal as its text. */
+/** Parses a query string. A rejection is returned as its text. */
 function parsed(text: string): unknown {
   const query = parseQuery(Object.fromEntries(new URLSearchParams(text)))
   return isRejection(query) ? query.text : query

@@ -17,7 +17,7 @@ const json = (id: number): string => `{"time":"t","user":"u","message":"m${id}",
 const line = (id: number): Line => ({ id, room: 7, json: json(id) })
 const bare = (id: number): string => `{"time":"t","user":"u","message":"m${id}"}`
 
-/** As the driver throws what PostgreSQL reports. */
+/** An error as the driver throws it for PostgreSQL. */
 function refusedBy(code: string): Error {
   const error = Object.create(postgres.PostgresError.prototype) as Error
   return Object.assign(error, { message: 'refused', severity: 'ERROR', code })
@@ -33,7 +33,7 @@ const turns = async (): Promise<void> => {
 let close = (): void => undefined
 afterEach(() => close())
 
-/** A room at the id 10, and what the database makes of what is written and read, one after the other. */
+/** Creates a room at line id 10, with scripted results for its writes and reads. */
 async function play() {
   const commits: (Error | null)[] = []
   const news: { lines: Line[]; top: number; gaps: number[]; full: boolean }[] = [
@@ -80,7 +80,7 @@ async function play() {
     },
     onIdle: () => seen.idle++,
   })
-  // As if they came from another process.
+  // The facts go through JSON, as if they came from another process.
   const onFacts = (facts: readonly Fact[]): void => room.onFacts(JSON.parse(JSON.stringify(facts)) as Fact[])
   rooms.set(7, { onFacts })
   const take = (lines: Line[]): void => onFacts([{ type: 'said', lines, seen: feed.seen }])

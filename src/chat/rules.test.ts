@@ -43,7 +43,7 @@ test('all that is said is written as it came; those are answered who gave an id'
     ],
     fallbackFacts: null,
   })
-  // What was written is told when it is seen in the log.
+  // A written line is announced only when it appears in the log.
   assert.deepEqual(rules.facts({ seen: 10 }, decision, undefined), [])
   assert.deepEqual([rules.due({ seen: 10 }, 0, new Map(), { of: (all) => all }), decision.facts], [null, []])
 })
@@ -92,7 +92,7 @@ test('who joins begins where they ask for, and reads from memory what is there',
     [{ after: 7 }, recent, { behind: 7, upTo: 10 }],
     [{ after: 8 }, recent, { behind: 8, upTo: 8 }],
     [{ after: 8 }, none, { behind: 8, upTo: 10 }],
-    // What has not been there yet will come like everything else.
+    // Lines that do not exist yet will arrive live.
     [{ after: 4711 }, recent, { behind: 10, upTo: 10 }],
     // It is looked up where these begin.
     [{ after: 9, limit: 2 }, recent, { behind: 9, upTo: 10 }],

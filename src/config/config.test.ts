@@ -304,7 +304,7 @@ test('two listeners do not take one address', () => {
   config(['-profilelisten', ':8200', '-adminlisten', ':8201'])
 })
 
-/** As with a file of this text at /etc/plenum. */
+/** Parses the arguments as if /etc/plenum contained this text. */
 function withFile(text: string, args: readonly string[] = [], env: Env = {}): Invocation {
   const readFile = (path: string): string | null => (path === '/etc/plenum' ? text : null)
   return parseInvocation(['-config', '/etc/plenum', ...args], env, { ...host, readFile })
@@ -404,7 +404,7 @@ test('of two readings only what a running server can take is taken', () => {
   assert.deepEqual(taken, { origin: 'https://b.example', rate: '9' })
   assert.deepEqual(later, ['dburl', 'tlscert', 'tlskey', 'grace'])
   assert.deepEqual([settings.rate.text, settings.grace?.text, settings.tlscert.value], ['9', '10', null])
-  // What waits is said each time, what was taken once.
+  // Pending changes are reported every time, applied ones only once.
   assert.deepEqual(compareSettings(settings, read).taken, {})
   assert.deepEqual(compareSettings(settings, read).later, later)
   const other = settingsOf('PLENUM_ORIGIN=*\nPLENUM_TLSCERT=/c\nPLENUM_TLSKEY=/other')

@@ -43,7 +43,7 @@ test('a room is whose who has claimed it, as long as that node lives; by force i
   assert.deepEqual(await theirs.claim('room.1', false), { owner: first, term: 1 })
   assert.deepEqual(await theirs.claim('room.1', true), { owner: second, term: 2 })
   assert.deepEqual([await ours.owned(), await theirs.owned()], [new Set(), new Set(['room.1'])])
-  // What a former owner gives up is not its own any more.
+  // A former owner's release has no effect.
   await ours.release('room.1', 1)
   assert.deepEqual(await theirs.owned(), new Set(['room.1']))
   assert.deepEqual(

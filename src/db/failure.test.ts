@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import postgres from 'postgres'
 import { explainRefusal, isRefused, isSchemaFault, isUnavailable } from './failure.ts'
 
-/** As the driver makes it of what the server sends. */
+/** An error as the driver throws it for PostgreSQL. */
 const reported = (code: string, severity = 'ERROR'): Error =>
   new postgres.PostgresError({
     code,

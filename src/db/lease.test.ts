@@ -110,7 +110,7 @@ test('nodes serve together, with one epoch; those of another version begin when 
     /nodes of another version/.test(lease.waitsFor ?? '')
   await until('the newer ones wait', () => newer.every(isWaiting))
   await older[0].lease.close()
-  // Those that wait are in nobody's way.
+  // Waiting nodes block nobody.
   const restarted = node(5, 1)
   await until('another one of the older version serves', () => restarted.lease.waitsFor === null)
   assert.ok(newer.every(isWaiting))

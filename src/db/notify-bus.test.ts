@@ -21,7 +21,7 @@ const optionsOf = (url: string): DatabaseOptions =>
 
 const open = (url = db.url): NotifyBus => new NotifyBus(optionsOf(url), { timezone: null })
 
-/** Which of our connections listen, by their last statement. */
+/** Finds our listening connections by their last statement. */
 const listening = () => db.sql<{ query: string }[]>`
   select query from pg_stat_activity 
   where datname = current_database() and pid <> pg_backend_pid() and query like '%isten "%'`

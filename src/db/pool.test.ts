@@ -279,7 +279,7 @@ const tick = async (ms: number): Promise<void> => {
   })
 }
 
-// What patches/postgres+3.4.9.patch repairs the library for.
+// This is the reason for patches/postgres+3.4.9.patch.
 test(
   'a database that restarts costs the transactions that run, and nothing after them',
   { timeout: scaledTimeout(30_000) },

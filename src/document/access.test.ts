@@ -46,7 +46,7 @@ test('a document’s id is 1 to 1,024 bytes of UTF-8 without NUL', () => {
 const key = Buffer.alloc(32, 'k')
 const inAnHour = (): number => Math.floor(Date.now() / 1000) + 3600
 
-/** What ids stand for where no token is stored, and no user was changed. */
+/** Resolves ids against a database without tokens or changed users. */
 async function resolve(ids: string[], jwtKey: Buffer | null) {
   const noRows = (() => Promise.resolve([])) as unknown as ISql
   return await resolveAccess(

@@ -22,7 +22,7 @@ function heard(frame: Buffer | ((maxFrameBytes: number) => Buffer) | null) {
   return messages.map((message) => ({ kind: message[0], ...parseServerMessage(message) }))
 }
 
-/** What a fact has all told, with the view that it makes. */
+/** Applies a fact and returns its broadcast. */
 function toldToAll(view: View, fact: Fact) {
   apply(view, fact)
   const [told, ...others] = tell(view, fact)

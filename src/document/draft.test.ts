@@ -9,7 +9,7 @@ const all: Permissions = { read: true, write: true, admin: true }
 const reader: Permissions = { read: true, write: false, admin: false }
 const writer: Permissions = { read: true, write: true, admin: false }
 
-/** By the ids of their sockets. */
+/** These are socket ids. */
 const [ann, bob, cid] = [1, 2, 3]
 
 const opened = (length: number, keys: readonly Key[] = []): View =>
@@ -65,7 +65,7 @@ test('a key is set by whoever knows its version, and a missing one at version 0'
   assert.equal(draft.setKey(setting('k', 1, 2), writer, ann), 'refused')
   assert.equal(draft.setKey(setting('k', 0, 7), writer, ann), 'set')
   assert.equal(draft.setKey(setting('k', 0, 8), writer, bob), 'refused')
-  // Not larger than the old one, as the reference has it.
+  // As in the reference server, the new version need not be larger than the old one.
   assert.equal(draft.setKey(setting('k', 7, 2 ** 32 - 1), writer, bob), 'set')
   assert.equal(draft.setKey(setting('k', 2 ** 32 - 1, 3), writer, bob), 'set')
   assert.deepEqual(

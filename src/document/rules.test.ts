@@ -52,7 +52,7 @@ const job = (
   cost,
 })
 
-/** As facts may come from another process: bytes go as base64. */
+/** Sends a fact through JSON as between processes, with bytes as base64. */
 function throughJson(fact: Fact): Fact {
   const text = JSON.stringify(fact, (_key, value: unknown) =>
     isBuffer(value) ? { base64: Buffer.from(value.data).toString('base64') } : value,
@@ -64,11 +64,11 @@ function throughJson(fact: Fact): Fact {
   ) as Fact
 }
 
-/** As buffers come to a replacer. */
+/** Recognizes a buffer in the form that a JSON replacer gets. */
 const isBuffer = (value: unknown): value is { data: number[] } =>
   value !== null && typeof value === 'object' && 'type' in value && value.type === 'Buffer'
 
-/** What somebody is refused. */
+/** Returns the refusals with their recipients. */
 const refusals = (facts: readonly Fact[]) =>
   facts.flatMap((fact) => (fact.type === 'refused' ? [[fact.to, fact.refusal] as const] : []))
 
@@ -225,7 +225,7 @@ test('what the database refuses for good is refused to each sender in the form o
   ])
 })
 
-/** What somebody may do next in a short document with few keys. */
+/** A random action on a short document with few keys. */
 const step = fc.record({
   by: fc.constantFrom(ann, bob),
   at: fc.nat({ max: 12 }),

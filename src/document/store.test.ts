@@ -171,7 +171,7 @@ test('an application is called once for a document of which the database takes n
     onFailed: () => {},
   })
   t.after(() => webhook.close())
-  // In one batch with one that is refused.
+  // The good one shares a batch with a refused one.
   for (const number of [refused, good]) webhook.use(number, false)
   await webhook.flushed()
   const until = async (what: string, look: () => boolean | Promise<boolean>): Promise<void> => {

@@ -22,7 +22,7 @@ test('whatever the color, text in it and on it can be read, on light and on dark
           for (const other of [paper, card, soft, on])
             assert.ok(contrast(accent, other) >= minContrast, `${color}, ${scheme}: ${accent} and ${other}`)
           assert.ok(contrast(main, onMain) >= minContrast, `${color}, ${scheme}: ${main} and ${onMain}`)
-          // What can be undone does not look like what cannot.
+          // Reversible and destructive actions must look different.
           const apart = difference(main, danger)
           assert.ok(apart >= minDifference, `${color}, ${scheme}: ${main} is ${apart} from ${danger}`)
         }

@@ -9,7 +9,7 @@ import { LogSink, print } from './log-sink.ts'
 
 const { O_RDONLY, O_WRONLY, O_NONBLOCK } = constants
 
-/** What is logged in one turn is written at its end. */
+/** The log is flushed at the end of the turn. */
 const turnEnd = (): Promise<void> => Promise.resolve()
 
 /** A pipe with a name, whose reader can come and go, and a sink that writes to it. */
@@ -43,7 +43,7 @@ function pipe(t: TestContext, maxBytes?: number) {
     open: (): void => {
       reader = openSync(path, O_RDONLY | O_NONBLOCK)
     },
-    /** All that is there. */
+    /** Reads everything available. */
     read: (): string => {
       const buffer = Buffer.alloc(1024 * 1024)
       try {
@@ -93,7 +93,7 @@ suite('log sink', () => {
     const line = `${'x'.repeat(999)}\n`
     for (let n = 0; n < 300; n++) sink.write(line)
     const { lost } = sink
-    // What fits into the kernel's pipe is not ours.
+    // Bytes in the kernel's pipe buffer do not count against our limit.
     assert.ok(lost > 100 && lost < 200, `${lost} of 300 were lost`)
     let got = ''
     for (let n = 0; n < 50 && !got.includes('gap'); n++) {

@@ -52,7 +52,7 @@ test('long frames and fragments come in parts, a part in a turn; whole ones, pin
     ...Array.from({ length: 50 }, (_, n) => binary(Buffer.from([n]), n === 49, n === 0 ? 2 : 0)),
     binary(small),
   ])
-  // In segments of any size, so that each border of a frame is met.
+  // Random segment sizes split frames at every kind of boundary.
   for (let at = 0; at < stream.length;) {
     const end = at + 1 + (randomBytes(3).readUIntBE(0, 3) % (at < 60_000 ? 20_000 : 150))
     client.write(stream.subarray(at, end))

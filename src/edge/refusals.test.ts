@@ -33,7 +33,7 @@ test('of what strangers cause the first is logged at once, the others by their n
   assert.deepEqual(told(), [])
   mock.timers.tick(60_000)
   assert.deepEqual(told(), [['malformed', 'c', 5]])
-  // After a minute without any it begins anew.
+  // The count resets after a minute without refusals.
   mock.timers.tick(60_000)
   refuse('d')
   refuse('e')

@@ -51,6 +51,6 @@ for (const table of ['plenum.command', 'plenum.chat_command'] as const)
     isClosed = false
     assert.equal(await forgetCommands(sql, options), null)
     assert.deepEqual(await ids(), ['young'])
-    // What concerns all of them is not tried one by one.
+    // An error that affects all rows is not retried row by row.
     await assert.rejects(forgetCommands(sql, { ...options, table: 'plenum.none' }), /does not exist/)
   })

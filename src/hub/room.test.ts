@@ -5,7 +5,7 @@ import { Room } from './room.ts'
 import { Conflict, type FailurePolicy, RoomClosed } from './room-rules.ts'
 
 const lost = Object.assign(new Error('lost'), { code: 'ECONNRESET' })
-/** As the driver throws what PostgreSQL reports. */
+/** An error as the driver throws it for PostgreSQL. */
 const refused = Object.assign(Object.create(postgres.PostgresError.prototype) as Error, {
   message: 'refused',
   severity: 'ERROR',
@@ -21,7 +21,7 @@ const rooms: { close: () => void }[] = []
 // A room that cannot load its view tries again for as long as it is there.
 after(() => rooms.forEach((room) => room.close()))
 
-/** A room of words: what is written and told, and what its commits meet one after the other. */
+/** Creates a room of words that records its writes and broadcasts, with scripted commit results. */
 function play(onUnknown: FailurePolicy, { view = [] as string[] | null, batch = Infinity } = {}) {
   const seen: string[] = []
   const commits: (Error | null)[] = []

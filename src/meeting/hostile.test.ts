@@ -20,7 +20,7 @@ const users = [1, 2, 3, 4, 5, 6]
 const roll = users.map((id): [number, string, boolean] => [id, `Member ${id}`, false])
 const timing = { graceMs: 0, joinWindowMs: null, closeAfterMs: 0 }
 
-/** An open assembly, of which the second member is teller. */
+/** Returns an open assembly whose second member is a teller. */
 function openMeeting(): Meeting {
   const parts = { office: [{ user: 2, name: 'Bob', role: 'teller' as const }] }
   const meeting = meetingOf({
@@ -31,7 +31,7 @@ function openMeeting(): Meeting {
   return meeting
 }
 
-/** What the database would have made of it. */
+/** Simulates the commit of a decision. */
 function carryOut(meeting: Meeting, decision: Pick<MeetingDecision, 'write' | 'facts'>, now: number): void {
   const { write } = decision
   const isSecret = write?.openPoll?.assembly?.terms.mode === 'secret'
@@ -64,7 +64,7 @@ test('whatever is said in an assembly is done or refused, in secret votes too th
       const known = { users, question: meeting.poll?.question ?? '', poll: meeting.poll?.id ?? 0 }
       const { command } = parseRequest(wildText(random, { ...known, isAssembly: true }), true)
       if (command === null || isRejection(command) || isQuestion(command)) continue
-      // Else the meeting would soon be over, and each question too.
+      // These commands would end the meeting and its questions too soon.
       if (command.type === 'finish' || command.type === 'kick' || command.type === 'abortPoll') continue
       if (command.type === 'endPoll' && meeting.poll?.assembly?.secret?.phase === 'papers') continue
       const member = random.chance(0.8) ? whoMay(command, random) : random.pick(users)

@@ -34,7 +34,7 @@ function textFrame(text: string): Buffer {
 }
 
 const told = (frame: Buffer, text: string): void => {
-  // For people, who read no bytes.
+  // Compare as text first, for a readable failure.
   assert.equal(frame.subarray(frame[1] === 126 ? 4 : 2).toString(), text)
   assert.deepEqual(frame, textFrame(text))
 }
@@ -256,7 +256,7 @@ test('how connections end: each text for good has a close code from 4500 on, tho
   assert.deepEqual(closeCodes, { stopping: 1012, forNow: 4000, notLookedUp: 4001 })
 })
 
-/** What a frame asks for; a rejection as its text. What is wrong in an admin's command stands inside it. */
+/** Parses a frame. A rejection is returned as its text, but an admin's command carries its own error. */
 function understood(text: string, isV1 = false): { id: string | null; command: unknown } {
   const { id, command } = parseRequest(text, isV1)
   return { id, command: isRejection(command) ? command.text : command }

@@ -107,7 +107,7 @@ test('the ids of commands are forgotten at the beginning and every hour, of meet
   now += 3_600_000
   await until(async () => (await ids()).length === 1)
   assert.deepEqual(await ids(), ['young'])
-  // Where that is refused the database is not lost: meetings are followed.
+  // A refused deletion is not an outage: meetings are still polled.
   const allow = await refuseWrites(sql, 'delete on plenum.command', 'true')
   await add('61 minutes', 'kept')
   now += 3_600_000

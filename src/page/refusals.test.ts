@@ -43,7 +43,7 @@ const sentencesOf = (source: string): string[] =>
 
 function textsOf(folder: string, callee: string, known: readonly RegExp[]): string[] {
   const found = sourcesOf(folder).map((source) => argumentsOf(source, callee))
-  // What is not written where it is refused has to be looked for by hand, once.
+  // Texts that are not literals at the call site must be traced by hand, once.
   for (const other of found.flatMap(({ others }) => others))
     assert.ok(
       known.some((one) => one.test(other)),
@@ -69,7 +69,7 @@ test('the meeting page knows what the meetings refuse', () => {
     /^textOf\(parsed\.issues\[0\]$/, // the sentences of the protocol, below
     /^explain(Refusal)?\(error$/, // refusalTexts, here or as another node has told it
     /^badRoles$/, // The answers need one yes and one no
-    /^new \w+\(/, // an error, of a promise
+    /^new \w+\(/, // a promise's error
   ])
   const protocol = readFileSync(new URL('meeting/protocol.ts', src), 'utf8')
   const fields = Array.from(protocol.matchAll(/^ {2}(?: {2})?(\w+): v\.(?!optional)/gm), ([, name]) => name)
@@ -81,7 +81,7 @@ test('the meeting page knows what the meetings refuse', () => {
       ...['message', ...fields].map((name) => `Invalid or no ${name}`),
       ...Object.values(refusalTexts),
     ],
-    // What only an assembly hears is loaded there.
+    // The assembly's errors are translated in its own module.
     (wanted) => (said) => assemblyTextsFor(wanted).refusal(said) ?? meetingTexts(wanted).texts.refusal(said),
   )
 })
@@ -131,7 +131,7 @@ test('the sketch page knows the faults of the documents', () => {
 })
 
 test('the page of topics knows why a pattern is not taken', () => {
-  // What its texts have in quotes is a pattern.
+  // The quoted part of these texts is a pattern.
   const sources = ['pattern.ts', 'grants.ts'].map((name) =>
     readFileSync(new URL(`topic/${name}`, src), 'utf8').replaceAll(/\$\{(?:quoted\(text\)|name)\}/g, '"a.b"'),
   )

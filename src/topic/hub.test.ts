@@ -9,7 +9,7 @@ import type { SourceMessage } from './source.ts'
 
 type Said = { topic: string; body: number }
 
-/** What somebody wants from the message with this index on, and up to another one. */
+/** A subscription that is active between two message indexes. */
 type SubscribeRequest = { pattern: Pattern; from: number; to: number }
 
 test('whatever readers ask for, and however they read, they get all of it, once', async () => {
@@ -78,7 +78,7 @@ test('whatever readers ask for, and however they read, they get all of it, once'
       else if (dice < 0.6) subscribe(session, null)
       else if (dice < 0.7) {
         const known = sessions.filter(({ cursor }) => cursor !== null)
-        // What it has got by a pattern that it has no more may come again.
+        // Messages received through a revoked pattern may arrive again.
         if (known.length === 0 || session.hasRevoked) continue
         const { cursor, at } = random.pick(known)
         subscribe(session, { cursor: cursor ?? '', at })
@@ -201,7 +201,7 @@ test('positions of a stream hold on every node and after a restart, ahead of it 
   assert.deepEqual(bodies(behind), [3, 4, 5, 6])
   assert.deepEqual(bodies(ahead), [6])
   assert.deepEqual(bodies(lost), [3, 4, 5, 6])
-  // It was made anew: nothing that was known holds.
+  // The stream was recreated, so old cursors are invalid.
   after.source.heard?.up({ tag: 'other' })
   assert.equal((await new Client(after.hub).subscribe(['#'], 's.orders.6')).replay, 'gap')
 })

@@ -81,7 +81,7 @@ test("Moksha's patterns are beginnings, and a star before the end is a word", ()
   assert.deepEqual(found('*.b'), ['a.b', 'a.b.c', 'a.b.c.d'])
   assert.deepEqual(found('a.*.c'), ['a.b.c', 'a.b.c.d'])
   assert.deepEqual(found('*.b.*'), ['a.b.c', 'a.b.c.d'])
-  // What is special elsewhere is text here.
+  // Wildcard characters are literal here.
   assert.deepEqual(found('a.#'), [])
   assert.deepEqual(found('*', true), [])
   assert.deepEqual(found('a.b*', true), ['a.b'])

@@ -33,7 +33,7 @@ async function join(
   return await new ChatClient(plenum, await invite(sql, user, room), options).joined()
 }
 
-/** As an application says something. */
+/** Posts a line as an application does. */
 async function post(room: number, user: string, message: string, on: Sql = sql): Promise<void> {
   await on`select chat.new_message(${room}::int, now(), ${user}, ${message})`
 }
@@ -278,7 +278,7 @@ suite('history', () => {
     const room = newRoom()
     await post(room, 'App', 'of old')
     const old = await join('Old', room)
-    // What the server has not seen yet is news when it comes.
+    // A line that the server has not seen yet would arrive as a live one.
     await until('it has been seen', () => old.frames.length === 2)
     const alice = await join('Alice', room, { query: 'ids=1' })
     await until('they have what was said', () => alice.frames.length === 3)
@@ -492,7 +492,7 @@ suite('the defects of the old server', () => {
       [0, 1, 2, 3, 4].map((n) => `after ${n}`),
     )
     await plenum.logged(({ event }) => event === 'listenLost')
-    // Without waiting for the next look.
+    // Lines arrive without waiting for the next poll.
     await until('it listens again', async () => {
       const begun = performance.now()
       await post(room, 'App', 'soon')
@@ -521,7 +521,7 @@ suite('lines with an id of their speaker’s', () => {
       lines.map(({ message }) => message).sort(),
       [...Array(10).keys()].map((n) => `line ${n}`),
     )
-    // In their place the line comes before the word that it is stored.
+    // The sender gets the line before its acknowledgement.
     assert.ok(here && there)
     for (const { frames } of [here, there])
       for (let n = 0; n < 10; n++) {

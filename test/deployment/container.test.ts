@@ -147,7 +147,7 @@ suite('in a container', () => {
       assert.equal(command.at(-1), image)
       const args = command
         .slice(2, -1)
-        // So that it ends with this test, and asks for no more files than this machine gives.
+        // The container must end with this test, and stay within this machine's file limit.
         .filter((part) => part !== '--detach' && !part.startsWith('--ulimit='))
         .map((part) =>
           part

@@ -123,7 +123,7 @@ suite('topics behind haproxy', { skip }, async () => {
 
   test('a quiet connection lives on, as a websocket and as events', async (t) => {
     const node = await startNode(t)
-    // Of a server that speaks at the latest after two seconds.
+    // This server sends something at least every two seconds.
     const seconds = Math.ceil(5 * slowness())
     const haproxy = await open(t, [node.listen], (config) => config.replaceAll('75s', `${seconds}s`))
     const reader = await haproxy.read(['test.quiet']).joined()
@@ -183,7 +183,7 @@ suite('topics behind haproxy', { skip }, async () => {
   )
 })
 
-/** What a client gets that says it came through somebody else. */
+/** Sends a request that claims to have been forwarded. */
 async function ask(
   { port, certificate }: Pick<Haproxy, 'port' | 'certificate'>,
   path: string,

@@ -23,7 +23,7 @@ async function folder(t: TestContext): Promise<string> {
   return path
 }
 
-/** What a start that fails says: one line, and exit status 1. */
+/** Expects the start to fail with status 1 and one line, which it returns. */
 async function failure(fixture: ServerFixture, listen: string): Promise<string> {
   const run = await runPlenum(['-origin', '*', '-dburl', fixture.db.url, '-listen', listen])
   assert.equal(run.code, 1)
@@ -45,7 +45,7 @@ async function holdSocket(t: TestContext, path?: string): Promise<Held> {
   else holder.listen(`${path}.made`)
   await once(holder, 'listening')
   const { port } = holder.address() as { port: number }
-  // With the name that it was made by, the file would go when it is released.
+  // Under its original name, the file would be deleted on release.
   if (path !== undefined) await rename(`${path}.made`, path)
   return {
     address: path ?? `127.0.0.1:${port}`,

@@ -81,7 +81,7 @@ suite('monitoring', () => {
         ...(await presenceFlags()),
       ],
     })
-    // What has labels is there once it has been counted.
+    // A labelled metric appears only after it has been counted.
     const stranger = new PresenceClient(plenum)
     stranger.say({ type: 'hello' })
     await db.sql`select pg_notify('nodes', 'by another program')`

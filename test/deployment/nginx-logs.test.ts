@@ -19,7 +19,7 @@ import type { Nginx } from '../support/nginx.ts'
 import { startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-// What nginx writes down while all goes well, and while nothing does: never a key, and still what an operator needs.
+// nginx's logs never contain a key, even on failures, but still have what an operator needs.
 
 const origin = 'https://www.example.org'
 const slow = (site: string): string => site.replace(/proxy_(read|send)_timeout 120s/g, 'proxy_$1_timeout 1s')
@@ -38,7 +38,7 @@ function secretPaths(meeting: { id: number; key: string }, chatKey: string, toke
     `/chat?session_key=${chatKey}`,
     `/socket?token=${token}`,
     `/document/demo?token=${token}`,
-    // What is nobody's address, and holds a key all the same: a slip, or a path of the site.
+    // These paths match no route but contain a key: typos, or paths of the site.
     `/${meeting.key}`,
     `/meetings/${meeting.key}`,
     `//meeting/${meeting.id}/${meeting.key}`,
@@ -149,7 +149,7 @@ suite('the logs of nginx', { concurrency: 2, skip: hasNginx ? false : 'there is 
     assert.equal(there.get(`1 ${page}`)?.status, 200)
     const member = await join(nginx, meeting.id, meeting.key(1), { headers: { origin } })
     await member.next('messages')
-    // Who goes away in the middle, and whoever is too many.
+    // Clients abort their requests, and others exceed the limit.
     await askAll(nginx, paths, { abortMs: 1 })
     await askAll(limited, paths)
     const refused = await askAll(limited, paths, { ways: [{ http: '1' }] })

@@ -131,7 +131,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     const { everyones, operators } = await allRoutes()
     const ballots = { poll: '1', file: '1.json' }
     const values = { meeting: String(meeting.id), key: meeting.key(0), first: '0', rest: '0', ...ballots }
-    // Of what is not passed on nginx asks Plenum nothing but the words for an address that leads nowhere.
+    // For a path that is not proxied, nginx requests only Plenum's not-found page.
     const askEach = async (routes: Route[], http: '1' | '2'): Promise<Map<string, boolean>> => {
       const reached = new Map<string, boolean>()
       for (const { method, path } of routes) {
@@ -195,7 +195,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     ])
       assert.equal(await statusOf(nginx, path), 404, path)
     assert.equal(await statusOf(nginx, '/'), 200)
-    // As nginx understands a path, so it is passed on.
+    // nginx passes on the path as it has normalized it.
     for (const path of [
       '/ws/meeting/../../__meetingstatus',
       '/ws/meeting/%2e%2e/%2e%2e/__meetingstatus',

@@ -22,7 +22,7 @@ import { currentRuntime, runPlenum, startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-/** As short as an evening can be. */
+/** The shortest possible rehearsal. */
 const short = ['-members', '10', '-minutes', '0.05']
 const isDeno = currentRuntime() === 'deno'
 const runtimeFlags = isDeno ? { runtimeFlags: ['--allow-all'] } : {}
@@ -138,7 +138,7 @@ suite('a rehearsal', { concurrency: 3 }, () => {
     const lacking = await through((site) => site.replace(location, ''))
     const [, advised = ''] = /\(404\): take over .*? nginx\n(.*\})$/s.exec(lacking) ?? []
     assert.notEqual(advised, '', lacking)
-    // What it says to add is enough.
+    // The suggested configuration is sufficient.
     const limited = await through((site) =>
       site
         .replace(location, () => advised)

@@ -249,7 +249,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     ['man', '--warnings', '--encoding=UTF-8', '--local-file', '-Tutf8', '--ditroff'],
   ] as const)
     test(`${program} has nothing to say against the manual page`, { skip: lacks(program) }, async () => {
-      // Else man asks groff not to warn of what it cannot break.
+      // Otherwise man suppresses groff's warnings about unbreakable lines.
       const env = { ...process.env, MANROFFSEQ: '', LC_ALL: 'C.UTF-8' }
       const { status, stdout, stderr } = spawnSync(program, [...args, join(dist, 'plenum.1')], { env })
       assert.equal(String(stderr) + (program === 'mandoc' ? String(stdout) : ''), '')
@@ -318,7 +318,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
         assert.equal(status, 0, `${command}: ${output}`)
         return output
       }
-      // The index of all manual pages takes seconds, and is made anew at each step.
+      // Rebuilding the manual index would take seconds at each step.
       await ask('rm -f /var/lib/man-db/auto-update')
       // Node may have come here in another way than as a package.
       const dpkg = 'DEBIAN_FRONTEND=noninteractive dpkg --ignore-depends=nodejs --force-confold'
@@ -333,7 +333,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       assert.match(await ask('getent passwd plenum'), /^plenum:.*:\/nonexistent:\/usr\/sbin\/nologin$/m)
       assert.equal(await ask('dpkg --verify plenum'), '')
       assert.match(await ask(`ls -l ${settings}`), /^-rw-r----- 1 root plenum /)
-      // As an older package left it.
+      // An older package left the file like this.
       await ask(`chown plenum:root ${settings} && chmod 600 ${settings}`)
       assert.notEqual((await machine.run('ls /etc/systemd/system/*/plenum.service')).status, 0)
 
@@ -344,7 +344,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       assert.match(await ask(`cat ${settings}.dpkg-dist`), /^#PLENUM_NEW=$/m)
       assert.match(await ask(`ls -l ${settings}`), /^-rw-r----- 1 root plenum /)
 
-      // What `systemctl enable` does: who installs the package again is to find it so, and who purges it is not.
+      // This imitates `systemctl enable`. The link must survive a reinstall, but not a purge.
       const enabled = '/etc/systemd/system/multi-user.target.wants/plenum.service'
       await ask(`mkdir -p $(dirname ${enabled}) && ln -s /usr/lib/systemd/system/plenum.service ${enabled}`)
       await ask(`${dpkg} --remove plenum`)
@@ -362,7 +362,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
   )
 })
 
-/** The same package, of a higher version and with other settings. */
+/** Rebuilds the package with a higher version and different settings. */
 async function newerPackage(deb: string, newer: string): Promise<void> {
   const tree = `${newer}.tree`
   await run('dpkg-deb', ['--raw-extract', deb, tree])

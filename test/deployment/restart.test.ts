@@ -28,7 +28,7 @@ async function storedPoll(sql: Sql, meeting: MeetingFixture) {
   return poll
 }
 
-/** To be called while the server is down: the poll's time ends so many seconds of a quiet machine from now. */
+/** Moves the poll's deadline to `seconds` from now, scaled for slowness. Call it while the server is down. */
 async function endPollIn(sql: Sql, meeting: MeetingFixture, seconds: number): Promise<void> {
   await sql`
     update plenum.poll set closes_at = now() + ${seconds * slowness()} * interval '1 second' where meeting_id = ${meeting.id}`
@@ -319,7 +319,7 @@ suite('restart', { concurrency: 4 }, () => {
       await present(sql, meeting),
       meeting.members.map(({ id }) => id),
     )
-    // What the record says of each one's vote is what is counted.
+    // The counted votes match the record.
     const votes = await sql<{ name: string; answer: number }[]>`
       select m.fullname as name, v.answer from plenum.vote v join membership_member m on m.user_id = v.member_id`
     assert.equal(votes.length, 4)

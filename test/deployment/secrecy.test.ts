@@ -16,12 +16,12 @@ import { checkerOf, draw, secretMotion, secretPollOf, secretRules } from '../sup
 import { startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-// What is left of a secret vote, everywhere that the house writes something down: nobody can tell by it whose a ballot is.
+// Nothing that is stored or logged about a secret vote links a ballot to its voter.
 
 /** Ballots come from here, and nothing else does. */
 const caster = '127.0.0.77'
 
-/** By what a ballot can be recognised. */
+/** Returns the strings that would identify a ballot. */
 function tracesOf(ballot: Ballot, stamp: string): string[] {
   const hash = createHash('sha256').update(ballot.pk).digest()
   const { pk, prefix, paper, signature } = ballot
@@ -51,7 +51,7 @@ async function dump(sql: Sql): Promise<StoredRow[]> {
 }
 
 suite('the secrecy of a vote', { skip: hasNginx ? false : 'there is no nginx here' }, async () => {
-  // All that is written can be read from its log.
+  // Logical decoding exposes every write.
   const cluster = await createCluster({
     wal_level: 'logical',
     max_wal_senders: '2',
@@ -67,7 +67,7 @@ suite('the secrecy of a vote', { skip: hasNginx ? false : 'there is no nginx her
     await cluster.remove()
   })
 
-  /** A meeting of so many, who vote secretly. */
+  /** Starts a secret vote in a meeting of this size. */
   async function begin(nginx: Nginx, size: number): Promise<{ meeting: MeetingFixture; chair: Member }> {
     const meeting = await createMeetingFixture(sql, nginx, size, { allowrejoin: true })
     await enroll(sql, meeting, Array.from(meeting.members.keys()))
@@ -112,7 +112,7 @@ suite('the secrecy of a vote', { skip: hasNginx ? false : 'there is no nginx her
     const ballots = await Promise.all(papers.map((write, n) => write(n % 3)))
     const [last, ...first] = ballots
     assert.ok(last && first[0])
-    // In two portions, and the wrong ones between them.
+    // Cast in two batches, with invalid ballots in between.
     await Promise.all(first.slice(0, 3).map(cast))
     assert.equal((await post(JSON.stringify({ ...last, prefix: first[0].prefix }))).status, 403)
     assert.equal((await post('x'.repeat(5000))).status, 422)
@@ -142,7 +142,7 @@ suite('the secrecy of a vote', { skip: hasNginx ? false : 'there is no nginx her
       return size === 0
     })
 
-    // By transaction: what was written together with a ballot, before they were all moved.
+    // Group the changes by transaction, to see what was written with each ballot before all were moved.
     const changes = await sql<{ xid: string; data: string }[]>`
       select xid::text, data from pg_logical_slot_get_changes('all', null, null)`
     const together = new Map<string, Set<string>>()

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { openServerFixture } from '../support/server-fixture.ts'
 
-// Whoever reads the log may act on its first line: then the process has only just begun.
+// A log reader may react to the first line, when the process has only just started.
 test(
   'a signal that comes as soon as there is a line of the log is heard',
   { timeout: 120_000 },

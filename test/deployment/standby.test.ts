@@ -37,7 +37,7 @@ async function openPair(fixture: ServerFixture): Promise<[active: Plenum, standb
   return [active, standby]
 }
 
-/** What a proxy before two servers is to a page that retries: each attempt goes to the other one. */
+/** Simulates a load balancer that alternates between the servers. */
 function inTurn(...servers: Plenum[]): Target {
   let attempts = 0
   return {
@@ -277,7 +277,7 @@ suite('warm standby', { concurrency: 4 }, () => {
 
   test('a takeover waits for the write that is under way, and knows of it', onNode, async (t) => {
     const db = await createDatabase()
-    // Else the write would give up waiting for the lock before it is seen to.
+    // Otherwise the write would time out before the test sees it waiting for the lock.
     const url = new URL(db.url)
     url.searchParams.set('lock_timeout', '0')
     const fixture = await openServerFixture(t, { database: url.href }, Promise.resolve(db))

@@ -18,15 +18,15 @@ import { commandOf, readSection } from '../support/systemd-unit.ts'
 import { until } from '../support/until.ts'
 
 const deploy = fileURLToPath(new URL('../../deploy', import.meta.url))
-/** Where distributions put podman's generator of units. */
+/** Distributions install podman's unit generator in one of these places. */
 const generator = ['/usr/libexec/podman/quadlet', '/usr/lib/podman/quadlet'].find((path) => existsSync(path))
-/** What a quadlet's generator says without being told. */
+/** The arguments that the quadlet generator adds by itself. */
 const addedByQuadlet = [
   ...['--replace', '--rm', '--detach', '--pull=never'],
   ...['--sdnotify=conmon', '--cgroups=no-conmon', '--log-driver=passthrough'],
 ]
 
-/** What becomes of a line below [Container]. One key that a generator does not know, and it makes no unit at all. */
+/** Translates a [Container] key. A single unknown key makes the generator skip the whole unit. */
 function podmanArguments(key: string, value: string): string[] {
   switch (key) {
     case 'Image':
@@ -54,7 +54,7 @@ function podmanArguments(key: string, value: string): string[] {
 
 const has = (program: string, ...args: string[]): boolean => spawnSync(program, args).status === 0
 
-/** What systemd does with the messages of a service: it takes them, and closes what is passed to say so. */
+/** Like systemd, this receives a service's messages and closes passed descriptors to acknowledge them. */
 const listener = `
 import os, socket, sys
 s = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
@@ -79,7 +79,7 @@ async function supervise(t: TestContext): Promise<{ socket: string; messages: st
   return { socket, messages }
 }
 
-/** What Deno needs besides to start another program. */
+/** The Deno permissions including those needed to start another program. */
 const notifyPermissions = [
   ...denoPermissions.map((one) => one.replace('--allow-env=', '--allow-env=NODE_V8_COVERAGE,')),
   '--allow-run=systemd-notify',
@@ -206,7 +206,7 @@ suite('under systemd', { concurrency: 3 }, () => {
       t.after(() => rm(folder, { recursive: true, force: true }))
       for (const name of ['plenum.service', 'plenum.socket', 'plenum-podman.service']) {
         const unit = await readFile(join(deploy, name), 'utf8')
-        // What the machine of this test does not have is not the unit's fault.
+        // Files missing on the test machine are not the unit's fault.
         const here = unit
           .replace(/\/usr\/(local\/bin\/plenum|bin\/podman)/g, '/bin/true')
           .replace(/^Documentation=.*$/m, '')

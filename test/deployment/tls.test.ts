@@ -74,7 +74,7 @@ async function open(t: TestContext, flags: string[] = []): Promise<ModelRunner> 
   return { fixture, pair, plenum, admin }
 }
 
-/** A connection past its handshake, whoever the server says that it is. */
+/** Completes a TLS handshake without verifying the server. */
 async function handshake(port: number, options: object = {}): Promise<TLSSocket> {
   const socket = connect({ port, host: '127.0.0.1', rejectUnauthorized: false, ...options })
   await once(socket, 'secureConnect')

@@ -72,7 +72,7 @@ async function open(id: string, options: InitOptions & { to?: Plenum } = {}): Pr
 
 let refusals = 0
 async function refused(id: string, options: InitOptions & { to?: Plenum } = {}): Promise<string> {
-  // From an address of its own: who is refused often from one is told late.
+  // Use a fresh address, because repeated refusals from one address are delayed.
   const headers = { 'x-forwarded-for': `192.0.2.${++refusals}` }
   const client = new DocumentClient(options.to ?? plenum, { headers })
   clients.push(client)
@@ -223,7 +223,7 @@ suite('the management', () => {
       assert.equal((await writer.hears('answer')).status, 1)
       writer.leave()
     }
-    // Who reads nothing answers no pings either, and is taken for gone after a while.
+    // A client that does not read answers no pings, and is eventually dropped.
     const slow = new DocumentClient(plenum)
     clients.push(slow)
     await slow.opened()
@@ -232,7 +232,7 @@ suite('the management', () => {
     const entries = plenum.logs.filter(isJoin).length
     slow.send(initMessage(documentID, { mode: 1 }))
     await until('it is being sent', () => plenum.logs.filter(isJoin).length > entries)
-    // Until the network takes no more.
+    // Wait until the socket buffers are full.
     await wait(200)
     assert.equal((await ask({ method: 'deleteDocument', documentID })).status, 200)
     slow.ws.resume()
@@ -256,7 +256,7 @@ suite('the management', () => {
       headers: { 'transfer-encoding': 'chunked' },
     })
     sent.on('error', () => {})
-    // Without an end.
+    // The body never ends.
     sent.write('m')
     const [answer] = (await once(sent, 'response')) as [IncomingMessage]
     assert.equal(answer.statusCode, 401)
@@ -264,7 +264,7 @@ suite('the management', () => {
   })
 
   test('a body and a dump live as long as bytes move, and no longer', async (t) => {
-    // Where this process is halted for long nothing moves.
+    // A long pause of this process would look like a stalled transfer.
     const slow = slowness()
     const flags = ['-document', '-document-user', 'app', '-document-maxmessage', '40']
     const fixture = await openServerFixture(t, {
@@ -605,7 +605,7 @@ suite('guessing', () => {
     // It does not say that this one is right.
     assert.deepEqual(await check('203.0.113.1', password), [429])
     assert.deepEqual(await check('203.0.113.2', password), [404])
-    // Where it is known others who guess do not keep it out.
+    // Other clients' guesses do not lock out an application at a known address.
     assert.deepEqual(await check('203.0.113.2', undefined, 40), Array(40).fill(401))
     assert.deepEqual(await check('203.0.113.2', password), [404])
     // A request without credentials guesses nothing.

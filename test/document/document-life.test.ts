@@ -71,14 +71,14 @@ suite('the life of a document', { concurrency: true }, () => {
     assert.deepEqual(await client.hears('answer').then(({ status, length }) => [status, length]), [0, 1000])
     client.send(setKeyMessage({ old: 0, version: 1, name: 'k', value: 'v'.repeat(9000) }))
     assert.equal((await client.hears('keyAnswer')).status, 0)
-    // All that still fits is taken, at the same time by all.
+    // Concurrent appends are accepted as long as they fit.
     for (const one of made) one.send(appendMessage(1000, randomBytes(200)))
     await Promise.all(made.map((one) => one.hears('answer', one === client ? 2 : 1)))
     assert.ok((await counted()) <= quota + 1)
     await first.kill()
     const second = await fixture.restart(first)
     assert.equal(await make(second, 3000), null)
-    // What applications make does not count, nor is it bounded.
+    // Documents created by applications are neither counted nor limited.
     const contents = { method: 'createDocument', documentID: newId(), contents: randomBytes(20_000) }
     assert.equal((await manage(second, contents, credentials)).status, 200)
     for (const { id } of await sql<
@@ -100,7 +100,7 @@ suite('the life of a document', { concurrency: true }, () => {
     const [ann, bob, cid] = [await open(plenum, used), await open(plenum, left), await open(plenum, written)]
     bob.send(setKeyMessage({ old: 0, version: 1, name: 'k', value: 'v' }))
     await bob.hears('keyAnswer')
-    // One that cannot be deleted holds up no other.
+    // A document that cannot be deleted does not block the others.
     const kept = newId()
     const allow = await refuseWrites(sql, 'delete on plenum.document', `old.id = '${kept}'`)
     ;(await open(plenum, kept)).leave()

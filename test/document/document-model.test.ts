@@ -204,7 +204,7 @@ suite('a large document', () => {
   })
 })
 
-/** What was stored since the start, as it is counted. */
+/** Reads the counters of stored appends and bytes. */
 async function stored(): Promise<{ appends: number; bytes: number }> {
   const { body } = await plenum.get('/metrics')
   const read = (name: string): number =>

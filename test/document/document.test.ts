@@ -312,7 +312,7 @@ suite('entering', () => {
   })
 })
 
-/** What a client has, from appends alone; fails where there is a gap or an overlap. */
+/** Rebuilds a client's document from its appends. Fails on a gap or overlap. */
 function bytesOf({ heard }: { heard: readonly ServerMessage[] }): Buffer {
   const parts: Buffer[] = []
   let end: number | null = null
@@ -357,7 +357,7 @@ suite('what comes later', () => {
       if (n === winner) continue
       const append = await client.hears('append', 2)
       assert.deepEqual([append.offset, append.data.toString()], [0, text])
-      // What they lack has come before they hear that they were too late.
+      // The missing data arrives before the refusal.
       assert.ok(client.heard.indexOf(append) < client.heard.indexOf(answers[n] as ServerMessage))
     }
   })
@@ -381,7 +381,7 @@ suite('what comes later', () => {
     const id = newId()
     const writer = new Writer(await open(id, { data: randomBytes(1_000_000) }))
     writer.length = 1_000_000
-    // What is written again stays beside what was there before.
+    // Rewritten rows would take space next to their old versions.
     const stored = async () => {
       const [row] = await sql<{ bytes: number }[]>`
         select sum(pg_total_relation_size(format('plenum.%I', tablename)::regclass))::float8 bytes

@@ -23,7 +23,7 @@ class Evening {
   readonly #people: readonly Resender[]
   readonly #meeting: MeetingFixture
   readonly #random: Random
-  /** What was acknowledged, item by item. */
+  /** The acknowledged changes, item by item. */
   readonly titles: string[] = []
   readonly speakers: string[] = []
   readonly tallies: number[][] = []

@@ -29,7 +29,7 @@ class SecretVoters {
   readonly #meeting: MeetingFixture
   readonly #random: Random
   readonly #server: KilledServer
-  /** Each vote with who casts it. */
+  /** Each vote, with the client that casts it. */
   readonly #votes: readonly { by: Resender; principal: number }[]
 
   constructor(meeting: MeetingFixture, server: KilledServer, random: Random) {
@@ -49,7 +49,7 @@ class SecretVoters {
     return chair
   }
 
-  /** Has the chair do it; a refusal has to be `mayBe`. */
+  /** Sends a command as the chair. `mayBe` is the only acceptable refusal. */
   async order(command: object, mayBe?: string): Promise<void> {
     const id = this.chair.send(command)
     await until(JSON.stringify(command), () => !this.chair.isPending(id), timeoutMs)
@@ -66,7 +66,7 @@ class SecretVoters {
     }
   }
 
-  /** One secret vote from the question to the list. Gives how many ballots were counted. */
+  /** Runs a secret vote from question to list. Returns the number of ballots counted. */
   async vote(question: string): Promise<number> {
     // A tie would wait for the chair.
     await this.order({ ...secretMotion, question, minutes: 60, majority: 'statutes' })
@@ -115,7 +115,7 @@ class SecretVoters {
     )
   }
 
-  /** Has them cast, but for some who do not; sometimes the chair ends it while others are at it. Gives the stamps. */
+  /** Casts the ballots and returns their stamps. Sometimes a few are left out, or the chair ends the vote early. */
   async #cast(poll: number, ballots: readonly Ballot[]): Promise<Map<string, string>> {
     const voting = this.#random.chance(0.5) ? ballots : ballots.slice(3)
     const enough = this.#random.chance(0.5) ? voting.length : Math.ceil(voting.length / 2)

@@ -32,11 +32,11 @@ class Returner {
   readonly server: () => Plenum
   readonly ids: number[] = []
   readonly errors: string[] = []
-  /** Of those it has been told. */
+  /** The number of messages received. */
   messages = 0
   returns = -1
   ws: WebSocket | null = null
-  /** What it has said, by the ids that it has given, until it is acknowledged. */
+  /** The unacknowledged lines, by id. */
   readonly unsure = new Map<string, string>()
   again = 0
   #isIn = false
@@ -143,7 +143,7 @@ test(`two processes and an application on one database, ${clientsEach} clients o
   const talk = async (): Promise<void> => {
     for (let said = 0; ;) {
       const [row] = await sql<{ count: number }[]>`select count(*)::int count from chat.log`
-      // On a slow machine the lines are there before enough has befallen them.
+      // On a slow machine the lines may be complete before enough faults have occurred.
       if ((row?.count ?? 0) >= lines && isEnough()) break
       const due = (performance.now() - begun) / lineEveryMs
       for (; said < due; said++) {

@@ -57,8 +57,8 @@ async function goesOn(t: TestContext, speaker: Member, ...others: Member[]): Pro
   await settle(speaker, ...others)
 }
 
-/** Has `speaker` say a line again and again until they are not refused, and waits until it is told. */
-async function clickAndConfirm(speaker: Member, text: string): Promise<void> {
+/** Resends a line until it is accepted, and waits for its echo. */
+async function sayUntilAccepted(speaker: Member, text: string): Promise<void> {
   let refused = -1
   await until(`'${text}' is told`, () => {
     if (speaker.texts().includes(text)) return true
@@ -92,7 +92,7 @@ function distrusted(plenum: Plenum, reason: RegExp): Promise<unknown> {
   )
 }
 
-/** The same database with other settings of the connection string. */
+/** Returns the connection string with these changes. */
 function urlWith(url: string, changes: { port?: number; parameters?: Record<string, string> }): string {
   const changed = new URL(url)
   if (changes.port !== undefined) changed.port = String(changes.port)
@@ -346,7 +346,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
         const before = await meeting.texts()
 
         await disk.fill()
-        // What is left of the table's last pages goes too.
+        // Fill the space left in the table's last pages too.
         for (const bytes of [1000, 100, 0])
           await assert.rejects(
             async () => {
@@ -469,7 +469,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
       const { sql, url } = fixture.db
       const proxy = await openTcpProxy(Number(new URL(url).port))
       t.after(() => proxy.close())
-      // Else a write would not wait in the database for long enough to be caught there.
+      // Otherwise a write would not wait in the database long enough to be caught.
       const database = urlWith(url, {
         port: proxy.port,
         parameters: { lock_timeout: '0', ...parameters },
@@ -486,7 +486,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
         meeting,
         members,
         cut: () => proxy.cut(),
-        /** Has the database read nothing of what is sent to it. */
+        /** Suspends the database's sessions, so that they read nothing. */
         haltSessions: async (): Promise<void> => {
           halted.push(...(await workingSessions(sql)))
           for (const pid of halted) process.kill(pid, 'SIGSTOP')
@@ -521,7 +521,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
     ): Promise<void> {
       const [speaker] = members
       assert.ok(speaker)
-      // One who had been told of the last line comes back: what is older will never be asked for again.
+      // A member who has seen the last line rejoins, and will never request older ones.
       const newcomer = await meeting.join(3, { first: speaker.lines().at(-1)?.id ?? 0 })
       const all = [...members, newcomer]
       await settle(speaker, ...all.slice(1))
@@ -552,7 +552,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
         await held.waitedFor()
         cut()
         assert.equal((await ann.next('error')).msg, unavailable)
-        const said = clickAndConfirm(bob, 'said after it')
+        const said = sayUntilAccepted(bob, 'said after it')
         await wait(1500)
         await held.rollback()
         await said
@@ -574,7 +574,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
         await wait(100) // it lies before the halted session
         cut()
         assert.equal((await ann.next('error')).msg, unavailable)
-        await clickAndConfirm(bob, 'said after it')
+        await sayUntilAccepted(bob, 'said after it')
         for (const member of members) await member.line('said after it')
         await letSessionsEnd()
         await settle(bob, chair, ann)
@@ -597,7 +597,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
       cut()
       assert.equal((await ann.next('error')).msg, unavailable)
       // The cut has met them too.
-      await clickAndConfirm(elsewhere[0], 'still here')
+      await sayUntilAccepted(elsewhere[0], 'still here')
       for (let round = 1; round <= 3; round++) {
         bob.say(`bob ${round}`)
         chair.send({ type: 'abortpoll' })

@@ -142,7 +142,7 @@ test('a standby takes over, and a process that has lost the lease accepts nothin
   cid.leave()
 })
 
-/** What is stored; asked for again where the connection to the database that it would come by was cut before. */
+/** Reads the stored document, retrying if the server's database connection was cut. */
 async function dump(server: Plenum, documentID: string): Promise<Buffer> {
   let answer: ManageAnswer | null = null
   await until('the document is read', async () => {

@@ -41,7 +41,7 @@ test('a standby that lacks what was told last takes over: all else holds, and wh
   await standby.exec('postgres', 'select pg_promote()')
   way.lead(standby.port)
 
-  // Where their vote still counted, this would be the last one.
+  // If their vote still counted, this would be the last one.
   await until('the chair has voted', async () => {
     chair.send(vote(0))
     const [row] = await sql<{ votes: number }[]>`select count(*)::int votes from plenum.vote`.catch(() => [])
@@ -55,7 +55,7 @@ test('a standby that lacks what was told last takes over: all else holds, and wh
   const record = await meeting.texts()
   assert.deepEqual(record.slice(0, kept.length), kept)
   assert.ok(!record.includes(`${meeting.name(1)} voted No`))
-  // Whoever opens the page anew has what is stored, at either node.
+  // A fresh page gets the stored record from either node.
   for (const node of house.nodes) {
     house.out.clear()
     for (const other of house.nodes) if (other !== node) house.out.add(other)

@@ -40,7 +40,7 @@ const path = (meeting: MeetingFixture, index: number): string =>
 const from = (address: string) => ({ headers: { 'x-forwarded-for': address } })
 const stillOpen = (all: RawConnection[]): number => all.filter(({ hasEnded }) => !hasEnded).length
 
-/** Has `speaker` say lines until told to stop; gives the slowest hundredth of the times until `listener` has each. */
+/** Sends lines until stopped, and then returns the 99th percentile of their latency to `listener`. */
 function converse(speaker: Member, listener: Member): () => Promise<{ lines: number; p99: number }> {
   const delays: number[] = []
   let over = false
@@ -107,7 +107,7 @@ suite('connections that ask for nothing', { concurrency: 3 }, () => {
     await until('all but fifty are cut', () => stillOpen(idle) <= 50)
     assert.ok(stillOpen(idle.slice(-40)) === 40, 'the newest are kept')
     await settle(chair)
-    // Those that have ended by themselves stand in nobody's way.
+    // Closed connections do not count against the limit.
     for (const one of idle) one.socket.destroy()
     const last = await openRaw(plenum.port)
     for (let n = 0; n < 200; n++) {
@@ -176,7 +176,7 @@ suite('websockets are bounded', { concurrency: 3 }, () => {
         return joined !== null
       })
     }
-    // Without a word of the proxy it is this machine, which may be many.
+    // Without the proxy's header the address is local, which may stand for many clients.
     for (const index of [6, 7, 8]) await meeting.join(index)
   })
 

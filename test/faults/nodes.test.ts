@@ -27,7 +27,7 @@ test(`${rounds} times something happens to three nodes, their bus or their datab
   const faulty = await FaultyNodes.open(t, ['node', 'deno', 'node'], random, { grace: graceSeconds })
   const { house } = faulty
   const { sql } = house.fixture.db
-  // One meeting by Plenum's own protocol, and one by the pages of the site.
+  // One meeting uses Plenum's own protocol, and the other the site's pages.
   const members = new ResendingMembers(
     sql,
     await createMeetingFixture(sql, house, 3, { state: 1, allowrejoin: true }),

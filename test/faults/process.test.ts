@@ -29,14 +29,14 @@ const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 
 const open = { state: 1, allowrejoin: true } as const
 const unavailable = 'The meeting database is not available, please try again'
-/** What a member may be answered who votes in a poll that has just ended, or asks while another poll begins. */
+/** The acceptable errors for commands that race with the start or end of a poll. */
 const tooLate =
   /^(There is no active poll|There is already an active poll|Vote for the wrong question received)$/
 
 interface Talk {
   meeting: MeetingFixture
   script: ScriptedMeeting
-  /** What the system said before. */
+  /** The earlier system lines. */
   arrivals: string[]
 }
 
@@ -49,7 +49,7 @@ async function beginTalk(t: TestContext, fixture: ServerFixture, plenum: Plenum,
   return { meeting, script, arrivals: await script.comings() }
 }
 
-/** All of them have been answered, and each has each line once. `times`: how often they had to come back. */
+/** Checks that everybody was answered and has each line once. `times` is the expected number of reconnects. */
 async function assertUnharmed(
   t: TestContext,
   { script, arrivals }: Talk,
@@ -110,7 +110,7 @@ suite('what befalls the process', { concurrency: 3 }, () => {
       await wait(isLong ? 20_000 : 8000)
       server.signal('SIGCONT')
       await grows(talk, 50)
-      // Whoever were taken for silent would be cut off by the next looks.
+      // The next checks would disconnect anybody who was mistaken for silent.
       await wait(3000)
       await grows(talk, 50)
     }
@@ -273,7 +273,7 @@ suite('what befalls the process', { concurrency: 3 }, () => {
       await grows(talk, 50)
       const siege = await Siege.begin(t, server)
       await cluster.postgres.stop('fast')
-      // What the database's connections have left free is taken by others.
+      // Other connections take the descriptors that the database's have freed.
       await siege.goOn()
       await cluster.postgres.start()
       await wait(5000)
@@ -295,7 +295,7 @@ suite('what befalls the process', { concurrency: 3 }, () => {
 })
 
 const descriptors = 64
-/** Who asks for nothing stays, so that no descriptor becomes free by itself. */
+/** Idle connections stay open, so that no descriptor is freed. */
 const besieged = { grace: 60, descriptors, flags: ['-rate', '0', '-requesttimeout', '600'] }
 
 /** Strangers who take every descriptor that the server has left, and each one that becomes free, until it is lifted. */

@@ -60,7 +60,7 @@ function openPage({ plenum, meeting }: Scene, index: number): StockPage {
   })
 }
 
-/** Speakers lose their connections and load their pages anew. */
+/** Speakers lose their connections and reload their pages. */
 async function disturb(scene: Scene, over: () => boolean): Promise<void> {
   const { script, random } = scene
   while (!over()) {
@@ -78,7 +78,7 @@ async function disturb(scene: Scene, over: () => boolean): Promise<void> {
   }
 }
 
-/** One who comes, perhaps says something and votes, and goes. */
+/** A visitor joins, may speak and vote, and leaves. */
 async function visit(scene: Scene, index: number, over: () => boolean): Promise<void> {
   const { script, meeting, random } = scene
   while (!over()) {
@@ -98,7 +98,7 @@ async function visit(scene: Scene, index: number, over: () => boolean): Promise<
   }
 }
 
-/** One who asks for answers that they do not read. */
+/** A client requests answers and never reads them. */
 async function readNothing(scene: Scene, index: number, over: () => boolean): Promise<void> {
   const { plenum, meeting } = scene
   const pings = Buffer.concat(
@@ -166,7 +166,7 @@ async function guess(scene: Scene, over: () => boolean): Promise<void> {
     const from = random.chance(0.5) ? elsewhere() : { headers: { 'x-forwarded-for': '198.51.100.7' } }
     const stranger = await join(plenum, meeting.id, newKey(), from)
     const answer = await answerTo(stranger)
-    // While the database's connections end, nobody can be told what they are.
+    // While database connections are being cut, the exact refusal is unpredictable.
     assert.notEqual(answer, 'entered')
     count(scene, 'wrong keys')
     await stranger.closed
@@ -222,7 +222,7 @@ interface Holding {
   descriptors: number
 }
 
-/** What the server holds when nothing but the speakers is left. */
+/** Measures the server's resources once only the speakers remain. */
 async function settle(scene: Scene, profileListen: string, quiet: Record<string, number>): Promise<Holding> {
   const { script, plenum } = scene
   await script.settle()

@@ -28,7 +28,7 @@ const origin = 'https://www.domain.example'
 const notAllowed = 'You are not allowed to enter this meeting'
 const takenOver = 'You have connected from a different session. This session is disconnected.'
 const reservedText = 'This text is reserved for the meeting record'
-/** For a line to be seen by all, while others do their worst on a machine that has more to do. */
+/** The time allowed for a line to reach everybody, under attack on a busy machine. */
 const bearableMs = 2000
 const marks = ['This meeting is now open', 'This meeting is now finished']
 
@@ -53,7 +53,7 @@ after(async () => {
   await Promise.all([db.drop(), hopsDb.drop()])
 })
 
-/** All that anybody was answered outside of a meeting, to be searched for keys. */
+/** All responses outside meetings, which are later searched for keys. */
 const heard: string[] = []
 const guessed: string[] = []
 
@@ -69,7 +69,7 @@ function guess(): string {
   return key
 }
 
-/** All that comes back for these bytes, up to the end of the connection. */
+/** Sends these bytes and returns everything received until the connection ends. */
 async function answerTo(...bytes: (Buffer | string)[]): Promise<string> {
   const answer = await rawConnection(plenum.port, bytes).ended
   heard.push(answer)
@@ -135,7 +135,7 @@ async function whileOthersTalk(action: () => Promise<void>): Promise<Talk> {
   return { lines: said.length, p50: p50 ?? NaN, p99: p99 ?? NaN, max: max ?? NaN }
 }
 
-/** What is alive, once nothing is left of connections that have ended. */
+/** Counts live objects once closed connections have been collected. */
 async function settledCensus(): Promise<HeapCount> {
   return await settledHeap(profileListen, 15_000, async ({ Client }) => {
     const { meetings } = await serverStatus(plenum)
@@ -859,7 +859,7 @@ suite('guessing', () => {
     const seconds = (performance.now() - began) / 1000
     await settle(chair, member)
     const now = await settledCensus()
-    // Those who talk are found, so that whoever was left behind would be.
+    // The active clients are found, so leaked ones would be too.
     assert.ok(now.Client >= 2)
     const grown = now.MiB - before.MiB
     t.diagnostic(

@@ -205,7 +205,7 @@ suite('plain requests', () => {
           const answered = await ask(Buffer.concat([Buffer.from(head), chunks, Buffer.from('0\r\n\r\n')]))
           assert.match(answered, new RegExp(`^HTTP/1.1 ${answer} `))
         },
-        // What is read for who has credentials comes on top.
+        // An authenticated request also has its body read.
         answer === '400' ? 3 * maxTurnMs : maxTurnMs,
       )
   })

@@ -58,7 +58,7 @@ const measure = (name: string, play: () => Promise<void>): void =>
   void test(name, async () => await limited(name, play))
 
 const mebibyte = 2 ** 20
-/** Of a message, in MiB: the server takes 16. */
+/** `largest` is a message size in MiB; the server accepts 16. */
 const [largest, watching, readers, stored] = isLong ? [16, 8, 10, 50] : [4, 4, 5, 16]
 const maxima = Array.from({ length: watching }, (_, n) => ({
   maxFrameBytes: 64 + n * 13_000,

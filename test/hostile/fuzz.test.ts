@@ -27,7 +27,7 @@ import { scaledTimeout } from '../support/timeouts.ts'
 
 const seed = Number(process.env['PLENUM_FUZZ_SEED'] ?? randomInt(2 ** 31))
 
-// In each of two rounds.
+// These counts apply to each of the two rounds.
 const [requests, frames] = isLong
   ? [10_000, 100_000]
   : currentRuntime() === 'node'
@@ -35,14 +35,14 @@ const [requests, frames] = isLong
     : [600, 6000]
 
 const requesters = 16
-/** As many as a secret vote needs. */
+/** A secret vote needs this many voters. */
 const hostilesPerMeeting = 5
 /** How much is sent between two looks whether the server still reads. */
 const batch = 100
 const timeoutMs = 30_000
 /** Many times what a round takes on a quiet machine. */
 const roundMs = 100_000
-/** In a row. Nobody kicks and ends that often. */
+/** Kicks and finished meetings cannot explain this many consecutive refusals. */
 const maxRefusals = 20
 /** Then all stop: what has come says enough, and each of them may have been waited for. */
 const maxComplaints = 10
@@ -51,9 +51,9 @@ const beyondAllIds = 2 ** 31 - 1
 /** The pool opens connections, and closes them, as it likes. */
 const poolConnections = 12
 /**
- * In MiB. Caches and compiled code are there after the first round. What is alive after the second one may be some 40
- * bytes more for each frame, which is noise. What the system has given to the process is not given back at once, and
- * varies more than that: with some 70 MiB of input in a round it is to find what no heap snapshot shows.
+ * The allowed growth in MiB after the first round, which fills caches and compiles code. Some 40 live bytes per frame
+ * are noise. Resident memory is released late and varies more; with some 70 MiB of input per round, its limit catches
+ * leaks that heap snapshots miss.
  */
 const maxGrowth = { live: 2, resident: 128 }
 
@@ -157,7 +157,7 @@ async function sendFrames(
   complaints: string[],
 ): Promise<void> {
   let left = count
-  // Where something of each connection stays, the server takes no more of them one day: not to be asked for ever.
+  // A server that leaks connections eventually refuses all, so do not retry forever.
   let refusals = 0
   while (left > 0 && refusals < maxRefusals && complaints.length < maxComplaints) {
     const meeting = isWild ? wild : shared.meeting
@@ -212,14 +212,14 @@ async function sendFrames(
   }
 }
 
-/** All hostile at once, while those who behave go on. */
+/** Runs all hostile clients at once, while the well-behaved ones continue. */
 async function runRound(round: number): Promise<string[]> {
   const complaints: string[] = []
   let over = false
   const confer = async (company: BehavedMembers): Promise<void> => {
     while (!over) await company.confer()
   }
-  // Whoever waits for a server that has come to a halt has an end with it.
+  // Stopping a hung server also releases the clients that wait for it.
   const giveUp = async (): Promise<void> => {
     over = true
     const remain = (await remains().catch(String)) ?? 'nothing has remained'
@@ -256,7 +256,7 @@ async function runRound(round: number): Promise<string[]> {
   return complaints.slice(0, maxComplaints)
 }
 
-/** What there is of connections that have ended, in words; null where it is nothing. */
+/** Describes the objects left over from closed connections, or returns null. */
 async function remains(census?: HeapCount): Promise<string | null> {
   const now = census ?? (await countHeap(profileListen))
   const left = kinds.filter((kind) => now[kind] > quiet[kind] + poolConnections)
@@ -280,7 +280,7 @@ test('hostile requests and frames are answered or ended, and disturb nobody who 
   t.diagnostic(`to repeat: PLENUM_FUZZ_SEED=${seed}`)
   const { pid } = plenum
   const complaints = await runRound(1)
-  // What stays behind is the reason for all else, where it does.
+  // Check for leaks first, because they would explain any other failure.
   if (!plenum.hasExited) afterFirst = await settle()
   assert.deepEqual(complaints, [])
   assert.deepEqual(await runRound(2), [])

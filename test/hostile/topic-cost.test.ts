@@ -20,7 +20,7 @@ const join = (): Promise<RawWebSocket> =>
   openRawWebSocket(plenum.port, '/ws/topics', { headers: { 'Sec-WebSocket-Protocol': 'plenum.v1' } })
 const command = (value: object): Buffer => clientFrame({ id: 'x', ...value })
 
-/** A hundred patterns, of which any topic has to be looked for at many places. */
+/** A hundred patterns that force each lookup down many branches. */
 const stars = Array.from({ length: 100 }, (_, index) =>
   Array.from({ length: 8 }, (_, word) => ((index >> word) & 1 ? '*' : 'a')).join('.'),
 )

@@ -38,7 +38,7 @@ test('a secretary is appointed and prepares the agenda; an amendment is carried,
   const officers = [{ user: meeting.user(1), name: meeting.name(1), role: 'secretary' }]
   assert.deepEqual(await toldOf(ben, 'offices', (data) => data.length === 1), officers)
 
-  // The operator has the invitation's agenda, and whoever is in the meeting gets it.
+  // The operator imports the invitation's agenda, and all attendees receive it.
   const folder = await mkdtemp(join(tmpdir(), 'plenum-agenda-'))
   t.after(() => rm(folder, { recursive: true }))
   const file = join(folder, 'invitation.md')

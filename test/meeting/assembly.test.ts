@@ -60,7 +60,7 @@ test('an evening by rules: no quorum, then one; carried, not carried, tied, hidd
   const census = (member: Member, is: (data: FrameOf<'assembly'>['data']) => boolean) =>
     member.next('assembly', ({ data }) => is(data))
 
-  // Before there are rules, and who may set them.
+  // The meeting has no rules yet, and only a chair may set them.
   assert.equal(await ask(chair, { type: 'census' }), 'This meeting has no rules')
   assert.equal(await ask(ben, { type: 'rules', rules: houseRules }), 'Permission denied')
   const wrong = { ...houseRules, quorum: { ...houseRules.quorum, need: [3, 2] } }
@@ -229,7 +229,7 @@ test('an evening by rules: no quorum, then one; carried, not carried, tied, hidd
 
   assert.equal(await ask(again, { type: 'members', search: '' }), 'done')
 
-  // What clients were told is what they read of it.
+  // The frames received match the documented examples.
   const page = await readFile(new URL('../../docs/assembly-protocol.md', import.meta.url), 'utf8')
   const examples = Array.from(
     page.matchAll(/```json\n(.*?)```/gs),
@@ -297,7 +297,7 @@ test('the operator sets rules and records a proxy on the command line, and who i
   assert.match(await run('rules', id, 'sv'), /^failed: .*has been opened/)
   assert.equal(JSON.parse(await run('rules', id)).preset, 'pgeu')
 
-  // What is done while nobody serves the meeting is said by who does next, once.
+  // Changes made while no server runs are announced once, by the next server.
   await plenum.stop()
   await run('mandate', id, giver, 'none')
   await run('mandate', id, String(meeting.user(2)), holder)

@@ -106,7 +106,7 @@ interface Case {
   name: string
   /** A string: a pong with this payload is waited for before the next bytes are sent. */
   send: (Buffer | string)[]
-  /** What is then in the record, said by this member. */
+  /** The member's lines expected in the record. */
   says?: string[]
   errors?: string[]
   pongs?: string[]
@@ -582,7 +582,7 @@ interface Handshake {
   name: string
   /** Replaces headers of a good request, or adds to them; null leaves one out. */
   headers?: Record<string, string | null>
-  /** In place of all that. */
+  /** Overrides the whole request. */
   request?: (path: string) => string
   status: 101 | 400 | 426
 }

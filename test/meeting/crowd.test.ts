@@ -10,7 +10,7 @@ const v1 = { protocols: ['plenum.v1'] }
 const asked = 'Is it as Ada voted in May?'
 const ascending = (a: number, b: number): number => a - b
 
-/** Whom a member sees, as their page keeps the list. */
+/** Returns the user list as a member's page would show it. */
 function seenBy({ frames }: Member, meeting: MeetingFixture): string[] {
   const people = new Map<number, string>()
   for (const frame of frames) {
@@ -65,7 +65,7 @@ test('in a crowd arrivals, departures and votes of members are told to admins al
   const general = later.filter((text) => !isPersonal(text))
   assert.ok(general.length < later.length - 4)
   assert.deepEqual(toldTo(second).slice(-general.length), general)
-  // From memory, and from the database: whoever comes anew gets no more than those who are there.
+  // A newcomer gets no more than those present, whether from memory or from the database.
   const [sixth, seventh] = [await meeting.connect(5, v1), await meeting.connect(6, { first: 1 })]
   for (const late of [sixth, seventh]) {
     await settle(chair, late)
@@ -89,7 +89,7 @@ test('in a crowd arrivals, departures and votes of members are told to admins al
   sixth.send({ type: 'present', skip: -1, id: 'bad' })
   assert.equal((await sixth.next('error', ({ id }) => id === 'bad')).msg, 'Invalid skip')
 
-  // What is wrong with the site's tables is for the operator to know.
+  // Only the operator learns the details of a broken site table.
   await fixture.db.sql`alter table membership_membermeetingkey rename proxyname to proxy`
   sixth.send({ type: 'present', id: 'broken' })
   await sixth.next('error', ({ id }) => id === 'broken')

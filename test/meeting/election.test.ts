@@ -51,7 +51,7 @@ test('three of five are elected: a crash, equal votes for the last seat, a hidde
       )
   }
 
-  // What cannot be put, and how the page of the site is told.
+  // Invalid elections are refused, and the site's page gets a notice.
   for (const [election, refusal] of [
     [{ method: 'limited', seats: 6 }, 'There are fewer names than seats'],
     [{ method: 'single', seats: 2 }, 'Invalid election'],
@@ -66,7 +66,7 @@ test('three of five are elected: a crash, equal votes for the last seat, a hidde
     "Question 1 elects 3 of 5, with up to one name for each seat; votes are cast on Plenum's page",
   )
 
-  // Who marks too many, or in another way; half have voted when the server dies.
+  // Excess or malformed marks are refused. Half have voted when the server dies.
   for (const [choice, refusal] of [
     [0, 'This is an election: open this meeting on the page of Plenum to vote'],
     [paper('ABCD'), 'Too many names are marked, at most 3'],
@@ -173,7 +173,7 @@ test('three of five are elected: a crash, equal votes for the last seat, a hidde
   )
   assert.deepEqual(checked?.list?.against, [1, 1, 2, 0, 0])
 
-  // The record has all three, as does whoever comes after a restart.
+  // All three are in the record, and reach a member who joins after a restart.
   await plenum.kill()
   plenum = await fixture.restart(plenum)
   const back = await meeting.join(1, v1)
@@ -182,7 +182,7 @@ test('three of five are elected: a crash, equal votes for the last seat, a hidde
   const page = await plenum.get(`/meeting/${meeting.id}/${meeting.key(1)}/record`)
   assert.match(page.body, /Elected by lot: Dan, by 3 of 6 \(50\.0 %\)/)
 
-  // So have the minutes, and whoever checks them counts the same.
+  // The minutes have them too, and the verifier gets the same counts.
   assert.equal(await ask(await meeting.join(0, v1), { type: 'finish' }), 'done')
   const minutes = await plenum.get(`/meeting/${meeting.id}/${meeting.key(1)}/minutes.json`)
   const checks = await checkMinutes(JSON.parse(minutes.body) as object, null)

@@ -12,7 +12,7 @@ const called = { mode: 'called', quietFirst: true, seconds: { speak: 60 } } as c
 const kinds = ['speak', 'speak', 'speak', 'order', 'reply', 'question'] as const
 const seed = 20260101
 
-/** What everybody has to see alike. */
+/** Returns the part of the floor that must be the same for everybody. */
 const shownIn = ({ speaker, queue, waiting, open }: FloorData): string =>
   [speaker && `${speaker.number} speaks`, ...queue.map(({ number }) => number), `of ${waiting}`, open].join(
     ' ',
@@ -43,7 +43,7 @@ test('fifty people see the same list at all times, also after a crash', async (t
   assert.equal(await ask(ben, raise), 'Meeting is not open')
   assert.equal(await ask(chair, { type: 'open' }), 'done')
 
-  // Only who has the floor may write; whose page has no button for it writes "hand".
+  // Only the speaker may write. People on the stock page write "hand" to ask for the floor.
   const silent = 'Raise your hand: only who has the floor may write now'
   assert.equal(await ask(ben, { type: 'message', message: 'Me too' }), silent)
   stock.say('I want to speak')
@@ -95,7 +95,7 @@ test('fifty people see the same list at all times, also after a crash', async (t
   await plenum.kill()
   plenum = await fixture.restart(plenum)
   people = await joinAll()
-  // Each entry has changed nothing: who was not back yet has kept their place.
+  // Rejoining changed nothing: members who were not back yet kept their places.
   assert.equal(await ask(people[0] as Member, { type: 'hands', question: 'Again?' }), 'done')
   for (const member of people) {
     const data = await toldOf(member, 'floor', ({ hands }) => hands?.question === 'Again?')

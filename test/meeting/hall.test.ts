@@ -9,7 +9,7 @@ import { startPlenum } from '../support/server.ts'
 import { meetingStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
 
-// A big screen is no member: what it is told, what it leaves untouched, and how it ends.
+// A big screen is not a member. These tests cover its frames, its lack of side effects, and its end.
 
 const notAllowed = 'You are not allowed to enter this meeting'
 const tea = { type: 'newpoll', question: 'Tea or coffee?', answers: ['Tea', 'Coffee'], minutes: 5 }
@@ -49,7 +49,7 @@ suite('a big screen', async () => {
     const sums = await screen.next('poll', ({ data }) => data?.tally[1] === 1)
     assert.equal(sums.data?.voted, null)
     chair.send({ type: 'vote', question: tea.question, vote: 1 })
-    // Who is not there by a screen is not waited for.
+    // A poll does not wait for a member who has only a screen.
     await eve.close()
     assert.deepEqual((await screen.next('pollend')).data.tally, [0, 2])
     await screen.next('here', ({ data }) => data.count === 2)

@@ -72,7 +72,7 @@ for (const [count, length] of [
       history.length >= Math.floor(count / maxLines) && history.length <= 20,
       `${history.length} parts`,
     )
-    // From any line on it is the rest.
+    // Joining from any line yields the rest.
     const from = Math.floor(count / 2)
     const again = await meeting.join(1, { first: record[from] ?? 0 })
     await again.line(`Member ${meeting.name(1)} re-joined the meeting`)

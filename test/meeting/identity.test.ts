@@ -21,7 +21,7 @@ after(async () => {
 
 const poll = { type: 'newpoll', question: 'Shall we?', answers: ['yes', 'no'], minutes: 5 }
 
-/** What the site does when a member names a proxy: a new key in the member's row. */
+/** Assigns a proxy as the site does, by putting a new key in the member's row. */
 async function assignProxy(meeting: MeetingFixture, index: number, proxyname: string): Promise<string> {
   const key = newKey()
   await db.sql`

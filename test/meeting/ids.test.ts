@@ -25,7 +25,7 @@ async function widen(sql: Sql): Promise<void> {
     await sql.unsafe(`alter table ${table} ${names.map((name) => `alter ${name} type bigint`).join(', ')}`)
 }
 
-/** From there on ids are above what an integer holds. */
+/** Advances the id sequences beyond the range of a 32-bit integer. */
 async function goBeyondIntegers(sql: Sql): Promise<void> {
   for (const table of [
     'auth_user',
@@ -54,7 +54,7 @@ async function holdTransaction(sql: Sql, plenum: Plenum, meeting: MeetingFixture
   await chair.next('poll', ({ data }) => data?.voted?.includes(meeting.user(1)) === true)
   chair.send({ type: 'kick', user: meeting.user(2), canrejoin: false })
   assert.match(await disconnectText(kicked), /forcibly/)
-  // What the poller sees.
+  // The poller handles such ids too.
   await sql`
     insert into membership_meeting_meetingadmins (meeting_id, member_id) values (${meeting.id}, ${meeting.user(1)})`
   await member.next('poll', ({ data }) => Array.isArray(data?.voted))

@@ -40,7 +40,7 @@ const plenum = await startPlenum({
   env: { TZ: 'America/New_York' },
 })
 
-// What the first one leaves at its default, and the other way round.
+// The second server sets the options that the first leaves at their defaults, and vice versa.
 const otherDb = await createDatabase()
 const otherPlenum = await startPlenum({
   ...seldom,
@@ -102,7 +102,7 @@ const lock = (tables: string, mode = 'access exclusive'): Promise<HeldTransactio
 
 const typesOf = (frames: Frame[]): string[] => frames.map(({ type }) => type)
 
-// Who may enter
+// Permission to join
 
 test('an unknown meeting, an unknown key, the key of another meeting and an IRC meeting are refused alike', async () => {
   const meeting = await inMeeting(1)
@@ -218,7 +218,7 @@ test('-joinwindow keeps members out until so many minutes before the time, and a
   }
 })
 
-// What a refused connection leaves behind
+// Side effects of refused connections
 
 test('a refused entry is invisible to the others, to the record and to the tables', async () => {
   const meeting = await inMeeting(4, { admins: 1 })
@@ -633,7 +633,7 @@ test('a refused second entry leaves the first one in', async () => {
   await settle(member, chair)
 })
 
-// Who is who
+// Identity
 
 test("people are named by their member's id in every message, live and in history", async () => {
   const meeting = await inMeeting(3, { admins: 2, state: 1, allowrejoin: true })
@@ -832,7 +832,7 @@ test('a malformed path is 404 before the database is asked, with and without upg
       assert.equal(status, 404, path)
       await assert.rejects(connect(plenum, path), new UpgradeRefused(404), path)
     }
-    // That is a page, and no websocket.
+    // This path is a page, not a websocket.
     assert.equal((await plenum.get('/')).status, 200)
     await assert.rejects(connect(plenum, '/'), new UpgradeRefused(404))
   } finally {

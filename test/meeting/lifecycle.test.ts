@@ -173,7 +173,7 @@ test('two who leave a finished meeting at the same moment close it, 200 times of
 test('who enters at the moment when a meeting closes is let in or told so, 300 times of 300', async () => {
   const all = await finishedMeetings(100, 0)
   const answers: string[] = []
-  // One after the other: together they would keep each other from the moment that this is about.
+  // Run these in sequence, because concurrent runs would miss the race under test.
   for (const [index, { meeting, people }] of all.entries()) {
     const comers = Promise.all([1, 1, 2].map((who) => meeting.connect(who, elsewhere())))
     await wait(index % 6)

@@ -38,7 +38,7 @@ for (const length of [10, 6000])
     slow.ws.pause()
     for (let n = 0; n < 1500; n++) {
       speaker.say(`${n} `.padEnd(length, '.'))
-      // Who shares this process must not be slow as well.
+      // The other clients in this process must not fall behind too.
       if (n % 50 === 49) await settle(speaker, other)
     }
     speaker.say('the last one')

@@ -34,12 +34,12 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
   assert.equal(await ask(chair, { type: 'vote', question: 'Accept?', vote: 0 }), 'done')
   assert.equal(await ask(chair, { type: 'endpoll' }), 'done')
 
-  // Who keeps the talk of the stock page has the digest too.
+  // The stock page's log contains the digest too.
   const last = await stock.line('Carried: 1 of 1 (100.0 %), 1 needed of the yes and no votes; abstentions: 0')
   const seal = await toldOf(chair, 'seal', ({ line }) => line >= last.id)
   await stock.line(`Digest up to here: ${digestText(seal.hash)}`)
 
-  // What was changed while the server was away is said once, and stays said.
+  // Tampering while the server was down is reported once, and the report stays.
   await plenum.kill()
   const change = (text: string) =>
     sql`update membership_meetingmessagelog set message = ${text} where id = ${last.id}`

@@ -21,7 +21,7 @@ const counts = isLong ? { steps: 4000, rushes: 1000 } : { steps: 250, rushes: 60
 const { bundle, remove } = await factsAsJson()
 after(remove)
 const [long, none] = await Promise.all([openWorld(true), openWorld(false)])
-/** What the spec has the server say, but for what depends on what was said to it. */
+/** The server texts that the specification requires, except those that depend on input. */
 const spoken = [
   'You are not allowed to enter this meeting',
   'This meeting is already finished and can no longer be joined.',
@@ -82,7 +82,7 @@ async function openWorld(forgiving: boolean): Promise<World> {
 const beginning = {
   grace: fc.constantFrom<('long' | 'none')[]>('long', 'none'),
   open: fc.oneof(fc.constant(true), fc.boolean()),
-  /** Which fellows that are no admins may enter an open meeting. */
+  /** The non-admins who may join an open meeting. */
   invited: fc.oneof(fc.constant<number[]>([2, 3, 4, 5]), fc.subarray([2, 3, 4, 5])),
 }
 type Beginning = { grace: 'long' | 'none'; open: boolean; invited: number[] }
@@ -107,7 +107,7 @@ async function inMeeting(
   }
 }
 
-/** All that the models have been through, without names. */
+/** The cases that the models have covered, with names removed. */
 const covered = new Set<string>()
 
 function cover(model: Model): void {
@@ -126,7 +126,7 @@ function cover(model: Model): void {
 test('whatever members do one after another, each is told exactly what the model says, and so say the tables', async () => {
   const plays = fc.record({
     ...beginning,
-    /** Who enters first of all. */
+    /** The members who join first. */
     there: fc.shuffledSubarray([0, 1, 2, 3, 4, 5]),
     list: fc.array(steps, { minLength: 1, maxLength: 45, size: 'max' }),
   })

@@ -41,7 +41,7 @@ suite('names that turn text around', { concurrency: 3 }, () => {
     })
     const poll = await shown(member)
     assert.deepEqual([poll.question, poll.answers], ['Yes or no?', ['Yes', 'No']])
-    // A page says what was sent; of an older one that may be the question as it was put.
+    // A page echoes the question that it got. For an older poll, that may be the unsanitized text.
     member.send({ type: 'vote', question: `Yes${turned} or no?`, vote: 0 })
     await chair.line('שם voted Yes')
     const said = `what I say ${turned}`
@@ -71,7 +71,7 @@ suite('names that turn text around', { concurrency: 3 }, () => {
     for (const form of ['record', 'record.csv', 'record.polls.csv', 'record.json']) {
       const { status, body } = await plenum.get(`/meeting/${meeting.id}/${meeting.key(1)}/${form}`)
       assert.equal(status, 200)
-      // In a member's own words they stay, and turn nothing else.
+      // Direction marks stay in a member's own words, and affect nothing else.
       assert.ok(!hasMark(body.replace(said, '')), form)
       assert.ok(
         form === 'record.polls.csv'
@@ -116,7 +116,7 @@ test('what is deleted or corrected in a record is not told to those who come lat
   const fixture = await openServerFixture(t, { flags: ['-rate', '0', '-chat'] })
   const { sql } = fixture.db
   const plenum = await fixture.start()
-  // One is read in pages, the other one was heard by this process from its beginning.
+  // One meeting is read in pages; this process has followed the other from its start.
   const long = await createMeetingFixture(sql, plenum, 3, open)
   await sql`
     insert into membership_meetingmessagelog (t, message, meeting_id)
@@ -172,7 +172,7 @@ test('what was read of a record before its meeting is read anew is told to nobod
     select now(), 'old ' || n, ${meeting.id} from generate_series(1, 1200) n`
   const first = await meeting.join(0)
   await first.line('old 1200')
-  // As after a failover to a standby that lacks it: its pages are in memory, and a commit fails.
+  // Simulate a failover to a standby that lacks a line: the pages are cached, and a commit fails.
   await sql`delete from membership_meetingmessagelog where message = 'old 100'`
   const held = await holdTransaction(
     fixture.db.url,

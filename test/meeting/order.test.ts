@@ -23,7 +23,7 @@ after(() => db.drop())
 /** Someone who comes back after each loss of the connection, and says which lines they have. */
 class Visitor {
   readonly testUser: TestUser
-  /** What a page would show: all lines that came, on all connections since they came without any. */
+  /** The lines that a page would show: all received since the last join without history. */
   lines: Line[] = []
   readonly #plenum: Plenum
   readonly #meeting: TestMeeting
@@ -70,10 +70,10 @@ async function talk(visitor: Visitor, random: Random): Promise<void> {
   await visitor.join()
   for (let said = 0; ;) {
     for (let burst = 1 + random.below(8); burst > 0; burst--) visitor.say(`I say ${++said}`)
-    // What was sent right before a loss may never arrive.
-    const scaledTimeout = random.pick(['none', 'some', 'all'])
-    if (scaledTimeout === 'some') await wait(random.below(10))
-    if (scaledTimeout === 'all') {
+    // A line sent just before a disconnect may never arrive.
+    const waiting = random.pick(['none', 'some', 'all'])
+    if (waiting === 'some') await wait(random.below(10))
+    if (waiting === 'all') {
       const last = `I say ${said}`
       await until(`'${last}' comes back`, () => visitor.own().at(-1) === last, timeoutMs)
       if (visitor.own().length >= linesEach) return
@@ -84,7 +84,7 @@ async function talk(visitor: Visitor, random: Random): Promise<void> {
   }
 }
 
-/** Comes anew several times while the others talk, without any line. Returns what each of their visits has shown. */
+/** Joins several times as a fresh page while the others talk. Returns the lines of each visit. */
 async function comeLate(visitor: Visitor, talker: Visitor): Promise<Line[][]> {
   const visits: Line[][] = []
   for (const part of [0.2, 0.4, 0.6]) {
@@ -110,7 +110,7 @@ async function readRecord(meeting: TestMeeting): Promise<Line[]> {
     where l.meeting_id = ${meeting.id} order by l.id`
 }
 
-/** Of two lists of a thousand lines, only where they part is worth reading. */
+/** Compares two long lists, and reports only where they diverge. */
 function assertSame(found: readonly Line[], expected: readonly Line[], whose: string): void {
   const length = Math.max(found.length, expected.length)
   for (let index = 0; index < length; index++)

@@ -188,7 +188,7 @@ test('a client that sends 145,000 bad votes and reads nothing is dropped, and th
     for (let m = 0; m < 14_500; m++) flooder.send({ type: 'vote', question: 'Which?', vote: 7 })
     await settle(chair, other)
   }
-  // Who reads nothing learns of the end by writing.
+  // A client that does not read notices the disconnect only by writing.
   const isDropped = (): boolean => {
     if (!flooder.isClosed) flooder.ws.ping()
     return flooder.isClosed

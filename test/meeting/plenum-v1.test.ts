@@ -191,7 +191,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
       msg: 'Permission denied',
       id: 'm',
     })
-    // Those who speak the old protocol are told what they always were.
+    // Clients of the stock protocol get the same answer as before.
     const old = await meeting.join(0)
     old.send({ type: 'absent' })
     assert.equal((await old.next('error')).msg, 'Unknown command')
@@ -375,7 +375,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
       { question: 'time', answers, tally: [1, 0], ending: 'time' },
       { question: 'finished', answers, tally: [1, 0], ending: 'finished' },
     ])
-    // For those who come later too, with and without a restart in between.
+    // Latecomers get it too, with or without a restart in between.
     for (const restart of [false, true]) {
       if (restart) {
         await plenum.kill()
@@ -439,7 +439,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
 
     const doomed = await createMeetingFixture(sql, plenum, 1, open)
     const last = await doomed.join(0, v1)
-    // At once, as the site does: a look between two of them would have a line written.
+    // Use one transaction, as the site does: a poll between the deletions would write a line.
     await sql.begin(async (tx) => {
       await tx`delete from membership_meetingmessagelog where meeting_id = ${doomed.id}`
       await tx`delete from membership_membermeetingkey where meeting_id = ${doomed.id}`

@@ -13,7 +13,7 @@ import { scaledTimeout, slowness } from '../support/timeouts.ts'
 import { until } from '../support/until.ts'
 
 const db = await createDatabase()
-// What is held here is waited for, however slow the machine is.
+// The server must wait for the locks held here, however slow the machine is.
 const patient = `${db.url}&statement_timeout=120000`
 const plenum = await startPlenum({ database: patient, grace: 3, poll: 0.5, flags: ['-rate', '0'] })
 after(async () => {
@@ -569,7 +569,7 @@ suite('polls', { concurrency: 8 }, () => {
       await shown(one, both)
       assert.ok(one.frames.every((frame) => frame.type !== 'poll' || (frame.data?.voted ?? null) === null))
     }
-    // So it is also for those who enter later.
+    // Members who join later see the same.
     await other.close()
     await chair.line(`Member ${meeting.name(3)} left the meeting`)
     const again = await meeting.join(3)
@@ -609,7 +609,7 @@ suite('polls', { concurrency: 8 }, () => {
 
     const from = watcher.frames.length
     const begun = performance.now()
-    // One after the other: no two of them can share a commit.
+    // Votes are sent one at a time, so that none share a commit.
     for (const [index, member] of members.entries()) {
       vote(member, index % 2)
       await watcher.line(`${meeting.name(index + 2)} voted ${index % 2 === 0 ? 'Yes' : 'No'}`)
@@ -621,7 +621,7 @@ suite('polls', { concurrency: 8 }, () => {
     const { voted } = await shown(chair, ({ tally }) => tally[0] === voters / 2 && tally[1] === voters / 2)
     assert.equal(new Set(voted).size, voters)
 
-    // All at once: some share a commit.
+    // Votes are sent all at once, so that some share a commit.
     for (const member of members) vote(member, 0)
     await shown(watcher, ({ tally }) => tally[0] === voters && tally[1] === 0)
     // The end is told in place of the last sum.

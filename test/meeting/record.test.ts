@@ -23,7 +23,7 @@ const fromNowOn = 'Anything sent from now on will be part of the permanent recor
 const nowFinished = 'This meeting is now finished'
 const kicked = 'You have been forcibly disconnected from this meeting'
 
-// Long enough for who is to come back in time on a busy machine.
+// This is long enough to reconnect on a busy machine.
 const graceSeconds = 3
 
 const db = await createDatabase()
@@ -276,7 +276,7 @@ test('a line is the same in history as it was live, in all its fields', async ()
   assert.ok(history.length > 9)
 })
 
-// What is said
+// Messages
 
 for (const [what, sent, stored] of [
   ['spaces around it', '  hello  ', 'hello'],
@@ -841,7 +841,7 @@ test('what one connection sends is done in the order in which it was sent', asyn
   ])
 })
 
-// Who may do what, and when
+// Permissions by role and state
 
 const states = ['pending', 'open', 'finished'] as const
 
@@ -1072,7 +1072,7 @@ async function endsWithoutCloseFrame(member: Member): Promise<void> {
   assert.equal((await member.closed).code, 1006)
 }
 
-/** A message, of so many bytes as a frame. */
+/** Pads a message's frame to this many bytes. */
 function padded(message: string, bytes: number): string {
   const frame = JSON.stringify({ type: 'message', message, padding: '' })
   return frame.replace('"padding":""', `"padding":"${long(bytes - Buffer.byteLength(frame))}"`)

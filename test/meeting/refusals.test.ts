@@ -159,7 +159,7 @@ suite('what the database refuses of one', () => {
     assert.match(String(error), /^23514/)
     assert.deepEqual([table, constraint], ['membership_meetingmessagelog', 'short'])
     await sql`alter table membership_meetingmessagelog drop constraint short`
-    // Not remembered as done.
+    // The refused command was not remembered as done.
     member.send({ type: 'message', message: 'x'.repeat(2000), id: 'long' })
     await member.next('ack', ({ data }) => data.id === 'long')
   })
@@ -247,7 +247,7 @@ suite('what the database refuses of one', () => {
     await settle(chair)
     await chair.quiet(1200, 'users', 'removeuser', 'error')
     assert.ok(chair.frames.slice(from).every(({ type }) => type === 'message'))
-    // Who is still in the list comes back as one who was away.
+    // A member who is still listed returns as if they had been away.
     const back = await meeting.join(1)
     await settle(chair, back)
     assert.ok(!(await meeting.texts()).includes(`Member ${meeting.name(1)} left the meeting`))
@@ -330,7 +330,7 @@ suite('history that cannot be read', () => {
     await sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
       select now() + interval '1 second', 'by one who has no name', ${meeting.id}, ${meeting.user(3)}`
-    // What is read from the database is what the tail in memory does not have: so after a new view.
+    // Force a reload, because only lines missing from the in-memory tail are read from the database.
     await sql`update plenum.lease set epoch = epoch + 1 where door = ${`meeting ${meeting.id}`}`
     chair.say('again')
     await chair.line('again')

@@ -16,7 +16,7 @@ const plenum = await startPlenum({
   database: db.url,
   grace: 5,
   poll: 0.3,
-  // Each stranger comes from an address of their own: who fails often is kept waiting.
+  // Each stranger has their own address, because repeated failures are delayed.
   flags: ['-rate', '0', '-behindproxy'],
 })
 after(async () => {
@@ -51,7 +51,7 @@ const commands: Record<Command, (meeting: MeetingFixture) => object> = {
   kick: (meeting) => ({ type: 'kick', user: meeting.user(target), canrejoin: false }),
 }
 
-/** What is stored of a meeting. */
+/** A meeting's stored state. */
 type Stored = {
   state: number
   record: [sender: number | null, text: string][]
@@ -62,7 +62,7 @@ type Stored = {
   present: number[]
 }
 
-/** What a command does: what it changes in what is stored, and what a bystander who is no admin sees beside the lines. */
+/** A command's effect on the tables, and the frames besides lines that a non-admin bystander sees. */
 type Effect = {
   lines: (meeting: MeetingFixture, sender: number) => [sender: number | null, text: string][]
   stored?: (meeting: MeetingFixture, sender: number) => Partial<Omit<Stored, 'record' | 'present'>>
@@ -86,7 +86,7 @@ const openLines = [
 ]
 const finishedLine = 'This meeting is now finished'
 
-/** What it does when `sender` kicks `who` without return. */
+/** The effect of `sender` kicking `who` permanently. */
 const kicking = (who: number): Effect => ({
   lines: (meeting, sender) =>
     system(`User ${meeting.name(who)} has been disconnected by ${meeting.name(sender)}`),
@@ -248,7 +248,7 @@ async function fence(page: Member, state: State): Promise<void> {
   else await page.line(mark)
 }
 
-/** What a page was told since it had `from` frames, without what fences brought. */
+/** Returns a page's frames from index `from`, without those caused by fences. */
 function toldSince(page: Member, from: number, fences: number, state: State): Frame[] {
   const frames = page.frames.slice(from)
   if (state === 'closed') frames.splice(frames.length - fences)
@@ -275,7 +275,7 @@ const ownAddress = (): Record<string, string> => {
   return { 'x-forwarded-for': `10.0.${strangers >> 8}.${strangers & 255}` }
 }
 
-/** Who is not admitted in this state, and what they are told. */
+/** Returns a key that is refused in this state, and the refusal's text. */
 function strangerIn(state: State, meeting: MeetingFixture): { key: string; told: string } {
   switch (state) {
     case 'pending':
@@ -288,7 +288,7 @@ function strangerIn(state: State, meeting: MeetingFixture): { key: string; told:
       }
     case 'finished':
     case 'closed':
-      // Not even an admin who is in by another connection may enter a closed meeting.
+      // Not even an admin who is already connected may join a closed meeting.
       return {
         key: meeting.key(state === 'closed' ? chair : barred),
         told: 'This meeting is already finished and can no longer be joined.',
@@ -308,7 +308,7 @@ async function intrude(meeting: MeetingFixture, key: string, command: object): P
   return text
 }
 
-/** Has the chair kick the admin, whose command comes while the kick is on its way to the disk. */
+/** The chair kicks the admin, whose command arrives while the kick is being committed. */
 async function kickInMid(meeting: MeetingFixture, pages: Member[], command: object | null): Promise<void> {
   const [first, second] = pages
   assert.ok(first && second)
@@ -325,7 +325,7 @@ async function kickInMid(meeting: MeetingFixture, pages: Member[], command: obje
   assert.equal(await disconnectText(second), 'You have been forcibly disconnected from this meeting')
 }
 
-/** Does what the cell is about and gives what it is to bring. */
+/** Performs the action of one cell of the matrix, and returns the expected result. */
 async function act(
   role: Role,
   state: State,

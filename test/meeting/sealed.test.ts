@@ -73,7 +73,7 @@ test('a sealed urn: nobody can count before a teller’s key is there, and witho
   const [ann, ben] = await Promise.all([makeSealKey(), makeSealKey()])
   const { poll, papers, keys } = await begin('Discharge the board?', [ann, ben])
   const open = (key: object) => post(plenum, `${poll}/key`, key)
-  // One of them chooses what is no answer.
+  // One of them makes an invalid choice.
   const ballots = await Promise.all(papers.map((write, n) => write([0, 0, 1, null, 7][n] ?? null, keys)))
   const plain = await papers[0]?.(0)
   assert.ok(plain)
@@ -88,7 +88,7 @@ test('a sealed urn: nobody can count before a teller’s key is there, and witho
   members = await join()
   await cast(ballots.slice(2))
 
-  // All are in: the urn is closed, and waits, also for a server that is started anew.
+  // With all ballots in, the urn closes and waits, even across a restart.
   const isClosed = ({ data }: { data: unknown }) => (data as { phase?: string } | null)?.phase === 'closed'
   await by(3).next('poll', isClosed)
   await plenum.kill()

@@ -42,7 +42,7 @@ test('a secret vote: papers, urn, a crash in between, and a list that anybody ca
   assert.equal(await ask(chair, { ...motion, minutes: 1 }), 'A secret ballot lasts at least 2 minutes')
   assert.equal(await ask(chair, motion), 'done')
 
-  // Who is on the site's page is led to their own one.
+  // Members on the site's page are directed to their Plenum page.
   const told = await guest.next('poll', ({ data }) => data !== null)
   assert.deepEqual(told.data?.answers, ['Where do I vote?'])
   guest.send({ type: 'vote', question: motion.question, vote: 0 })
@@ -127,7 +127,7 @@ test('a secret vote: papers, urn, a crash in between, and a list that anybody ca
   assert.equal((await plenum.get(path)).status, 404)
   await cast(ballots.slice(3))
 
-  // The last ballot ends it. What was stamped is in the list, and the list is right.
+  // The last ballot ends the vote. The list verifies and has every stamped ballot.
   const back = await meeting.join(1, v1)
   const ended = (await back.next('welcome')).data.result ?? (await back.next('pollend')).data
   assert.deepEqual([ended.ending, ended.tally], ['voted', [3, 2, 0]])

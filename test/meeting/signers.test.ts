@@ -110,7 +110,7 @@ test('papers that two tellers countersign: none is good without both, over a res
     { ...bare, countersigned: [own] },
     { ...bare, countersigned: [bens, own] },
     { ...bare, countersigned: [own, other.countersigned[1]] },
-    // Who has the server's key alone has no more than this.
+    // This is the best forgery possible with only the server's key.
     { ...bare, countersigned: [first.paper, first.paper] },
   ])
     assert.deepEqual(await post(plenum, poll, forged), foreign)

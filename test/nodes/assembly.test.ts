@@ -43,7 +43,7 @@ test('an assembly at two nodes: both count alike, votes come from either, and on
   assert.equal(await ask(chair, letter), 'done')
   const question = { type: 'newpoll', kind: 'motion', question: 'Shall we?', minutes: 5 }
   assert.equal(await ask(chair, question), 'done')
-  // Whoever enters the other node has all of it from there.
+  // A member who joins at the other node gets the full state from it.
   const late = await meeting.join(2, v1)
   const { rules: _, ...told } = (await late.next('assembly', ({ data }) => data.present === 3)).data
   assert.deepEqual(told, {

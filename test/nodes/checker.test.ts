@@ -154,7 +154,7 @@ async function haltOwner(t: TestContext, options: Options): Promise<History> {
   const owner = numbers.indexOf(room.node)
   const other = 1 - owner
   house.nodes[owner]?.signal('SIGSTOP')
-  // As the other node does after 10 s.
+  // The other node would do this after 10 s.
   await sql`select plenum.claim_room(${room.name}, ${numbers[other] ?? 0}, true)`
   script.say(owner, 'said to the former owner')
   script.say(other, 'said to the next one')

@@ -24,7 +24,7 @@ async function haveRecord(meeting: MeetingFixture, members: readonly Member[]): 
     )
 }
 
-/** As deploy/nats.conf has it, but for its address and the password. */
+/** Starts NATS with deploy/nats.conf, changing only the address and the password. */
 async function startOurNats(): Promise<Broker> {
   const ours = await readFile(new URL('../../deploy/nats.conf', import.meta.url), 'utf8')
   return await startBroker({
@@ -107,7 +107,7 @@ suite('several nodes', { concurrency: 2 }, () => {
         await fourth.close()
         for (const member of [chair, second, third]) await member.next('removeuser')
         await haveRecord(meeting, [chair, second, third])
-        // Whoever comes back to a node that has forgotten the meeting is heard, as all others are.
+        // A member who returns to a node that has unloaded the meeting is heard like everybody else.
         const [owning, other] = house.nodes
         assert.ok(owning && other)
         await second.close()

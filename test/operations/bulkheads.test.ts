@@ -36,7 +36,7 @@ const plenum = await start()
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, n) => n + 1)
 
 let lastRoom = 0
-/** One who is in a chat room where nobody else is. */
+/** Joins a new, empty chat room. */
 async function chat(to = plenum): Promise<{ room: number; chatter: ChatClient }> {
   const room = ++lastRoom
   return { room, chatter: await new ChatClient(to, await invite(sql, `user ${room}`, room)).joined() }
@@ -86,7 +86,7 @@ suite('who holds locks holds up who needs them, and nobody else', { concurrency:
       other.chatter.say(`elsewhere ${n}`)
       await other.chatter.hears(`elsewhere ${n}`)
     }
-    // Who comes now is let in.
+    // A new client can still join.
     await chat()
     for (const { chatter } of rooms) chatter.say('ho')
     await held.commit()

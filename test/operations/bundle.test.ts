@@ -52,7 +52,7 @@ suite('the file', { concurrency: 4 }, () => {
     { skip: isDeno && 'it is built with Node' },
     async (t) => {
       const base = await folder(t)
-      // As patch-package calls them: scope+name+1.2.3.patch.
+      // patch-package names its files scope+name+1.2.3.patch.
       const packages = (await readdir(join(root, 'patches'))).map((name) =>
         join('node_modules', ...name.split('+').slice(0, -1)),
       )
@@ -129,7 +129,7 @@ suite('the file', { concurrency: 4 }, () => {
 })
 
 suite('Deno permissions', { concurrency: 4, skip: isDeno ? false : 'they are about Deno' }, () => {
-  // And LISTEN_FDNAMES where systemd passes sockets.
+  // LISTEN_FDNAMES is also needed if systemd passes sockets.
   const env = [
     'PLENUM_*',
     'PG*',

@@ -19,7 +19,7 @@ const { version } = JSON.parse(readFileSync(new URL('../../package.json', import
 }
 const isDeno = currentRuntime() === 'deno'
 
-/** The line that names what is wrong, of an end with status 2. */
+/** Expects exit status 2, and returns the error line. */
 async function complaint(args: string[], env: Record<string, string> = {}): Promise<string> {
   const { code, stdout, stderr } = await runPlenum(args, { env })
   assert.equal(code, 2, stderr)

@@ -45,7 +45,7 @@ function ownCluster(): {
       return get().postgres
     },
     open(t, options) {
-      // Before the house is cleared, what the test has halted goes on.
+      // Resume the database before the fixture is cleaned up.
       t.after(() => {
         get().postgres.thaw()
         return get().postgres.start()
@@ -62,7 +62,7 @@ async function isReady(plenum: Plenum): Promise<boolean> {
 const errorsOf = (member: Member): string[] =>
   member.frames.flatMap((frame) => (frame.type === 'error' ? [frame.msg] : []))
 
-/** Waits until the view has been read anew after a failure: everybody is told the list of users once more. */
+/** Waits for the reload after a failure, which sends everybody the user list again. */
 async function recovered(members: Member[]): Promise<void> {
   for (const member of members) {
     await member.next('users')
@@ -280,7 +280,7 @@ suite('database', { concurrency: 4 }, () => {
       const { sql, url } = fixture.db
       const proxy = await openTcpProxy(Number(new URL(url).port))
       t.after(() => proxy.close())
-      // Without an end to its patience, so that what is written is what was sent first.
+      // Disable the lock timeout, so that the first attempt is the one that is written.
       const database = urlFor(url, { port: proxy.port, lockTimeout: '0' })
       const plenum = await fixture.start({ database })
       const meeting = await createMeetingFixture(sql, plenum, 3, open)
@@ -440,7 +440,7 @@ async function createRole(t: TestContext, db: Database): Promise<{ name: string;
   return { name, url: urlFor(db.url, { user: name, password: 'walker' }) }
 }
 
-/** Asks `check` what is missing and does that, until nothing is. Returns what it named. */
+/** Follows the advice of `check` until nothing is missing. Returns the items that it named. */
 async function walk(db: Database, role: { url: string }, choice: 'first' | 'second'): Promise<string[]> {
   const named: string[] = []
   for (let round = 1; round <= 5; round++) {
@@ -459,7 +459,7 @@ async function walk(db: Database, role: { url: string }, choice: 'first' | 'seco
   throw new Error(`still not enough: ${named.join('; ')}`)
 }
 
-/** Has the role serve a meeting from its opening to its close, with all that is written on the way. */
+/** Serves a meeting as this role from opening to close, exercising every write. */
 async function assertServes(fixture: ServerFixture, role: { url: string }): Promise<void> {
   const plenum = await fixture.start({ database: role.url, grace: 0 })
   const meeting = await createMeetingFixture(fixture.db.sql, plenum, 3)

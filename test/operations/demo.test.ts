@@ -53,7 +53,7 @@ suite('the demo', { skip }, () => {
       await picture(page, 'demo-home')
       await links.first().click()
       assert.equal(page.url(), first)
-      // Without TLS, and not from this machine: browsers give such pages less.
+      // A remote page without TLS is not a secure context, and has fewer APIs.
       assert.equal(await page.evaluate('isSecureContext'), false)
       await page.getByText('Connected', { exact: true }).waitFor()
       await page.goto(home)

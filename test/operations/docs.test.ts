@@ -37,7 +37,7 @@ const pages = [
   ...filesIn('docs').filter((file) => file.endsWith('.md')),
 ]
 
-/** What the prose of a page says, without its blocks of code. */
+/** Strips the code blocks from a page. */
 const prose = (text: string): string => text.replace(/^ *```.*?^ *```$/gms, '').replace(/^ {4}.*$/gm, '')
 
 /** The anchors of a page's headings, as forges make them. */
@@ -135,7 +135,7 @@ test('the tests that docs/promises.md names are there', () => {
   const tests = filesIn('test').flatMap(
     (file) => /^test\/(?:\w+\/)?([\w-]+)\.test\.ts$/.exec(file)?.[1] ?? [],
   )
-  // Those of a promise, and those that a threat has in brackets.
+  // Collect the tests named by promises, and those in brackets after threats.
   const lists = [
     ...promises.matchAll(/_Shown\s+by:_(.*?)(?=\n- |\n\n)/gs),
     ...promises.matchAll(/\((`[a-z][^)]*)\)/g),
@@ -181,8 +181,8 @@ test('docs/protocol.md explains every disconnect text of the server, and no othe
 })
 
 /**
- * The texts of the source that a command can be answered with: arguments of `reject`, and in files called protocol.ts and fields.ts every sentence.
- * What is put into a text counts as its value where that is a number of the same file, as any word elsewhere.
+ * Collects the error texts in the source: the arguments of `reject`, and every sentence in protocol.ts and fields.ts.
+ * An interpolation matches its value if it is a number from the same file, and otherwise any word.
  */
 function errorTexts(): RegExp[] {
   return [...filesIn('src/meeting'), 'src/hub/json.ts']
@@ -253,7 +253,7 @@ test('with the rights that docs/operations.md grants and no other a meeting can 
   const check = ['check', '-origin', '*', '-dburl', url]
   assert.equal((await runPlenum(check)).code, 1)
 
-  // As an older Django has made it: then who writes a line needs a right on the sequence too.
+  // Older Django versions use a plain sequence, on which writers need a privilege too.
   const log = 'membership_meetingmessagelog'
   await sql.unsafe(`
     alter table ${log} alter column id drop identity;

@@ -66,7 +66,7 @@ async function unguardedSurvives(attack: (port: number) => Promise<void>): Promi
     exited.then(() => ['nothing']),
   ])) as unknown[]
   assert.match(String(said), /listening/)
-  // Of a server that has ended the rest of the attack is refused.
+  // If the server dies, the rest of the attack fails to connect.
   const failure = await attack(port).then(
     () => null,
     (error: unknown) => error,

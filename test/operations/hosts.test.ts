@@ -11,7 +11,7 @@ import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { allRoutes } from '../support/routes.ts'
 import { fetchFrom, runPlenum, startPlenum } from '../support/server.ts'
 
-// What asks for no password answers to its own names only: a page of a foreign site can have its name lead here.
+// Endpoints without a password answer only to their own host names, to prevent DNS rebinding.
 
 const db = await createDatabase()
 const folder = await mkdtemp(join(tmpdir(), 'plenum-hosts-'))
@@ -37,7 +37,7 @@ const { operators } = await allRoutes()
 const paths = operators.map(({ path }) => path)
 const heap = '/debug/pprof/heap'
 
-/** What comes back for a request line with `Connection: close` and nothing else. */
+/** Sends a request whose only header is `Connection: close`, and returns the response. */
 async function askWithoutHost(address: string, line: string): Promise<string> {
   const [host = '', port] = address.split(':')
   const connection = connect(port === undefined ? { path: address } : { host, port: Number(port) })

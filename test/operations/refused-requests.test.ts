@@ -9,7 +9,7 @@ import { join } from '../support/meeting-client.ts'
 import { fetchFrom, startPlenum } from '../support/server.ts'
 import { WebSocket } from 'ws'
 
-// What is refused before any route has seen it: how much a request may hold, and who hears of what is too much.
+// These tests cover requests refused before routing: the size limits, and how excess is reported.
 
 const db = await createDatabase()
 const listeners = {
@@ -203,7 +203,7 @@ test('an upgrade to anything else is as if it were not asked for', async () => {
   assert.match(await exchange(adminlisten, offer('/readyz', ', close')), /^HTTP\/1\.1 200 /)
   assert.match(await exchange(profilelisten, offer('/', ', close')), /^HTTP\/1\.1 200 /)
   assert.match(await exchange(listen, offer('/ws/chat', ', close')), /^HTTP\/1\.1 426 /)
-  // What follows on the connection is answered too, in its order, and a body is read.
+  // Later requests on the connection are answered in order, and their bodies are read.
   const body = 'method=checkDocument'
   const post = `POST /socket HTTP/1.1\r\nHost: localhost\r\nConnection: upgrade\r\nUpgrade: h2c\r\nContent-Length: ${body.length}\r\n\r\n${body}`
   const answers = await exchange(listen, offer('/chat') + post + offer(`/${secret}`, ', close'))

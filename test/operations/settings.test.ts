@@ -8,7 +8,7 @@ import { openServerFixture } from '../support/server-fixture.ts'
 import { manage } from '../support/manage.ts'
 import { appendMessage, initMessage, DocumentClient } from '../support/document-client.ts'
 
-/** What a role, a database or a server may be set to, and what would spoil what is read or end what is under way. */
+/** Possible role, database or server settings that would corrupt reads or abort work. */
 const perverse = {
   bytea_output: 'escape',
   datestyle: 'German, DMY',
@@ -18,7 +18,7 @@ const perverse = {
   array_nulls: 'off',
   client_encoding: 'LATIN1',
   default_transaction_isolation: 'serializable',
-  // Not so short that what a session begins with would be cut off by it.
+  // This is long enough for a session's initial statements.
   statement_timeout: '3000',
   lock_timeout: '1',
   idle_in_transaction_session_timeout: '3000',

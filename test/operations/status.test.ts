@@ -224,7 +224,7 @@ suite('log', () => {
   })
 })
 
-/** Waits until the view has been read anew, and what is said is heard. */
+/** Waits until the view has been reloaded and lines get through. */
 async function recoveredAndSettled(member: Member): Promise<void> {
   const users = () => member.frames.filter(({ type }) => type === 'users').length
   await until('the view is read anew', () => users() > 1, 15_000)

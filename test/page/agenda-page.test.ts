@@ -24,7 +24,7 @@ suite('the agenda in the browser', { skip }, async () => {
     const member = await visit(t, browser, plenum, meeting, 2, { locale: 'de-DE' })
 
     await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
-    // What was prepared in this browser is offered once.
+    // Polls prepared in this browser are offered for upload once.
     await chair.getByLabel('Question', { exact: true }).fill('Shall the fee be 15?')
     await chair.getByRole('button', { name: 'Keep for later' }).click()
     await chair.getByRole('button', { name: 'Put them on the agenda' }).click()
@@ -69,7 +69,7 @@ suite('the agenda in the browser', { skip }, async () => {
     await draft.getByText('Draft: the meeting is not over.').first().waitFor()
     await draft.getByText('The treasurer reported.').waitFor()
 
-    // With the keyboard alone.
+    // This part uses only the keyboard.
     await chair.getByRole('button', { name: 'Begin “Shall the fee be 15?”' }).press('Enter')
     await chair.getByRole('button', { name: 'Put it to the vote: “Shall the fee be 15?”' }).press('Enter')
     await picture(chair, 'agenda-desk')

@@ -63,7 +63,7 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
   // The secretary is employed, and has no vote.
   await enroll(sql, meeting, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9])
   const name = (index: number): string => meeting.name(index)
-  // Who is on the roll may never have looked at the meeting.
+  // A member on the roll may never have opened the meeting.
   await sql`
       delete from membership_membermeetingkey where meeting_id = ${meeting.id} and member_id = ${meeting.user(6)}`
   const chair = await visit(t, browser, plenum, meeting, 0, hurried())
@@ -109,7 +109,7 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
   await assertAccessible(chair, 'the question whether to go on without a quorum')
   await chair.keyboard.press('Escape')
 
-  // Two letters make it five; whoever hears the page is told so.
+  // Two paper proxies make it five, which is announced to screen readers.
   await chair.getByText('Record a proxy on paper').click()
   for (const index of [5, 6]) {
     await chair.getByLabel('Who is represented').selectOption(name(index))
@@ -125,7 +125,7 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
   await chair.getByText('Change the roll').click()
   await assertAccessible(chair, 'the desk of an assembly')
 
-  // For all at once, and then one of them differently.
+  // The holder chooses for everybody at once, and then changes one vote.
   await ask('Shall the accounts of 2025 be approved?')
   await holder.getByText('“Yes” needs more than half of all votes, abstentions included.').waitFor()
   const late = await openSitePage(t, browser, plenum, meeting, 3)
@@ -142,7 +142,7 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
     await picture(holder, `assembly-three-votes-${width}`)
   }
   await assertAccessible(holder, 'a question with three votes')
-  // On a phone, also on its side, one comes to the button by way of all rows.
+  // On a phone, in either orientation, the user passes all rows to reach the button.
   for (const size of [{ width: phone.height, height: phone.width }, phone]) {
     await holder.setViewportSize(size)
     await holder.locator('.poll .question').scrollIntoViewIfNeeded()

@@ -17,7 +17,7 @@ import { until } from '../support/until.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 const name = 'Föreningen <b>Bergklättrarna</b>'
-/** How a PNG begins, of 1 by 1 pixels, and how it ends. */
+/** The start and end of a 1 by 1 pixel PNG. */
 const [smallPng, pngEnd] = ['iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJ', 'AAAAAElFTkSuQmCC']
 const logo = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 30 10">
 <circle cx="5" cy="5" r="4" fill="#b5171f"/></svg>`
@@ -106,7 +106,7 @@ suite('the brand', { skip }, async () => {
   test('SIGHUP reads file and logo again; what cannot be used leaves the pages as they are', async (t) => {
     const shows = async (text: string): Promise<boolean> => (await plenum.get('/status')).body.includes(text)
     t.after(() => write({ name, logo: 'logo.svg', accent: '#ffcc00' }))
-    // As long as a logo may be: noise is not shorter when it is compressed.
+    // The largest allowed logo, filled with incompressible noise.
     const largest = [Buffer.from(smallPng, 'base64'), randomBytes(15_100), Buffer.from(pngEnd, 'base64')]
     await writeFile(join(folder, 'largest.png'), Buffer.concat(largest))
     await write({ name: 'Another name', logo: 'largest.png', accent: '#b5171f' })

@@ -12,7 +12,7 @@ import { until } from '../support/until.ts'
 
 // A page of another site, in the browser of a member who has its address: what keeps it out is Origin alone.
 
-/** What a page says of its attempts, by their names. */
+/** The results of a page's attempts, by name. */
 type Findings = Record<string, string>
 
 /**

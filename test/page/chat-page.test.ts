@@ -158,7 +158,7 @@ suite('the chat page', { skip }, async () => {
     await post(room, 'Bob', 'news')
     await shows(page, 'of old', 'news')
     assert.equal(await spoken.textContent(), 'Bob: news')
-    // Whoever opens the page can write at once.
+    // The user can type as soon as the page opens.
     await page.keyboard.press('Shift+Tab')
     assert.equal(await page.evaluate('document.activeElement.getAttribute("role")'), 'log')
     await page.keyboard.press('Tab')

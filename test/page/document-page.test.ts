@@ -20,7 +20,7 @@ import { refuseWrites } from '../support/refused-writes.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-// The page for sketches in Chromium: what one draws all see, whoever else draws and whatever becomes of the connection.
+// The sketch page in Chromium: everybody sees every stroke, despite concurrent drawing and lost connections.
 
 /** Pixels are compared: the fewer, the faster. */
 const small = { width: 720, height: 400 }
@@ -68,7 +68,7 @@ suite('the page for sketches', { skip }, async () => {
   const says = (page: Page, summary: string): Promise<void> =>
     page.locator('#summary', { hasText: new RegExp(`^${summary}$`) }).waitFor()
 
-  /** What is painted, as the browser writes it: the same strokes in the same order are the same pixels. */
+  /** Returns the canvas's pixels, which are equal for the same strokes in the same order. */
   const pixels = (page: Page): Promise<string> =>
     page.evaluate(`new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() =>
       done(document.querySelector('canvas').toDataURL()))))`)
@@ -141,7 +141,7 @@ suite('the page for sketches', { skip }, async () => {
       const sketch = newSketch()
       const held: (() => void)[] = []
       let isHeld = false
-      // What the server says to Alice can be held back.
+      // The server's frames to Alice can be held back.
       const alice = await visit(t, sketch, {
         beforehand: (page) =>
           page.routeWebSocket('**/socket', (socket) => {
@@ -212,7 +212,7 @@ suite('the page for sketches', { skip }, async () => {
       const redo = alice.getByRole('button', { name: 'Redo' })
       assert.equal(await redo.getAttribute('aria-disabled'), 'true')
       const before = await pixels(bob)
-      // As from a key that is held down, on a device that is slow to paint.
+      // Simulate key repeat on a device that is slow to paint.
       await alice.evaluate(`for (const repeat of [false, true])
         dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true, repeat }))`)
       await says(bob, '1 stroke by 1 person')
@@ -294,7 +294,7 @@ suite('the page for sketches', { skip }, async () => {
       await draw(bob, [0.2, 0.2], [0.3, 0.3])
       await draw(alice, [0.6, 0.6], [0.7, 0.7])
       await says(bob, '2 strokes by 2 people')
-      // What is told together with it would be two.
+      // Wait, or the next stroke would be announced together with this one.
       await alice.getByText('1 new stroke by others').waitFor({ state: 'attached' })
       assert.equal(await bob.getByLabel('Your name').count(), 0)
       for (const page of [alice, bob]) await page.getByLabel('Show names at strokes').check()

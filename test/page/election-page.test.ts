@@ -22,7 +22,7 @@ const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the sa
 
 const names = ['Ada Lovelace', 'Ben Adler', 'Cy Young', 'Dan Brown', 'Eve Curie']
 
-/** Has the paper shown once more, and votes. */
+/** Reviews the paper and casts it. */
 async function cast(page: Page, shown: string): Promise<void> {
   await page.getByRole('button', { name: 'Review your vote …' }).click()
   const dialog = page.getByRole('dialog', { name: 'Vote like this?' })
@@ -85,7 +85,7 @@ suite('an election in the browser', { skip }, async () => {
     await cast(holder, 'Ben Adler, Ada Lovelace, and Cy Young')
     await stored(holder)
 
-    // With a keyboard alone.
+    // This part uses only the keyboard.
     await keys.keyboard.press('F8')
     await keys.locator('[type=checkbox]:focus').waitFor()
     for (const _ of [1, 2, 3]) {
@@ -166,7 +166,7 @@ suite('an election in the browser', { skip }, async () => {
     const nominee = await visit(t, browser, plenum, meeting, 1, { viewport: phone, hasTouch: true })
     const keys = await visit(t, browser, plenum, meeting, 2, { colorScheme: 'dark' })
 
-    // With a keyboard alone.
+    // This part uses only the keyboard.
     await keys.locator('.agenda > summary').press('Enter')
     await keys.getByRole('button', { name: 'Stand for election: The board' }).press('Enter')
     await keys.getByText('You stand for election.').waitFor()

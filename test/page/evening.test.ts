@@ -184,7 +184,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   for (const page of [chair, secretary]) await castSecretly(page, 'Yes')
   await picture(holder, 'evening-secret-phone')
   await clickAndConfirm(chair, 'End and count …', 'End and count')
-  // Whoever has chosen is counted, however soon the chair ends it.
+  // Everybody who has chosen is counted, however soon the chair ends the vote.
   await verdict(chair, /^Carried: 4 of 4 /)
   await typist.isTold('Carried: 4 of 4 ')
 

@@ -19,7 +19,7 @@ import { createDatabase } from '../support/database.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 
-// What people see first: a member before the meeting is opened, and whoever comes without a link.
+// These tests cover the first screen of a member before the opening, and of a visitor without a link.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 

@@ -68,7 +68,7 @@ suite('the floor in the browser', { skip }, async () => {
     await picture(chair, 'floor-desk')
     await assertAccessible(chair, 'the desk with the list of speakers')
 
-    // Without a mouse: a point of order, which is the first to be heard.
+    // A keyboard user raises a point of order, which goes to the front of the list.
     const german = keys.getByRole('region', { name: 'Wer spricht' })
     await german.getByText('Mehr').focus()
     await keys.keyboard.press('Enter')

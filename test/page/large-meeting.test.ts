@@ -103,7 +103,7 @@ suite('the page of a large meeting', { skip }, async () => {
     assert.ok(Number(await fromEnd()) < 48)
     await watchFrames()
 
-    // 50 lines a second: who is at the end stays there.
+    // At 50 lines a second, a reader at the end stays there.
     const talk = async (seconds: number): Promise<void> => {
       for (let n = 0; n < seconds * 50; n++) {
         crowd[n % crowd.length]?.say(`live ${n}`)
@@ -116,12 +116,12 @@ suite('the page of a large meeting', { skip }, async () => {
     const live = await longest()
     assert.ok(Number(await fromEnd()) < 48)
 
-    // Who reads further up is left there, and is told how much there is.
+    // A reader who scrolled up stays in place, and sees the number of new lines.
     await page.locator('.log').hover()
     for (let n = 0; n < 4; n++) await page.mouse.wheel(0, -1500)
     await page.waitForTimeout(300)
     const scrolled = await longest()
-    // What is above the window, as it reads: the place where one is.
+    // The text at the top of the log identifies the scroll position.
     const top = () =>
       page.evaluate(`{ const box = document.querySelector('.log').getBoundingClientRect()
         const at = document.elementFromPoint(box.left + 200, box.top + 40); at.closest('.chunk') && at.innerText.slice(0, 200) }`)

@@ -57,7 +57,7 @@ test(
     await picture(watcher, 'minutes-digest')
     await watcher.getByRole('link', { name: 'Minutes' }).waitFor()
 
-    // Who comes when all is over finds what was said.
+    // A member who arrives after the end can find the record.
     await watcher.goto(plenum.url(`/meeting/${evening.id}/${evening.key(2)}`))
     await watcher.getByRole('heading', { name: 'This meeting is finished' }).waitFor()
     await picture(watcher, 'late')
@@ -73,7 +73,7 @@ test(
     )
     await picture(member, 'minutes-phone')
 
-    // What the browser sends is taken, and shown at once.
+    // The submitted form is accepted and shown at once.
     const chair = await open(0, { locale: 'en-GB' })
     await chair.getByRole('textbox').fill('Ben came at 18:50')
     await chair.getByRole('button', { name: 'Add a correction' }).click()

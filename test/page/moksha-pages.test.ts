@@ -21,7 +21,7 @@ const envelope = (name: string): object => ({
   msg: { log: 'Hello' },
 })
 
-/** What each notes in `heard` is what it reads of a message. */
+/** Each page records the fields that it reads in `heard`. */
 const pages = {
   // The socket of its widgets: a message for each topic, a fixed delay, and a filter of its own.
   widget: `
@@ -81,7 +81,7 @@ suite('pages of Moksha’s hub', { skip }, async () => {
       return async (): Promise<string> => (await page.evaluate<string[]>('heard')).join()
     }
     const [widget, bodhi, news] = await Promise.all([pages.widget, pages.bodhi, pages.news].map(open))
-    /** Those that there should be when all have subscribed. */
+    /** Waits for the count expected once all pages have subscribed. */
     const thereAre = (what: 'patterns' | 'audiences', count: number): Promise<void> =>
       until(`there are ${count} ${what}`, async () =>
         (await plenum.get('/metrics')).body.includes(`\nplenum_topic_${what} ${count}\n`),
@@ -104,7 +104,7 @@ suite('pages of Moksha’s hub', { skip }, async () => {
     await hear([`${id},${id}`, id, 'bodhi,wiki,ci'])
     await plenum.kill()
     plenum = await start()
-    // That of bodhi comes back after errors only, and this was none.
+    // Bodhi's page reconnects only after errors, and this was not one.
     await thereAre('patterns', 3)
     await say('wiki.edit')
     await hear([`${id},${id},${id}`, id, 'bodhi,wiki,ci,wiki'])

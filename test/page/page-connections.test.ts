@@ -21,7 +21,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
   const db = await createDatabase()
   const { sql } = db
   const listen = `127.0.0.1:${await freePort()}`
-  // The server lets in pages of any port: each test has a network of its own.
+  // The server accepts any origin, because each test has its own proxy port.
   const plenum = await startPlenum({ database: db.url, listen, origin: '*', flags: ['-chat', '-document'] })
   const browser = await launchChromium()
   after(async () => {
@@ -42,8 +42,8 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
   }
 
   /**
-   * Looks from now on whether the page says that its connection is lost, if only for a moment. What it gives back lets seconds
-   * of the page's clock go by until that has been so: not more than `max`.
+   * Watches for the page to report a lost connection, however briefly. The returned function advances the page's clock
+   * until then, by at most `max` seconds.
    */
   async function expectLoss(page: Page): Promise<(max: number) => Promise<void>> {
     await page.evaluate(`{
@@ -101,7 +101,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
     await lost(8)
   }
 
-  /** Counts what the server says to this page, from when it is loaded anew. */
+  /** Reloads the page and counts the frames that it receives. */
   async function listenIn(page: Page): Promise<() => number> {
     let heard = 0
     page.on('websocket', (socket) => socket.on('framereceived', () => heard++))
@@ -135,7 +135,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
       await say('heard by all but me')
       await lost(20)
       await until('it is said', async () => (await texts()).length === 2, 15_000)
-      // Also the connections by which it would ask for the page.
+      // This also cuts the connections that would fetch the page.
       network.cut()
       await page.reload()
       await page.getByText('Connected', { exact: true }).waitFor()

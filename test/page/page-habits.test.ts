@@ -9,7 +9,7 @@ import type { Member } from '../support/meeting-client.ts'
 import { currentRuntime } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-// What people bring with them to the pages: input methods, tablets, clocks that are set, second tabs, printers.
+// These tests cover people's devices and habits: input methods, tablets, clock changes, second tabs and printers.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -18,7 +18,7 @@ suite('people and their devices', { skip }, async () => {
 
   const connected = (page: Page) => page.getByText('Connected', { exact: true }).waitFor()
   const field = (page: Page) => page.getByLabel('Your message')
-  /** What has been said, as the page shows it. */
+  /** Returns the messages that the page shows. */
   const said = (page: Page) => page.locator('.chunk .line.is-said .text').allInnerTexts()
   const shows = (page: Page, ...lines: string[]) =>
     until(
@@ -118,7 +118,7 @@ suite('people and their devices', { skip }, async () => {
       await page.getByRole('radio', { name: answer }).check()
       await page.getByRole('button', { name: `“${answer}”` }).click()
       await page.getByText(`You have voted “${answer}”.`).waitFor()
-      // After the looks of each second, too.
+      // It must also hold after the once-a-second checks.
       await until('it is asked whether the connection still lives', () => probes.length >= index)
       // All of this may take its time, but less than a clock is wrong by.
       assert.match(await timer.innerText(), /^5\d:\d\d$/)
@@ -126,7 +126,7 @@ suite('people and their devices', { skip }, async () => {
     }
     assert.equal(sockets.length, 1)
 
-    // While there is no connection: when the next try is, and how old what waits is.
+    // While offline, the retry time and the age of pending messages must be right too.
     await page.context().setOffline(true)
     await page.getByText('No network – what you write is kept').waitFor()
     await field(page).fill('said without a network')
@@ -144,7 +144,7 @@ suite('people and their devices', { skip }, async () => {
     )
   })
 
-  /** Has the database refuse what is said with a certain word, as a trigger of the site would, by this SQLSTATE. */
+  /** Makes the database refuse lines containing a word with this SQLSTATE, as a site trigger would. */
   async function refuseWord(word: string, code: string): Promise<void> {
     await sql.unsafe(`
       create function refuse_${word}() returns trigger language plpgsql as $$

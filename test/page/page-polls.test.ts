@@ -7,7 +7,7 @@ import { currentRuntime } from '../support/server.ts'
 import { scaledTimeout } from '../support/timeouts.ts'
 import { until } from '../support/until.ts'
 
-// What a poll, a result and those who come and go leave of the page for the talk.
+// These tests check how much room polls, results, arrivals and departures leave for the conversation.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -151,7 +151,7 @@ suite('polls and talk on one screen', { skip }, async () => {
     assert.equal(await chair.getByLabel('Answer 4').count(), 0)
     await chair.getByRole('button', { name: 'Same answers again: Ann, Bea, and Cid' }).click()
     assert.equal(await chair.getByLabel('Answer 2').inputValue(), 'Bea')
-    // What was aborted is still to be held.
+    // An aborted poll does not count as held.
     const start = chair.getByRole('button', { name: 'Start the poll “Who?”' })
     await start.click()
     await chair.getByRole('button', { name: 'Abort the poll …' }).click()
@@ -200,16 +200,16 @@ suite('polls and talk on one screen', { skip }, async () => {
     const came = page.locator('.run summary')
     await came.getByText(`${meeting.name(0)}, ${meeting.name(1)}, and 3 more came in`).waitFor()
     await page.getByText(`Ivan Petrov, for ${meeting.name(1)}`).waitFor()
-    // What day it is is not folded with them.
+    // The day's heading is not collapsed with them.
     await page.getByRole('heading', { name: /^Today/ }).waitFor()
     const lines = page.locator('.run .line')
     assert.equal(await lines.first().isVisible(), false)
     await came.click()
-    // Not what a screen reader is told of it, which is there for a moment.
+    // Search the log only, not the temporary screen-reader announcement.
     await lines.getByText(`Member ${meeting.name(4)} joined the meeting`).waitFor()
     assert.equal(await lines.count(), 5)
     await picture(page, 'run-unfolded')
-    // Whoever waits for a vote has to ask the proxy.
+    // A chair who is waiting for this vote has to ask the proxy.
     await page.getByRole('tab', { name: 'Chair’s desk' }).click()
     await page.getByLabel('Question').fill('Shall we?')
     await page.getByRole('button', { name: 'Start', exact: true }).click()

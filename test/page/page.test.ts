@@ -435,7 +435,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await tabTo(ben, 'Vote “No”')
     await ben.keyboard.press('Enter')
     await ben.getByText('You have voted “No”').waitFor()
-    // What had the focus is folded.
+    // The focused element is now collapsed.
     await until('the focus is kept', async () => (await focused(ben)) === 'Show the whole poll')
     await ben.keyboard.press('Tab')
     await ben.keyboard.press('F8')

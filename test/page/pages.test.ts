@@ -118,7 +118,7 @@ suite('the meeting page is served', () => {
     )
     assert.deepEqual(policy, {
       'default-src': `'none'`,
-      // From its own host it loads what it needs in an assembly alone.
+      // The page loads its assembly module from its own host.
       'script-src': `${hashOf(script)} 'self'`,
       'style-src': hashOf(style),
       'connect-src': `'self'`,
@@ -159,7 +159,7 @@ suite('the meeting page is served', () => {
       `/meeting/11/${key}//`,
     ])
       assert.equal((await ask(wrong)).status, 404, wrong)
-    // By this one the record leads back.
+    // The record links back to this address.
     assert.ok(one.body.equals((await ask(`${path}/`)).body))
     assert.equal((await ask(path, {}, 'POST')).status, 404)
     assert.ok(!plenum.stderr.join('').includes(key))

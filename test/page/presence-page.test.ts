@@ -30,11 +30,11 @@ suite('the page of presence', { skip }, async () => {
   const listen = `127.0.0.1:${await freePort()}`
   const more = ['-presence-watch', 'all', '-presence-links', 'any', '-presence-grace', '3', '-rate', '0']
   const flags = await presenceFlags(more)
-  /** Where an application has pages of its own. */
+  /** The application serves its own pages here. */
   const elsewhere = `127.0.0.1:${await freePort()}`
   const origin = `http://${listen},http://${elsewhere}`
   const plenum = await startPlenum({ database: database.url, listen, origin, flags })
-  /** What it has at each path. */
+  /** The application's files, by path. */
   const application = new Map<string, string>()
   const server = createServer(({ url }, response) => {
     response.setHeader('content-type', url?.endsWith('.js') ? 'text/javascript' : 'text/html')
@@ -48,14 +48,14 @@ suite('the page of presence', { skip }, async () => {
     await database.drop()
   })
 
-  /** Another device of somebody, who watches these people. */
+  /** Opens a new device of a user, watching these people. */
   const visit = async (t: TestContext, user: string, watched: string, options: Visit = {}): Promise<Page> => {
     const fragment = new URLSearchParams({ watch: watched, token: await tokenOf(user) })
     const page = await openPage(t, browser, plenum, `/presence#${fragment.toString()}`, options)
     await page.getByText(`Online as ${user}`).waitFor()
     return page
   }
-  /** One more tab of the same device. */
+  /** Opens another tab on the same device. */
   const another = async (page: Page): Promise<Page> => {
     const user = ((await page.locator('.pill').textContent()) ?? '').replace('Online as ', '')
     const tab = await page.context().newPage()
@@ -80,7 +80,7 @@ suite('the page of presence', { skip }, async () => {
     await say(ada, 'ben', 'to both')
     for (const tab of [ben, second]) await tab.getByText('to both').waitFor()
 
-    // One goes, another comes: the one that stays has its connection on.
+    // One tab closes and another opens. The remaining one keeps its connection.
     const channels = ada.locator('.channels code')
     const before = await channels.evaluateAll((names) => names.map((name) => name.getAttribute('title')))
     await second.close()
@@ -97,7 +97,7 @@ suite('the page of presence', { skip }, async () => {
     await third.close()
     await ben.getByText('Online as ben').waitFor()
     await ada.getByText('1 tab', { exact: true }).waitFor()
-    // That one tab may still be the one that goes.
+    // The one tab shown may still be the closing one.
     await until('what is said arrives at the new page', async () => {
       await say(ada, 'ben', 'again')
       return await ben.getByText('ada: again').first().isVisible()
@@ -312,7 +312,7 @@ const countsConnections = `
     construct: (target, given) => (window.made++, new target(...given)),
   })`
 
-/** As the pages of submergence find each other, without its library. */
+/** This page finds its peers as submergence's pages do, without their library. */
 const oldPage = `
   const say = (text) => log.append(text + '\\n')
   const domestic = /domestic=([^;]*)/.exec(document.cookie)[1]

@@ -257,7 +257,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     chair.send({ type: 'open' })
     await ann.line('This meeting is now open')
     const cleo = await meeting.join(1)
-    // Who votes and goes counts; who goes without voting does not.
+    // A member who leaves counts only if they voted first.
     chair.send({ type: 'newpoll', question: 'Well?', answers: ['Yes', 'No'], minutes: 5 })
     await ann.next('poll', ({ data }) => data !== null)
     ann.send({ type: 'vote', question: 'Well?', vote: 0 })
@@ -311,7 +311,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, { state: 2 })
-    // As the Go server could leave it: ids against the times, the end before the opening, a mark said by a member.
+    // The Go server could leave this: ids out of time order, the end before the opening, and a marker sent by a member.
     await write(meeting, fixture.db, [
       { text: 'the last word', after: 90 },
       { text: 'This meeting is now finished', after: -5 },
@@ -676,7 +676,7 @@ suite('who may read the record', { concurrency: 3 }, () => {
     await fixture.db.sql`update membership_meeting set state = 3 where id = ${meeting.id}`
     await disconnectText(await meeting.connect(0, headers ? { headers } : {}))
     assert.ok(performance.now() - begun >= 990)
-    // Who has a key is not kept waiting, nor are other addresses.
+    // Valid keys and other addresses are not delayed.
     const now = performance.now()
     assert.equal((await plenum.get(pathOf(meeting, 'record'), headers)).status, 200)
     assert.equal((await plenum.get(`/meeting/1/${newKey()}/record`, elsewhere().headers)).status, 404)

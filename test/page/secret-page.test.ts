@@ -85,7 +85,7 @@ suite('a secret vote in the browser', { skip }, async () => {
     await picture(chair, 'secret-question')
     await chair.getByRole('button', { name: 'Start', exact: true }).click()
 
-    // Papers; who loads the page again still has theirs.
+    // Papers are issued, and survive a reload.
     const [first] = scripts
     assert.ok(first)
     const checker = await checkerOf(meeting.id, await secretPollOf(first))
@@ -125,7 +125,7 @@ suite('a secret vote in the browser', { skip }, async () => {
     const code = await member.locator('code').innerText()
     await picture(member, 'secret-code')
     await assertAccessible(member, 'the code of a ballot')
-    // Nobody is named as missing: who has voted is not known.
+    // Nobody is named as missing, because the server does not know who has voted.
     await chair.getByText('2 of 6 have voted.').waitFor()
     assert.equal(await chair.getByText(/have not voted yet/).count(), 0)
     await picture(chair, 'secret-cast-desk')
@@ -285,7 +285,7 @@ suite('a secret vote in the browser', { skip }, async () => {
 
     const hasKey = (): Promise<boolean> =>
       teller.evaluate('Object.keys(localStorage).some((name) => name.endsWith(":seal"))')
-    // A server that has loaded the meeting anew says this first, and then which poll there is.
+    // After reloading the meeting, a server first sends "no poll" and then the current poll.
     await teller.getByText(/^Your page has signed 2 /).waitFor()
     await wait(1000)
     sayNoPoll()

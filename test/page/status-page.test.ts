@@ -188,7 +188,7 @@ suite('the status page in Chromium', { skip }, () => {
     const { sql } = fixture.db
     const meeting = await createMeetingFixture(sql, plenum, 4)
     const [chair, ann, bob] = await meeting.joinAll(0, 1, 2)
-    // One who was in, and one who never was.
+    // Ban one member who has joined, and one who never did.
     chair.send({ type: 'kick', user: meeting.user(2), canrejoin: false })
     await disconnectText(bob)
     await sql`insert into plenum.ban (meeting_id, member_id, banned_by) values (${meeting.id}, ${meeting.user(3)}, 0)`
@@ -265,7 +265,7 @@ suite('the status page in Chromium', { skip }, () => {
     assert.equal(unbanned.code, 0)
     await people.getByText(`plenum unban ${meeting.id} ${meeting.user(3)}`).waitFor({ state: 'detached' })
     await assertAccessible(page, 'the status page')
-    // As wide as a tablet is, where the table is one still.
+    // At a tablet's width the layout is still a table.
     await page.setViewportSize({ width: 768, height: 1024 })
     assert.equal(
       await page.evaluate('document.documentElement.scrollWidth <= document.documentElement.clientWidth'),

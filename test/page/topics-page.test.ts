@@ -73,7 +73,7 @@ suite('the page of topics', { skip }, async () => {
 
     await page.getByLabel('Topics').fill('org.*.wiki.# org.example.list')
     await page.keyboard.press('Enter')
-    // What the server still has since the page was opened is there at once.
+    // Retained messages from after the page was opened appear at once.
     await shows(page, 'page: Home')
     const other = await visit(t, new URL(page.url()).hash)
     assert.equal(await other.getByLabel('Topics').inputValue(), 'org.*.wiki.# org.example.list')

@@ -8,15 +8,15 @@ type Values = Readonly<Record<string, unknown>>
 const item = (random: Random): number => 1 + random.below(5)
 const person = (random: Random, { users }: Knowledge): Values =>
   random.chance(0.5) ? { user: random.pick(users) } : { name: `Guest ${random.below(50)}` }
-/** As a teller's page has them: with others nobody comes further than the door. */
+/** These are real teller keys, because invalid ones would be rejected too early. */
 const spki = { type: 'spki', format: 'der' } as const
 const ownKey = generateKeyPairSync('ec', { namedCurve: 'P-256' }).publicKey.export(spki)
 const signs = generateKeyPairSync('rsa', { modulusLength: 2048 }).publicKey.export(spki)
-/** One: it is its own signature, by whatever key. */
+/** The number one is its own RSA signature under any key. */
 const signable = `${'A'.repeat(341)}Q`
 const kinds = ['speak', 'order', 'reply', 'question']
 
-/** What a well-behaved client of `plenum.v1` sends in an assembly, by the names of the commands. */
+/** Generators of valid `plenum.v1` assembly commands, by command name. */
 export const assemblyCommands: Readonly<Record<string, (random: Random, known: Knowledge) => Values>> = {
   item: (random) => ({
     ...(random.chance(0.7) && { item: item(random) }),

@@ -23,7 +23,7 @@ export const houseRules: Rules = {
   },
 }
 
-/** Has the site say that these alone may vote in the meeting: members are paid up, and on its list. */
+/** Makes these the only members entitled to vote: paid up, and on the meeting's list. */
 export async function enroll(sql: Sql, meeting: MeetingFixture, indexes: readonly number[]): Promise<void> {
   const members = indexes.map((index) => meeting.user(index))
   await sql`update membership_member set paiduntil = '2999-12-31' where user_id = any(${members}::bigint[])`

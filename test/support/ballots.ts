@@ -43,7 +43,7 @@ export function makeBallot(
   }
 }
 
-/** What is published of a vote with these choices; `election`: where they are marks. */
+/** Builds the published list of a vote with these choices. Pass `election` if they are marks. */
 export function publish(
   keys: BallotKeys,
   choices: readonly (Choice | null)[],
@@ -76,8 +76,8 @@ export function publish(
 }
 
 /**
- * What is published of a vote whose urn was sealed by the keys of two tellers, of whom the second has opened it; the last choice is one that
- * cannot be read. `signers`: the keys by which they have countersigned its papers.
+ * Builds the published list of a vote sealed by two tellers and opened by the second. The last choice is unreadable.
+ * `signers` are their countersigning keys.
  */
 export async function publishSealed(
   keys: BallotKeys,

@@ -6,7 +6,7 @@ import type { Plenum } from './server.ts'
 
 /** Members who behave. They talk and vote, and everything must go on for them whatever others do. */
 export class BehavedMembers {
-  /** What the poll asks that was opened last. */
+  /** The question of the latest poll. */
   question = 'Nothing so far?'
   readonly #people: { id: number; member: Member }[]
   readonly #said: string[] = []

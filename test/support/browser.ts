@@ -16,10 +16,10 @@ import type { MeetingFixture } from './meeting-fixture.ts'
 import { type Plenum, startPlenum } from './server.ts'
 import { scaledTimeout } from './timeouts.ts'
 
-/** Where this machine has Chromium; where it has none, its tests have to be skipped. */
+/** The path of Chromium. Browser tests are skipped without it. */
 export const chromiumPath = findProgram('chromium', 'chromium-browser', 'google-chrome')
 
-/** The same engine without windows of its own, of which each would cost more than the page in it. */
+/** The headless shell avoids windows, each of which costs more than the page in it. */
 const headlessPath = findProgram('chromium-headless-shell') ?? chromiumPath
 
 export const noChromium =
@@ -76,11 +76,11 @@ export async function servePages(
 }
 
 export type Visit = BrowserContextOptions & {
-  /** What the page may say in the console. */
+  /** The console messages that are allowed. */
   mayComplain?: RegExp
-  /** By how much the clock of this device is wrong, in milliseconds; `setClock` changes it. */
+  /** The error of this device's clock in milliseconds. `setClock` changes it. */
   clockError?: number
-  /** What is done with the page before it is loaded. */
+  /** Prepares the page before it loads. */
   beforehand?: (page: Page) => Promise<void>
 }
 
@@ -148,7 +148,7 @@ export function visit(
   return openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(index)}`, options)
 }
 
-/** With --pictures: keeps one of what is on the screen, or of the whole page, for people to look at. */
+/** Saves a screenshot of the viewport or the whole page, if --pictures is given. */
 export async function picture(page: Page, name: string, fullPage = false): Promise<void> {
   if (!process.env['PLENUM_PICTURES']) return
   await mkdir(screens, { recursive: true })
@@ -159,7 +159,7 @@ const standards = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best
 
 /** Fails if axe-core finds anything wrong with the page; in dark it looks at the colors alone, as all else is the same. */
 export async function assertAccessible(page: Page, what: string): Promise<void> {
-  // Not as a script of the page, which its policy forbids.
+  // The page's policy forbids adding it as a script.
   if (!(await page.evaluate(`'axe' in window`))) await page.evaluate(axeSource)
   for (const [colorScheme, runOnly] of [
     ['light', standards],

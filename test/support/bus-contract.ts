@@ -7,7 +7,7 @@ import { until } from './until.ts'
 export type BusPair = {
   here: Bus
   there: Bus
-  /** From now on nothing comes to `here` or goes from it, until `restore`. */
+  /** Cuts `here` off in both directions until `restore`. */
   lose: () => void | Promise<void>
   restore: () => void | Promise<void>
   close: () => void | Promise<void>
@@ -21,7 +21,7 @@ function listen(bus: Bus, topic: string) {
     back: () => void told.push('back'),
     lost: (reason) => void told.push(reason === '' ? 'no reason' : 'lost'),
   })
-  /** What it has been told last. */
+  /** Waits until these are the last things that the listener received. */
   const hears = (...last: string[]): Promise<void> =>
     until(`a listener on "${topic}" is told ${last.join(', ').slice(0, 100)}`, () =>
       last.every((one, n) => told.at(n - last.length) === one),
@@ -29,7 +29,7 @@ function listen(bus: Bus, topic: string) {
   return { told, end, hears }
 }
 
-/** What every bus has to pass. `open` gives a new pair for each test, of topics that nobody else uses. */
+/** The contract tests for every bus. `open` returns a new pair for each test, with topics of its own. */
 export function busContract(name: string, open: () => Promise<BusPair>): void {
   const play = (title: string, body: (pair: BusPair, t: TestContext) => Promise<void>): void =>
     void test(title, async (t) => {
@@ -137,7 +137,7 @@ export function busContract(name: string, open: () => Promise<BusPair>): void {
       for (const { hears } of listeners) await hears('back', 'lost')
       const late = listen(here, 'room.1')
       await late.hears('lost')
-      // What is told in the meantime is missed, or is not told at all.
+      // A message published meanwhile is either missed or refused.
       await there.publish('room.1', { seq: 1, body: '' })
       await far.hears('back', '1')
       await assert.rejects(here.publish('room.1', { seq: 1, body: '' }))

@@ -9,7 +9,7 @@ export type ChatFrame = Partial<Omit<ChatLine, 'id'>> & {
   authenticated?: true
   error?: string
   room?: number
-  /** Of a line it is a number, of a refusal what its speaker has called it. */
+  /** A line has a numeric id. A refusal has the id that the sender chose. */
   id?: number | string
   again?: true
   ack?: string
@@ -33,14 +33,14 @@ export async function invite(
 export class ChatClient {
   readonly ws: WebSocket
   readonly frames: ChatFrame[] = []
-  /** What came as text, before it was understood. */
+  /** The raw text of the received frames. */
   readonly texts: string[] = []
   closeCode: number | null = null
 
   constructor(target: Target, key: string, { path = '/', query = '', headers = {} } = {}) {
     const address = `${path}?session_key=${encodeURIComponent(key)}${query && `&${query}`}`
     this.ws = new WebSocket(target.socketUrl(address), { headers })
-    // One that is left open must not keep the test alive.
+    // An open socket must not keep the test process alive.
     this.ws.on('upgrade', (response) => response.socket.unref())
     this.ws.on('message', (data: Buffer) => {
       const text = data.toString()

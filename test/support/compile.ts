@@ -10,8 +10,8 @@ import type { Plugin } from 'esbuild'
 export type Place = { file: string; line: number; column: number }
 
 /**
- * Compiles test files into `folder`, all at once: a compiler in each of their processes would take longer than many of the
- * tests. What several of them import is one module for them, as it was. The current folder has to be the checkout.
+ * Compiles all test files into `folder` at once, because a compiler per process would take longer than many tests.
+ * Shared imports remain single modules. The working directory must be the checkout.
  */
 export async function compileTests(files: readonly string[], folder: string): Promise<CompiledTests> {
   await mkdir(folder, { recursive: true })
@@ -42,7 +42,7 @@ const ownAddress: Plugin = {
   setup(build) {
     build.onLoad({ filter: /\.ts$/ }, async ({ path }) => {
       const text = await readFile(path, 'utf8')
-      // In the first line, so that all others keep their number.
+      // This goes into the first line, so that line numbers stay the same.
       const address = text.includes('import.meta.url')
         ? `const sourceAddress = '${pathToFileURL(path).href}'; `
         : ''
@@ -64,7 +64,7 @@ export class CompiledTests {
     return pathToFileURL(join(this.#folder, file.replace(/\.ts$/, '.js'))).href
   }
 
-  /** Where in the sources it is that a process speaks of; the same place where that is none of these files. */
+  /** Maps a location in a compiled file to its source. Other locations are returned unchanged. */
   async source(place: Place): Promise<Place> {
     const file = place.file.startsWith('file:') ? fileURLToPath(place.file) : place.file
     if (!file.startsWith(this.#folder)) return place

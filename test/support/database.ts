@@ -11,7 +11,7 @@ import { openPostgres } from '../../demo/postgres.ts'
 import type { Postgres } from '../../demo/postgres.ts'
 import { arrayTypes } from '../../src/db/array-types.ts'
 
-/** What databases of tests are copied from: one that has Plenum's tables too where the runner made them, and one without. */
+/** The template databases: one with Plenum's tables, if the runner created them, and one without. */
 export const templateName = 'plenum_template'
 const siteTemplateName = 'plenum_site_template'
 
@@ -19,7 +19,7 @@ export interface Database {
   name: string
   url: string
   sql: Sql
-  /** Ends `sql` and removes the database, whoever is connected to it. Tests that do not call it do no harm. */
+  /** Ends `sql` and drops the database, even if others are connected. Calling it is optional. */
   drop(): Promise<void>
 }
 
@@ -37,7 +37,7 @@ export interface MeetingOptions {
   state?: 0 | 1 | 2 | 3
   /** 0 IRC, 1 web. */
   meetingtype?: 0 | 1
-  /** For all, or for these. */
+  /** Allows everybody to rejoin, or only these users. */
   allowrejoin?: boolean | TestUser[]
   /** Names of proxies by member id. */
   proxynames?: Record<number, string>
@@ -87,9 +87,9 @@ export async function createDatabase({
   encoding,
   isNew = false,
 }: {
-  /** Where; else on the cluster that the runner started. */
+  /** The default is the cluster that the runner started. */
   clusterUrl?: string | undefined
-  /** Else that of the cluster. */
+  /** The default is the cluster's encoding. */
   encoding?: string
   /** Plenum has never run on it. */
   isNew?: boolean
@@ -143,7 +143,7 @@ export async function createCluster(
   }
 }
 
-/** Copies what a stopped PostgreSQL has in `from`: that takes a tenth of the time of making it anew. */
+/** Copies a stopped PostgreSQL's data, which is ten times faster than creating it. */
 export async function copyCluster(from: string, to: string): Promise<void> {
   await mkdir(to, { recursive: true })
   // Its files belong to the account that PostgreSQL runs as.
@@ -208,7 +208,7 @@ export async function createMeeting(sql: Sql, options: MeetingOptions): Promise<
 
 const administrators = new Map<string, Sql>()
 
-/** For statements about a cluster: a connection takes longer than most of them, so that they share one. */
+/** Returns the shared connection for cluster-level statements, most of which are faster than connecting. */
 export function administrator(clusterUrl: string): Sql {
   const url = urlOf(clusterUrl, 'postgres')
   const known = administrators.get(url) ?? connect(url, 1, 0.3)

@@ -69,7 +69,7 @@ export class DebianMachine {
     this.#shell = shell
   }
 
-  /** One at a time. */
+  /** Runs a command. Calls must not overlap. */
   async run(command: string): Promise<Answer> {
     const mark = randomUUID()
     this.#output = ''

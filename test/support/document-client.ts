@@ -144,7 +144,7 @@ export class DocumentClient {
 
   constructor(target: Target, { path = '/socket', ...options }: ClientOptions & { path?: string } = {}) {
     this.ws = new WebSocket(target.socketUrl(path), options)
-    // One that is left open must not keep the test alive.
+    // An open socket must not keep the test process alive.
     this.ws.on('upgrade', (response) => response.socket.unref())
     this.ws.on('message', (data: Buffer) => this.#take(data))
     this.ws.on('error', () => {})
@@ -160,7 +160,7 @@ export class DocumentClient {
     for (const frame of frames) this.ws.send(typeof frame === 'string' ? hex(frame) : frame)
   }
 
-  /** What is there of a document, from the appends that came and those that were accepted. */
+  /** Returns all received messages of one type. */
   all<Type extends ServerMessage['type']>(type: Type): Extract<ServerMessage, { type: Type }>[] {
     return this.heard.filter((heard) => heard.type === type) as Extract<ServerMessage, { type: Type }>[]
   }

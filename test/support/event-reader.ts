@@ -14,7 +14,7 @@ export class EventReader {
 
   constructor(url: string, headers: Record<string, string> = {}) {
     this.#request = get(url, { headers, agent: false }, (response) => {
-      // One that is left open must not keep the test alive.
+      // An open socket must not keep the test process alive.
       response.socket.unref()
       this.status = response.statusCode ?? 0
       this.headers = response.headers
@@ -25,7 +25,7 @@ export class EventReader {
     this.#request.on('error', () => (this.hasEnded = true))
   }
 
-  /** Those that have come whole. */
+  /** The completely received events. */
   get events(): ServerEvent[] {
     const blocks = this.text.split('\n\n').slice(0, -1)
     return blocks.flatMap((block) => {

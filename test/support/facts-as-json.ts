@@ -1,9 +1,9 @@
 import { changeBundle, type ChangedBundle } from './changed-bundle.ts'
 
-/** Where the owner half of a room hands facts to the listening half. */
+/** Matches the line in which a room's owner passes facts to its replica. */
 const handover = /^( *replica\.onFacts\()(\w+)(\);)$/m
 
-/** Runs in the server. What is not equal to itself afterwards is no plain data: the room ends by it. */
+/** This code runs in the server. A fact that does not survive a JSON round trip ends the room. */
 const throughJson = `((facts) => {
   const heard = JSON.parse(JSON.stringify(facts), (_name, value) =>
     value?.type === 'Buffer' && Array.isArray(value.data) ? Buffer.from(value.data) : value)

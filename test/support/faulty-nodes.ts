@@ -26,9 +26,9 @@ type Place = {
   runtime: Runtime
   bus: Way | null
   database: Way
-  /** Null where it is in this machine's own. */
+  /** This is null if the node uses the host's network. */
   network: Network | null
-  /** By how many milliseconds its clock is wrong. */
+  /** The file that holds the node's clock offset in milliseconds. */
   offsetFile: string
 }
 
@@ -104,8 +104,8 @@ export class FaultyNodes {
   }
 
   /**
-   * Has something happen, at any node, and what ends it. `maxMs`: how long it may last; `kind`: only packets are lost on the way to a
-   * node in a network of its own. Says what it was.
+   * Injects a fault at a random node, heals it within `maxMs`, and returns its description. `kind` can restrict it to
+   * packet loss at a node with its own network.
    */
   async happen(maxMs: number, kind: 'anything' | 'lost packets' = 'anything'): Promise<string> {
     const random = this.#random
@@ -160,7 +160,7 @@ export class FaultyNodes {
         await this.#postgres.start()
       },
       failover: () => this.#failOver(),
-      // What pg_dump does to others: a snapshot that lasts, and locks on all tables.
+      // This imitates pg_dump: a long snapshot, and locks on all tables.
       dump: async () => {
         const dump = await holdTransaction(
           this.house.fixture.db.url,

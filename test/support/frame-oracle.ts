@@ -5,7 +5,7 @@ import type { Model, Told } from './model.ts'
 /** The server did what the model did not expect. */
 export class Difference extends Error {}
 
-/** What the frames have told of the lines of a record, by their places in it. */
+/** The details of each record line as seen in frames, by position. */
 export type LineFacts = Pick<Line, 'id' | 'time' | 'date'>[]
 
 type PollTold = Told & { type: 'poll' }
@@ -55,9 +55,7 @@ export class FrameOracle {
     }
   }
 
-  /**
-   * What has not come yet, or null. `last`: nor may the newest sum of a poll be missing.
-   */
+  /** Describes a frame that is still missing, or returns null. With `last`, the latest tally is required too. */
   missing(last: boolean): string | null {
     const { others, polls } = this.#expected()
     const other = others[this.#others]
@@ -77,7 +75,7 @@ export class FrameOracle {
     return {
       others: told.filter(({ type }) => type !== 'poll'),
       polls: told.filter((one) => one.type === 'poll'),
-      // For one who enters the place of the polls is said, too.
+      // For a joining client, the position of the poll frames is specified too.
       entry: told
         .slice(0, joined + 1)
         .filter((one) => !isGathered(one))
@@ -115,7 +113,7 @@ export class FrameOracle {
     return known ? `the same line as before\n  ${JSON.stringify(known)}` : null
   }
 
-  /** What is already known of a line, if it is something else. */
+  /** Remembers a line's details. Returns the earlier ones if they differ. */
   #learn(place: number, { id, time, date }: Line): LineFacts[number] | null {
     const known = (this.#lines[place] ??= { id, time, date })
     return isDeepStrictEqual(known, { id, time, date }) ? null : known

@@ -24,9 +24,9 @@ export interface Haproxy {
   readonly port: number
   readonly stunnelPort: number
   readonly certificate: Buffer
-  /** All that it has said, a line for each connection that has ended. */
+  /** Returns the log, which has a line for each finished connection. */
   log(): string
-  /** Has it read a list of nodes, as `systemctl reload haproxy` does; resolves when the new process serves. */
+  /** Reloads with a new list of nodes, like `systemctl reload haproxy`. Resolves when the new process serves. */
   reload(nodes: readonly string[]): Promise<void>
   stop(): Promise<void>
 }
@@ -58,7 +58,7 @@ export async function startHaproxy(
   const writeHaproxy = (nodes: readonly string[]): Promise<string> =>
     write('haproxy.cfg', [
       [/log \/dev\/log local0/, 'log stdout format raw local0'],
-      // Who plays the tests may not be allowed to become another user, or to have so many descriptors.
+      // The user running the tests may not be allowed to switch users or to open so many descriptors.
       [/^ +(user|group) haproxy\n/gm, ''],
       [/maxconn 32768/, 'maxconn 500'],
       [/\/run\/haproxy\/admin\.sock/, join(folder, 'admin.sock')],

@@ -4,7 +4,7 @@ import { Deadline } from './timeouts.ts'
 import { currentRuntime, denoPermissions } from './server.ts'
 import type { Plenum, PlenumOptions } from './server.ts'
 
-/** What stands for a connection in the server's memory: each of these is garbage when its connection has ended. */
+/** The classes whose instances belong to a connection, and must be garbage once it has ended. */
 export const kinds = ['IncomingMessage', 'ServerResponse', 'Socket', 'Client', 'Timeout'] as const
 
 type Kind = (typeof kinds)[number]
@@ -18,7 +18,7 @@ interface Snapshot {
   strings: string[]
 }
 
-/** What a server is to be started with so that its objects can be counted. */
+/** Returns the server options needed to count heap objects. */
 export function countable(
   profileListen: string,
   flags: string[] = [],

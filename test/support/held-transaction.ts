@@ -6,15 +6,18 @@ import { until } from './until.ts'
 export interface HeldTransaction {
   /** Resolves when somebody waits for what is held. */
   waitedFor(): Promise<void>
-  /** Ends the connections of who waits for what is held; resolves when there was one. The server waits for a second at a time. */
+  /**
+   * Terminates the sessions blocked by this transaction, and resolves once there was one. The server waits for a second
+   * at a time.
+   */
   cutWaiting(): Promise<void>
   commit(): Promise<void>
   rollback(): Promise<void>
 }
 
 /**
- * Does `work` in a transaction and leaves that open: whoever wants the same rows stops in the middle of their own. With it
- * a test sees what a server says before its commit is done, or lets the site's change come first by a hair.
+ * Runs `work` in a transaction and leaves it open, which blocks others that need the same rows. Tests use it to see
+ * what a server sends before committing, or to let the site's change win a race.
  */
 export async function holdTransaction(
   url: string,
@@ -40,7 +43,7 @@ export async function holdTransaction(
       }
     }
     transaction = stayOpen()
-    // Whoever ends it hears of an error; here of one that came before anything was held.
+    // This reports errors from before anything was held. Later ones go to the caller that ends the transaction.
     transaction.catch(reject)
   })
   const end = async (how: 'commit' | 'rollback'): Promise<void> => {

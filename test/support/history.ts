@@ -1,27 +1,27 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { PollResult } from './meeting-client.ts'
 
-/** What a client knows of what it has asked for; `unknown` where it was never answered. */
+/** A command's outcome as the client knows it; `unknown` if it was never answered. */
 export type Outcome = 'done' | 'refused' | 'unknown'
 
-/** What one member has seen of a meeting, and done in it. */
+/** One member's observations and actions in a meeting. */
 export interface MemberHistory {
   member: number
   name: string
   /** Lines that they said, in their order. No text was said twice. */
   said: readonly { text: string; outcome: Outcome }[]
-  /** In their order. */
+  /** The votes, in the order sent. */
   votes: readonly { poll: number; answer: number; outcome: Outcome }[]
   /** Ids of the lines that they were shown, in their order, from the first one on that is after `first`. */
   first: number
   shown: readonly number[]
-  /** What they were told of the ends of polls. */
+  /** The poll results that the member received. */
   endings: readonly PollResult[]
   /** Whether they have never left, and have all that there is. */
   isHere: boolean
 }
 
-/** What a meeting was to those who were in it, and what is stored of it. */
+/** A meeting as its members saw it and as it is stored. */
 export interface History {
   members: readonly MemberHistory[]
   record: readonly { id: number; sender: number | null; text: string }[]
@@ -35,8 +35,8 @@ export interface History {
 }
 
 /**
- * What in a history cannot be, whatever became of servers, databases and networks meanwhile: nothing for a server that keeps
- * its promises (docs/promises.md).
+ * Returns the violations of docs/promises.md in a history. There must be none, whatever happened to servers, databases
+ * and networks.
  */
 export function faultsOf(history: History): string[] {
   return [
@@ -54,7 +54,7 @@ export function faultsOf(history: History): string[] {
   ]
 }
 
-/** What is acknowledged is stored once, what is refused never, all else at most once; and in the order in which it was said. */
+/** Acknowledged lines are stored once, refused ones never, and others at most once, all in the order sent. */
 function faultsOfLines({ member, name, said }: MemberHistory, { record }: History): string[] {
   const own = record.filter(({ sender }) => sender === member).map(({ text }) => text)
   const count = new Map<string, number>()
@@ -77,7 +77,7 @@ function faultsOfLines({ member, name, said }: MemberHistory, { record }: Histor
   ]
 }
 
-/** What somebody is shown is the record, each line once and none left out; of who is here all of it. */
+/** A member sees the record without gaps or duplicates, and all of it if they are still present. */
 function faultsOfShown({ name, first, shown, isHere }: MemberHistory, { record }: History): string[] {
   const ids = record.map(({ id }) => id).filter((id) => id > first)
   const place = shown.findIndex((id, n) => id !== ids[n])
@@ -102,7 +102,7 @@ function faultsOfVotes({ member, name, votes }: MemberHistory, { polls }: Histor
   })
 }
 
-/** Whom an admin has disconnected says nothing and has no vote until they have come back. */
+/** A member whom an admin disconnected neither speaks nor votes until they rejoin. */
 function faultsOfDisconnected({ member, name }: MemberHistory, { record }: History): string[] {
   const comings = ['joined', 're-joined'].map((coming) => `Member ${name} ${coming} the meeting`)
   let isOut = false
@@ -114,7 +114,7 @@ function faultsOfDisconnected({ member, name }: MemberHistory, { record }: Histo
   })
 }
 
-/** Who was there all the time has neither left nor come again. */
+/** A member who was present throughout is never recorded as leaving or rejoining. */
 function faultsOfPresence({ name }: MemberHistory, { record }: History): string[] {
   const moves = ['left', 're-joined'].map((move) => `Member ${name} ${move} the meeting`)
   return record.flatMap(({ sender, text }) =>

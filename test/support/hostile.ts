@@ -2,10 +2,10 @@ import { assemblyCommands } from './assembly-commands.ts'
 import type { Random } from './random.ts'
 import { clientFrame, opcodes, upgradeRequest } from './raw-connection.ts'
 
-/** What a hostile client knows of the meeting that it is in. */
+/** A hostile client's knowledge of its meeting. */
 export interface Knowledge {
   users: readonly number[]
-  /** Of the poll under way, or of any. */
+  /** The current poll's question, or an arbitrary one. */
   question: string
   /** The id of the newest poll that it was told of. */
   poll?: number
@@ -92,7 +92,7 @@ function object(fields: readonly (readonly [string, string])[]): string {
   return `{${fields.map(([name, value]) => `${quote(name)}:${value}`).join(',')}}`
 }
 
-/** The same of any command that there is where the client is. */
+/** Returns the fields of a random command that exists in the client's meeting. */
 function someFields(random: Random, knowledge: Knowledge): [string, string][] {
   if (knowledge.isAssembly && random.chance(0.8)) {
     const type = random.pick(Object.keys(assemblyCommands))
@@ -129,7 +129,7 @@ function wildCommand(random: Random, knowledge: Knowledge): string {
   }
 }
 
-/** What somebody hostile says: a command of which something is wrong or nothing, or no command at all. */
+/** Returns a hostile text: a valid command, a broken one, or no command at all. */
 export function wildText(random: Random, knowledge: Knowledge): string {
   const kind = random.below(1000)
   if (kind < 750) return wildCommand(random, knowledge)
@@ -225,7 +225,7 @@ function fatalFrames(random: Random, knowledge: Knowledge): Buffer {
   }
 }
 
-/** One hostile message of a client that has been admitted, or what goes for one. */
+/** Returns the frames of one hostile, possibly malformed message from a joined client. */
 export function hostileFrames(random: Random, knowledge: Knowledge): HostileFrames {
   const fatal = random.chance(0.01)
   return { fatal, bytes: fatal ? fatalFrames(random, knowledge) : allowedFrames(random, knowledge) }
@@ -233,7 +233,7 @@ export function hostileFrames(random: Random, knowledge: Knowledge): HostileFram
 
 export interface HostileRequest {
   bytes: Buffer
-  /** What the client does next: wait for an answer, end its side, reset the connection, or keep it open in silence. */
+  /** The client's next move: wait for an answer, half-close, reset the connection, or hold it open in silence. */
   next: 'wait' | 'finish' | 'reset' | 'hold'
 }
 
@@ -343,7 +343,7 @@ function request(random: Random, path: () => string): Buffer {
   return Buffer.concat([...before, whole.subarray(0, first), ...lines, whole.subarray(first), ...after])
 }
 
-/** What a client sends without waiting for the answer to its upgrade request. */
+/** Returns bytes to pipeline behind an upgrade request. */
 function behind(random: Random): Buffer {
   switch (random.below(4)) {
     case 0:

@@ -8,7 +8,7 @@ import type { RawWebSocket } from './raw-connection.ts'
 import { startPlenum } from './server.ts'
 import type { Plenum, PlenumOptions } from './server.ts'
 
-/** What the main thread of a program has done since it was asked last. */
+/** The main thread's activity since the last report. */
 export interface LoopReport {
   /** Processor time of the longest turn of its event loop, in milliseconds. */
   longestMs: number
@@ -32,8 +32,8 @@ export function loopProbe(): {
 }
 
 /**
- * Starts a server, on Node, whose event loop is watched. `loop` tells about the time since it was asked last. What the
- * first use of a thing costs (its code is compiled) is in it: do once what is to be measured, and ask, before.
+ * Starts a server on Node with an event-loop probe. `loop` reports on the time since its last call. That includes
+ * compilation on first use, so warm up and call it once before measuring.
  */
 export async function startWatched(
   options: PlenumOptions,

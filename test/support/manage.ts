@@ -15,7 +15,7 @@ export interface ManageAnswer {
 export interface ManageOptions {
   user?: string | null
   password?: string
-  /** As a file of a multipart form, or urlencoded. */
+  /** Whether to send a multipart form instead of a urlencoded one. */
   multipart?: boolean
   httpMethod?: string
   headers?: Record<string, string>

@@ -33,7 +33,7 @@ export interface PollState {
   answers: string[]
   tally: number[]
   voted: number[] | null
-  // Of plenum.v1.
+  // Only plenum.v1 has these fields.
   id?: number
   closesAt?: number
   now?: number
@@ -79,7 +79,7 @@ export type Frame =
   | { type: 'poll'; data: PollState | null }
   | { type: 'error'; msg: string; id?: string; again?: true }
   | { type: 'disconnect'; data: Line }
-  // Of plenum.v1.
+  // Only plenum.v1 has these frames.
   | { type: 'welcome'; data: Welcome }
   | { type: 'meeting'; data: MeetingFacts }
   | { type: 'pollend'; data: PollResult }
@@ -98,7 +98,7 @@ export type FrameOf<T extends Frame['type']> = Extract<Frame, { type: T }>
 
 /** Whatever can be connected to: a Plenum, or a stand-in for one. */
 export interface Target {
-  /** Of the server, where it is its own authority. */
+  /** The server's certificate, if it is self-signed. */
   readonly certificate?: Buffer
   socketUrl(path: string): string
 }
@@ -115,7 +115,7 @@ export interface JoinOptions {
 export class Member {
   readonly frames: Frame[] = []
   readonly ws: WebSocket
-  /** One place in `frames` for each type, so that waiting for one type never skips another. */
+  /** Each type has its own cursor in `frames`, so that waiting for one type never skips another. */
   readonly #cursors = new Map<string, number>()
   readonly #wakers = new Set<() => void>()
   readonly #closed: Promise<{ code: number; reason: string }>

@@ -61,7 +61,7 @@ export class MeetingFixture {
     return member
   }
 
-  /** Has these enter one after the other; each of them has been told of all the others. */
+  /** Joins these members one after another, and waits until each knows of all the others. */
   async joinAll<const Indexes extends number[]>(
     ...indexes: Indexes
   ): Promise<{ [Place in keyof Indexes]: Member }> {
@@ -127,7 +127,7 @@ export async function settle(speaker: Member, ...others: Member[]): Promise<void
   for (const member of [speaker, ...others]) await member.line(mark)
 }
 
-/** What `watcher` is told of what happens in `action`, which `speaker` ends with a line. */
+/** Returns the frames that `watcher` receives during `action`. A line from `speaker` marks the end. */
 export async function toldDuring(
   speaker: Member,
   watcher: Member,
@@ -152,7 +152,9 @@ export async function shown(
 
 let addresses = 0
 
-/** A page at another address, for a server that is behind a proxy: who fails often at one address is answered late. */
+/**
+ * Returns options for a fresh client address behind a proxy, because repeated failures from one address are delayed.
+ */
 export function elsewhere(): JoinOptions {
   const n = ++addresses
   return { headers: { 'x-forwarded-for': `203.0.${n >> 8}.${n & 255}` } }

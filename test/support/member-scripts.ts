@@ -14,7 +14,7 @@ import type { Tables } from './stored-tables.ts'
 import { Difference } from './frame-oracle.ts'
 import { Deadline } from './timeouts.ts'
 
-/** What one member does, without waiting for anything but their own connections. */
+/** One action of a member, who waits only for their own connections. */
 export type ScriptStep =
   | { do: 'say' | 'open' | 'finish' | 'abortpoll' | 'pause' }
   | { do: 'vote'; poll: number; answer: number }
@@ -40,8 +40,8 @@ interface Actor {
 }
 
 /**
- * Lets all fellows do their deeds at the same time, perhaps with a poll under way from the start, and then compares what has come of it: the record must be one that
- * the model can explain, the tables must be the model's, and what each connection has been told must agree with both.
+ * Runs all members' scripts concurrently, optionally starting with an open poll. Afterwards the model must explain the
+ * record, the tables must match the model, and every connection's frames must agree with both.
  */
 export async function runScripts(
   world: World,
@@ -112,11 +112,11 @@ export async function runScripts(
     await Promise.all(
       actors.map(async (actor, index) => {
         for (const scriptStep of scriptSteps[index] ?? []) await perform(actor, scriptStep)
-        // One's own last word comes back when all is done that one has sent.
+        // The echo of a final line shows that all earlier commands are done.
         speak(actor, { do: 'say' })
       }),
     )
-    // What the server has not done yet is no difference.
+    // Retry, because the server may not have finished yet.
     for (const deadline = new Deadline(setting.timeoutMs); ; await wait(20)) {
       try {
         const tables = await readTables(sql, meeting.id)
@@ -135,7 +135,7 @@ export async function runScripts(
   }
 }
 
-/** Whoever has a connection is in the meeting, and nobody else is, but for those who are away. */
+/** Checks that exactly the connected members are in the meeting, apart from those who are away. */
 async function compareStatus({ plenum }: World, meeting: number, actors: Actor[]): Promise<void> {
   const status = await meetingStatus(plenum, meeting)
   const shown = (status?.members ?? []).map(({ uid }) => uid).toSorted((a, b) => a - b)
@@ -176,7 +176,7 @@ function compareActor({ testUser, connections, said }: Actor, model: Model, { re
   compareView(last, model, fail)
 }
 
-/** What a page shows at the end, from all the frames that it was sent. */
+/** Compares the model with the state that a page would build from its frames. */
 function compareView(
   { frames }: Member,
   model: Model,

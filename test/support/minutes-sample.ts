@@ -109,7 +109,7 @@ const facts: MinutesFacts = {
   seals: sealsOf(7),
 }
 
-/** The minutes of an evening, signed. `ballots`: of a secret vote that there was too. */
+/** Returns signed sample minutes. `ballots` adds a secret vote. */
 export function minutesOf(ballots: Published | null = null, changes: Partial<MinutesFacts> = {}): Minutes {
   const polls = ballots ? [...facts.polls, secretPoll(ballots)] : facts.polls
   const whole = { ...facts, polls, ...changes }
@@ -137,7 +137,7 @@ function secretPoll(ballots: Published): MinutesPoll {
   return { ...made, tally, votes: null, ballots, ...(decision && { decision }) }
 }
 
-/** The same as they are given out as JSON. */
+/** Returns minutes in their published JSON form. */
 export const minutesFile = ({ text, signature, notes }: Minutes): object => ({
   ...{ format: 'plenum-minutes-1', facts: JSON.parse(text ?? '{}') as object, signature, notes, lines },
 })

@@ -28,7 +28,7 @@ export interface World {
 
 export interface Setting {
   open: boolean
-  /** Who may enter an open meeting, besides the admins. */
+  /** The members who may join an open meeting, besides the admins. */
   invited: TestUser[]
   /** How long to wait for what does not come. */
   timeoutMs: number
@@ -109,7 +109,7 @@ export class ModelRunner {
     else await this.#send(action)
   }
 
-  /** Looks for what nobody has expected, the newest sum of a poll, and what the tables and the status page say. */
+  /** Checks for unexpected frames, and compares the final tally, the tables and the status page. */
   async finish(): Promise<void> {
     for (const who of this.#connected()) this.#ask(who)
     await this.#untilTold(true)
@@ -169,7 +169,7 @@ export class ModelRunner {
     const before = told.length
     act(this.model, action)
     member.send(frameOf(action))
-    // What tells its sender nothing is followed by something that does, on the same way through the server.
+    // A command without a reply is followed by one with a reply, which takes the same path through the server.
     if (told.slice(before).every(isGathered)) this.#ask(action.who)
     await this.#untilTold(false)
   }
@@ -188,7 +188,7 @@ export class ModelRunner {
     return this.#connections[this.model.present.get(who)!]!.member
   }
 
-  /** What has not been told or ended yet. `last`: the newest sums of polls, too. */
+  /** Describes a frame or disconnect that is still missing. With `last`, the latest tallies are required too. */
   #told(last: boolean): string | null {
     for (const [index, { who, member, oracle }] of this.#connections.entries()) {
       oracle.compare(member.frames)
@@ -271,7 +271,7 @@ export function frameOf(command: Command): object | string | Buffer {
   }
 }
 
-/** Those who are away are among the disconnected ones; who else is, is left to the server. */
+/** Away members must be listed as disconnected. The server may list others there too. */
 function compareStatus(model: Model, shown: MeetingStatus | undefined): string | null {
   const here: { uid: number; admin: boolean }[] = []
   const away: number[] = []

@@ -40,7 +40,7 @@ export type Told =
   | { type: 'error'; text: string | null }
   | { type: 'disconnect'; text: string }
 
-/** What was sent, as it stands in the frame. */
+/** A command with its raw values from the frame. */
 export type Command =
   | { type: 'say'; who: number; text: unknown }
   | { type: 'vote'; who: number; question: unknown; answer: unknown }
@@ -67,12 +67,12 @@ export interface Model {
   state: 'pending' | 'open' | 'finished' | 'closed'
   /** `from` is null for what the system says. */
   lines: { from: number | null; text: string }[]
-  /** Who is in the meeting, with the number of their connection; null while they are away. */
+  /** Maps each attendee to their connection's number, or to null while they are away. */
   present: Map<number, number | null>
   attended: Set<number>
   mayRejoin: Set<number>
   banned: Set<number>
-  /** In their order; the last one may be under way. All this takes less than ten seconds. */
+  /** The polls in order; the last may be open. A whole run takes less than ten seconds. */
   polls: Poll[]
   /** Each entry, also a refused one, makes the next connection. */
   connections: { who: number; told: Told[] }[]
@@ -105,7 +105,7 @@ export function createModel(
   }
 }
 
-/** Does one action, or several as one step. Whoever speaks is connected. */
+/** Applies one action, or several as one step. The sender of a command must be connected. */
 export function act(model: Model, ...actions: Action[]): void {
   for (const action of actions)
     if (action.type === 'join') join(model, action.who, action.has)
@@ -169,7 +169,7 @@ function join(model: Model, who: number, has: number): void {
 function refusal(model: Model, { id, known, admin }: Person): string | null {
   if (!known || model.banned.has(id)) return refusals.notAllowed
   if (model.state === 'closed') return refusals.over
-  // Who is away has not left, so that their return is no entry.
+  // An away member has not left, so their return is not a new join.
   if (admin || model.present.get(id) === null) return null
   if (model.state === 'finished') return refusals.over
   return model.state === 'open' && !model.mayRejoin.has(id) ? refusals.inProgress : null

@@ -10,9 +10,9 @@ export const hasNetworks =
     { stdio: 'ignore' },
   ).status === 0
 
-/** A machine's place in the network: whoever is started in it reaches this machine by a cable, on which packets can be lost. */
+/** A network namespace, connected to this machine by a link on which packets can be dropped. */
 export interface Network {
-  /** Where those in it are reached, and where they reach this machine. */
+  /** The namespace's address, and this machine's address as seen from it. */
   readonly address: string
   readonly host: string
   /** Its namespace, as nsenter takes it. */
@@ -24,7 +24,7 @@ export interface Network {
   close(): void
 }
 
-/** What is lost, by the ports in two sets. */
+/** The rules that drop packets for the ports in two sets. */
 const filter = `
   table inet plenum {
     set questions { type inet_service; }

@@ -24,13 +24,13 @@ export interface Nginx {
   readonly plainPort: number
   /** The certificate that clients have to trust. */
   readonly certificate: Buffer
-  /** For the `ws` package. */
+  /** Returns a URL for the `ws` package. */
   socketUrl(path: string): string
-  /** Has it read its configuration again, as `systemctl reload nginx` does; resolves when new workers are there. */
+  /** Reloads the configuration, like `systemctl reload nginx`. Resolves when the new workers run. */
   reload(): Promise<void>
   /** How many worker processes there are, those among them that serve only what they have. */
   workers(): Promise<number>
-  /** All that it has logged, by file; what it said on stderr is under that name. */
+  /** Returns the logs by file name, including `stderr`. */
   logs(): Promise<Record<string, string>>
   stop(): Promise<void>
 }

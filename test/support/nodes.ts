@@ -4,11 +4,11 @@ import type { Target } from './meeting-client.ts'
 import { openServerFixture, type ServerFixture, type ServerFixtureOptions } from './server-fixture.ts'
 import type { Plenum, Runtime } from './server.ts'
 
-/** Several nodes on one database, and what a proxy before them is: who connects comes to one that is not left out. */
+/** Several nodes on one database, with a simulated load balancer in front of them. */
 export class NodesFixture implements Target {
   readonly fixture: ServerFixture
   readonly nodes: Plenum[] = []
-  /** Whom the proxy leaves out. */
+  /** The nodes that the load balancer skips. */
   readonly out = new Set<Plenum>()
   #count = 0
 

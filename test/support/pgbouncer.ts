@@ -12,7 +12,7 @@ import { until } from './until.ts'
 export const hasPgBouncer = spawnSync('pgbouncer', ['--version']).status === 0
 
 export interface PgBouncer {
-  /** That of the database, by way of the pooler. */
+  /** The database's URL through the pooler. */
   url: string
   stop(): Promise<void>
 }
@@ -41,7 +41,7 @@ pool_mode = ${mode}
 ${settings}
 `,
   )
-  // As root it does not start.
+  // PgBouncer refuses to run as root.
   const user = userInfo().uid === 0 ? ['-u', 'nobody'] : []
   const child = spawn('pgbouncer', [...user, file], { stdio: ['ignore', 'ignore', 'pipe'] })
   tether(child, 'KILL')

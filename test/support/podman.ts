@@ -8,7 +8,7 @@ import { currentRuntime, denoBinary, Plenum } from './server.ts'
 /** Why there can be no container here, in words, or what runs it. */
 export type Found = { podman: Podman; lack?: never } | { podman?: never; lack: string }
 
-/** What a program said before it ended. */
+/** The exit code and output of a program. */
 export interface Said {
   code: number
   stdout: string
@@ -22,7 +22,7 @@ const runtimeBase = 'localhost/runtime-base'
 /** podman asks for more than a root without all capabilities may give. */
 export const limits = ['--ulimit=nofile=4096:4096', '--ulimit=nproc=4096:4096']
 
-/** What a container is kept from, wherever this suite runs one. */
+/** The restrictions on every container in this suite. */
 export const confined = ['--read-only', '--cap-drop=all', '--security-opt=no-new-privileges']
 
 /**
@@ -79,7 +79,7 @@ export class Podman {
     return [...all].filter((file) => !base.has(file))
   }
 
-  /** One file of an image. */
+  /** Reads a file from an image. */
   async file(image: string, path: string): Promise<string> {
     const root = (await this.must('image', 'mount', image)).trim()
     try {
@@ -205,7 +205,7 @@ export class Podman {
 }
 
 type Contents = {
-  /** With the libraries that they need. */
+  /** These programs are copied with their libraries. */
   programs: Record<string, string>
   files: Record<string, string>
   links: Record<string, string>

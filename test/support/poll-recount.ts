@@ -7,19 +7,19 @@ import { Difference } from './frame-oracle.ts'
 export interface RecordedPoll {
   question: string
   answers: string[]
-  /** By member, with the index of the answer. */
+  /** Maps each member to the index of their answer. */
   votes: Map<number, number>
   ending: 'voted' | 'time' | 'aborted' | null
 }
 
-/** What a page may be told of the polls, after a line of the record. Who has voted is in ascending order. */
+/** The poll state that a page may see after a line of the record. `voted` is in ascending order. */
 type Sum = { question: string; tally: number[]; voted: number[] } | null
 
 export interface Recount {
   polls: RecordedPoll[]
-  /** In their order: what was so from the beginning, and after each line that says something of a poll. */
+  /** The initial state, followed by the state after each line about a poll. */
   sums: Sum[]
-  /** What the system said besides. */
+  /** The remaining system lines. */
   others: string[]
 }
 
@@ -117,7 +117,7 @@ export function compareSums(frames: readonly Frame[], { sums }: Recount, who: st
   let place = 0
   for (const [index, frame] of frames.entries()) {
     if (frame.type !== 'poll') continue
-    // At entry: the page takes up a poll only after a null.
+    // On joining, the page accepts a poll only after a null.
     const next = frames[index + 1]
     if (frame.data === null && next?.type === 'poll' && next.data !== null) continue
     const found = sums.findIndex((sum, at) => at >= place && isSum(frame.data, sum))

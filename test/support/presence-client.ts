@@ -7,11 +7,11 @@ import { WebSocket } from 'ws'
 import type { Target } from './meeting-client.ts'
 import { until } from './until.ts'
 
-/** What JWTs of these tests are signed with, and what applications show. */
+/** The secrets for the tests' JWTs and for the application API. */
 export const jwtSecret = 'a secret of thirty-two characters or more'
 export const apiSecret = 'another-secret-of-thirty-two-characters'
 
-/** That of an application which reaches the domain 'shop' alone. */
+/** The secret of an application that is restricted to the domain 'shop'. */
 export const shopSecret = 'a-third-secret-of-thirty-two-characters'
 
 /** A folder for what such a server reads, until this process ends. */
@@ -124,7 +124,7 @@ export class PresenceClient {
 
 export type ApiAnswer = { status: number; body: Record<string, unknown> }
 
-/** What an application asks for. */
+/** Calls the application API. */
 export async function callApi(
   target: { url: (path: string) => string },
   path: string,

@@ -1,6 +1,6 @@
 import type { PresenceEvent } from '../../src/presence/store/store.ts'
 
-/** What is wrong with the log of a domain, if anything: numbers, turns of online and offline, devices of who is offline. */
+/** Returns the errors in a domain's log: bad numbering, online and offline out of turn, or devices of offline users. */
 export function faultsOf(events: readonly PresenceEvent[]): string[] {
   const online = new Set<string>()
   return events.flatMap((event, index) => {

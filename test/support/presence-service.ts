@@ -59,7 +59,7 @@ export class PresenceFixture {
     return this.#database
   }
 
-  /** Has the door served until the test ends, beginning with nobody. */
+  /** Starts an empty presence service that runs until the test ends. */
   async open(t: TestContext, options: Options = {}): Promise<PresenceService> {
     const { ratePerSecond = 0, now = clock, database = this.database, ...flags } = options
     await database.sql`truncate plenum.presence, plenum.presence_event, plenum.presence_link`
@@ -94,7 +94,7 @@ export type Frame = Readonly<Record<string, unknown>> &
 export const tokenOf = async (user: string, claims: object = {}): Promise<string> =>
   await sign({ sub: user, exp: Math.floor(Date.now() / 1000) + 600, ...claims }, secret, 'HS256')
 
-/** One page, and all that it has heard. */
+/** A simulated page that records its frames. */
 export class Page {
   readonly socket = new RecordingSocket('plenum.v1')
   readonly client: PresenceClient

@@ -1,6 +1,6 @@
-// Preloaded into a server: measures how much processor time its main thread takes in one turn of the event loop, and tells
-// the longest since it was asked last to whoever connects to the abstract Unix socket LOOP_PROBE. Processor time and not the
-// clock's, so that a busy machine makes no difference; threads of the runtime that collect garbage do not count.
+// This script is preloaded into a server. It measures the main thread's CPU time per turn of the event loop, and
+// reports the maximum since the last query on the abstract Unix socket LOOP_PROBE. Unlike wall time, CPU time does not
+// depend on other load. The garbage collector's threads do not count.
 import { openSync, readSync } from 'node:fs'
 import { createServer } from 'node:net'
 

@@ -121,7 +121,7 @@ const definitions = {
   ],
 }
 
-/** As RabbitMQ stores it: four bytes of salt, and SHA-256 over them and the password. */
+/** Hashes as RabbitMQ does: four bytes of salt, then the SHA-256 of salt and password. */
 function hashOf(password: string): string {
   const salt = randomBytes(4)
   return Buffer.concat([salt, createHash('sha256').update(salt).update(password).digest()]).toString('base64')

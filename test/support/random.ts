@@ -6,7 +6,7 @@ export class Random {
     this.#state = seed >>> 0
   }
 
-  /** From 0 up to, but not, 1. */
+  /** Returns a number in [0, 1). */
   fraction(): number {
     // mulberry32
     this.#state = (this.#state + 0x6d2b79f5) >>> 0

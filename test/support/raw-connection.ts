@@ -121,13 +121,13 @@ export interface FrameOptions {
   masked?: boolean
   /** Four bytes; zero without: allowed, and cheap. */
   mask?: readonly number[]
-  /** In how many bytes behind the second one the length stands (0, 2 or 8), in place of as few as it takes. */
+  /** Forces the size of the extended length field, instead of the shortest encoding. */
   lengthBytes?: 0 | 2 | 8
   /** The length that the frame claims to have instead of its own. */
   announced?: bigint
 }
 
-/** One websocket frame as a client sends it (RFC 6455, 5.2), or as none should; an object goes as JSON. */
+/** Builds a client frame (RFC 6455, 5.2), optionally an invalid one. Objects are sent as JSON. */
 export function clientFrame(content: Buffer | string | object, options: FrameOptions = {}): Buffer {
   const { opcode = opcodes.text, fin = true, reserved = 0, masked = true, mask = [0, 0, 0, 0] } = options
   const bytes =
@@ -185,7 +185,7 @@ export function readServerFrames(bytes: Buffer): { frames: ServerFrame[]; rest: 
   return { frames, rest: bytes.subarray(at) }
 }
 
-/** Before the number of a ping, of which a test may send others. */
+/** This prefix distinguishes our numbered pings from those that a test sends. */
 const ownPing = 'ping number '
 
 /** A websocket for frames that no websocket library would send. */

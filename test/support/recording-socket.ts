@@ -17,7 +17,7 @@ export class RecordingSocket implements Socket {
     this.protocol = protocol
   }
 
-  /** What was written since the last call. */
+  /** Returns the bytes written since the last call. */
   bytes(): Buffer {
     return Buffer.concat(this.#written.splice(0))
   }

@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto'
 import type { Sql } from 'postgres'
 
 /**
- * Has the database refuse what the condition (on `new`, in SQL) says, until the function that is returned is called:
- * `refuseWrites(sql, 'insert on membership_meetingmessagelog', "new.message = 'x'")`. It gives `state` (SQLSTATE) as the reason.
+ * Makes the database refuse rows that match an SQL condition on `new`, with the SQLSTATE `state`, until the returned
+ * function is called: `refuseWrites(sql, 'insert on membership_meetingmessagelog', "new.message = 'x'")`.
  */
 export async function refuseWrites(
   sql: Sql,
@@ -21,7 +21,7 @@ export async function refuseWrites(
   }
 }
 
-/** The same without an error: a trigger leaves the rows out for which the condition holds (on `new`, or `old` of a deletion). */
+/** Like `refuseWrites`, but silently skips the matching rows. For a deletion the condition uses `old`. */
 export async function leaveOutRows(sql: Sql, what: string, condition = 'true'): Promise<() => Promise<void>> {
   const name = `leave_out_${randomBytes(4).toString('hex')}`
   await sql.unsafe(`

@@ -13,8 +13,8 @@ interface Circumstances {
 }
 
 /**
- * Finds what must have been done, and in which order, for a record to have become what it is, and does that in a new
- * model. Throws where no actions explain it: every line is either somebody's action or follows from one.
+ * Reconstructs the actions behind a record and applies them to a new model. Throws if a line is neither an action nor
+ * the consequence of one.
  */
 export function replay({ record, banned }: Tables, given: Circumstances): Model {
   const model = createModel(given.people, given)
@@ -22,7 +22,7 @@ export function replay({ record, banned }: Tables, given: Circumstances): Model 
   while (model.lines.length < lines.length) {
     const place = model.lines.length
     const actions = [actionOf(model, lines, place, given, banned)]
-    // Who comes or goes at the same time as others is written with them, and only then polls are looked at.
+    // Simultaneous joins and departures are written together, and polls are checked only afterwards.
     const [{ type }] = actions as [Action]
     while (type === 'join' || type === 'leave') {
       const next = lines[place + actions.length]

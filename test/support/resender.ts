@@ -11,9 +11,9 @@ const retryMs = 50
  */
 export class Resender {
   readonly lines: Line[] = []
-  /** What it was told of the ends of polls. */
+  /** The poll results received. */
   readonly endings: PollResult[] = []
-  /** Of the last one, also where it ended while nobody could be told. */
+  /** The last poll's result, even if it ended while the client was disconnected. */
   result: PollResult | null = null
   /** The texts of errors that were final, by the ids of their commands. */
   readonly rejected = new Map<string, string>()
@@ -53,7 +53,7 @@ export class Resender {
     return id
   }
 
-  /** What is known of what was sent under this id. */
+  /** Returns the known outcome of the command with this id. */
   fateOf(id: string): Outcome {
     if (this.isPending(id)) return 'unknown'
     return this.rejected.has(id) ? 'refused' : 'done'

@@ -14,7 +14,7 @@ export class ResendingMembers {
   readonly #sql: Sql
   readonly #meeting: MeetingFixture
   readonly #random: Random
-  /** By member. */
+  /** These lists are indexed by member. */
   readonly #said: Asked<{ text: string }>[][]
   readonly #votes: Asked<{ poll: number; answer: number }>[][]
   #talking: Promise<void> | null = null
@@ -31,7 +31,6 @@ export class ResendingMembers {
     this.#votes = this.clients.map(() => [])
   }
 
-  /** Has a member say a line. */
   say(index: number, text: string): void {
     const id = this.clients[index]?.send({ type: 'message', message: text }) ?? ''
     this.#said[index]?.push({ text, id })
@@ -67,7 +66,7 @@ export class ResendingMembers {
     await Promise.all([this.#talking, ...this.clients.map((client) => client.leave())])
   }
 
-  /** What has happened so far; all of them are here. */
+  /** Returns the history so far. All members must be present. */
   async history(): Promise<History> {
     const sql = this.#sql
     const polls = await sql<History['polls'][number][]>`
@@ -113,7 +112,10 @@ export class ResendingMembers {
     }
   }
 
-  /** One wish at a time: an old one that waited would end the next poll. None is ended before somebody's vote counts in it. */
+  /**
+   * The chair sends one request at a time, because a stale one would end the next poll. A poll is ended only after it
+   * has a vote.
+   */
   #chair(turn: number): void {
     const [chair] = this.clients
     if (!chair || chair.isPending(this.#request)) return

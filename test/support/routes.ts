@@ -4,15 +4,14 @@ import type { AppDeps } from '../../src/app.ts'
 /** A path that the server has a route for, with `:name{pattern}` for what it holds of its own, and the route's method. */
 export type Route = Readonly<{ method: string; path: string }>
 
-/** What shares a route with others. */
+/** The paths that share a route with others. */
 const shared: Route[] = [
   { method: 'GET', path: '/meeting/:meeting{[0-9]+}/hall' },
   { method: 'GET', path: '/ws/meeting/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]{54}}/hall/:first{[0-9]+}' },
 ]
 
 /**
- * All routes of the server with all its doors: those for everyone, and those that are the operator's. `router`: by what
- * Hono finds those for everyone.
+ * Returns the public and operator routes of a server with all doors. `router` names Hono's router for the public ones.
  */
 export async function allRoutes(): Promise<{ everyones: Route[]; operators: Route[]; router: string }> {
   // Nothing is asked of them: the routes are counted, not run.

@@ -1,4 +1,4 @@
-/** What work in steps comes to, all of them done at once. */
+/** Runs all steps of an iterator and returns its result. */
 export function runToEnd<Result>(work: Iterator<unknown, Result>): Result {
   for (;;) {
     const { done, value } = work.next()

@@ -29,18 +29,18 @@ const answerLists = [
   ['Ann', 'Ben', 'Cleo', 'Dora', 'nobody'],
 ]
 
-/** One who says numbered lines, and knows of each what has become of it. */
+/** A member who sends numbered lines and tracks the fate of each. */
 class Speaker {
   readonly index: number
   readonly name: string
   page: StockPage
   said = 0
-  /** What was not stored, for something that was said later is shown without it. */
+  /** The lines known to be lost, because a later one arrived without them. */
   readonly lost: string[] = []
   lostInAll = 0
   repeated = 0
   readonly #user: number
-  /** In the order in which it was said, with the attempt to connect at which it was. */
+  /** The unconfirmed lines in order, each with the connection attempt on which it was sent. */
   readonly #awaited = new Map<string, number>()
   #read = 0
   /** How many errors and attempts to connect there were before the last mark. */
@@ -127,7 +127,7 @@ class Speaker {
   }
 }
 
-/** What a page has shown, kept when it is left for another one. */
+/** A page's history, which is kept after another page replaces it. */
 interface Life {
   index: number
   page: StockPage
@@ -136,8 +136,8 @@ interface Life {
 }
 
 /**
- * A meeting in full swing: its members talk, vote and change their votes as chance has it, and its chair, the first of
- * them, opens polls and ends them. What they were told is compared with what is stored.
+ * A busy meeting: members talk, vote and change votes at random, and the first one, the chair, opens and ends polls.
+ * The frames they receive are compared with the tables.
  */
 export class ScriptedMeeting {
   readonly pages: StockPage[]
@@ -147,11 +147,11 @@ export class ScriptedMeeting {
   readonly #random: Random
   readonly #paceMs: number
   readonly #lives: Set<Life>
-  /** Of pages that have been left and looked at. */
+  /** The totals of pages that were closed and checked. */
   readonly #former = { lines: 0, attempts: 0 }
   readonly #answers = new Map<string, string[]>()
   readonly #fates = new Map<string, Outcome>()
-  /** Of each poll the time at which it is to end, and how it ended, as they were found first. */
+  /** Each poll's deadline and ending, as first observed. */
   readonly #closings = new Map<number, { closesAt: string; ending: string | null }>()
   #timer: NodeJS.Timeout | undefined
   #askedAt = 0
@@ -178,7 +178,7 @@ export class ScriptedMeeting {
     this.#timer = undefined
   }
 
-  /** All pages are left, as they are at the end. */
+  /** Closes all pages. */
   leave(): void {
     for (const { page } of this.#lives) page.leave()
   }
@@ -199,7 +199,7 @@ export class ScriptedMeeting {
     await until(
       `all have been shown ${marks.join('; ')}`,
       () => {
-        // Not all may be over yet that has happened to the server.
+        // The server may still be recovering from a fault.
         for (const [index, speaker] of this.speakers.entries())
           if (speaker.mayHaveLostMark) marks[index] = this.#mark(speaker)
         return this.pages.every((page) => {
@@ -217,7 +217,10 @@ export class ScriptedMeeting {
     if (this.speakers.some(({ awaits }) => awaits)) throw new Difference('somebody waits for what was said')
   }
 
-  /** Throws unless what was told so far is what is stored; there may be more. To be called at any time. Says whether a poll is under way. */
+  /**
+   * Throws unless everything received so far is stored. It may be called at any time, and returns whether a poll is
+   * open.
+   */
   async check(): Promise<boolean> {
     return await this.#compare(false)
   }
@@ -231,7 +234,7 @@ export class ScriptedMeeting {
     for (const { id, closesAt } of hastened) this.#closings.set(id, { closesAt, ending: null })
   }
 
-  /** What has been done, in numbers. */
+  /** Returns statistics of the run. */
   async figures(): Promise<Record<string, number>> {
     const tables = await readTables(this.#sql, this.#meeting.id)
     const { polls } = this.#recount(tables)
@@ -261,12 +264,12 @@ export class ScriptedMeeting {
     }
   }
 
-  /** What the system said that is of no poll. */
+  /** Returns the system lines that are not about polls. */
   async comings(): Promise<string[]> {
     return this.#recount(await readTables(this.#sql, this.#meeting.id)).others
   }
 
-  /** Has somebody say a line that tells where the talk ends. */
+  /** Sends a line that marks the end of the talk. */
   #mark(speaker: Speaker): string {
     const mark = `${speaker.name}, mark ${++this.#marks}`
     speaker.mark(mark)
@@ -304,7 +307,7 @@ export class ScriptedMeeting {
     }
     const outcome = this.#fates.get(poll.question)
     const hasVoted = poll.voted?.includes(this.#meeting.user(0)) ?? false
-    // What goes on for long outlives a server, and a guest who never votes must not keep it going for ever.
+    // Long polls outlive a server, but a guest who never votes must not keep one open forever.
     if (!this.#random.chance(outcome === 'left' || hasVoted ? 0.004 : 0.02)) return
     if (outcome === 'voted' && !hasVoted) this.#vote(page, poll.answers.length)
     else page.send({ type: 'abortpoll' })
@@ -327,7 +330,7 @@ export class ScriptedMeeting {
   }
 
   async #compare(complete: boolean): Promise<boolean> {
-    // What arrives while the tables are read may be newer than these.
+    // Copy first, because frames that arrive while the tables are read may be newer than the tables.
     const seen = Array.from(this.#lives, (life) => ({
       life,
       isOver: life.page.state === 'stopped' && !this.pages.includes(life.page),
@@ -356,7 +359,7 @@ export class ScriptedMeeting {
     return counted.sums.at(-1) !== null
   }
 
-  /** Nothing is stored twice, nor what was never said, nor what is known to be lost. */
+  /** Checks that no stored line is duplicated, invented, or known to be lost. */
   #compareWords({ record }: Tables): void {
     const stored = new Set<string>()
     for (const { from, text } of record) {

@@ -9,7 +9,7 @@ import { ask, houseRules } from './assembly.ts'
 import type { FrameOf, Member } from './meeting-client.ts'
 import type { Plenum } from './server.ts'
 
-/** Rules that allow secret votes, whoever is here. */
+/** Rules that allow secret votes and need no quorum. */
 export const secretRules = { ...houseRules, quorum: null, secretVotes: true }
 
 export const secretMotion = {
@@ -29,7 +29,7 @@ type SecretPoll = FrameOf<'poll'>['data'] & {
   tellers?: { key: string; signs?: string; unsigned?: number }[]
 }
 
-/** What a page checks by, of the poll that it is told. */
+/** Builds a ballot checker from a poll frame, as a page does. */
 export async function checkerOf(meeting: number, poll: SecretPoll): Promise<Checker> {
   const { id, question, answers, key, stampKey, election, tellers } = poll
   const signers = tellers?.flatMap(({ signs = [] }) => signs) ?? []
@@ -100,7 +100,7 @@ export async function makePaper(checker: Checker): Promise<{
   }
 }
 
-/** Has the server sign a paper for the vote of `principal`. */
+/** Asks the server to sign a paper for the vote of `principal`. */
 export async function askForPaper(
   member: Member,
   poll: number,
@@ -120,7 +120,7 @@ export async function draw(member: Member, checker: Checker, principal: number):
   return await unblind(data.signed, data.countersigned)
 }
 
-/** What a teller has who countersigns papers; `sign` does so by OpenSSL, a hundred times as fast as their page. */
+/** A countersigning teller. `sign` uses OpenSSL, which is a hundred times faster than the page's code. */
 export type TestTeller = { seal: SealKey; signs: string; sign: (blinded: string) => string }
 
 export async function makeTeller(): Promise<TestTeller> {

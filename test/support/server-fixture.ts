@@ -8,7 +8,7 @@ import { StockPage } from './stock-page.ts'
 import { startPlenum } from './server.ts'
 import type { Plenum, PlenumOptions } from './server.ts'
 
-/** What its servers are started with; `database` is the house's own if not given. */
+/** The options for the fixture's servers. `database` defaults to the fixture's own. */
 export type ServerFixtureOptions = Partial<PlenumOptions>
 
 /** A database with servers of its own, for tests that end and start them. All of it goes when the test ends. */
@@ -50,10 +50,7 @@ export async function openServerFixture(
   })
 }
 
-/**
- * Has these members open the stock page, one after the other; all of them are in when it resolves. `target` may make one
- * for each page.
- */
+/** Opens the stock page for these members in turn, and resolves when all have joined. `target` may be a factory. */
 export async function openPages<const Indexes extends number[]>(
   t: TestContext,
   meeting: MeetingFixture,

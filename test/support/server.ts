@@ -14,8 +14,8 @@ import { Deadline, scaledTimeout } from './timeouts.ts'
 export type Runtime = 'node' | 'deno'
 
 /**
- * What the server needs under Deno, wherever its sockets are; docs/operations.md tells operators the same list. For given
- * addresses it can be less: see bundle.test.ts.
+ * The Deno permissions for any socket address, as listed in docs/operations.md. Fixed addresses need fewer: see
+ * bundle.test.ts.
  */
 export const denoPermissions = [
   '--allow-net',
@@ -43,11 +43,11 @@ export interface LaunchOptions {
   passedNames?: string
   /** How many descriptors the process may have open. */
   descriptors?: number
-  /** Where its stderr leads, as it is told. A terminal needs script(1). */
+  /** The destination that the server sees for its stderr. A terminal needs script(1). */
   stderrTo?: 'journald' | 'a terminal'
   /** The network namespace that it is in, as nsenter takes it. */
   namespace?: string
-  /** Where its output leads, in the shell's words. */
+  /** A shell redirection for the server's output. */
   redirect?: string
 }
 
@@ -59,7 +59,7 @@ export interface PlenumOptions extends LaunchOptions {
   /** An address to listen on instead of a free port: '127.0.0.1:1234' or the path of a Unix socket. */
   listen?: string
   origin?: string
-  /** Only `flags` are given: the database, the origin and the address are set by another way. */
+  /** Passes only `flags`. Database, origin and address must be set in another way. */
   bare?: boolean
   /** Seconds before an absence becomes a departure. */
   grace?: number
@@ -69,9 +69,9 @@ export interface PlenumOptions extends LaunchOptions {
   poll?: number
   /** False: do not wait until it is ready. */
   ready?: boolean
-  /** What its clients have to trust, where it speaks TLS. */
+  /** The certificate that clients must trust, if the server uses TLS. */
   certificate?: Buffer
-  /** Where /readyz is asked if not on `listen` (with -adminlisten), in plain HTTP. */
+  /** The plain HTTP address for /readyz, if it is not `listen` (with -adminlisten). */
   readyAt?: string
 }
 
@@ -91,7 +91,7 @@ export type LogLine = Record<string, unknown>
 /** A server in a process of its own. It is killed when the test's process ends, at the latest. */
 export class Plenum {
   readonly listen: string
-  /** What its clients have to trust, where it speaks TLS. */
+  /** The certificate that clients must trust, if the server uses TLS. */
   readonly certificate?: Buffer
   /** Every line of stderr as it came. */
   readonly stderr: string[] = []
@@ -308,7 +308,7 @@ function launch(args: string[], options: LaunchOptions): ChildProcess {
   }
   if (options.namespace !== undefined) command.unshift('nsenter', `--net=${options.namespace}`)
   const [file = '', ...rest] = command
-  // What the runner and the developer's shell have set for other programs must not configure the server.
+  // Variables from the runner or the developer's shell must not configure the server.
   const inherited = Object.entries(process.env).filter(([name]) => !/^(PLENUM_|PG|NODE_)/.test(name))
   return spawn(file, rest, {
     stdio: ['ignore', 'pipe', 'pipe', ...passedSockets],
@@ -326,7 +326,7 @@ async function untilReady(plenum: Plenum, address: string, certificate?: Buffer)
   const turnMs = 15
   let turns = 0
   for (const deadline = new Deadline(20_000); !deadline.isOver && !plenum.hasExited; await wait(turnMs)) {
-    // To ask costs both sides more than to look whether it has said that it serves, which a quiet one does not.
+    // Checking the log is cheaper than a request. A quiet server logs nothing, so ask every tenth time anyway.
     if (turns++ % 10 < 9 && !plenum.stderr.some((line) => /serving/i.test(line))) continue
     try {
       const { status, body } = await fetchFrom(address, '/readyz', {}, certificate)

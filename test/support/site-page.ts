@@ -5,9 +5,8 @@ import type { MeetingFixture } from './meeting-fixture.ts'
 import type { Plenum } from './server.ts'
 
 /**
- * What the script of pgeu-system's own page does with a meeting, and what it takes for granted: there are buttons for five answers, a
- * tally has numbers to add up, an admin is told who has voted, and a poll that is shown stays as it is until there is none. Where that
- * does not hold it throws, as that page would.
+ * This imitates the script of pgeu-system's page, and throws as it would if an assumption fails: there are at most five
+ * answers, a tally has numbers, admins are told who has voted, and a poll stays unchanged until it is cleared.
  */
 const script = `
 const get = (selector) => document.querySelector(selector)

@@ -17,8 +17,8 @@ export interface SketcherOptions {
 }
 
 /**
- * A client as Zwibbler's: one append outstanding, again at the new end when somebody else was first, and back with its
- * offset whenever its connection is lost. What breaks the order of the document is an error of its.
+ * A client like Zwibbler's: it has one append in flight, retries at the new end after losing a race, and reconnects
+ * with its offset. It treats out-of-order data as an error.
  */
 export class SketchClient {
   readonly name: string
@@ -37,7 +37,7 @@ export class SketchClient {
   #length = 0
   #versions = new Map<string, number>()
   #outstanding: Buffer | null = null
-  /** What was sent when the connection was lost: nobody knows whether it is there. */
+  /** The append in flight when the connection was lost. It may or may not be stored. */
   #doubtful: Buffer | null = null
   /** Answered by a no, and waiting for what it lacks. */
   #behind = false

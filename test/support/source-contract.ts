@@ -8,7 +8,7 @@ import { scaledTimeout } from './timeouts.ts'
 import { openTcpProxy } from './tcp-proxy.ts'
 import { until } from './until.ts'
 
-/** What a connection to a broker is opened with where a test needs nothing of it. */
+/** Minimal options for a broker connection whose settings do not matter to the test. */
 export const plainOptions = {
   maxBodyBytes: 1,
   retained: 0,
@@ -25,7 +25,7 @@ export const plainOptions = {
 /** A way to read a broker, and how much it can know of what came while it did not read. */
 export type SourceKind = {
   name: string
-  /** For those who read one topic, as far as the broker can tell them apart. `password`: another one than the right one. */
+  /** Returns the URL for reading one topic, as far as the broker can filter. `password` overrides the correct one. */
   url: (port: number, topic: string, password?: string) => string
   /** Whether the broker retains messages: then none is missing after a loss. Else a gap is told. */
   retains: boolean
@@ -33,7 +33,7 @@ export type SourceKind = {
   waits: boolean
 }
 
-/** What the tests share: a broker, and sources in another process. */
+/** The tests' shared fixture: a broker, and sources in another process. */
 class Place<B extends Broker> {
   readonly broker: B
   readonly sources: SourceProcess
@@ -44,7 +44,7 @@ class Place<B extends Broker> {
     this.sources = sources
   }
 
-  /** For one test: they are played at once. */
+  /** Returns a unique topic, because the tests run concurrently. */
   newTopic(): string {
     return `plenum.test${(this.#topics += 1)}`
   }
@@ -66,19 +66,19 @@ const isUp = ({ told }: RemoteSource): Promise<void> =>
 const hears = (source: RemoteSource, topic: string, last: string): Promise<void> =>
   until(`"${last.slice(0, 50)}" is heard on ${topic}`, () => source.bodies(topic).includes(last), 20_000)
 
-/** Of sources that are to find out soon that nobody is there. A busy machine answers late. */
+/** Options for sources that should detect a dead broker quickly, scaled for a busy machine. */
 const impatient = () => ({ pingMs: scaledTimeout(350) })
 
 const numbers = (length: number): string[] => Array.from({ length }, (_, n) => String(n))
 
-/** What a source told of its connection and on a topic, in its order. */
+/** Returns a source's connection events and its messages on one topic, in order. */
 const story = ({ told }: RemoteSource, topic: string): string[] =>
   told.flatMap((one) => {
     if (one.type === 'message') return one.topic === topic ? [one.body] : []
     return ['up', 'down', 'gap'].includes(one.type) ? [one.type] : []
   })
 
-/** What all sources have to pass, against a real broker and on either runtime. Further tests of a broker come by `more`. */
+/** The contract tests for every source, against a real broker on either runtime. `more` adds broker-specific tests. */
 export function sourceContract<B extends Broker>(
   name: string,
   { skip, start, kinds }: { skip: string | false; start: () => Promise<B>; kinds: SourceKind[] },
@@ -245,7 +245,7 @@ async function toolsOf({ url }: SourceKind, place: Place<Broker>): Promise<Tools
     topic,
     open,
     async publish(...bodies) {
-      // What takes the broker too long is not confirmed any more.
+      // Publish in batches, because slow confirmations time out.
       for (let from = 0; from < bodies.length; from += 100) {
         const some = bodies.slice(from, from + 100)
         assert.equal(await publisher.publish(...some.map((body): [string, string] => [topic, body])), null)
@@ -254,7 +254,10 @@ async function toolsOf({ url }: SourceKind, place: Place<Broker>): Promise<Tools
   }
 }
 
-/** One restart for all kinds: some brokers take long. They are cut off before, and what comes then is on disk or nowhere. */
+/**
+ * All kinds share one restart, because some brokers start slowly. Sources are cut off first, so later messages survive
+ * only on disk.
+ */
 async function playRestart(kinds: SourceKind[], place: Place<Broker>, t: TestContext): Promise<void> {
   const port = await freePort()
   let proxy = await openTcpProxy(place.broker.port, port)

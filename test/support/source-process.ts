@@ -15,14 +15,14 @@ import { until } from './until.ts'
 
 type Connections = { up: number; wanted: number }
 
-/** What is wanted of a source, by its number. */
+/** A request to the source with this number. */
 export type SourceRequest = { source: number } & (
   | { type: 'open'; url: string; options: Omit<SourceOptions, 'clock'> }
   | { type: 'pause' | 'resume' | 'stop' }
   | { type: 'publish'; messages: [topic: string, body: string][] }
 )
 
-/** What a source has told its handlers, or answered. */
+/** A source's event or reply. */
 export type Told = { source: number } & (
   | { type: 'message'; topic: string; body: string; id: string | null; sequence: number | null }
   | { type: 'dropped'; fault: SourceFault; count: number }
@@ -67,7 +67,7 @@ export class RemoteSource {
     await until('the source has stopped', () => this.of('stopped').length > 0)
   }
 
-  /** All of one kind, in their order. */
+  /** Returns all events of one type, in order. */
   of<Type extends Told['type']>(type: Type): Extract<Told, { type: Type }>[] {
     return this.told.filter((told): told is Extract<Told, { type: Type }> => told.type === type)
   }

@@ -7,12 +7,12 @@ import { openPostgres, type Postgres } from '../../demo/postgres.ts'
 import { connect, copyCluster } from './database.ts'
 import { until } from './until.ts'
 
-/** What a PostgreSQL needs of which a standby is to be made. */
+/** The settings that a primary needs to have a standby. */
 export const forStandby = { wal_level: 'replica', max_wal_senders: '4' }
 
 /**
- * Makes a standby of a PostgreSQL that goes on meanwhile, and reads its log by `port`. Resolves when it has all of it. What is
- * committed from then on is acknowledged when the standby has it (`synchronous`), or does not wait for it.
+ * Creates a standby of a running PostgreSQL, which replicates through `port`, and resolves once it has caught up. With
+ * `synchronous`, later commits wait for the standby.
  */
 export async function openStandby(
   first: Postgres,

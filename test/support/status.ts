@@ -21,13 +21,13 @@ export interface ServerStatus {
   meetings: MeetingStatus[]
 }
 
-/** What pgeu-system's status page reads. */
+/** Fetches the status that pgeu-system's status page reads. */
 export async function serverStatus(plenum: Plenum): Promise<ServerStatus> {
   const { body } = await plenum.get('/__meetingstatus')
   return JSON.parse(body) as ServerStatus
 }
 
-/** One meeting of it; undefined where the server has no room for the meeting. */
+/** Fetches one meeting's status, or undefined if the server has not loaded it. */
 export async function meetingStatus(plenum: Plenum, meeting: number): Promise<MeetingStatus | undefined> {
   const { meetings } = await serverStatus(plenum)
   return meetings.find(({ id }) => id === meeting)

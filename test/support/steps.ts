@@ -5,12 +5,12 @@ import type { Ending } from './model-runner.ts'
 
 const long = (length: number): string => 'x'.repeat(length)
 
-/** Something that somebody does. Who it is, and whom it concerns, depends on who is there when it is done. */
+/** An abstract action. Its actor and target are chosen from those present when it runs. */
 export type Step = { who: number } & (
   | { do: 'join'; has: 'nothing' | 'half' | 'all' | 'more' }
   | { do: 'leave' | 'lose'; how: Ending }
   | { do: 'say'; text: unknown }
-  /** With `begin`, if there is no poll: what has to be done to have one. */
+  /** With `begin` and no open poll, the step becomes the action needed to get one. */
   | { do: 'vote'; question: unknown; answer: unknown; begin: boolean }
   | { do: 'open' | 'finish' | 'abortpoll' }
   | { do: 'newpoll'; question: unknown; answers: unknown; minutes: unknown }
@@ -104,7 +104,7 @@ export function resolve(step: Step, model: Model): Action | null {
   const here = known.filter((id) => typeof model.present.get(id) === 'number')
   const admins = here.filter((id) => model.people.get(id)!.admin)
   const isAdmins = ['open', 'finish', 'newpoll', 'abortpoll', 'kick'].includes(step.do)
-  // What is for admins is mostly sent by one.
+  // Admin commands are mostly sent by admins.
   const who = pick(isAdmins && step.who < 10 ? admins : here, step.who)
   if (who === undefined) return null
   switch (step.do) {

@@ -40,7 +40,7 @@ export class StockPage {
   readonly attempts: number[] = []
   readonly closeCodes: number[] = []
   readonly errors: string[] = []
-  /** What the stock page would show as a warning: message types that it does not know. */
+  /** Unknown message types, for which the stock page would show a warning. */
   readonly unknown: string[] = []
   status: { isopen: boolean; isfinished: boolean } | undefined
   poll: PollState | null = null

@@ -6,7 +6,7 @@ import type { LineFacts } from './frame-oracle.ts'
 
 const states = ['pending', 'open', 'finished', 'closed'] as const
 
-/** What the tables say of a meeting. Sets are in ascending order. */
+/** A meeting's stored state. Sets are in ascending order. */
 export interface Tables {
   state: Model['state']
   record: { id: number; from: number | null; text: string; time: string; date: string }[]

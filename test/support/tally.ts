@@ -1,7 +1,7 @@
 import { relative } from 'node:path'
 import type { EventData } from 'node:test'
 
-/** What `run` of node:test tells of a test, as far as it is looked at here. */
+/** The fields used from the events of node:test's `run`. */
 export type TestEvent = { type: string; data?: unknown }
 type Ended = EventData.TestPass | EventData.TestFail
 
@@ -29,7 +29,7 @@ export class Tally {
       const cause = (details as EventData.TestFail['details']).error as Error & { failureType?: string }
       if (isSuite && cause.failureType === 'subtestsFailed') return
       this.failed++
-      // Where many files share a process, the one with the test.
+      // If files share a process, name the one that has the test.
       const { file: place = '' } = data as { file?: string }
       const named = place.endsWith('.test.ts') ? relative('', place) : file
       this.#failures.push(`${named}, ${what}: ${name}\n${reasonOf(cause)}`)
@@ -59,7 +59,7 @@ export class Tally {
   }
 }
 
-/** The beginning of an error, indented: of a long run often only the last lines are kept. */
+/** Returns the first lines of an error, indented. Often only the end of a long run's output is kept. */
 function reasonOf(error: Error): string {
   const { stack, message } = error.cause instanceof Error ? error.cause : error
   const lines = (stack ?? message).split('\n').slice(0, reasonLines)

@@ -2,13 +2,13 @@ import { once } from 'node:events'
 import { connect, createServer } from 'node:net'
 import type { AddressInfo, Socket } from 'node:net'
 
-/** Whose words do not arrive: those of the side that has connected, of the other one, or of both. */
+/** The direction to block: client to server, server to client, or both. */
 export type Direction = 'questions' | 'answers' | 'both'
 
 /** A TCP port that leads to another one, with somebody in between who can keep back what is said, and cut. */
 export interface TcpProxy {
   readonly port: number
-  /** What the other side says from now on does not arrive, on any connection that there is. */
+  /** Holds back the server's data on all existing connections. */
   holdAnswers(): void
   /** Nothing arrives any more on the connections that there are, either way, and no side is told of it. */
   swallow(): void
@@ -18,7 +18,7 @@ export interface TcpProxy {
   heal(): void
   /** Leads to another port from now on, and ends all connections. */
   lead(target: number): void
-  /** What is said on later connections by those who make them: a text of bytes (latin1) for each connection. */
+  /** Records the bytes that clients send on later connections, as one latin1 string per connection. */
   listenIn(): readonly string[]
   /** Ends all connections at once. New ones are forwarded as before, answers included. */
   cut(): void
@@ -42,10 +42,7 @@ function keepWords(side: Socket, heard: string[]): void {
   side.on('data', (bytes: Buffer) => (heard[place] += bytes.toString('latin1')))
 }
 
-/**
- * With several targets each connection goes to the next one. `port` is for one that opens again after `close`, `host` for one that
- * is reached from another network.
- */
+/** Opens a round-robin proxy. Pass `port` to reopen it after `close`, and `host` to reach it from another network. */
 export async function openTcpProxy(
   target: number | readonly number[],
   port = 0,
@@ -74,7 +71,7 @@ export async function openTcpProxy(
     far.pipe(near)
     if (isolation) hold(pair, isolation)
   })
-  // Where a test has failed nobody may be left to close it.
+  // A failed test may never close it.
   server.unref().listen(port, host)
   await once(server, 'listening')
   const holdAll = (direction: Direction) => {

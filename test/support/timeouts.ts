@@ -1,8 +1,7 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 
-// A limit in a test is for what hangs, not for what is slow. So limits are written as what is plenty on a quiet
-// machine, and grow with what the runner measures while it runs: it writes the factor to a file that each test's
-// process reads.
+// Timeouts in tests catch hangs, not slowness. They are written as generous values for a quiet machine, and scaled by a
+// factor that the runner measures and writes to a file, which every test process reads.
 
 /** A quiet machine, too, may halt a process for a moment; and a limit that is never reached costs nothing. */
 const minFactor = 3

@@ -2,7 +2,7 @@ import { WebSocket } from 'ws'
 import type { Target } from './meeting-client.ts'
 import { until } from './until.ts'
 
-/** What this door says: to clients of Moksha `topic` and `body` only. */
+/** A frame of the topic door. Moksha clients get only `topic` and `body`. */
 export type TopicFrame = {
   type?: string
   topic?: string
@@ -33,7 +33,7 @@ export class TopicClient {
 
   constructor(target: Target, { path = '/', protocol = null as string | null, headers = {} } = {}) {
     this.ws = new WebSocket(target.socketUrl(path), protocol === null ? [] : [protocol], { headers })
-    // One that is left open must not keep the test alive.
+    // An open socket must not keep the test process alive.
     this.ws.on('upgrade', (response) => response.socket.unref())
     this.ws.on('message', (data: Buffer) => {
       const text = data.toString()
@@ -70,7 +70,7 @@ export class TopicClient {
     return this
   }
 
-  /** As clients of Moksha ask, and publish. */
+  /** Subscribes or publishes as Moksha clients do. */
   say(topic: unknown, body: unknown): void {
     this.ws.send(JSON.stringify({ topic, body }))
   }

@@ -17,7 +17,7 @@ type Frame = {
  */
 export class TopicReader {
   readonly bodies: unknown[] = []
-  /** What each `ack` of a subscription has said of what was missed. */
+  /** The replay status from each subscription's `ack`. */
   readonly replays: string[] = []
   /** The nodes to which it has been connected, the last one last. */
   readonly nodes: string[] = []
@@ -65,7 +65,7 @@ export class TopicReader {
   #connect(): void {
     const ws = new WebSocket(this.#address, 'plenum.v1', this.#options)
     this.#ws = ws
-    // One that is left open must not keep the test alive.
+    // An open socket must not keep the test process alive.
     ws.on('upgrade', (response) => response.socket.unref())
     ws.on('open', () => {
       const after = this.#cursor === null ? {} : { after: this.#cursor }

@@ -2,8 +2,8 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { Deadline } from './timeouts.ts'
 
 /**
- * Looks again and again until `look` says true: for what no frame tells. `what` is named when it does not happen within
- * `milliseconds` of a quiet machine.
+ * Polls until `look` returns true, for conditions that no frame announces. After the scaled timeout it fails, naming
+ * `what`.
  */
 export async function until(
   what: string,

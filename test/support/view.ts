@@ -29,7 +29,7 @@ export const bob: Attendee = attendeeOf(2)
 export const eve: Attendee = attendeeOf(3)
 export const dan: Attendee = attendeeOf(4)
 
-/** The same attendee, whose connection was lost: they have until then to come back. */
+/** Returns the attendee as away, with `until` as the deadline to reconnect. */
 export const away = (attendee: Attendee, until: number): Attendee => ({
   ...attendee,
   presence: { type: 'away', until },
@@ -87,7 +87,7 @@ export const teaPoll = (
   ...changes,
 })
 
-/** What the database knows of `attendee`, who may enter the open meeting. */
+/** Returns the stored credential of an attendee who may join the open meeting. */
 export function credentialOf(attendee: Attendee, changes: Partial<Credential> = {}): Credential {
   const { id, name, color, admin, proxyName } = attendee
   return {
@@ -107,7 +107,7 @@ export function credentialOf(attendee: Attendee, changes: Partial<Credential> = 
   }
 }
 
-/** What was decided, which must be that something is done. */
+/** Asserts that the decision is a change, and returns it. */
 export function outcomeOf(decided: Change | Rejection | null): Change {
   assert.ok(decided && 'write' in decided, `decided: ${JSON.stringify(decided)}`)
   return decided

@@ -15,7 +15,7 @@ export const hasZmq = python !== undefined
 
 export type ZmqSocket = Readonly<{
   kind: 'PUB' | 'XPUB' | 'SUB' | 'XSUB' | 'PULL'
-  /** By the names of ZeroMQ. */
+  /** Socket options under their ZeroMQ names. */
   options?: Readonly<Record<string, string | number>>
   bind?: readonly string[]
   connect?: readonly string[]
@@ -44,7 +44,7 @@ export class ZmqPeer {
     return this.#ask('open', { name, ...socket })
   }
 
-  /** Who may connect to servers: by passwords, or by the folder of their certificates, `*` for all. */
+  /** Sets the clients that may connect: by password, or by a folder of certificates (`*` allows all). */
   authenticate(who: { passwords?: Record<string, string>; keys?: string }): Promise<void> {
     return this.#ask('authenticate', who)
   }

@@ -7,7 +7,7 @@ import { startPlenum } from '../support/server.ts'
 import { TopicClient } from '../support/topic-client.ts'
 import { until } from '../support/until.ts'
 
-// Who may read and publish what, where there is a key for tokens.
+// These tests cover read and publish permissions when a token key is set.
 
 const key = 'of thirty-two characters, or more'
 const plenum = await startPlenum({

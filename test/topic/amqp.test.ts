@@ -54,7 +54,7 @@ sourceContract(
         msg: { x: 1 },
       })
       await connection.close()
-      // Without the authority nobody is believed.
+      // Without the certificate authority the broker is not trusted.
       const doubtful = sources.open(address, own)
       await until('it is refused', () => doubtful.of('down').length > 0, 20_000)
       assert.match(doubtful.of('down')[0]?.reason ?? '', /self.signed/i)

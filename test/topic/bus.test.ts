@@ -10,7 +10,7 @@ import { TopicClient } from '../support/topic-client.ts'
 import { until } from '../support/until.ts'
 import { hasZmq, ZmqPeer } from '../support/zmq-peer.ts'
 
-// What publishers send to the bus, good and bad, on its way to readers.
+// These tests follow valid and invalid messages from publishers through the bus to readers.
 
 suite('messages of the bus', { skip: hasZmq ? false : 'python3-zmq is not installed' }, async () => {
   const peer = new ZmqPeer()

@@ -6,7 +6,7 @@ import { createDatabase } from '../support/database.ts'
 import { fetchFrom, runPlenum, startPlenum } from '../support/server.ts'
 import { TopicClient } from '../support/topic-client.ts'
 
-// At which addresses topics are served, beside what else is there.
+// These tests cover the addresses at which topics are served alongside other routes.
 
 const topics = ['-topic', 'local:', '-topic-publish', '#']
 const db = await createDatabase()

@@ -59,7 +59,7 @@ test('a browser that comes back gets what it has missed, and is told when someth
   reader.close()
   for (const body of [2, 3]) publisher.say('back', body)
   await publisher.isHeard()
-  // What the browser says is newer than what the page once gave.
+  // The browser's Last-Event-ID is newer than the page's original cursor.
   const back = read(`topic=back&after=${beginning}`, { 'last-event-id': id })
   await back.hears(3)
   assert.equal((await back.tells('replay')).data, 'exact')

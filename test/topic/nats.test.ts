@@ -44,7 +44,7 @@ sourceContract(
       const reader = await place().open(url(broker.port, undefined, 'reader'))
       const refusal = { text: 'the message bus does not let us publish there', again: false }
       assert.deepEqual(await reader.publish(['plenum.a', '1']), refusal)
-      // Who reads everything would seem to be somebody who answers.
+      // A wildcard subscriber would look like a responder.
       await reader.stop()
       const unheard = await place().open(`${url(broker.port)}?stream=log`)
       assert.deepEqual(await unheard.publish(['elsewhere', '1']), {

@@ -6,7 +6,7 @@ import { hasNats, startNats } from '../support/nats-server.ts'
 import { startPlenum } from '../support/server.ts'
 import { TopicClient } from '../support/topic-client.ts'
 
-// Where each page has its own consumer at the broker, thousands of them stop it.
+// With one broker consumer per page, thousands of pages would overload the broker.
 
 test('however many readers want whatever, the broker has one consumer', { skip: !hasNats }, async () => {
   const broker = await startNats()

@@ -11,7 +11,7 @@ import { until } from '../support/until.ts'
 const url = (port: number, rest: string, password = 'secret word'): string =>
   `redis://:${encodeURIComponent(password)}@127.0.0.1:${port}?${rest}`
 
-/** Has Redis do something, one command after the other. */
+/** Runs Redis commands in order. */
 async function order(port: number, commands: readonly string[][]): Promise<void> {
   const form = { defaultPort: 6379, parameters: ['stream'] }
   const client = await RedisClient.open(

@@ -5,7 +5,7 @@ import { startPlenum } from '../support/server.ts'
 import { TopicClient } from '../support/topic-client.ts'
 import { until } from '../support/until.ts'
 
-// Clients that come back at once, for ever, as that of fedora-news does: who refuses them quickly has them come more often.
+// Some clients, such as fedora-news, retry at once and forever. Refusing them quickly only raises their rate.
 
 const plenum = await startPlenum({
   database: 'none',

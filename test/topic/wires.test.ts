@@ -23,7 +23,7 @@ function publish(...topics: string[]): number[] {
   })
 }
 
-/** So many messages are published in time, and these clients have heard all that was said before. */
+/** Publishes a marker, and waits until these clients have received everything up to it. */
 async function settle(...clients: TopicClient[]): Promise<void> {
   const [mark] = publish('mark')
   for (const client of clients) await client.hears(mark)

@@ -133,7 +133,7 @@ suite('a subscriber of ZeroMQ', { skip: hasZmq ? false : 'python3-zmq is not ins
       relay.troubles.join(),
       /^127\.0\.0\.1:\d+: could not connect: 1, the last because a wrong user/,
     )
-    // Who leaves in good order has said all.
+    // A publisher's clean close is not reported as a loss.
     await peer.close('first')
     await peer.send('second', 'from', 'the other')
     await relay.hears('from the other')

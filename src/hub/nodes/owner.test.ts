@@ -7,7 +7,7 @@ import { Owner } from './owner.ts'
 
 type Word = Readonly<{ text: string }>
 
-/** An owner whose room does nothing but what the test has it do, and what it tells and writes to others. */
+/** Creates an owner with a stub room, and records its broadcasts and direct messages. */
 function open() {
   const told: Item[] = []
   const numbers: number[] = []
@@ -87,7 +87,7 @@ test('what a node asks for is done in its order, once, and not before all that c
   assert.deepEqual(directMessages.splice(0), [[2, 'attachAgain']], 'something is missing')
   say(2, 2, [5, 'c'])
   assert.deepEqual(pushed, ['a', 'b', 'c'])
-  // A node that was silent has to say anew who is with it.
+  // A node that was silent must report its clients again.
   owner.lost(2, false)
   say(2, 5, [6, 'd'])
   owner.back(2)

@@ -10,14 +10,14 @@ import { SharedRoom } from './shared-room.ts'
 
 /** `from`: the node where it was said. */
 type Word = Readonly<{ name: string | null; text: string; from: number }>
-/** Not said: the connections of a node are there, or are taken for lost. */
+/** These markers are not chat: they mean that a node's connections are present, or considered lost. */
 const here = 'here'
 const lost = 'lost'
 /** Concerns owners alone. */
 const ownerly = 'of the site'
 type View = { words: string[] }
 
-/** What all nodes share: a record, and who may write to it. */
+/** The state shared by all nodes: a record and its current owner. */
 class Database {
   readonly words: Word[] = []
   readonly living = new Set<number>()
@@ -148,7 +148,7 @@ function openNode(database: Database, number: number, bus: Bus) {
     replica,
     hooks,
     open: (shared, isStale) => {
-      // As a meeting drops what members say whom it takes for lost.
+      // Like a meeting, this room drops messages from members it considers lost.
       const connected = new Set([number])
       return new Room<View, Word, Word[], null, string, Word>({
         rules: {
@@ -214,7 +214,7 @@ function openNode(database: Database, number: number, bus: Bus) {
       return replica.view?.words ?? []
     },
     say: (text: string) => room.push({ name: null, text, from: number }),
-    /** As a process ends that is killed. */
+    /** Simulates a killed process. */
     kill() {
       database.living.delete(number)
       void nodes.close()
@@ -401,7 +401,7 @@ test('a bus that loses and doubles what it carries makes things late, not wrong'
     said.push(text)
     if (random.chance(0.3)) await pass(100 * (1 + random.below(10)))
     if (!random.chance(0.02)) continue
-    // What is with a node that is killed may be lost with it, so that nothing is.
+    // A killed node may lose its pending jobs, so let them finish first.
     await pass(20_000)
     const killed = nodes.splice(random.below(nodes.length), 1)
     for (const one of killed) one.kill()

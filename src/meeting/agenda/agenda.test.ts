@@ -20,7 +20,7 @@ function agendaOf(state: MeetingState): { meeting: InAssembly; ask: typeof ask }
     assembly: assemblyWith({ rules: houseRules, parts: { office } }),
   })
   assert.ok(isInAssembly(meeting))
-  /** What a command has the record say, or why it is refused. */
+  /** Returns a command's record lines, or the reason for its refusal. */
   const ask = (
     command: { type: string; [field: string]: unknown },
     by: Attendee = bob,
@@ -168,7 +168,7 @@ test('members cannot fill the agenda, and what a chair is sent at entry has its 
   for (const id of [10, 10, 10, 11, 11]) assert.deepEqual(propose(id), [])
   const enough = 'There are too many proposals already: please tell the chair yours'
   assert.equal(propose(11), enough)
-  // What is declined makes no room for more.
+  // A declined proposal still counts against the limit.
   ask({ type: 'item', item: 1, state: 'withdrawn' })
   assert.equal(propose(10), enough)
   ask({ type: 'item', item: 2, state: 'planned' })

@@ -63,7 +63,7 @@ const joined = (who: Attendee): Fact => ({
   people: [{ ...who, key: '', subscriber: 100 + who.id, previous: null, arrival: 'joined' }],
 })
 
-/** What the fact has each told by themselves, as `subscriber type`, with the data. */
+/** Returns the individually addressed frames of one type, as subscriber and data. */
 function toldAlone(tellings: readonly Telling[], type: string): [subscriber: number, data: unknown][] {
   return tellings.flatMap((telling) =>
     telling.type !== 'one'
@@ -75,7 +75,7 @@ function toldAlone(tellings: readonly Telling[], type: string): [subscriber: num
   )
 }
 
-/** What somebody is greeted with, by its type. */
+/** Returns an attendee's greeting frames by type. */
 function greeted(meeting: Meeting, who: Attendee): Map<string, unknown> {
   const fact = joined(who)
   apply(meeting, fact, now)
@@ -97,7 +97,7 @@ test('who comes in is not told how somebody has voted for them in a hidden vote'
     poll: 5,
     votes: [{ for: 2, name: 'Member 2', state: 'taken', answer: null }],
   })
-  // By themselves they see it again.
+  // Joining in person, they see their vote again.
   const own = greeted(assemblyOf(3, [ada, eve], [], {}), bob)
   assert.equal((own.get('welcome') as { vote: unknown }).vote, 1)
 })
@@ -147,7 +147,7 @@ test('however many come and go, chairs are told all mandates only now and then',
     at += 100
     assert.equal(toldBy(joined(attendeeOf(member))) + due(), 0)
   }
-  // What they do not know yet they are told in the end.
+  // They eventually get the remaining changes.
   const next = assemblyNextDue(meeting)
   assert.ok(next !== null)
   at += 2200

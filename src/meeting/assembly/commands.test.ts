@@ -184,7 +184,7 @@ test('a question is put to those who may vote on it, and fixed as plain data', (
     isRejection(refused) && refused.text,
     'There is no quorum: 1 of 4 are present or represented, 2 are needed',
   )
-  // What is counted has neither names nor numbers.
+  // The counted reason contains no names or numbers.
   assert.equal(isRejection(refused) && refused.reason, 'There is no quorum')
   const anyway = put({ anyway: true }, few)
   assert.ok(!isRejection(anyway))

@@ -7,7 +7,7 @@ import { type Majority, neededOf } from './rules.ts'
 
 const bases = ['decided', 'cast', 'present', 'entitled'] as const
 
-/** By the words of the rule alone, with whole numbers of any size: yes / B is compared with n / d. */
+/** A literal implementation of the rule, using big integers: yes / B is compared with n / d. */
 function isCarried(majority: Majority, yes: number, of: number): boolean {
   const [n, d] = majority.need.map(BigInt) as [bigint, bigint]
   const [votes, base] = [BigInt(yes) * d, n * BigInt(of)]

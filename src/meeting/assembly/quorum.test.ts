@@ -13,7 +13,7 @@ import { apply, type Meeting } from '../rules/view.ts'
 import { revokeOnJoin } from './mandate.ts'
 import { countAssembly, packAssembly, unpackAssembly } from './state.ts'
 
-/** Those on the roll; 0 is the chair, who is in the meeting all the time, 8 and 9 are guests. */
+/** The roll. Member 0 is the chair and always present; 8 and 9 are guests. */
 const enrolled = [0, 1, 2, 3, 4, 5, 6, 7]
 const person = fc.integer({ min: 1, max: 9 })
 

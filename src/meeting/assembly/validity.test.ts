@@ -61,7 +61,7 @@ function commit(meeting: Meeting, made: Change, now = 0): string[] {
   return lines.map(({ message }) => message)
 }
 
-/** What is due now, until there is nothing. */
+/** Applies due changes until none is left. */
 function settle(meeting: Meeting, now: number): string[] {
   const said: string[] = []
   for (let turn = 0; turn < 10; turn++) {
@@ -216,7 +216,7 @@ test('the roll stays as it is while a question is put to the vote', () => {
   assert.equal(refusal(meeting, ada, strike), 'The roll cannot be changed during a question')
 })
 
-/** After a question that has ended in a tie. */
+/** Returns a meeting whose last question ended in a tie. */
 function tiedBy(tie: Majority['tie'], barred: number[] = []): { meeting: Meeting; result: PollResult } {
   const ordinary: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie }
   const meeting = assemblyOf([ada, bob, eve], [], { rules: { majorities: { ordinary } } })

@@ -9,7 +9,7 @@ import { makeBallotKeys, privateKeyOf, stampOf } from './sign.ts'
 import { verifyCommand } from '../verify.ts'
 
 type Second = { checkList: (text: string, code?: string) => { status: number; lines: string[] } }
-/** Not the compiler's to look at: it is as the release has it. */
+/** The script is imported at run time, uncompiled, exactly as it is released. */
 const second = new URL('../../../release/verify-ballots.mjs', import.meta.url).href
 const { checkList } = (await import(second)) as Second
 const keys = await makeBallotKeys()

@@ -27,7 +27,7 @@ const elected = (election: Election, majority: Majority | null, names: number, .
   return { elected, runOff, tied }
 }
 
-/** All subsets of so many names. */
+/** Returns all subsets of the names. */
 const subsets = (names: number): number[][] =>
   Array.from({ length: 2 ** names }, (_, set) =>
     Array.from({ length: names }, (_, name) => name).filter((name) => (set >> name) & 1),
@@ -126,7 +126,7 @@ test('one person needs more than half of the papers with a name; else the best t
     runOff: [0, 2],
     tied: false,
   })
-  // As many have the second most votes: all of them are in it.
+  // Everybody tied for second place is in the run-off.
   assert.deepEqual(elected(single, half, 3, '0', '0', '1', '2'), {
     elected: [],
     runOff: [0, 1, 2],

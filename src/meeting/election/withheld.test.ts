@@ -4,7 +4,7 @@ import type { Threshold } from '../assembly/rules.ts'
 import { electionOutcome } from './outcome.ts'
 import { markWithheld, shownOutcome } from './withheld.ts'
 
-/** What is shown of an election to one seat with ten papers. */
+/** Returns the visible counts of an election with one seat and ten papers. */
 function shown(yes: number[], showAll?: boolean | Threshold): (number | null)[] {
   const census = { entitled: 10, present: 10, represented: 0, needed: 0, quorate: true, call: 1 } as const
   const terms = {

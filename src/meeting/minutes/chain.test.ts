@@ -29,7 +29,7 @@ test('whatever is changed in a record changes its digest', () => {
     [opening, { ...said, t: said.t + 1 }],
     [opening, { ...said, sender: null }],
     [opening, { ...said, text: 'Grüsse' }],
-    // The same digits, otherwise divided.
+    // These are the same digits, split differently.
     [opening, { ...said, sender: 77, text: 'rüße' }],
   ]
   const hashes = new Set(others.map(hashOf))

@@ -11,7 +11,7 @@ import { verifyCommand } from '../verify.ts'
 import { sha256 } from './sign.ts'
 
 type Second = { checkMinutes: (text: string, digest?: string) => { status: number; lines: string[] } }
-/** Not the compiler's to look at: it is as the release has it. */
+/** The script is imported at run time, uncompiled, exactly as it is released. */
 const second = new URL('../../../release/verify-minutes.mjs', import.meta.url).href
 const { checkMinutes } = (await import(second)) as Second
 const minutes = minutesOf(publish(await makeBallotKeys(), [0, 1, 2, null, 0]))

@@ -176,7 +176,7 @@ test('what could be read in several ways, or is not known, is left as it is', ()
 })
 
 test('the longest line that members can make is looked at as fast as it is long', () => {
-  // With time that grew by a power of the length these would take minutes and more.
+  // These would take minutes if the time grew polynomially with the length.
   for (const piece of [
     'a gave b a proxy (recorded by c: d',
     'x voted for y: ',

@@ -16,7 +16,7 @@ const judge = (from: number, to: number, host = 'meetings.example.org') =>
 
 test('a certificate that ends soon is wrong, and one that has ended or is for another name stops it', () => {
   assert.deepEqual(judge(-30, 60), { days: 60, isUsable: true, fault: null })
-  // One for six days is renewed every other day.
+  // A six-day certificate is renewed every other day.
   assert.equal(judge(-2, 4).fault, null)
   assert.equal(judge(-3000, 15).fault, null)
   const near = judge(-84, 6)

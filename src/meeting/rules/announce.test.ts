@@ -29,7 +29,7 @@ const server = {
 }
 const rules = announcer(server)
 
-/** What is told of a fact: for all, their audience and the text in either format, one where they are the same. */
+/** Applies a fact and returns its frames. A broadcast has its audience and both formats, or one if they are equal. */
 function told(meeting: Meeting, fact: Fact): unknown[] {
   apply(meeting, fact, now)
   return withoutMutation(meeting, (meeting) => rules.tell(meeting, fact, now)).map(readable)
@@ -210,7 +210,7 @@ test('new lines are for who has all older ones, what admins see for admins, as t
       ['attendees', 'others', 'members'],
     ],
   )
-  // One and the same list for all: what is told is joined once for each.
+  // All share one list, because frames are concatenated once per list.
   assert.equal(audiencesOf(2, null), audiencesOf(3, null))
   const person = { member: 2, name: 'Bob', admin: true, proxyName: null, isRenamed: false }
   apply(meeting, { type: 'attendeesChanged', people: [person] }, now)

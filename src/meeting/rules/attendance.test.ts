@@ -137,7 +137,7 @@ test('with a window nobody but admins enters before it', () => {
     [tooEarly, null, null, null, tooEarly, null],
   )
   assert.equal(refusal(credentialOf(dan, { startsInMs: 86_400_000 }), null, null), null)
-  // What is over, or in progress without them, is said as such.
+  // A finished or running meeting gives its own refusal.
   const late = credentialOf(dan, { startsInMs: 86_400_000, allowRejoin: false })
   assert.deepEqual(inEachState(late, null, window), [tooEarly, inProgress, over, over])
 })
@@ -237,7 +237,7 @@ test('whose page goes on at another node has returned, whatever is known of thei
       why,
     )
   }
-  // Where the meeting has not been loaded, what is stored counts.
+  // If the meeting is not loaded, the stored state counts.
   const [stays, gone] = [true, false].map((attends) => credentialOf(bob, { attends, state: 'finished' }))
   assert.deepEqual([refusal(stays ?? null, null, null), refusal(gone ?? null, null, null)], [null, over])
 })

@@ -289,7 +289,7 @@ test('who joins before the window is refused; who returns has nothing written', 
 
 test('ends of connections are one write, and remain true if that is refused: who has left is away, and due', () => {
   const meeting = meetingOf({ attendees: [ada, bob, eve, away(dan, 60_000)] })
-  // Those of Ada and of Dan are not the ones that count.
+  // Ada's and Dan's ended connections are not their current ones.
   const run = [ended(2, 'left'), ended(1, 'lost', 99), ended(4, 'left'), ended(3, 'lost')]
   const { fallbackFacts, ...decision } = decideAbout(meeting, ...run)
   const lost = { type: 'away', people: [{ member: 3, subscriber: 103, told: null }], forMs: 10_000 } as const

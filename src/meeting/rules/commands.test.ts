@@ -22,7 +22,7 @@ const now = 50_000
 const question = 'Tea or coffee?'
 const answers = ['Tea', 'Coffee']
 
-/** What becomes of one command, as the room asks for it: first whether they may, then what it does. */
+/** Authorizes and then decides a command, as the room does. */
 function judge(meeting: Meeting, by: Attendee, command: Command): Change | Rejection {
   const denied = authorise(by, command)
   if (denied) return denied
@@ -61,7 +61,7 @@ const commands = {
   kick: { type: 'kick', target: { member: 3, canRejoin: false } },
 } as const satisfies Record<string, Command>
 
-/** What is true once it is durable, where the commit gave the poll that it opened this id, and three minutes. */
+/** Returns the facts after the commit. A new poll gets id 6 and three minutes. */
 const factsAfter = (meeting: Meeting, change: Change): Fact[] =>
   factsOf(meeting, change, { lines: [], poll: change.write.openPoll ? { id: 6, endsInMs: 180_000 } : null })
 
@@ -157,7 +157,7 @@ const everywhere = <Outcome>(outcome: Outcome): Record<State, Outcome> => ({
 })
 const notOpen = 'Meeting is not open'
 
-/** What an admin's command comes to in each state: a rejection's text, or what is done. */
+/** The expected result of each admin command in each state: a rejection's text or a change. */
 const ofAdmin: Record<keyof typeof commands, Record<State, string | Change>> = {
   message: { ...everywhere(said(1)), closed },
   vote: { ...everywhere(noPoll), polling: counted(1, 'Ada') },

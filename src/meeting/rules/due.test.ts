@@ -21,7 +21,7 @@ const closeAfterMs = 300_000
 const all: Pick<BatchLimit, 'of'> = { of: (items) => items }
 const nothing: ReadonlyMap<string, number> = new Map()
 
-/** What is due at `now`, with the names by which it is postponed. */
+/** Returns the change due at `now`, with the keys that postpone it. */
 function dueAt(meeting: Meeting, now: number, postponed = nothing, batchLimit = all) {
   const found = withoutMutation(meeting, (meeting) => due(meeting, now, postponed, batchLimit, closeAfterMs))
   return found && { names: found.names, ...outcomeOf(found.change) }

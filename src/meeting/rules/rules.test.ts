@@ -12,7 +12,7 @@ import type { Change, Fact, Write } from './facts.ts'
 import { followSite, type SiteState } from './site.ts'
 import { apply, isDone, type Meeting, type MeetingState } from './view.ts'
 
-/** What members, the site, the network and time do to a meeting. */
+/** An action by a member, the site, the network or the clock. */
 type ScriptStep =
   | { do: 'join'; who: number }
   | { do: 'end'; who: number; how: 'left' | 'lost' }
@@ -25,7 +25,7 @@ type ScriptStep =
       who: number
       state: MeetingState
     }
-  /** The site is asked. What it says is followed after the next deed, or after several. */
+  /** The site is queried. Its answer is applied one or more steps later. */
   | { do: 'ask' }
   | { do: 'follow' }
 
@@ -98,7 +98,7 @@ class Tables {
     return row
   }
 
-  /** What the site says now. */
+  /** Returns the site's current state. */
   read(): SiteState {
     return {
       name: this.name,
@@ -153,7 +153,7 @@ class Play {
     const newcomers = [...this.view.attendees.values()].filter(({ revision }) => revision > asOf)
     const change = followSite(this.view, site, asOf)
     if (change) this.#carryOut(change)
-    // What has changed since the site was asked is as it was.
+    // Changes made since the site was queried are preserved.
     if (stateRevision > asOf) assert.equal(this.view.state, state)
     if (banRevision > asOf) assert.deepEqual(this.view.banned, banned)
     for (const { id } of newcomers)
@@ -167,7 +167,7 @@ class Play {
       const all = { of: <One>(attendees: readonly One[]) => attendees }
       const next = due(this.view, this.now, new Map(), all, closeAfterMs)
       if (!next) break
-      // The site may have written another state, of which we have not heard: that is a conflict, and read anew.
+      // The site may have changed the state without our knowledge. That conflict causes a reload.
       const { state } = next.change.write
       if (state && state.from !== this.tables.state) this.#believe(this.tables.state)
       else this.#carryOut(next.change)
@@ -285,7 +285,7 @@ class Play {
   }
 }
 
-/** The fact as another process would get it: plain data, of which nothing is lost on the way. */
+/** Sends a fact through JSON as between processes, and checks that nothing is lost. */
 function throughJson(fact: Fact): Fact {
   const copy = JSON.parse(JSON.stringify(fact)) as Fact
   assert.deepEqual(copy, fact)

@@ -29,7 +29,7 @@ const rowOf = (attendee: Attendee, changes: Partial<Row> = {}): [number, Row] =>
   },
 ]
 
-/** What the site says of `meetingOf()`: nothing new. */
+/** The site state that matches `meetingOf()`. */
 const siteOf = (changes: Partial<Site> = {}): Site => ({
   name: 'Assembly',
   state: 'open',
@@ -43,7 +43,7 @@ const siteOf = (changes: Partial<Site> = {}): Site => ({
 const withBob = (row: Partial<Row> | null): Site =>
   siteOf({ keys: new Map([rowOf(ada), ...(row ? [rowOf(bob, row)] : []), rowOf(eve)]) })
 
-/** What follows from the site's tables, asked for at the view's revision. */
+/** Follows the site's tables, by default as read at the view's revision. */
 const follow = (meeting: Meeting, site: SiteState, asOf = meeting.revision) =>
   withoutMutation(meeting, (meeting) => followSite(meeting, site, asOf))
 

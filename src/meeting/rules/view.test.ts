@@ -12,7 +12,7 @@ import {
   type StoredMeeting,
 } from './view.ts'
 
-/** What of the view is another after these facts, all of them at `now`; what is not named here is as before. `awaited` follows from it. */
+/** Applies the facts at `now` and returns the changed fields, except the derived `awaited`. */
 function changesAt(now: number, before: Meeting, ...facts: Fact[]): Partial<Meeting> {
   const meeting = structuredClone(before)
   for (const fact of facts) apply(meeting, fact, now)
@@ -226,7 +226,7 @@ test('pollEnded: its result, and its question for ten seconds', () => {
         ending,
       },
     })
-  // Once: told again it ends nothing.
+  // Repeating the fact has no effect.
   assert.deepEqual(changes(meetingOf(), { type: 'pollEnded', ending: 'time' }), {})
 })
 

@@ -97,7 +97,7 @@ const commitsOf = async (speakers: readonly Speaker[]): Promise<number> => {
 /** The place of one who is stored with others: the first ones are stored each by itself. */
 const amid = 5
 
-/** All of them say two lines, which the one amid them is refused, and everybody else is not. */
+/** Everybody sends two lines. Only the speaker in the middle is refused. */
 async function allButOne(
   speakers: readonly Speaker[],
   isExpected: (error: unknown) => boolean,
@@ -142,7 +142,7 @@ test('what many meetings say at once is three commits, two for who is first: eac
 
 test('a meeting that was read anew elsewhere is refused, and no other', async () => {
   const speakers = await conveneAll(20)
-  // By somebody who does not know of this store.
+  // Another process starts a new generation.
   await sql`select plenum.begin_reading(1, ${speakers[amid]?.meeting ?? 0}::bigint)`
   await allButOne(speakers, (error) => codeOf(error) === outdatedState)
   assert.equal(await commitsOf(speakers), 3)
@@ -171,7 +171,7 @@ test('whoever reads a meeting anew while its lines wait for that finds none of t
     (await stored).map((lines) => lines?.length ?? null),
     [null, 1, 1],
   )
-  // And those of another server's start, as after a failover.
+  // Writes fenced by another server start fail too, as after a failover.
   assert.deepEqual(await insertTogether(sql, writes), [null, null, null])
   assert.deepEqual(await Promise.all(speakers.map(textsOf)), [[], ['late'], ['late']])
 })
@@ -217,7 +217,7 @@ test('when the answer to a commit is lost all of its meetings hear so, and find 
     await cut.sql.end({ timeout: 1 })
     await proxy.close()
   })
-  // All of them in one statement.
+  // All writes share one statement.
   const batcher = new Batcher((writes: readonly LineWrite[]) => insertTogether(cut.sql, writes))
   const speakers = await conveneAll(20, cut, (write) => batcher.ask(write))
   // The one connection has to know the statement: else its answers are waited for before anything is written.

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { kind, packet, PacketReader, readPublish, twoBytes } from './mqtt-packets.ts'
 
-/** What comes out, as text, of `data` in pieces of `size` bytes. */
+/** Parses `data` in pieces of `size` bytes, and returns the packets as text. */
 function read(data: Buffer, size: number, maxBytes = 1000): string[] {
   const reader = new PacketReader(maxBytes)
   const found: string[] = []

@@ -109,7 +109,7 @@ test('a PLAIN handshake does not end for who skips the password', () => {
   assert.deepEqual(told, [])
 })
 
-/** A publisher and a subscriber with keys, of which the subscriber is told `known` of the other side. */
+/** Creates a CURVE publisher and subscriber. `known` is the subscriber's knowledge of the other side's keys. */
 function curvePair(own = nacl.box.keyPair(), known?: Partial<CurveKeys>) {
   const [server, client] = [nacl.box.keyPair(), own]
   const publisher = peerOf('PUB', curveServer(metadataOf('PUB'), { own: server, other: client.publicKey }))

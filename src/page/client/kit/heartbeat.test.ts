@@ -106,7 +106,7 @@ suite('the heartbeat of a connection', () => {
     heartbeat.heard()
     pass(24)
     assert.deepEqual([asked.length, lost], [2, []])
-    // One that comes later is believed at once.
+    // A later frame is trusted at once.
     heartbeat.check()
     pass(2)
     heartbeat.heard()

@@ -30,7 +30,7 @@ test('a draft is checked as the server would', () => {
     faultOf({ question, answers, minutes }, limits)
   assert.equal(fault('Accept?', ['Yes', 'No', '']), null)
   assert.deepEqual(fault('  ', ['Yes', 'No']), { type: 'question' })
-  // At the field where it is mended.
+  // The fault points at the field to correct.
   assert.deepEqual(fault('Accept?', ['Yes', ' ']), { type: 'answers', index: 1 })
   assert.deepEqual(fault('Accept?', ['', 'No']), { type: 'answers', index: 0 })
   assert.deepEqual(fault('Accept?', []), { type: 'answers', index: 0 })

@@ -204,7 +204,7 @@ test('after a reload what came meanwhile is new; at the first visit nothing is',
 
 test('a poll is counted down by the page’s own clock, whatever the server’s says', () => {
   let state = take(fresh(), ...entry(null))
-  // By a page that is one second old.
+  // The page is one second old.
   const hear = (steady: number, more: Partial<Poll>): number => {
     state = states.receive(state, { type: 'poll', data: poll(8, more) }, steady, dayOf)
     return state.pollEndsAt - steady

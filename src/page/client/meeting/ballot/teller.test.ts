@@ -13,7 +13,7 @@ import { fromBase64url, toBase64url } from '../../../../meeting/ballot/texts.ts'
 import { Countersigner, makeTellerKeys, tellerKeysOf } from './teller.ts'
 import type { PaperToSign, Vault } from './types.ts'
 
-/** As the browser keeps it. */
+/** An in-memory stand-in for browser storage. */
 function openVault(): Vault {
   const kept = new Map<string, string>()
   return {
@@ -77,7 +77,7 @@ test('a teller’s page countersigns one paper a vote, also when it is loaded ag
   const given: { for: number }[] = []
   const give = ({ papers }: { papers: { for: number }[] }) => void given.push(...papers)
   const later = new Countersigner({ vault, keys, give, changed: () => undefined })
-  // What cannot be signed keeps nobody else waiting.
+  // A paper that cannot be signed does not block the others.
   later.take([{ for: 11, name: 'Ann', blinded: 'A'.repeat(342) }, paper])
   while (later.isBusy) await new Promise((resolve) => setTimeout(resolve, 10))
   assert.deepEqual(later.names, ['Ann', 'Ben'])

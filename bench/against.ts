@@ -2,12 +2,11 @@ import { median } from './process.ts'
 import type { Outcome, Scenario } from './scenario.ts'
 import type { Stage } from './stage.ts'
 
-/** A figure of two builds: the median of each, and of the ratio that they had in each round. */
+/** One figure for two builds: each median, and the per-round ratios with their median. */
 export type Comparison = { name: string; before: number; now: number; ratios: number[]; ratio: number }
 
 /**
- * Plays a scenario with two builds in turn, so that what else the machine does meets both alike. Which of them is the first
- * changes with each round.
+ * Runs a scenario alternately on two builds, so that background load affects both alike. The order swaps each round.
  */
 export async function playAgainst(
   scenario: Scenario,

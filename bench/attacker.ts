@@ -55,7 +55,7 @@ async function tinyFrames(): Promise<void> {
   await Promise.all([attack(), attack(), attack()])
 }
 
-/** Sixty who watch, each with another longest frame, and one who sends what is as long as may be. */
+/** Sixty watchers use different frame limits, while one client sends messages of maximum size. */
 async function manyLengths(): Promise<void> {
   const id = `attack-${process.pid}`
   const writer = await open('/socket')
@@ -70,7 +70,7 @@ async function manyLengths(): Promise<void> {
   }
 }
 
-/** A document of many keys, which one after the other enters and leaves. */
+/** Clients repeatedly join and leave a document with many keys. */
 async function manyKeys(): Promise<void> {
   const id = `attack-${process.pid}`
   const owner = await open('/socket')
@@ -87,7 +87,7 @@ async function manyKeys(): Promise<void> {
   }
 }
 
-/** An application that keeps ten rooms of the chat locked, and one in each of them who speaks. */
+/** An application keeps ten chat rooms locked, while a client speaks in each. */
 async function heldRooms(): Promise<void> {
   const sql = postgres(database, { max: 1, onnotice: () => {} })
   const rooms = Array.from({ length: 10 }, (_, room) => room + 1)
@@ -101,7 +101,7 @@ async function heldRooms(): Promise<void> {
   await sql.end({ timeout: 1 })
 }
 
-/** Four hundred at once who guess the password of the documents' management. */
+/** Four hundred concurrent clients guess the document management password. */
 async function guesses(): Promise<void> {
   const guess = (): Promise<void> =>
     new Promise((resolve) => {

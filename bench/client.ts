@@ -6,7 +6,7 @@ export type Target = { port: number } | { socketPath: string }
 /** The latency histogram and callbacks shared by all clients of a process. */
 export type Listeners = {
   latencies: Histogram
-  /** The whole history that there was at entry has come. */
+  /** Called when the whole history has arrived. */
   joined: (client: Client) => void
   /** A line that this client said itself has come back. */
   returned: (client: Client) => void
@@ -176,7 +176,7 @@ export class Client {
       this.#upgraded = true
       this.#seen = 0
       data = data.subarray(end + 4)
-      // A bare server says nothing more.
+      // A bare server sends no history.
       if (this.#historyEnd < 0) this.#markJoined()
     }
     let from = 0
@@ -248,7 +248,7 @@ export class Client {
     }
   }
 
-  /** `time`: where a line that was said by a client here has its time. */
+  /** `time` is the offset of the timestamp in a benchmark line. */
   #stamped(data: Buffer, time: number): void {
     if (data[time - 1] !== at || data[time - 2 - indexDigits] !== hash) return
     this.#listeners.latencies.add((microseconds() - readNumber(data, time)) / 1000)

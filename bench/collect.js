@@ -1,8 +1,7 @@
 import { Session } from 'node:inspector'
 import process from 'node:process'
 
-// Loaded first into a process whose memory is compared: on SIGUSR2 it gives back what it does not use, as it would do by
-// itself after a while without work.
+// This script is preloaded for memory measurements. SIGUSR2 triggers the garbage collection that idleness would.
 const session = new Session()
 session.connect()
 process.on('SIGUSR2', () => session.post('HeapProfiler.collectGarbage'))

@@ -107,7 +107,7 @@ function timesOf(some: readonly Client[]): { startedAt: number; firstFrameAt: nu
   return some.map(({ startedAt, firstFrameAt, joinedAt }) => ({ startedAt, firstFrameAt, joinedAt }))
 }
 
-/** Waits until everything has come that is to come, for at most 30 seconds: a bare server may be far behind. */
+/** Waits up to 30 seconds for all expected lines, because a bare server may lag far behind. */
 async function report(
   expected: Record<number, { count: number; sum: number; last: number }>,
   except: ReadonlySet<number>,

@@ -5,8 +5,8 @@ import type { Target } from './client.ts'
 import { Histogram } from '../src/edge/histogram.ts'
 
 /**
- * `path` may hold `{first}`. `room` tells apart those who get different lines. `historyEnd`: the id that the history at
- * entry reaches at least; -1 where the server has none and says nothing.
+ * `path` may contain `{first}`. Guests with the same `room` get the same lines. `historyEnd` is an id that the history
+ * must reach, or -1 if the server sends none.
  */
 export type Guest = { index: number; path: string; room: number; first: number; historyEnd: number }
 
@@ -69,8 +69,8 @@ export class Crowd {
   }
 
   /**
-   * Connects them all, `atOnce` at the same time, and resolves when all have what there was. Says how long it took in
-   * seconds, and how long each waited for its first frame and for everything (milliseconds).
+   * Connects all clients, `atOnce` at a time, and waits for their history. Returns the total seconds, and each client's
+   * milliseconds to the first frame and to completion.
    */
   async connect(
     clients: Guest[],
@@ -95,7 +95,7 @@ export class Crowd {
     return said
   }
 
-  /** The same, but all of them speak at the same instant. */
+  /** Like `speak`, but all speakers send at the same instant. */
   async speakAtOnce(speakers: number[], perSecond: number, length: number, seconds: number): Promise<number> {
     const everyMs = 1000 / perSecond
     const atOnce = speakers.length

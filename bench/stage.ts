@@ -225,7 +225,7 @@ export class Stage {
     return ids
   }
 
-  /** Gives a meeting a record of as many lines, by its members in turn. */
+  /** Fills a meeting's record with lines from its members in turn. */
   async record(meeting: Meeting, lines: number): Promise<void> {
     await this.sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)

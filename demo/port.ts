@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 /**
- * A TCP port of 127.0.0.1 that is free now: the first one from `preferred` on, or without it a random one, which as long as
- * this process lives no other gets here, also while the server that listens on it is being restarted.
+ * Returns a free TCP port on 127.0.0.1: the first from `preferred` on, or else a random one. A random port stays
+ * reserved while this process lives, even during a server's restart.
  */
 export async function freePort(preferred?: number): Promise<number> {
   for (let attempt = 0; attempt < 200; attempt++) {

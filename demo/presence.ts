@@ -5,7 +5,9 @@ import { sign } from 'hono/jwt'
 
 const users = ['Ada', 'Ben'] as const
 
-/** Flags by which the server has presence, and the pages of two people who may see each other there, until the next start. */
+/**
+ * The flags that enable presence, and pages for two people who can see each other. They are valid until the next start.
+ */
 export type SamplePresence = Readonly<{ flags: string[]; pages: readonly { user: string; path: string }[] }>
 
 /** `folder`: where the key of their tokens is kept for the server. */

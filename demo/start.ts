@@ -29,7 +29,7 @@ const { lan: isOpen, folder } = options()
 const bundle = fileURLToPath(new URL('../dist/plenum.js', import.meta.url))
 const logFile = join(folder, 'plenum.log')
 const home = join(folder, 'links')
-// A bus within the server: everybody reads it, and who has the key writes to it.
+// An in-process bus that everybody can read. Publishing needs the key.
 const topicFlags = ['-topic', 'local:', '-topic-public', '#', '-topic-publish', '#']
 const busKey = randomBytes(32).toString('base64url')
 const telling = new AbortController()

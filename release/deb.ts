@@ -94,7 +94,7 @@ function licenceOnDebian({ licence, licenceText }: BundledPackage): string {
   return [...holders.map((holder) => holder.trim()), reference].join('\n')
 }
 
-/** A unit of deploy/ for where the package has the program, without the words on where to copy it by hand. */
+/** Adapts a unit from deploy/ to the package's paths, and strips the manual installation notes. */
 async function unit(name: string): Promise<string> {
   const text = await readFile(new URL(name, deploy), 'utf8')
   if (name.endsWith('.service') && !text.includes(`ExecStart=${handmade} `))

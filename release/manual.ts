@@ -174,12 +174,12 @@ function defaultOf(normal: string | null): string {
   return normal === '' ? 'Not set by default.' : `Default: ${normal}.`
 }
 
-/** Text that is to be copied: each sign stays what it is. */
+/** Escapes text for copying, so that every character is preserved. */
 function literal(text: string): string {
   return guard(escape(text).replaceAll('-', '\\-').replaceAll("'", '\\(aq'))
 }
 
-/** Text that is to be read, each sentence on lines of its own: a hyphen between letters may be a hyphen. */
+/** Formats prose with each sentence on a new line. Hyphens between letters stay ordinary hyphens. */
 function prose(text: string): string {
   const readable = escape(text).replaceAll(/(?<![a-z])-|-(?![a-z])/gi, '\\-')
   return readable

@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Metafile } from 'esbuild'
 
-/** A package of which something is in the bundle. */
+/** A package that contributes to the bundle. */
 export type BundledPackage = Readonly<{
   name: string
   version: string
@@ -31,18 +31,18 @@ const knownLicences: Readonly<Record<string, RegExp>> = {
 }
 
 const modules = 'node_modules'
-/** The folder of what is in no package. */
+/** The package folder of our own code. */
 const own = ''
 
-/** Texts for those packages that do not carry the whole one of their licence, or that of what else is in them (`NAME.notice.txt`). */
+/** Licence texts for packages that lack a complete one, and notices for code embedded in them (`NAME.notice.txt`). */
 const suppliedTexts = new URL('licences/', import.meta.url)
 
 /** The third-party packages in a bundle. Our own code imports the `direct` ones. */
 export type Contents = Readonly<{ direct: readonly string[]; packages: readonly BundledPackage[] }>
 
 /**
- * The packages that are in a bundle, by name; what the tree shaking has left nothing of is not. Throws where a licence or
- * its text is missing or not known.
+ * Returns the packages left in a bundle after tree shaking, by name. Throws if a licence or its text is missing or
+ * unknown.
  */
 export async function bundledPackages(metafile: Metafile, root: string): Promise<Contents> {
   const [output, ...more] = Object.values(metafile.outputs)

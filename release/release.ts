@@ -64,7 +64,7 @@ console.log(`SHA-256 of the meeting page: ${metafile.pageHash}`)
 
 type Contents = Metafile & { pageHash: string }
 
-/** The bundle is that of `npm run build`, together with esbuild's word on what is in it. */
+/** Builds the same bundle as `npm run build`, with esbuild's list of its contents. */
 async function build(): Promise<{ bundle: Uint8Array; metafile: Contents }> {
   const scratch = await mkdtemp(join(tmpdir(), 'plenum-release-'))
   try {

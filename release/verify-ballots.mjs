@@ -170,7 +170,7 @@ function checkBallots(list) {
 
 const [choiceLength, sealedLength] = [96, 96 + 32 + 16]
 
-/** The choice of each ballot; undefined is a void one: what its tellers would read is no choice, or not the same for all. */
+/** Returns each ballot's choice, or undefined if it is void: invalid, or not the same for all tellers. */
 function readChoices(list) {
   const { ballots, tellers } = list
   if (!tellers) return ballots.map(({ choice }) => choice)

@@ -1,5 +1,4 @@
-// The runner is TypeScript as it stands. The processes of tests inherit the flags of this one: there are none, for what
-// they run is compiled.
+// The runner is loaded as TypeScript without flags, because test processes would inherit them and run compiled code.
 import { register } from 'tsx/esm/api'
 
 register()

@@ -19,7 +19,7 @@ import { isSummary, Tally } from './support/tally.ts'
 const onlyWithAll = ['deployment', 'faults', 'hostile', 'page'].map((folder) => join('test', folder, '/'))
 /** These files in other folders are treated likewise: the brokers, and database failures. */
 const alsoOnlyWithAll = 'amqp mqtt nats redis zmq zmq-publishers database'.split(' ')
-/** A browser takes more than all servers: without --all it opens a meeting, an assembly and a chat. */
+/** Browser tests are the most expensive. Without --all they cover only a meeting, an assembly and a chat. */
 const pagesAlways = 'page pages browser assembly-page chat-page'.split(' ')
 
 /** These files always run on Deno as well. */
@@ -35,8 +35,8 @@ const playedOnDeno = (
 ).split(' ')
 
 /**
- * These begin first, the longest before the others, so that in the end nobody waits for one of them alone. The unit tests that share a
- * process begin before all of them.
+ * These slow files start early, longest first, so that none runs alone at the end. Shared unit-test processes start
+ * before them.
  */
 const lengthy = (
   'page polls soak haproxy evening large-meeting nginx process presence restart adversary release ballot plenum-v1 amqp ' +
@@ -45,7 +45,7 @@ const lengthy = (
   'document-life fuzz tls model chat checker acknowledged faults cost conformance bundle'
 ).split(' ')
 
-/** Unit tests share so many processes: in a single one they would leave a core idle. */
+/** Unit tests are spread over this many processes, because a single one would leave a core idle. */
 const unitProcesses = 4
 
 /** --quick runs these files, and the unit tests that do not start their own PostgreSQL. */
@@ -141,7 +141,7 @@ type Options = {
   long: boolean
   /** Whether pages are photographed on their way, for people to look at. */
   pictures: boolean
-  /** How many files are played at a time: at least, and at most. */
+  /** The range of the number of files that run at once. */
   concurrency: { min: number; max: number }
   patterns: string[]
 }
@@ -259,7 +259,7 @@ async function runJob(job: Job): Promise<void> {
   const interrupted = new AbortController()
   const interrupt = (): void => interrupted.abort()
   interruption.signal.addEventListener('abort', interrupt)
-  // Tests have their own limits: this is for what hangs outside of them.
+  // Tests have their own timeouts. This one catches hangs outside them.
   let minutesLeft = options.long ? 180 : 15
   const watchdog = setInterval(() => {
     minutesLeft -= 1 / 60 / slowness()
@@ -286,7 +286,7 @@ async function runJob(job: Job): Promise<void> {
   process.stdout.write(`\n${name}, ${what}\n${text}`)
 }
 
-/** The runtime's name is set in the process itself: others begin meanwhile that are about the other one. */
+/** The runtime is set inside the process, because jobs for the other runtime start concurrently. */
 async function writeStarter({ name, files, runtime }: Job): Promise<{ starter: string; cpuFile: string }> {
   const starter = join(folder, `${name.replaceAll(/\W+/g, '-')}-${runtime}.mjs`)
   const cpuFile = `${starter}.cpu`
@@ -302,7 +302,7 @@ async function writeStarter({ name, files, runtime }: Job): Promise<{ starter: s
   return { starter, cpuFile }
 }
 
-/** How long a process takes to start, in which is what tests wait for: the kernel, the disk, a share of a core. */
+/** Times a process start, which depends on the same things as tests do: kernel, disk and CPU share. */
 async function startOfProcess(): Promise<number> {
   const begun = performance.now()
   await new Promise((resolve) => execFile(process.execPath, ['-e', '0'], resolve))

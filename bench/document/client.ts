@@ -8,7 +8,7 @@ import type { Times } from './times.ts'
 export type Door = { host: string; port: number; path: string }
 
 export type Listeners = {
-  /** How long each change was under way from one screen to another. */
+  /** The latency of each change between clients. */
   times: Times
   /** Called when the initial content has arrived. */
   joined: (client: DocumentClient) => void
@@ -111,7 +111,7 @@ export class DocumentClient {
     this.delivered = this.lost = this.repeated = this.refused = 0
   }
 
-  /** Appends where the document will end when all that was sent before is taken. Resolves with whether it was. */
+  /** Appends at the offset after all pending appends. Resolves to whether it was accepted. */
   append(data: Uint8Array): Promise<boolean> {
     return new Promise((resolve) => {
       if (this.#sent.length === 0) this.#end = this.length
@@ -121,7 +121,7 @@ export class DocumentClient {
     })
   }
 
-  /** Appends among others: after a refusal it waits for what was first and tries again. */
+  /** Appends under contention: after a refusal it waits for the winning data and retries. */
   async change(data: Uint8Array): Promise<void> {
     while (this.#socket && !(await this.append(data)))
       await new Promise<void>((resolve) => {

@@ -115,7 +115,7 @@ export class DocumentCrowd {
   }
 }
 
-/** How many a second were taken, and how long each waited for its answer (milliseconds). */
+/** The accepted appends per second, and each one's latency. */
 export type Taken = { perSecond: number; milliseconds: number[] }
 
 function takenOf({ milliseconds = [], seconds = NaN }: Answer): Taken {

@@ -3,8 +3,8 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { type WebSocket, WebSocketServer } from 'ws'
 
-// The least that a server of the document protocol can do: it holds documents in memory, lets one append through at each
-// length, and passes it on to all others. It takes version 3 only and no message in several frames, and prints its port.
+// A minimal document server: it keeps documents in memory, accepts one append per offset, and broadcasts it. It
+// supports only version 3 without fragmentation, and prints its port.
 
 type Document = { parts: Buffer[]; length: number; members: Set<WebSocket> }
 

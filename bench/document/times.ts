@@ -1,6 +1,6 @@
 import { Histogram } from '../../src/edge/histogram.ts'
 
-/** Microseconds from one screen to another: how they spread, and their ends and sum. */
+/** Latencies between clients in microseconds: histogram, extremes and sum. */
 export class Times {
   histogram = new Histogram()
   min = Infinity
@@ -33,7 +33,7 @@ export class Times {
     this.count += other.count
   }
 
-  /** Milliseconds within which a share of them were; 0 of none. */
+  /** Returns a quantile in milliseconds, or 0 without samples. */
   quantile(share: number): number {
     return this.histogram.quantile(share) ?? 0
   }

@@ -95,7 +95,7 @@ async function teach(
   }
 }
 
-/** Open loop: so many a second, whether the last ones are answered or not. */
+/** Open loop: appends at a fixed rate without waiting for answers. */
 async function pipeline(
   client: DocumentClient,
   { perSecond, size, seconds }: { perSecond: number; size: number; seconds: number },
@@ -113,7 +113,7 @@ async function pipeline(
   return { milliseconds: times, seconds: (performance.now() - begun) / 1000 }
 }
 
-/** Closed loop: as many in flight as are said, until the time is over. */
+/** Closed loop: keeps `inFlight` appends pending until the time is up. */
 async function pump(
   client: DocumentClient,
   { inFlight, size, seconds }: { inFlight: number; size: number; seconds: number },

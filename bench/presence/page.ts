@@ -1,13 +1,13 @@
 import { Agent, request } from 'node:http'
 import { WebSocket } from 'ws'
 
-/** How pages of one kind come in. */
+/** The handshake of one kind of page. */
 export type Kind = Readonly<{
   path: string
   protocol: string[]
   /** Returns the reply to a handshake frame, or null for none. It is called with '' when the connection opens. */
   says: (heard: string, token: string, resume: object | null) => string | null
-  /** How a frame begins that lets it in, and one that has an event. '' is the connection itself. */
+  /** The prefixes of welcome and event frames. '' means that connecting is the welcome. */
   welcome: string
   event: string
 }>
@@ -89,7 +89,7 @@ export class BenchPage {
   }
 }
 
-/** Opens `count` of them, so many at the same time. Returns how many seconds all took, and in milliseconds how long each. */
+/** Opens `count` pages, `max` at a time. Returns the total seconds and each page's milliseconds. */
 export async function openAll(
   count: number,
   max: number,

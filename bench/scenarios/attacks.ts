@@ -11,7 +11,7 @@ import { type Round, talk } from './talk.ts'
 const people = 20
 const rounds = 3
 const given = { speakers: people, perSecond: 20, seconds: 4, length: 60 }
-/** How long an attack is under way before it is looked at what others notice. */
+/** An attack runs this long before its effect is measured. */
 const aheadMs = 1500
 
 const ways = {
@@ -22,7 +22,7 @@ const ways = {
   guesses: '400 at once who guess the password of the documents',
 }
 
-/** Members talk while somebody does the worst; each attack beside the same talk without it. */
+/** Each scenario compares members' talk with and without an attack. */
 export const attacks: Scenario[] = Object.entries(ways).map(([way, about]) => ({
   name: `attack-${way}`,
   about: `${people} talk, meanwhile ${about}`,

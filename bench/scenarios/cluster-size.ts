@@ -22,10 +22,10 @@ const silentMs = 1900
 const attendees = 1000
 const lines = 40
 
-/** Seconds of a core that each node has taken for the same: the owner, one with the members, and one that only listens. */
+/** CPU seconds for the same work on the owner, the members' node, and a node that only listens. */
 type Costs = Readonly<Record<'owner' | 'door' | 'listener', number>>
 
-/** Three nodes, and what they take for members who are all at the second one. */
+/** Measures three nodes, with all members on the second. */
 async function measure(stage: Stage, bus: string) {
   const start = (): Promise<Plenum> => stage.plenum({ flags: ['-bus', bus, '-crowd', '100'], grace: 60 })
   const [owner, door, listener] = [await start(), await start(), await start()]
@@ -33,7 +33,7 @@ async function measure(stage: Stage, bus: string) {
   const [chair, onlooker, ...others] = guestsOf(meeting)
   if (!chair || !onlooker) throw new Error('the meeting is too small')
   const at = (node: Plenum) => stage.crowd(targetOf(node))
-  // The first who comes decides whose the meeting is.
+  // The first join decides which node owns the meeting.
   const chairs = at(owner)
   await chairs.connect([{ ...chair, index: 0 }])
   await at(listener).connect([{ ...onlooker, index: 0 }])

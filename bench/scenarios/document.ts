@@ -21,7 +21,7 @@ type Class = { teachers: DocumentCrowd; students: DocumentCrowd; newcomer: Docum
 type Round = { times: Times; delivered: number; cpu: number; refused: number; length: number; wrong: Wrong }
 type Wrong = { lost: number; repeated: number }
 
-/** Everyone opens one document, those who change it in a process of their own. */
+/** Opens one document for everybody, with the writers in a separate process. */
 async function assemble(
   open: (door: Door) => DocumentCrowd,
   door: Door,
@@ -50,7 +50,7 @@ async function teach({ teachers, students }: Class, seconds: number, pid: number
   return { times, delivered, cpu: (used / delivered) * 1e6, refused, length, wrong }
 }
 
-/** Whether who comes now gets the very bytes that all others have. Returns how many have others. */
+/** Compares a newcomer's bytes with everybody else's. Returns the number of mismatches. */
 async function compareWhole({ teachers, students, newcomer, id }: Class): Promise<number> {
   const { length } = await newcomer.connect([id])
   const reports = await Promise.all([teachers, students, newcomer].map((crowd) => crowd.report(length)))

@@ -50,7 +50,7 @@ export const manyRooms: Scenario = {
   },
 }
 
-/** Looks now and then how many connections the server has; the function returned ends that and says the most. */
+/** Samples the server's connection count. The returned function stops and returns the maximum. */
 function maxConnections(sql: Sql): () => Promise<number> {
   let max = 0
   let looks = Promise.resolve()

@@ -8,11 +8,15 @@ import { bareGuests, guestsOf, type Meeting, type Stage, targetOf } from '../sta
 
 const length = 60
 
-/** Nodes of one database, and all whose processor time is theirs. */
-type House = Readonly<{ nodes: readonly Plenum[]; pids: readonly number[]; close: () => Promise<void> }>
+/** The nodes of one database, and all processes whose CPU time counts for them. */
+type NodeGroup = Readonly<{ nodes: readonly Plenum[]; pids: readonly number[]; close: () => Promise<void> }>
 
-/** Starts so many nodes that tell each other by `bus`; one alone has none. */
-async function openHouse(stage: Stage, count: number, bus: 'nats' | 'postgres' = 'nats'): Promise<House> {
+/** Starts `count` nodes connected by `bus`. A single node has no bus. */
+async function openNodeGroup(
+  stage: Stage,
+  count: number,
+  bus: 'nats' | 'postgres' = 'nats',
+): Promise<NodeGroup> {
   const nats = count > 1 && bus === 'nats' && hasNats ? await startNats() : null
   const address = nats ? `nats://plenum:secret%20word@127.0.0.1:${nats.port}` : 'postgres'
   const nodes: Plenum[] = []
@@ -28,13 +32,13 @@ async function openHouse(stage: Stage, count: number, bus: 'nats' | 'postgres' =
   }
 }
 
-const usedBy = ({ pids }: House): number => pids.reduce((sum, pid) => sum + cpuSeconds(pid), 0)
+const usedBy = ({ pids }: NodeGroup): number => pids.reduce((sum, pid) => sum + cpuSeconds(pid), 0)
 const of = <One>(list: readonly One[], pick: (one: One) => number): number => median(list.map(pick))
 
 type Round = Pick<Outcome, 'lost' | 'repeated'> & { cpu: number; p50: number; p99: number }
 
 /** The members of a meeting, in turn at each of the nodes. */
-async function spread(stage: Stage, { nodes }: House, meeting: Meeting): Promise<Crowd[]> {
+async function spread(stage: Stage, { nodes }: NodeGroup, meeting: Meeting): Promise<Crowd[]> {
   const guests = guestsOf(meeting)
   const crowds: Crowd[] = []
   for (const [n, node] of nodes.entries()) {
@@ -45,10 +49,10 @@ async function spread(stage: Stage, { nodes }: House, meeting: Meeting): Promise
   return crowds
 }
 
-/** Some at each node talk, `perSecond` lines in all: what each delivery takes of all processors (µs), and how late it is. */
+/** Sends `perSecond` lines across all nodes, and measures latency and total CPU microseconds per delivery. */
 async function talk(
   stage: Stage,
-  house: House,
+  house: NodeGroup,
   {
     crowds,
     meeting,
@@ -95,7 +99,7 @@ const tax: Scenario = {
   async play(stage) {
     const rows: { count: number; rounds: (Round & { floor: number })[] }[] = []
     for (const count of [1, 2, 4]) {
-      const house = await openHouse(stage, count)
+      const house = await openNodeGroup(stage, count)
       const meeting = await stage.meeting(attendees)
       const crowds = await spread(stage, house, meeting)
       const floor = await stage.floor()
@@ -173,12 +177,12 @@ const hotRoom: Scenario = {
     const rows: { perSecond: number; cpu: number }[] = []
     const rounds: Pick<Outcome, 'lost' | 'repeated'>[] = []
     for (const count of [1, 2]) {
-      const house = await openHouse(stage, count)
+      const house = await openNodeGroup(stage, count)
       const meeting = await stage.meeting(21)
       const [chair, ...others] = guestsOf(meeting)
       const [owner, other = owner] = house.nodes
       if (!chair || !owner || !other) throw new Error('there are no nodes')
-      // The first who comes decides whose the meeting is.
+      // The first join decides which node owns the meeting.
       await stage.crowd(targetOf(owner)).connect([{ ...chair, index: 0 }])
       const crowd = stage.crowd(targetOf(other))
       await crowd.connect(others.map((guest, index) => ({ ...guest, index })))
@@ -225,7 +229,7 @@ const latency: Scenario = {
     const goals: Goal[] = []
     const wrong: Pick<Outcome, 'lost' | 'repeated'>[] = []
     for (const bus of ['nats', 'postgres'] as const) {
-      const house = await openHouse(stage, 2, bus)
+      const house = await openNodeGroup(stage, 2, bus)
       const meeting = await stage.meeting(20)
       const crowds = await spread(stage, house, meeting)
       const [here] = crowds
@@ -268,7 +272,7 @@ const manyRooms: Scenario = {
       (room: number) => room % 2,
       (_room: number, member: number) => member % 2,
     ]) {
-      const house = await openHouse(stage, costs.length === 0 ? 1 : 2)
+      const house = await openNodeGroup(stage, costs.length === 0 ? 1 : 2)
       const after = await stage.lastIds(meetings)
       const crowds = await Promise.all(
         house.nodes.map(async (node, n) => {

@@ -12,7 +12,7 @@ import type { Stage } from '../stage.ts'
 const v1 = kinds['plenum.v1']
 const clock = (): number => performance.now()
 
-/** People who come and go at so many nodes for some seconds, as fast as that is stored: changes a second, and how long each waits. */
+/** Users connect and disconnect as fast as that is stored. Measures changes per second and their latency. */
 async function comeAndGo(
   stage: Stage,
   nodes: number,
@@ -61,7 +61,7 @@ export const presenceChanges: Scenario = {
   name: 'presence-changes',
   about: '600 people who come and go without a pause, at one node and at three',
   async play(stage) {
-    // It makes the tables.
+    // Starting a server creates the tables.
     await stage.plenum({ flags: await presenceFlags() })
     const [one, three] = [await comeAndGo(stage, 1, 5, 1), await comeAndGo(stage, 3, 5, 1)]
     // Each pause is followed by four changes.

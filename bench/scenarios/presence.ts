@@ -94,7 +94,7 @@ async function lastSeq(stage: Stage): Promise<number> {
   return row?.seq ?? 0
 }
 
-/** Events to one of them after the other, 1,000 a second, and then to all: in milliseconds, and what a delivery takes. */
+/** Sends 1,000 individual events a second and then broadcasts, measuring latency and the cost per delivery. */
 async function tell(pid: number, pages: readonly BenchPage[], send: (to: number[]) => Promise<unknown>) {
   const times: number[] = []
   const sent: Promise<unknown>[] = []

@@ -35,7 +35,7 @@ function assembly(): Meeting {
   return meeting
 }
 
-/** How long the server does nothing else while it counts who is here. */
+/** Measures how long counting the attendance blocks the server. */
 export const quorum: Scenario = {
   name: 'quorum',
   about:

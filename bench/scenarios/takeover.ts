@@ -13,7 +13,7 @@ const faults = {
   halted: { happen: (owner: Plenum) => Promise.resolve(owner.signal('SIGSTOP')), atMost: 12_000 },
 }
 
-/** The longest time that a line needs, in milliseconds, which somebody at another node says when this happens to the owner. */
+/** Returns the worst line latency at another node while the owner suffers this fault, in milliseconds. */
 async function pause(
   stage: Stage,
   bus: string,
@@ -23,7 +23,7 @@ async function pause(
   const [owner, other] = [await start(), await start()]
   const meeting = await stage.meeting(2)
   const keys = meeting.members.map(({ id }) => meeting.keys.get(id))
-  // The first who comes decides whose the meeting is.
+  // The first join decides which node owns the meeting.
   await (await join(owner, meeting.id, keys[0])).next('messages')
   const speaker = await join(other, meeting.id, keys[1], { protocols: ['plenum.v1'] })
   await speaker.next('messages', undefined, 20_000)

@@ -43,7 +43,7 @@ async function flood({ plenum, bus }: Served, messages: number): Promise<number>
   const publishMany = async (): Promise<number> => {
     const before = await taken(plenum)
     for (let said = 0; said < messages; said += atOnce) await bus.publishMany(unheard)
-    // A bus that keeps nothing leaves out what comes faster than it is read.
+    // A bus without retention drops messages that arrive faster than they are read.
     for (let last = -1, now = before; now > last; now = await taken(plenum)) {
       last = now
       await wait(1000)
@@ -190,7 +190,7 @@ const returning: Scenario = {
     await withReaders(server.endpoint, count, async (stayed) => {
       for (let round = 0; round < rounds; round++)
         before.push(await talk(server, stayed, { perSecond, count }))
-      // These were said since, too.
+      // The rounds' messages count as missed too.
       const since = missed - rounds * perSecond * seconds
       for (let said = 0; said < since; said += atOnce) await bus.publishMany(say(atOnce))
       await wait(1000)

@@ -30,7 +30,7 @@ function compare(name: string, count: number, perSecond: number, goal: number, b
         withReaders(servers.floor.endpoint, count, async (theirs) => {
           for (let round = 0; round < rounds; round++) {
             played.plenum.push(await talk(servers.plenum, ours, { perSecond, count }))
-            // It writes each message to each, and could not do that more often.
+            // The bare server writes every message separately, and could not sustain a higher rate.
             played.floor.push(
               await talk(servers.floor, theirs, { perSecond: Math.min(perSecond, 50), count }),
             )
@@ -200,7 +200,7 @@ const stopped: Scenario = {
         before.push(await talk(server, readers, { perSecond, count, except }))
       const memory = residentBytes(server.pids[0] ?? 0)
       await readers.pause(except)
-      // Beyond what the kernel takes for them.
+      // Send more than the kernel buffers for them.
       for (let said = 0; said < 200; said++) {
         server.publish('org.example.0.end', `"${'x'.repeat(50_000)}"`)
         await wait(20)

@@ -9,13 +9,13 @@ import { startPublisher, zmqMessage } from './servers.ts'
 
 export type Publication = readonly [topic: string, body: string]
 
-/** A message bus for Plenum to read, and a way to say much on it. */
+/** A message bus for Plenum to read, with functions for publishing. */
 export type Bus = Readonly<{
   url: string
   publish: (topic: string, body: string) => void
-  /** Says many in one go; resolves when they have left. */
+  /** Publishes a batch, and resolves when it has been sent. */
   publishMany: (said: readonly Publication[]) => Promise<void>
-  /** Resolves when somebody reads it, where that can be seen here. */
+  /** Resolves when there is a subscriber, if the bus reveals that. */
   heard: () => Promise<void>
   stop: () => Promise<void>
 }>
@@ -38,7 +38,7 @@ async function startZeroMq(): Promise<Bus> {
   }
 }
 
-/** Retains what is said: positions are the same on all nodes. */
+/** JetStream retains messages, so cursors are the same on all nodes. */
 export const startJetStream = (): Promise<Bus> => startNatsBus('stream=log')
 
 async function startNatsBus(query: string): Promise<Bus> {

@@ -3,8 +3,8 @@ import { createServer } from 'node:http'
 import { type AddressInfo, connect } from 'node:net'
 import { type WebSocket, WebSocketServer } from 'ws'
 
-// The least that a server can do that brings what comes by ZeroMQ to those whom it is for: it sees whether a body is JSON, and
-// keeps nothing. Everybody asks for one topic, less its last word. It gets the publisher's port, and prints its own.
+// A minimal ZeroMQ relay, which checks that bodies are JSON and retains nothing. Each client subscribes to one topic
+// without its last word. It takes the publisher's port, and prints its own.
 
 const server = createServer()
 const sockets = new WebSocketServer({ server, clientTracking: false, perMessageDeflate: false })

@@ -76,7 +76,7 @@ class Reader {
 const readers: Reader[] = []
 /** The sockets of the websocket readers. */
 const speakers: Socket[] = []
-/** Nobody looks for pings in what is read: that they are there they say by themselves. */
+/** Readers do not parse pings, so they send unsolicited pongs. */
 const pong = clientFrame('', { opcode: opcodes.pong })
 setInterval(() => {
   for (const socket of speakers) if (!socket.connecting && !socket.isPaused()) socket.write(pong)

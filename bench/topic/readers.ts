@@ -4,14 +4,14 @@ import { fileURLToPath } from 'node:url'
 import { tether } from '../../src/edge/tether.ts'
 import { microseconds } from '../client.ts'
 
-/** How a server is entered, by a websocket: `{n}` stands for the number of a reader. */
+/** A server's websocket endpoint. `{n}` stands for the reader's number. */
 export type Endpoint = Readonly<{
   port: number
   path: string
   protocol: string
   /** The frames to send after connecting. */
   hello: readonly string[]
-  /** It is read as server-sent events, and nothing can be said. */
+  /** Whether to read server-sent events, which are one-way. */
   isEvents?: true
 }>
 
@@ -57,7 +57,7 @@ export class Readers {
     return (await this.#ask({ do: 'connect', ...endpoint, count, atOnce })) as number
   }
 
-  /** The first ones read no more. */
+  /** Stops the first `count` readers from reading. */
   async pause(count: number): Promise<void> {
     await this.#ask({ do: 'pause', count })
   }
@@ -74,7 +74,7 @@ export class Readers {
     await this.#ask({ do: 'measure' })
   }
 
-  /** Counts once all has come, or nothing more comes; without the first `except` of them. */
+  /** Counts once everything has arrived or traffic stops, ignoring the first `except` readers. */
   async count(expected: number, except = 0): Promise<Count> {
     return (await this.#ask({ do: 'count', expected, except })) as Count
   }

@@ -11,7 +11,7 @@ import { hasRabbit, startRabbit } from '../../test/support/rabbitmq.ts'
 import { until } from '../../test/support/until.ts'
 import type { Endpoint } from './readers.ts'
 
-/** A server that brings messages of a bus to browsers, and a way to say something on that bus. */
+/** A server that relays a bus to browsers, with a function for publishing. */
 export type TopicServer = Readonly<{
   /** Whose processor time counts. */
   pids: readonly number[]
@@ -181,7 +181,7 @@ async function open(port: number): Promise<Socket> {
   return socket
 }
 
-/** Others that a broker has started would stay where it is killed. */
+/** Killing a broker would leave its child processes running. */
 async function stopAll(broker: Broker, pids: readonly number[]): Promise<void> {
   await broker.stop()
   for (const pid of pids)

@@ -33,7 +33,7 @@ export const say = (count: number, topics = 1): Publication[] =>
 
 export type Served = TopicServer & Readonly<{ plenum: Plenum; bus: Bus }>
 
-/** Plenum, which reads a bus: one of ZeroMQ, where no other is given. */
+/** Starts Plenum on a bus, by default ZeroMQ. */
 export async function serve(
   stage: Stage,
   { pattern = '*', flags = [] as string[], bus: given = null as Bus | null } = {},

@@ -59,7 +59,7 @@ export function eventRoutes(deps: TopicRouteDeps): Hono {
   return app
 }
 
-type StartPosition = Readonly<{
+type StreamOptions = Readonly<{
   serving: TopicService
   rights: Rights
   patterns: readonly Pattern[]
@@ -68,7 +68,7 @@ type StartPosition = Readonly<{
 
 function begin(
   c: Context,
-  { serving: { topics }, rights, patterns, headers }: StartPosition,
+  { serving: { topics }, rights, patterns, headers }: StreamOptions,
   deps: TopicRouteDeps,
 ): Response {
   const stream = openEventStream(c, headers, deps, () => {

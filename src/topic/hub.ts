@@ -198,13 +198,13 @@ export class TopicHub implements Topics {
   /** Flushes and closes all connections, spread over `spreadMs`. */
   async drain(spreadMs: number): Promise<void> {
     const readers = Array.from(this.#readers)
-    const batchLimit = Math.ceil((readers.length * drainEveryMs) / Math.max(drainEveryMs, spreadMs))
-    for (let at = 0; at < readers.length; at += batchLimit) {
-      for (const reader of readers.slice(at, at + batchLimit)) {
+    const batchSize = Math.ceil((readers.length * drainEveryMs) / Math.max(drainEveryMs, spreadMs))
+    for (let at = 0; at < readers.length; at += batchSize) {
+      for (const reader of readers.slice(at, at + batchSize)) {
         this.#delivery.settle(reader)
         reader.outlet.end(reader.wire === 'v1' ? closeCodes.stopping : null)
       }
-      if (at + batchLimit < readers.length) await wait(drainEveryMs)
+      if (at + batchSize < readers.length) await wait(drainEveryMs)
     }
   }
 

@@ -81,7 +81,7 @@ before(async () => {
     update membership_member set paiduntil = '2999-12-31'
     where user_id = any(${hostiles.map(({ id }) => id)}::bigint[])`
   const settings = { admins: testUsers.slice(0, 1), state: 1, allowrejoin: true } as const
-  calm = await BehavedMembers.createMeetingFixture(
+  calm = await BehavedMembers.join(
     plenum,
     await createMeeting(db.sql, { ...settings, members: testUsers }),
     testUsers,
@@ -90,7 +90,7 @@ before(async () => {
   const meeting = await createMeeting(db.sql, { ...settings, members: [...testUsers, ...hostiles] })
   shared = {
     meeting,
-    company: await BehavedMembers.createMeetingFixture(plenum, meeting, testUsers.slice(0, 2), timeoutMs),
+    company: await BehavedMembers.join(plenum, meeting, testUsers.slice(0, 2), timeoutMs),
   }
   wild = await createWildMeeting()
   quiet = await countHeap(profileListen)

@@ -6,9 +6,9 @@ import { callApi, presenceFlags, PresenceClient } from '../support/presence-clie
 import type { Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-type House = Readonly<{ house: NodesFixture; one: Plenum; other: Plenum }>
+type NodeGroup = Readonly<{ house: NodesFixture; one: Plenum; other: Plenum }>
 
-async function openHouse(t: TestContext, bus: string): Promise<House> {
+async function openNodeGroup(t: TestContext, bus: string): Promise<NodeGroup> {
   const flags = await presenceFlags([
     '-presence-grace',
     '20',
@@ -28,7 +28,7 @@ async function openHouse(t: TestContext, bus: string): Promise<House> {
   return { house, one, other }
 }
 
-const logOf = async ({ house }: House, user: string): Promise<string[]> =>
+const logOf = async ({ house }: NodeGroup, user: string): Promise<string[]> =>
   (
     await house.fixture.db.sql<{ kind: string; why: string | null }[]>`
       select kind, why from plenum.presence_event where user_id = ${user} and client is null order by seq`
@@ -42,7 +42,10 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
       async (t) => {
         const nats = bus === 'nats' ? await startNats() : null
         if (nats) t.after(() => nats.stop())
-        const nodes = await openHouse(t, nats ? `nats://plenum:secret%20word@127.0.0.1:${nats.port}` : bus)
+        const nodes = await openNodeGroup(
+          t,
+          nats ? `nats://plenum:secret%20word@127.0.0.1:${nats.port}` : bus,
+        )
         const { one, other } = nodes
         const watcher = await PresenceClient.join(other, 'watcher', {}, { watch: ['ada'] })
         const changes = (): unknown[] => watcher.of('presence').flatMap(({ changes }) => changes as unknown[])
@@ -99,7 +102,7 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
     )
 
   test('of a node that is killed those are offline who do not come back, once; of one that ends, too', async (t) => {
-    const nodes = await openHouse(t, 'postgres')
+    const nodes = await openNodeGroup(t, 'postgres')
     const { house, one, other } = nodes
     for (const user of ['cleo', 'dan']) await PresenceClient.join(one, user)
     await one.kill()

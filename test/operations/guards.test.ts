@@ -46,7 +46,7 @@ const meeting = await createMeeting(db.sql, {
   allowrejoin: true,
 })
 const path = `/ws/meeting/${meeting.id}/${meeting.keys.get(attacker.id)}/0`
-const company = await BehavedMembers.createMeetingFixture(plenum, meeting, testUsers.slice(0, 3))
+const company = await BehavedMembers.join(plenum, meeting, testUsers.slice(0, 3))
 
 after(async () => {
   await plenum.stop()

@@ -46,7 +46,7 @@ export async function ask(member: Member, command: object): Promise<string> {
   return answer?.type === 'error' ? answer.msg : 'done'
 }
 
-/** Waits for what a part of an assembly, as its offices, tells somebody, now or before. */
+/** Waits for a matching event from an assembly part, such as the offices. It may have arrived already. */
 export async function toldOf<Name extends keyof PartEvents>(
   member: Member,
   name: Name,

@@ -11,7 +11,7 @@ const pkcs8 = (key: Buffer) => createPrivateKey({ key, format: 'der', type: 'pkc
 
 const makeOwnKey = () => generateKeyPairSync('ec', { namedCurve: 'P-256' })
 
-/** The point is what an SPKI of this kind ends with. */
+/** This kind of SPKI ends with the point. */
 const pkOf = ({ publicKey }: ReturnType<typeof makeOwnKey>): string =>
   publicKey.export({ type: 'spki', format: 'der' }).toString('base64url', 26)
 
@@ -138,7 +138,7 @@ function countOf(
   }
 }
 
-/** Does something to the list that makes it wrong; `foreign`: ballots of another vote by the same keys. */
+/** Corrupts the list at random. `foreign` is another vote's list, made with the same keys. */
 export function damage(list: Published, foreign: Published, random: Random): { how: string; text: string } {
   const copy = structuredClone(list)
   const at = random.below(copy.ballots.length)

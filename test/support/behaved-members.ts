@@ -17,8 +17,8 @@ export class BehavedMembers {
     this.#timeoutMs = timeoutMs
   }
 
-  /** They enter an open meeting; the first one has to be its admin, and of two or more. */
-  static async createMeetingFixture(
+  /** Joins two or more members to an open meeting. The first must be its admin. */
+  static async join(
     plenum: Plenum,
     meeting: TestMeeting,
     testUsers: readonly TestUser[],
@@ -33,26 +33,25 @@ export class BehavedMembers {
 
   /** Each says a line that all see, and all but the chair vote in a poll of the chair's. */
   async confer(): Promise<void> {
-    const scaledTimeout = this.#timeoutMs
+    const timeoutMs = this.#timeoutMs
     for (const { member } of this.#people) {
       const text = `line ${this.#said.length}`
       this.#said.push(text)
       member.say(text)
       for (const listener of this.#people)
-        await listener.member.next('message', ({ data }) => data.message === text, scaledTimeout)
+        await listener.member.next('message', ({ data }) => data.message === text, timeoutMs)
     }
     const [chair, ...voters] = this.#people
     if (!chair) throw new Error('nobody is here')
     this.question = `Question ${this.#said.length}?`
     chair.member.send({ type: 'newpoll', question: this.question, answers: ['yes', 'no'], minutes: 5 })
     for (const { id, member } of voters) {
-      await member.next('poll', ({ data }) => data?.question === this.question, scaledTimeout)
+      await member.next('poll', ({ data }) => data?.question === this.question, timeoutMs)
       member.send({ type: 'vote', question: this.question, vote: 0 })
-      await chair.member.next('poll', ({ data }) => data?.voted?.includes(id) ?? false, scaledTimeout)
+      await chair.member.next('poll', ({ data }) => data?.voted?.includes(id) ?? false, timeoutMs)
     }
     chair.member.send({ type: 'abortpoll' })
-    for (const { member } of this.#people)
-      await member.next('poll', ({ data }) => data === null, scaledTimeout)
+    for (const { member } of this.#people) await member.next('poll', ({ data }) => data === null, timeoutMs)
   }
 
   /** Nobody was cut off, refused anything, or told anything twice, out of order or not at all. */

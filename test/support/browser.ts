@@ -85,8 +85,8 @@ export type Visit = BrowserContextOptions & {
 }
 
 /**
- * Opens one of the server's pages in a browser profile of its own. It fails the test if it complains (its policy would be
- * broken by what is not allowed, for one), or asks any other host for anything.
+ * Opens a page in a fresh browser profile. The test fails on console errors, such as policy violations, and on requests
+ * to other hosts.
  */
 export async function openPage(
   t: TestContext,
@@ -178,7 +178,7 @@ export async function assertAccessible(page: Page, what: string): Promise<void> 
   await page.emulateMedia({ colorScheme: null, reducedMotion: null })
 }
 
-/** Presses a button that asks first, and says yes. */
+/** Clicks a button and confirms its dialog. */
 export async function clickAndConfirm(page: Page, button: string | RegExp, yes: string): Promise<void> {
   await page.getByRole('button', { name: button }).click()
   const dialog = page.getByRole('dialog')

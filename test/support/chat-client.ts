@@ -29,7 +29,7 @@ export async function invite(
   return key
 }
 
-/** A client at the chat door. Where it connects is settled by `path`: that of nodejschat's clients, unless another is given. */
+/** A chat client. `path` defaults to the one that nodejschat's clients use. */
 export class ChatClient {
   readonly ws: WebSocket
   readonly frames: ChatFrame[] = []
@@ -72,7 +72,7 @@ export class ChatClient {
     return this.frames.flatMap(({ ack }) => ack ?? [])
   }
 
-  /** `id`: under which it wants an answer, with `ids=1`. */
+  /** `id` requests an acknowledgement, which needs `ids=1`. */
   say(message: unknown, id?: string): void {
     this.ws.send(JSON.stringify({ message, ...(id !== undefined && { id }) }))
   }

@@ -36,7 +36,7 @@ export async function compileTests(files: readonly string[], folder: string): Pr
   return new CompiledTests(folder)
 }
 
-/** Modules look for files beside them: they are told where their source is. */
+/** Gives modules their source URL, because they look for files next to themselves. */
 const ownAddress: Plugin = {
   name: 'own address',
   setup(build) {
@@ -59,7 +59,7 @@ export class CompiledTests {
     this.#folder = folder
   }
 
-  /** The address of what was made of a source file. */
+  /** Returns the URL of a source file's compiled version. */
   address(file: string): string {
     return pathToFileURL(join(this.#folder, file.replace(/\.ts$/, '.js'))).href
   }

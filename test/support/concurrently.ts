@@ -7,9 +7,9 @@ const lanes = 12
 const shrinkMs = 60_000
 
 /**
- * Runs a property in many lanes at once, each with a seed of its own. When one fails, its value is shrunk while the
- * others stop. `predicate` is told how long to wait for what does not come. PLENUM_MODEL_AGAIN does one value again,
- * as a failure printed it: name, seed and path. Returns whether all of the runs have been done.
+ * Checks a property in concurrent lanes with separate seeds. On a failure the others stop while the value is shrunk.
+ * `predicate` gets a timeout. PLENUM_MODEL_AGAIN replays a printed failure: name, seed and path. Returns whether all
+ * runs were done.
  */
 export async function always<T>(
   name: string,

@@ -65,8 +65,7 @@ export async function createTemplate(cluster: Postgres): Promise<void> {
 }
 
 /**
- * Connects to a database of tests, `max` times at most. Connections end by themselves when they are idle for so long, so that a
- * test which forgets one does not keep its process alive.
+ * Opens a pool of up to `max` connections. Idle ones close, so that a forgotten pool does not keep the process alive.
  */
 export function connect(url: string, max = 1, idleSeconds = 2): Sql {
   const bigint = { to: 20, from: [20], serialize: String, parse: Number }
@@ -127,7 +126,7 @@ export async function createRole(
   return { role, url: address.href }
 }
 
-/** A PostgreSQL of one's own, for tests that stop, crash or freeze it. */
+/** Creates a private PostgreSQL, for tests that stop, crash or freeze it. */
 export async function createCluster(
   settings: Record<string, string> = {},
 ): Promise<{ postgres: Postgres; createDatabase(): Promise<Database>; remove(): Promise<void> }> {

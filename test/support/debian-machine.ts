@@ -26,7 +26,7 @@ exec chroot "$1/root" /bin/sh
 `
 const namespaces = ['--mount', '--pid', '--ipc', '--net', '--fork', '--kill-child']
 
-/** Why there cannot be a machine of one's own here, or false. */
+/** Returns why the sandbox is unavailable, or false. */
 export function noDebianMachine(): string | false {
   if (process.platform !== 'linux' || process.getuid?.() !== 0)
     return 'only root on Linux can have a root of its own'
@@ -39,7 +39,7 @@ export function noDebianMachine(): string | false {
   return works.status === 0 ? false : 'no overlay can be mounted here'
 }
 
-/** This machine as it would be after some commands, which do nothing to it. A folder of it is at /mnt. */
+/** A disposable overlay of this machine, in which commands have no lasting effect. A host folder is mounted at /mnt. */
 export class DebianMachine {
   readonly #shell: ChildProcess
   #output = ''

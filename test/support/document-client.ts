@@ -91,7 +91,7 @@ export type ServerMessage =
   | { type: 'keys'; keys: { name: string; value: string; version: number }[] }
   | { type: 'keyAnswer'; status: number; request: number }
 
-/** Understands one whole message of the server. */
+/** Parses a complete server message. */
 export function parseServerMessage(bytes: Buffer): ServerMessage {
   const head = bytes[0] === 2 ? 10 : 14
   switch (bytes[0]) {
@@ -171,7 +171,7 @@ export class DocumentClient {
     return (this.frames.shift() as Buffer).toString('hex')
   }
 
-  /** Waits for a message of this type, the last one of them. */
+  /** Waits for `count` messages of this type, and returns the last. */
   async hears<Type extends ServerMessage['type']>(
     type: Type,
     count = 1,

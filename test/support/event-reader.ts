@@ -56,7 +56,7 @@ export class EventReader {
     return find() as ServerEvent
   }
 
-  /** Waits until this was told. */
+  /** Waits until this body has been received. */
   async hears(body: unknown): Promise<void> {
     await until(`it hears ${JSON.stringify(body)}`, () => this.bodies.includes(body))
   }

@@ -11,5 +11,5 @@ const throughJson = `((facts) => {
   return heard
 })`
 
-/** Makes a copy of the built server whose rooms hear of facts as another process would: each has been JSON on its way. */
+/** Copies the built server, patched so that rooms pass all facts through JSON, as between processes. */
 export const factsAsJson = (): Promise<ChangedBundle> => changeBundle(handover, `$1${throughJson}($2)$3`)

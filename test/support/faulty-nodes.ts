@@ -21,7 +21,7 @@ import { type Direction, openTcpProxy, type TcpProxy } from './tcp-proxy.ts'
 /** A node's own way to the others or to the database. */
 type Way = Pick<TcpProxy, 'port' | 'isolate' | 'heal' | 'lead'>
 
-/** How a node is started, and its ways; `bus` is null where that is by the database. */
+/** A node's runtime and network paths. `bus` is null if the database is the bus. */
 type Place = {
   runtime: Runtime
   bus: Way | null
@@ -40,7 +40,7 @@ export class FaultyNodes {
   readonly #places: Place[] = []
   readonly #nats: Broker | null
   readonly #random: Random
-  /** The house's way to the database, wherever that is. */
+  /** The fixture's proxy to the current database. */
   readonly #way: TcpProxy
   #postgres: Postgres
 
@@ -74,7 +74,7 @@ export class FaultyNodes {
     const house = new NodesFixture(await openServerFixture(t, options, createDatabase({ clusterUrl })))
     const faulty = new FaultyNodes(house, { postgres, way, nats, random })
     const folder = await mkdtemp(join(tmpdir(), 'plenum-clocks-'))
-    // When the nodes have ended, which this is done after.
+    // This hook runs after the nodes have stopped.
     t.after(async () => {
       await nats?.stop()
       await way.close()
@@ -185,7 +185,7 @@ export class FaultyNodes {
     await former.remove()
   }
 
-  /** The proxy knows who has ended. */
+  /** Replaces a node. The load balancer skips it while it is down. */
   async #replace(number: number, end: () => Promise<unknown>): Promise<void> {
     const { house } = this
     const [node, place] = [house.nodes[number], this.#places[number]]

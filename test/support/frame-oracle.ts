@@ -10,19 +10,19 @@ export type LineFacts = Pick<Line, 'id' | 'time' | 'date'>[]
 
 type PollTold = Told & { type: 'poll' }
 
-/** A poll's sum is gathered with later ones, so that it may come late or not at all. */
+/** Tallies are coalesced, so one may come late or not at all. */
 export const isGathered = (told: Told): boolean => told.type === 'poll' && told.gathered
 
 /**
- * Compares the frames of one connection with what the model says that it is told. Frames must be exactly those, in
- * their order; only polls are looked at apart, because nothing says between which other frames a gathered sum comes.
+ * Checks that a connection's frames match the model's exactly and in order. Polls are compared separately, because a
+ * coalesced tally can arrive between any frames.
  */
 export class FrameOracle {
   readonly #model: Model
   readonly #connection: number
   readonly #lines: LineFacts
   #frames = 0
-  /** How many frames of the entry have come. */
+  /** The number of greeting frames received. */
   #joined = 0
   #others = 0
   /** How many of the expected polls may have come: several numbers where the same sum is expected twice. */
@@ -128,7 +128,7 @@ export class FrameOracle {
     return JSON.stringify(this.#render(told))
   }
 
-  /** The frame that is meant, without what the model does not know. */
+  /** Builds the expected frame, without fields that the model does not know. */
   #render(told: Told): Record<string, unknown> & { type: string } {
     const { people, lines } = this.#model
     const person = (id: number): object => {

@@ -13,7 +13,7 @@ import { until } from './until.ts'
 
 const isHere = (program: string, argument: string): boolean => spawnSync(program, [argument]).status === 0
 
-/** Why deploy/haproxy.cfg and deploy/stunnel.conf cannot be played here; false where they can. */
+/** The reason to skip the tests of deploy/haproxy.cfg and deploy/stunnel.conf, or false. */
 export const noHaproxy =
   !(isHere('haproxy', '-v') && isHere('stunnel4', '-version')) &&
   'there is no haproxy with stunnel here (packages haproxy and stunnel4 of Debian)'
@@ -31,7 +31,7 @@ export interface Haproxy {
   stop(): Promise<void>
 }
 
-/** `nodes`: their addresses. `change`: for a test that would wait too long. */
+/** `nodes` are the backend addresses. `change` edits the configuration, to shorten timeouts. */
 export async function startHaproxy(
   nodes: readonly string[],
   change: (config: string) => string = (config) => config,
@@ -90,7 +90,7 @@ export async function startHaproxy(
       await writeHaproxy(nodes)
       loaded++
       await until('haproxy has read its nodes', async () => {
-        // It misses a signal that comes while it still does what the last one asked for.
+        // haproxy misses a signal that arrives during the previous reload.
         haproxy.signal('SIGUSR2')
         await wait(500)
         return isLoaded(loaded)()

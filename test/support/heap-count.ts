@@ -9,7 +9,7 @@ export const kinds = ['IncomingMessage', 'ServerResponse', 'Socket', 'Client', '
 
 type Kind = (typeof kinds)[number]
 
-/** How many there are of each kind, and how much memory everything takes that is alive. */
+/** The object count per kind, and the total live memory. */
 export type HeapCount = Record<Kind | 'MiB', number>
 
 interface Snapshot {
@@ -32,7 +32,7 @@ export function countable(
   }
 }
 
-/** Looks what is alive, by a heap snapshot from the server's -profilelisten address; garbage is collected for it. */
+/** Counts live objects in a heap snapshot from the server's -profilelisten address, which collects garbage first. */
 export async function countHeap(profileListen: string): Promise<HeapCount> {
   const { snapshot, nodes, strings } = await fetchSnapshot(profileListen)
   const { node_fields: fields, node_types: types } = snapshot.meta
@@ -50,8 +50,8 @@ export async function countHeap(profileListen: string): Promise<HeapCount> {
 }
 
 /**
- * Counts until `complain` finds nothing, and fails with its words after `milliseconds` of a quiet machine. The pauses grow, because a
- * snapshot takes seconds of a core, and halts the server that is to let go of something.
+ * Counts until `complain` returns null, or fails with its text after the scaled timeout. The pauses grow, because each
+ * snapshot blocks the server for seconds.
  */
 export async function settledHeap(
   profileListen: string,

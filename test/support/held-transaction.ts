@@ -4,7 +4,7 @@ import { until } from './until.ts'
 
 /** A transaction that is under way and keeps what it has locked. */
 export interface HeldTransaction {
-  /** Resolves when somebody waits for what is held. */
+  /** Resolves when another session is blocked by this transaction. */
   waitedFor(): Promise<void>
   /**
    * Terminates the sessions blocked by this transaction, and resolves once there was one. The server waits for a second

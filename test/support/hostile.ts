@@ -103,7 +103,7 @@ function someFields(random: Random, knowledge: Knowledge): [string, string][] {
   return [['type', quote(type)], ...wellFormedFields(random, type, knowledge)]
 }
 
-/** A command of which something is not as it should be, or nothing. */
+/** Returns a command that may be malformed. */
 function wildCommand(random: Random, knowledge: Knowledge): string {
   const fields = someFields(random, knowledge)
   // A question has to be put before others can vote on it.
@@ -320,7 +320,7 @@ export function hostileRequest(random: Random, path: () => string): HostileReque
   if (kind < 5) return { bytes: Buffer.from(random.pick(garbage), 'latin1'), next: 'finish' }
   if (kind < 8) return { bytes: random.bytes(random.below(2000)), next: 'finish' }
   const whole = request(random, path)
-  // Neither is anything to wait for: the server does, for ten seconds and more.
+  // Do not wait for an answer to these: the server itself waits ten seconds or more.
   if (kind < 25) return { bytes: whole.subarray(0, random.below(whole.length)), next: pickEnd(random) }
   return { bytes: whole, next: next === 'wait' && kind > 98 ? 'hold' : next }
 }

@@ -1,6 +1,6 @@
 import { cpus } from 'node:os'
 
-/** Tells, each time it is called, which share of all cores' time nobody has used since the last call: 0 to 1. */
+/** Returns a function that reports the idle share of CPU time since its last call, from 0 to 1. */
 export function idleMeter(): () => number {
   let before = coreTimes()
   return () => {

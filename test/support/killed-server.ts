@@ -6,7 +6,7 @@ import type { Plenum } from './server.ts'
 
 type Kills = { random: Random; times: number; maxLifeMs: number }
 
-/** A server that is killed and started again, so many times. */
+/** A server that is repeatedly killed and restarted. */
 export class KilledServer {
   readonly #fixture: ServerFixture
   readonly #kills: Kills

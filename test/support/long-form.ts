@@ -1,2 +1,2 @@
-/** Whether tests are played in their long form: `node test/run.js --long`. */
+/** Whether tests run in their long form: `node test/run.js --long`. */
 export const isLong = process.env['PLENUM_LONG'] === '1'

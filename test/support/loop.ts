@@ -51,12 +51,11 @@ export async function startWatched(
 /** The longest turn of the event loop that one client may cost, in processor time. */
 export const maxTurnMs = 20
 /**
- * Any attempt may have compiled code, tidied up memory or touched some that the machine had yet to find in one of its turns: what is
- * long so many times is so by itself.
+ * Compilation, garbage collection or page faults can slow any one attempt. Only a turn that is slow this often counts.
  */
 const attempts = 3
 
-/** Returns what fails where `attack`, after a first time, makes a turn of the event loop longer than `max` milliseconds. */
+/** Returns an assertion that `attack`, after a warm-up, keeps every turn of the event loop below `max` milliseconds. */
 export function turnLimit(
   loop: () => Promise<LoopReport>,
 ): (what: string, attack: () => Promise<void>, max?: number) => Promise<void> {

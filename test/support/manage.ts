@@ -6,7 +6,7 @@ export type Fields = Record<string, string | Buffer>
 
 export interface ManageAnswer {
   status: number
-  /** Why, in the header that says it. */
+  /** The reason from the response header. */
   reason: string | undefined
   headers: IncomingHttpHeaders
   body: Buffer

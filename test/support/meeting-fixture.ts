@@ -80,7 +80,7 @@ export class MeetingFixture {
       where meeting_id = ${this.id} order by id`
   }
 
-  /** Its texts, without the marks of `settle`. */
+  /** Returns the record's texts, without the markers of `settle`. */
   async texts(): Promise<string[]> {
     return (await this.record()).map(({ text }) => text).filter((text) => !isMark(text))
   }
@@ -112,7 +112,7 @@ export async function createMeetingFixture(
 
 const isMark = (text: string): boolean => text.startsWith('mark ')
 
-/** Fails unless somebody can enter a meeting there, and speak. */
+/** Asserts that a member can join a meeting at the target and speak. */
 export async function serves(sql: Sql, target: Target): Promise<void> {
   const meeting = await createMeetingFixture(sql, target, 1)
   const member = await meeting.join(0)
@@ -120,7 +120,7 @@ export async function serves(sql: Sql, target: Target): Promise<void> {
   await member.close()
 }
 
-/** Waits until each has been told all that was done before: `speaker` says a line, and all see it. */
+/** Waits until everybody has all earlier frames, by sending a marker line from `speaker`. */
 export async function settle(speaker: Member, ...others: Member[]): Promise<void> {
   const mark = `mark ${randomUUID()}`
   speaker.say(mark)
@@ -170,7 +170,7 @@ export async function disconnectText(member: Member): Promise<string> {
   return data.message
 }
 
-/** How the server answers one who connects; fails when it leaves them without a word. */
+/** Returns the server's response to a new connection. Fails if there is none. */
 export async function answerTo(member: Member): Promise<'entered' | 'refused' | 'dropped'> {
   for (const deadline = new Deadline(10_000); !deadline.isOver; await wait(5)) {
     if (member.frames.some(({ type }) => type === 'messages')) return 'entered'

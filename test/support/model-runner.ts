@@ -30,14 +30,13 @@ export interface Setting {
   open: boolean
   /** The members who may join an open meeting, besides the admins. */
   invited: TestUser[]
-  /** How long to wait for what does not come. */
   timeoutMs: number
 }
 
 /** How a client ends its connection: with a close frame or without. */
 export type Ending = 'no code' | 1000 | 1001 | 'fin' | 'rst'
 
-/** The key of this one was given to nobody. */
+/** The id of a user whose key is unknown to the server. */
 export const stranger = 1
 const proxyName = 'Petra'
 const beyondAllIds = 2 ** 31 - 1

@@ -8,7 +8,7 @@ export interface Person {
   name: string
   color: string
   admin: boolean
-  /** False: the key that they come with was given to nobody. */
+  /** Whether the server knows their key. */
   known: boolean
   proxy: string | null
 }
@@ -34,7 +34,7 @@ export type Told =
   | { type: 'adduser' | 'removeuser'; who: number }
   | { type: 'users'; who: number[] }
   | { type: 'status'; isopen: boolean; isfinished: boolean }
-  /** A gathered one may be left out when a later one comes. */
+  /** A gathered tally may be superseded by a later one. */
   | { type: 'poll'; poll: PollSum | null; gathered: boolean }
   /** `text` is null where the spec leaves the words open. */
   | { type: 'error'; text: string | null }
@@ -62,7 +62,7 @@ export type Action =
 
 export interface Model {
   people: Map<number, Person>
-  /** Whether who loses their connection stays in the meeting: the grace time is longer than anything here lasts. */
+  /** Whether members stay after losing their connection, because the grace period outlasts the test. */
   forgiving: boolean
   state: 'pending' | 'open' | 'finished' | 'closed'
   /** `from` is null for what the system says. */
@@ -74,7 +74,7 @@ export interface Model {
   banned: Set<number>
   /** The polls in order; the last may be open. A whole run takes less than ten seconds. */
   polls: Poll[]
-  /** Each entry, also a refused one, makes the next connection. */
+  /** Every join attempt adds a connection, even if it is refused. */
   connections: { who: number; told: Told[] }[]
 }
 
@@ -115,7 +115,7 @@ export function act(model: Model, ...actions: Action[]): void {
     else command(model, action)
 
   const poll = pollOf(model)
-  // Nobody who is in the meeting has not voted; with nobody in it the poll goes on.
+  // A poll ends when everybody present has voted, unless nobody is present.
   const allVoted =
     poll && model.present.size > 0 && [...model.present.keys()].every((id) => poll.votes.has(id))
   if (allVoted) endPoll(model, poll, 'All attendees have voted, poll has completed.')

@@ -17,7 +17,7 @@ export interface Network {
   readonly host: string
   /** Its namespace, as nsenter takes it. */
   readonly namespace: string
-  /** Packets between those in it (`questions`) and this port of the machine (`answers`) are lost from now on, and nobody is told. */
+  /** Silently drops packets to (`questions`) or from (`answers`) this port of the host. */
   lose(port: number, direction: Direction): void
   /** They arrive again. */
   heal(port: number): void
@@ -35,7 +35,7 @@ const filter = `
 
 /** Makes a network. It goes with this process, at the latest. */
 export async function openNetwork(): Promise<Network> {
-  // A namespace lives as long as somebody is in it: this one until its input ends.
+  // A namespace lives as long as a process is in it. This one runs until its input ends.
   const keeper = spawn('unshare', ['--net', '/bin/sh', '-c', 'echo; read -r _'], {
     stdio: ['pipe', 'pipe', 'inherit'],
   })
@@ -43,7 +43,7 @@ export async function openNetwork(): Promise<Network> {
   const pid = keeper.pid ?? 0
   const namespace = `/proc/${pid}/ns/net`
   const cable = `plenum${pid}`
-  // Addresses that carriers have for themselves (RFC 6598): four for each process.
+  // Each process gets four addresses from the carrier-grade NAT range (RFC 6598).
   const first = (100 << 24) + (64 << 16) + (pid % 2 ** 20) * 4
   const [host = '', address = ''] = [1, 2].map((n) =>
     [24, 16, 8, 0].map((bits) => ((first + n) >>> bits) & 255).join('.'),

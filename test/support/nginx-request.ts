@@ -15,10 +15,10 @@ export type Question = Readonly<{
   /** `1` over TLS, `2` over TLS, or in clear. */
   http?: '1' | '2' | 'clear'
   ipv6?: boolean
-  /** Over HTTP/1.1: what is sent, and from which address of this machine. */
+  /** The request body and local address, for HTTP/1.1. */
   body?: string
   from?: string
-  /** Goes away so many milliseconds after it could ask, without an answer or in the middle of it. */
+  /** Aborts the request after this many milliseconds, before or during the response. */
   abortMs?: number
 }>
 

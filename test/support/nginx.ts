@@ -28,7 +28,7 @@ export interface Nginx {
   socketUrl(path: string): string
   /** Reloads the configuration, like `systemctl reload nginx`. Resolves when the new workers run. */
   reload(): Promise<void>
-  /** How many worker processes there are, those among them that serve only what they have. */
+  /** Counts the worker processes, including draining ones. */
   workers(): Promise<number>
   /** Returns the logs by file name, including `stderr`. */
   logs(): Promise<Record<string, string>>
@@ -36,8 +36,8 @@ export interface Nginx {
 }
 
 /**
- * `upstreams`: what stands in place of the `server` lines. `http2`: as where another site at the same address has it, and so all have. It is
- * not shipped.
+ * `upstreams` replaces the `server` lines. `http2` is not shipped, but another site on the same address could enable it
+ * for all.
  */
 export async function startNginx(
   upstreams: string[],

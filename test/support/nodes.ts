@@ -30,7 +30,7 @@ export class NodesFixture implements Target {
   }
 }
 
-/** Starts a node of each of these runtimes, which tell each other by `bus`. */
+/** Starts a node for each runtime, connected by `bus`. */
 export async function openNodes(
   t: TestContext,
   runtimes: readonly Runtime[],

@@ -17,7 +17,7 @@ export interface PgBouncer {
   stop(): Promise<void>
 }
 
-/** A real PgBouncer before the database at `url`, with nothing set but what it cannot do without, and `settings`. */
+/** Starts a real PgBouncer in front of `url`, with a minimal configuration plus `settings`. */
 export async function startPgBouncer(
   url: string,
   mode: 'session' | 'transaction' | 'statement',

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { currentRuntime, denoBinary, Plenum } from './server.ts'
 
-/** Why there can be no container here, in words, or what runs it. */
+/** A working podman, or the reason why containers cannot run here. */
 export type Found = { podman: Podman; lack?: never } | { podman?: never; lack: string }
 
 /** The exit code and output of a program. */
@@ -42,7 +42,7 @@ export class Podman {
     ]
   }
 
-  /** Finds out by trying: what a machine lacks for a container, only a container tells. */
+  /** Tries to run a container, which is the only reliable check. */
   static async find(): Promise<Found> {
     if (spawnSync('podman', ['--version']).status !== 0) return { lack: 'there is no podman' }
     if (process.getuid?.() !== 0) return { lack: 'podman is tried as root only' }
@@ -61,7 +61,7 @@ export class Podman {
     return { lack }
   }
 
-  /** The image that a target of Containerfile says, in the format that keeps HEALTHCHECK. */
+  /** Builds a Containerfile target, in the format that keeps HEALTHCHECK. */
   async build(image: string, target: string): Promise<void> {
     const cache = npm('config', 'get', 'cache')
     await this.must(
@@ -112,7 +112,7 @@ export class Podman {
     })
   }
 
-  /** The same, where anything but success is an error. */
+  /** Like `ask`, but throws on failure. */
   async must(...args: string[]): Promise<string> {
     const { code, stdout, stderr } = await this.ask(...args)
     if (code !== 0) throw new Error(`podman ${args[0]} ended with ${code}: ${stderr.trim().slice(-2000)}`)
@@ -212,7 +212,7 @@ type Contents = {
   env: Record<string, string>
 }
 
-/** The runtime that this run is about, and where the public images keep it. */
+/** The runtime under test, and its path in the public images. */
 function runtime(): { path: string; binary: string } {
   return currentRuntime() === 'deno'
     ? { path: '/bin/deno', binary: denoBinary }

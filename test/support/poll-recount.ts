@@ -112,7 +112,7 @@ export function comparePolls(polls: readonly RecordedPoll[], tables: Tables): vo
   }
 }
 
-/** Throws unless each poll that a page was told of was so once, and one after the other. */
+/** Throws unless every poll state that a page received really occurred, in that order. */
 export function compareSums(frames: readonly Frame[], { sums }: Recount, who: string): void {
   let place = 0
   for (const [index, frame] of frames.entries()) {

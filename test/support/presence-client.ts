@@ -54,7 +54,7 @@ export class PresenceClient {
     this.ws.on('close', (code) => (this.closeCode = code))
   }
 
-  /** Somebody who is welcome. */
+  /** Connects a user and waits for the welcome. */
   static async join(
     target: Target,
     user: string,
@@ -116,7 +116,7 @@ export class PresenceClient {
     return this.closeCode
   }
 
-  /** Loses the connection: without a word. */
+  /** Drops the connection without a close frame. */
   lose(): void {
     this.ws.terminate()
   }

@@ -125,7 +125,7 @@ export class Page {
   }
 }
 
-/** An application, and where it is asked. */
+/** Starts a stub application and returns its URL. */
 export async function listen(t: TestContext, answer: RequestListener): Promise<string> {
   const application = createServer(answer)
   await new Promise<void>((resolve) => application.listen(0, '127.0.0.1', resolve))

@@ -7,15 +7,15 @@ import { tether } from '../../src/edge/tether.ts'
 import { type Broker, hasProgram, startBroker } from './broker.ts'
 import { makeCertificate, signCertificate } from './certificate.ts'
 
-/** The program itself: the one in the path changes to a user of Debian's. */
+/** The real program. The wrapper on the path switches to Debian's service user. */
 const server = '/usr/lib/rabbitmq/bin/rabbitmq-server'
 
 export const hasRabbit = hasProgram(server) && hasProgram('epmd')
 
 export interface Rabbit extends Broker {
-  /** It takes certificates there, in place of passwords. */
+  /** This port authenticates by certificate instead of password. */
   readonly tlsPort: number
-  /** Files: the authority, and what it gave to the user `fedora`. */
+  /** The files of the certificate authority and of the user `fedora`. */
   readonly certificates: { ca: string; cert: string; key: string }
 }
 

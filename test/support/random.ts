@@ -1,4 +1,4 @@
-/** Chance that can be repeated: the same seed brings the same values. */
+/** A seeded, repeatable random number generator. */
 export class Random {
   #state: number
 

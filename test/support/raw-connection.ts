@@ -44,7 +44,7 @@ export class RawConnection {
     return all
   }
 
-  /** Takes what came so far away from `received`. */
+  /** Returns and clears the received bytes. */
   take(): Buffer {
     const all = this.received
     this.#chunks.length = 0
@@ -55,7 +55,7 @@ export class RawConnection {
     if (this.socket.writable) this.socket.write(bytes)
   }
 
-  /** Resolves when `done` says so, or when the connection has ended: then to false. */
+  /** Resolves to true when `done` holds, or to false if the connection ends first. */
   async until(done: () => boolean): Promise<boolean> {
     for (;;) {
       if (done()) return true
@@ -70,7 +70,7 @@ export class RawConnection {
     }
   }
 
-  /** Ends the connection by a reset, as a client does that is gone; resolves when nothing is left of it here. */
+  /** Resets the connection, and resolves when it has closed. */
   async reset(): Promise<void> {
     this.socket.resetAndDestroy()
     await this.#ended
@@ -119,7 +119,7 @@ export interface FrameOptions {
   /** The three reserved bits, as a number. */
   reserved?: number
   masked?: boolean
-  /** Four bytes; zero without: allowed, and cheap. */
+  /** The four mask bytes. The default of zero is legal and cheap. */
   mask?: readonly number[]
   /** Forces the size of the extended length field, instead of the shortest encoding. */
   lengthBytes?: 0 | 2 | 8

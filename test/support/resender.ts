@@ -5,10 +5,7 @@ import type { Frame, Line, Member, PollResult, PollState } from './meeting-clien
 
 const retryMs = 50
 
-/**
- * A client of plenum.v1 that never gives up: what it was told to send it sends again, on this connection and on later
- * ones, until it is answered for good.
- */
+/** A plenum.v1 client that resends each command, across connections, until it gets a final answer. */
 export class Resender {
   readonly lines: Line[] = []
   /** The poll results received. */

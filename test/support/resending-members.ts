@@ -43,7 +43,7 @@ export class ResendingMembers {
     this.#talking = this.#talk(paceMs)
   }
 
-  /** Ends the talk when all of it is answered, and everybody has the record, or has not got it within `readWithin`. */
+  /** Stops the talk, waits for all answers, and gives everybody up to `readWithin` to receive the record. */
   async settle(milliseconds = 40_000, readWithin = milliseconds): Promise<void> {
     this.#isOver = true
     await this.#talking

@@ -1,7 +1,7 @@
 import { Hono, type MiddlewareHandler } from 'hono'
 import type { AppDeps } from '../../src/app.ts'
 
-/** A path that the server has a route for, with `:name{pattern}` for what it holds of its own, and the route's method. */
+/** A route's method and path, with `:name{pattern}` for parameters. */
 export type Route = Readonly<{ method: string; path: string }>
 
 /** The paths that share a route with others. */
@@ -35,7 +35,7 @@ export async function allRoutes(): Promise<{ everyones: Route[]; operators: Rout
   const ownHost: MiddlewareHandler = async (_c, next) => await next()
   const retrier = (): undefined => undefined
   const upgradeRefused = (): undefined => undefined
-  // Some routes are there for those alone who have a key.
+  // Some routes exist only if a key is configured.
   const config = { keys: [{ secret: '' }] }
   const served = doors.map((door) => ({ door, config, node: { retrier } }))
   const edge = { registry, adminApart: true, ownHost, upgradeRefused }
@@ -47,7 +47,7 @@ export async function allRoutes(): Promise<{ everyones: Route[]; operators: Rout
   return { everyones: [...routesOf(app), ...shared], operators: routesOf(admin), router }
 }
 
-/** The path with `values` in place of what it holds. */
+/** Fills in a path's parameters. */
 export function fillPath(path: string, values: Record<string, string>): string {
   return path.replace(/:(\w+)\{.*?\}(?=\/|$)/g, (_all, name: string) => values[name] ?? '')
 }

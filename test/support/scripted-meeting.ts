@@ -15,13 +15,13 @@ import { Deadline, scaledTimeout } from './timeouts.ts'
 
 export interface ScriptedMeetingOptions {
   random: Random
-  /** Milliseconds between two moments at which each may say or do something. */
+  /** The interval between the members' turns. */
   paceMs?: number
 }
 
 type Outcome = 'voted' | 'aborted' | 'left'
 
-/** How many lines one says ahead of what they hear. */
+/** The maximum number of unconfirmed lines per speaker. */
 const ahead = 5
 const answerLists = [
   ['yes', 'no'],
@@ -64,7 +64,7 @@ class Speaker {
     return this.#awaited.size > 0
   }
 
-  /** Says what has to be stored. */
+  /** Sends a marker line that must be stored. */
   mark(text: string): void {
     this.#marked = this.#troubles
     this.say(text)
@@ -117,7 +117,7 @@ class Speaker {
 
   #hear({ from, message }: Line): void {
     if (from !== this.#user || !this.#awaited.has(message)) return
-    // Lines come in the order of their ids, and one's own in that in which they were said: what is skipped is lost.
+    // A member's own lines arrive in the order sent, so a skipped one is lost.
     for (const text of this.#awaited.keys()) {
       this.#awaited.delete(text)
       if (text === message) return
@@ -225,7 +225,7 @@ export class ScriptedMeeting {
     return await this.#compare(false)
   }
 
-  /** The poll under way ends so many seconds from now. To be called while no server has read it. */
+  /** Moves the open poll's deadline to `seconds` from now. Call it before a server has loaded the poll. */
   async hasten(seconds: number): Promise<void> {
     const hastened = await this.#sql<{ id: number; closesAt: string }[]>`
       update plenum.poll set closes_at = now() + ${seconds} * interval '1 second'
@@ -292,7 +292,7 @@ export class ScriptedMeeting {
     page.vote(this.#random.below(answers))
   }
 
-  /** A poll is ended by the chair, or by the chair's vote, which is the last one that is missing, or is left to its time. */
+  /** The chair aborts a poll, ends it with the last missing vote, or lets it time out. */
   #chair(page: StockPage): void {
     const { poll } = page
     if (!poll) {
@@ -318,7 +318,7 @@ export class ScriptedMeeting {
     return recount(record, members, this.#answers)
   }
 
-  /** Compares until there is no difference: what is just being told is none. */
+  /** Retries the comparison, because frames may still be in flight. */
   async #untilSame(milliseconds: number): Promise<void> {
     for (const deadline = new Deadline(milliseconds); ; await wait(50))
       try {
@@ -371,7 +371,7 @@ export class ScriptedMeeting {
       for (const text of lost) if (stored.has(text)) throw new Difference(`stored, but never shown: ${text}`)
   }
 
-  /** A poll keeps the time at which it is to end, and ends once, while there is a server not long after that. */
+  /** Checks that each poll keeps its deadline and ends once, soon after the deadline if a server is running. */
   async #compareClosings(isServed: boolean): Promise<void> {
     const polls = await this.#sql<{ id: number; closesAt: string; ending: string | null; late: boolean }[]>`
       select id, closes_at::text as "closesAt", ending, ending is null and closes_at < now() - ${scaledTimeout(3000)} * interval '1 millisecond' as late
@@ -401,7 +401,7 @@ function compareLines(lines: readonly Line[], record: Tables['record'], name: st
   }
 }
 
-/** Somebody who is here has all there is. */
+/** Checks that a connected page is fully up to date. */
 function compareEnd(
   page: StockPage,
   lines: readonly Line[],

@@ -41,7 +41,7 @@ export async function checkerOf(meeting: number, poll: SecretPoll): Promise<Chec
   return await openChecker(vote, { key, stampKey })
 }
 
-/** The secret vote that a member is told of next; `question`: where there were others before; `is`: once it is like this. */
+/** Waits for a member's next secret poll frame that matches `question` and `is`. */
 export async function secretPollOf(
   member: Member,
   question?: string,
@@ -76,8 +76,8 @@ export async function stampOf(plenum: Pick<Plenum, 'url'>, poll: number, ballot:
 export type WriteBallot = (choice: Choice | null, tellers?: readonly string[]) => Promise<Ballot>
 
 /**
- * A paper as the page makes it, `blinded` to be signed, and `countersign` for the tellers, where they do so; `unblind` has the signatures
- * made those of the paper.
+ * Prepares a paper as the page does. The server signs `blinded` and tellers sign `countersign`; `unblind` completes the
+ * paper from their signatures.
  */
 export async function makePaper(checker: Checker): Promise<{
   blinded: string
@@ -111,7 +111,7 @@ export async function askForPaper(
   return (await member.next('paper', ({ data }) => data.for === principal)).data.signed
 }
 
-/** Draws a paper as the page does, and gives what makes a ballot of it. */
+/** Draws a paper as the page does, and returns a function that writes a ballot on it. */
 export async function draw(member: Member, checker: Checker, principal: number): Promise<WriteBallot> {
   const { unblind, ...asked } = await makePaper(checker)
   const { poll } = checker.vote

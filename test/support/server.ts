@@ -25,7 +25,7 @@ export const denoPermissions = [
   '--allow-write',
 ]
 
-/** Another build than dist's: for a test that is to be seen failing. */
+/** PLENUM_BUNDLE selects another build, to check that a test fails on it. */
 export const builtBundle =
   process.env['PLENUM_BUNDLE'] ?? fileURLToPath(new URL('../../dist/plenum.js', import.meta.url))
 export const denoBinary = fileURLToPath(new URL('../../node_modules/.bin/deno', import.meta.url))
@@ -33,7 +33,7 @@ export const denoBinary = fileURLToPath(new URL('../../node_modules/.bin/deno', 
 export interface LaunchOptions {
   env?: Record<string, string>
   runtime?: Runtime
-  /** Another file than the build's, and where it is run. */
+  /** An alternative bundle and working directory. */
   bundle?: string
   cwd?: string
   /** Arguments of the runtime itself, under Deno in place of its permissions. */

@@ -39,7 +39,7 @@ export class SketchClient {
   #outstanding: Buffer | null = null
   /** The append in flight when the connection was lost. It may or may not be stored. */
   #doubtful: Buffer | null = null
-  /** Answered by a no, and waiting for what it lacks. */
+  /** Whether an append was refused, and the client awaits the missing data. */
   #behind = false
   #waiting: Buffer[] = []
   #unansweredKeys: { name: string; value: string; version: number }[] = []
@@ -67,7 +67,7 @@ export class SketchClient {
     return this.#outstanding !== null || this.#waiting.length > 0
   }
 
-  /** Appends a text of its own and so many bytes more. */
+  /** Appends a unique text, padded with `more` random bytes. */
   write(more: number): void {
     this.#waiting.push(Buffer.from(`<${this.name}:${this.#count++}:${randomBytes(more).toString('hex')}>`))
     this.#next()

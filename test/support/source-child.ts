@@ -3,7 +3,7 @@ import { openSource, parseSourceUrl } from '../../src/topic/sources/open.ts'
 import { NotPublished, type Source } from '../../src/topic/source.ts'
 import type { Told, SourceRequest } from './source-process.ts'
 
-// Sources in a process of their own, on either runtime: wishes come as lines, and what is told goes out as lines.
+// This process runs sources on either runtime. It reads requests and writes events, one per line.
 
 const sources = new Map<number, Source>()
 const say = (told: Told): void => void process.stdout.write(`${JSON.stringify(told)}\n`)

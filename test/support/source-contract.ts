@@ -22,14 +22,14 @@ export const plainOptions = {
   clock: Date.now,
 }
 
-/** A way to read a broker, and how much it can know of what came while it did not read. */
+/** A way of reading a broker, and its guarantees for missed messages. */
 export type SourceKind = {
   name: string
   /** Returns the URL for reading one topic, as far as the broker can filter. `password` overrides the correct one. */
   url: (port: number, topic: string, password?: string) => string
-  /** Whether the broker retains messages: then none is missing after a loss. Else a gap is told. */
+  /** Whether the broker retains messages across a disconnect. If not, the source reports a gap. */
   retains: boolean
-  /** Whether messages wait at the broker for a source that pauses. Else a gap is told. */
+  /** Whether the broker holds messages for a paused source. If not, the source reports a gap. */
   waits: boolean
 }
 

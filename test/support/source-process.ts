@@ -52,7 +52,7 @@ export class RemoteSource {
     this.#request({ source: this.#n, type: 'resume' })
   }
 
-  /** Resolves when all are confirmed, or when one is not; with why. */
+  /** Resolves to null when all messages are confirmed, or to the first error. */
   async publish(
     ...messages: [topic: string, body: string][]
   ): Promise<{ text: string; again: boolean } | null> {

@@ -36,7 +36,7 @@ export class Tally {
     } else if (!isSuite) this.passed++
   }
 
-  /** A file took so many seconds, and so many of a core with all its children. */
+  /** Records a file's wall time and its CPU time, including child processes. */
   took(file: string, what: string, seconds: number, cpu: number): void {
     this.#files.push({ name: `${file}, ${what}`, seconds, cpu })
   }

@@ -5,12 +5,12 @@ import type { AddressInfo, Socket } from 'node:net'
 /** The direction to block: client to server, server to client, or both. */
 export type Direction = 'questions' | 'answers' | 'both'
 
-/** A TCP port that leads to another one, with somebody in between who can keep back what is said, and cut. */
+/** A TCP proxy that can hold back data and cut connections. */
 export interface TcpProxy {
   readonly port: number
   /** Holds back the server's data on all existing connections. */
   holdAnswers(): void
-  /** Nothing arrives any more on the connections that there are, either way, and no side is told of it. */
+  /** Silently drops all data on existing connections, in both directions. */
   swallow(): void
   /** Nothing arrives that way any more, on later connections too, until `heal`. */
   isolate(direction: Direction): void

@@ -6,18 +6,18 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 /** A quiet machine, too, may halt a process for a moment; and a limit that is never reached costs nothing. */
 const minFactor = 3
 const maxFactor = 40
-/** However slow the machine is, what hangs says so after that, unless a quiet machine would have waited longer. */
+/** Scaled timeouts are capped at this, unless a quiet machine would wait longer. */
 const maxMs = 600_000
 const readEveryMs = 200
 
 let known = { factor: minFactor, at: -Infinity }
 
-/** The limit in milliseconds, a whole number, that holds now, for one that is `milliseconds` on a quiet machine. */
+/** Scales a timeout for a quiet machine to the current load, in whole milliseconds. */
 export function scaledTimeout(milliseconds: number): number {
   return Math.ceil(Math.min(milliseconds * factor(), maxFor(milliseconds)))
 }
 
-/** How many times as long as on a quiet machine something takes that is to happen in the middle of other work: 1 or more. */
+/** Returns how many times slower than a quiet machine this one is now; at least 1. */
 export function slowness(): number {
   return factor() / minFactor
 }

@@ -93,7 +93,7 @@ export class TopicClient {
     return find() as TopicFrame
   }
 
-  /** Waits until this was told. */
+  /** Waits until this body has been received. */
   async hears(body: unknown): Promise<TopicFrame> {
     const find = () => this.messages.findLast((message) => message.body === body)
     await until(`it hears ${JSON.stringify(body)}`, () => find() !== undefined)

@@ -9,7 +9,7 @@ import { Reader, type Subscribed, type Wire } from '../../src/topic/reader.ts'
 import type { Source, SourceHandlers, SourceMessage, SourceStream } from '../../src/topic/source.ts'
 import { RecordingSocket } from './recording-socket.ts'
 
-// The hub of the topic door within the test's process, with a bus and connections that do what the test says.
+// An in-process topic hub, with a scripted bus and scripted connections.
 
 /** A bus on which the test says what happens. */
 export class ScriptedSource implements Source {
@@ -110,7 +110,7 @@ export const patternOf = (text: string): Pattern => {
   return pattern
 }
 
-/** Lets everything happen that is under way. */
+/** Lets all pending work finish. */
 export const settled = async (): Promise<void> => {
   for (let turns = 0; turns < 12; turns++) await turn()
 }

@@ -2,8 +2,7 @@ import { createAdaptorServer } from '@hono/node-server'
 import { createNodeWebSocket } from '@hono/node-ws'
 import { Hono } from 'hono'
 
-// A server as the documentation of its libraries says, with none of our guards: what the attacks that the tests make
-// really do is shown on it.
+// A server built as its libraries document, without our guards. It shows that the tests' attacks really work.
 const app = new Hono()
 const adapter = createNodeWebSocket({ app })
 

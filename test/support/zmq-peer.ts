@@ -72,7 +72,7 @@ export class ZmqPeer {
     return this.#ask('close', { name })
   }
 
-  /** Halts the whole process: then it is as one whose machine is gone. */
+  /** Suspends or resumes the process. While suspended, it looks like a vanished machine. */
   signal(signal: 'SIGSTOP' | 'SIGCONT'): void {
     this.#child.kill(signal)
   }

@@ -27,7 +27,7 @@ const tooMany = reject(`Too many candidates, at most ${maxNames}`)
 const isSame = (one: Person, other: Person): boolean =>
   one.user === null || other.user === null ? one.name === other.name : one.user === other.user
 
-/** Nominates somebody, or has them stand; the same list where that is so already. */
+/** Adds a nominee or standing candidate. Returns the same list if nothing changes. */
 function withCandidate(candidates: Candidates, person: Person, stands: boolean): Candidates | Rejection {
   const known = candidates.find((one) => isSame(one, person))
   if (known && (known.stands || !stands)) return candidates
@@ -48,7 +48,7 @@ function electionIn({ assembly, state, poll }: InAssembly, id: number): Item | R
   return poll?.assembly?.item === id ? underVote : item
 }
 
-/** `atDesk`: chairs and secretaries may name who is absent, or no member. */
+/** Chairs and secretaries (`atDesk`) may also name absent people and non-members. */
 function personIn(
   { assembly, attendees }: InAssembly,
   by: Attendee,
@@ -68,8 +68,8 @@ const without = (candidates: Candidates, person: Person): Candidates =>
     : candidates
 
 /**
- * Nominates somebody on an item, or says whether they stand for election: only who does is on the paper. Everybody nominates who is here,
- * and speaks for themselves; chairs and secretaries (`atDesk`) also record what others have said.
+ * Nominates somebody, or records whether they stand; only standing candidates are on the paper. Anybody may nominate an
+ * attendee and answer for themselves. Chairs and secretaries (`atDesk`) may also answer for others.
  */
 export function changeCandidates(
   meeting: InAssembly,

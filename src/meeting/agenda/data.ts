@@ -50,5 +50,5 @@ export type DeskData = {
 /** An item update: all visible fields at first, then only the changed ones. */
 export type ItemNews = { id: number } & Partial<ItemData & DeskData>
 
-/** `agenda`: all items at entry, then those that have changed. `order`: the ids of all, where that has changed. */
+/** The `agenda` event has all items on joining, and later the changed ones. `order` is included when it changes. */
 export type AgendaData = { items: readonly ItemNews[]; order?: readonly number[] }

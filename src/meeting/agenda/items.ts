@@ -13,7 +13,7 @@ export type Agenda = readonly Item[]
 export type Patch = Partial<
   Pick<Item, 'kind' | 'parent' | 'title' | 'text' | 'mover' | 'notes' | 'draft'> & {
     state: Exclude<ItemState, 'now' | 'done'>
-    /** The item before which it is to stand; null: at the end. */
+    /** The item to place it before, or null for the end. */
     before: number | null
   }
 >
@@ -52,7 +52,7 @@ export const isOn = ({ proposed, state }: Item): boolean => !proposed && state !
 
 /** The changed items and the order of all items. */
 export type Changed = {
-  /** How many there were before. */
+  /** The previous number of items. */
   known: number
   items: readonly Item[]
   order: readonly number[]
@@ -126,7 +126,7 @@ const sumOf = (items: readonly Item[], lengthOf: (item: Item) => number): number
 const textOf = ({ title, text, mover }: Item): number => title.length + text.length + mover.length
 const notesOf = ({ notes, draft }: Item): number => notes.length + (draft ? JSON.stringify(draft).length : 0)
 
-/** Adds what a member proposes, which waits to be taken up. */
+/** Adds a member's proposal, which awaits a chair's acceptance. */
 export function proposeItem(
   agenda: Agenda,
   patch: Pick<Item, 'title' | 'text' | 'mover'>,
@@ -178,7 +178,7 @@ export function changeItem(
   return checked(agenda, item, before === undefined ? next : before, isFixed)
 }
 
-/** The agenda with this item in its place, or what is wrong with it. */
+/** Returns the agenda with this item placed, or a rejection. */
 function checked(agenda: Agenda, item: Item, before: number | null, isFixed: boolean): Agenda | Rejection {
   const motion = item.parent === null ? undefined : itemOf(agenda, item.parent)
   if ((item.kind === 'amendment') !== (motion?.kind === 'motion')) return noMotion

@@ -40,7 +40,7 @@ const Draft = v.pipe(
 
 const kinds = ['report', 'motion', 'amendment', 'election', 'other'] as const
 
-/** `item`: without the id of one it is a new one. */
+/** A missing `item` creates a new one. */
 export const ItemFields = v.object({
   item: v.optional(v.nullable(id('item')), null),
   title: v.exactOptional(title),

@@ -19,7 +19,7 @@ import { packParts } from './parts.ts'
 import type { Assembly } from './state.ts'
 import { greeterOfParts, tellOne, tellParts } from './tell-parts.ts'
 
-/** Tells these which votes they have in the question under way; everybody where it is not said whom. */
+/** Sends these members, by default all attendees, their votes in the current question. */
 function tellVotes(meeting: Meeting, members: Iterable<MemberId> = meeting.attendees.keys()): Telling[] {
   const { poll } = meeting
   if (!poll?.assembly) return []
@@ -29,7 +29,7 @@ function tellVotes(meeting: Meeting, members: Iterable<MemberId> = meeting.atten
   )
 }
 
-/** Tells these of their mandates: chairs of all, others of those that they have given or hold. */
+/** Sends these members the mandates that they gave or hold. Chairs get all mandates. */
 function tellMandates(meeting: Meeting, members: Iterable<MemberId>): Telling[] {
   const { attendees } = meeting
   const mandatesOf = mandatesIn(meeting)
@@ -191,7 +191,7 @@ export function greetScreenInAssembly(meeting: Meeting, wallAt: WallAt): Buffer[
   return [...(data ? [assemblyFrame(data)] : []), ...greeterOfParts(meeting, wallAt)(null)]
 }
 
-/** Gives what somebody who joins is told of the assembly: after `welcome`, and after the poll. */
+/** Returns a builder of a joining member's assembly frames: those after `welcome`, and those after the poll. */
 export function greeterInAssembly(
   meeting: Meeting,
   wallAt: WallAt,

@@ -30,9 +30,7 @@ export function standingOf(
   return holder && !holder.proxyName && !barred.includes(mandate.holder) ? mandate.holder : null
 }
 
-/**
- * Sums up those on the roll. `reached`: the quorum was there when it was asked for, and does not get lost.
- */
+/** Builds the census. `reached` means that the quorum was met when required, and cannot be lost. */
 export function censusOf(
   { quorum, call }: Pick<Rules, 'quorum' | 'call'>,
   sums: Pick<Census, 'entitled' | 'present' | 'represented'>,
@@ -43,7 +41,7 @@ export function censusOf(
   return { ...counted, needed, quorate: reached || countedIn(counted) >= needed, call }
 }
 
-/** How many count for the quorum. */
+/** Returns the number of members who count towards the quorum. */
 export const countedIn = ({
   present,
   represented,

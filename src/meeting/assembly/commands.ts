@@ -66,13 +66,13 @@ function changeRoll(
 ): Change | Rejection {
   if (isRejection(asked)) return asked
   if (!roll || !isFixed) return reject('The roll is fixed when the meeting is opened')
-  // How many are entitled is fixed with a question.
+  // A question fixes the number of entitled members.
   if (poll?.assembly) return reject('The roll cannot be changed during a question')
   const { member, entitled, reason } = asked
   const enrolled = roll.get(member)
   const name = enrolled?.name ?? attendees.get(member)?.name ?? departed.get(member)?.name
   if (name === undefined || (!enrolled && !entitled)) return noMember
-  // It is so already.
+  // Nothing changes.
   if (enrolled && enrolled.struck === !entitled) return changeOf({ lines: [] })
   const may = entitled ? 'may vote' : 'may not vote any more'
   const line = `The roll was changed by ${by.name}: ${name} ${may} (${reason})`
@@ -88,10 +88,7 @@ function sayCensus({ census, isFixed }: Assembly): Change {
   return recordCensus(census)
 }
 
-/**
- * The record says how many are here, and from then on that there is a quorum, or none. `opening`: what it says before that when the
- * meeting is opened.
- */
+/** Records the attendance and the quorum state. `opening` holds the lines that precede them when the meeting opens. */
 export function recordCensus(census: Census, opening: readonly string[] | null = null): Change {
   const { quorate } = census
   return changeOf(
@@ -103,7 +100,7 @@ export function recordCensus(census: Census, opening: readonly string[] | null =
   )
 }
 
-/** Whether the last question is tied, and somebody is here who can say how that is decided. */
+/** Whether the last question is tied, and somebody present may break the tie. */
 export function isTieOpen({ result, attendees }: Meeting): boolean {
   const { outcome, majority, barred = [] } = result ?? {}
   // After an election a new vote may decide too.
@@ -122,7 +119,7 @@ function decideTie(
   if (result?.id !== asked.poll || !outcome?.tied || outcome.tiebreak)
     return reject('This question is not tied')
   if (result.election) {
-    // It may be the new vote on it.
+    // The active poll may be the repeat of this vote.
     if (poll) return reject('There is already an active poll')
     return typeLot(result.election, { answers, outcome }, by, asked)
   }
@@ -145,7 +142,7 @@ function decideTie(
   )
 }
 
-/** A lot was drawn, in sight of all, for one of those with equal votes: it is typed in, for the server draws none. */
+/** Records a lot that was drawn in public among tied candidates. The server never draws lots itself. */
 function typeLot(
   election: Election,
   { answers, outcome }: { answers: readonly string[]; outcome: Outcome },

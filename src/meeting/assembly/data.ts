@@ -18,7 +18,7 @@ export type Census = {
   present: number
   /** The number represented by a site proxy, or by a mandate holder who is present. */
   represented: number
-  /** How many have to be present or represented; 0 where that is not asked. */
+  /** The number who must be present or represented, or 0 if no quorum is required. */
   needed: number
   quorate: boolean
   call: 1 | 2
@@ -92,7 +92,7 @@ export type Elected = {
   elected: number[]
   /** The candidates elected by lot. */
   drawn: number[]
-  /** Between whom a new vote would decide: those with equal votes for the last seat, or the best of whom nobody has enough. */
+  /** The run-off candidates: those tied for the last seat, or the leaders if none has enough votes. */
   runOff: number[]
   /** Each candidate's votes for and against, base and required number; null if they are withheld. */
   counts: ({ yes: number; no: number; of: number; needed: number } | null)[]
@@ -138,10 +138,10 @@ export type QuestionResult = QuestionTerms & {
   outcome: Outcome | null
 }
 
-/** `assembly`: after `welcome`, and whenever its numbers have changed. */
+/** The `assembly` event is sent after `welcome`, and whenever its numbers change. */
 export type AssemblyData = Census & {
   rules: Rules
-  /** The roll is not fixed yet: these are those who would be on it now. */
+  /** Whether the roll is still provisional. */
   forecast: boolean
 }
 
@@ -182,8 +182,8 @@ export type BallotData = {
 }
 
 /**
- * `votes`: which votes one has in the question under way, one's own first. It comes after `poll`, to oneself alone, and whenever it
- * has changed; `open`: not cast; `drawn`: one has the paper; `taken`: somebody else has cast it, or has the paper.
+ * The `votes` event lists the recipient's votes in the current question, their own first. It follows `poll` and every
+ * change. `open`: not cast; `drawn`: they have the paper; `taken`: somebody else cast it or has the paper.
  */
 export type VotesData = {
   poll: number
@@ -197,7 +197,7 @@ export type PartEvent = {
   [Name in keyof PartEvents]: Readonly<{ type: Name; data: PartEvents[Name] }>
 }[keyof PartEvents]
 
-/** `paper`: to the one who has asked. `signed`: in base64url. */
+/** The `paper` event goes to the requester. `signed` is in base64url. */
 export type PaperData = {
   poll: number
   for: MemberId
@@ -206,5 +206,5 @@ export type PaperData = {
   countersigned?: readonly string[]
 }
 
-/** `countersign`: to a teller: papers that they have not signed, each with the name of the member whose vote it is. */
+/** The `countersign` event gives a teller their unsigned papers, each with its member's name. */
 export type CountersignData = { poll: number; papers: { for: MemberId; name: string; blinded: string }[] }

@@ -11,7 +11,7 @@ import type { Assembly } from './state.ts'
 
 /** How long a change of quorum must last to be recorded. */
 const steadyMs = 30_000
-/** Clients are told at most so often how many are here, but at once whether there is a quorum. */
+/** Attendance updates are throttled to this interval. Quorum changes are sent at once. */
 const tellEveryMs = 1000
 const tellCrowdEveryMs = 10_000
 /** Chairs get all mandates, about 140 bytes each. This delay per mandate limits that to 20 kB a second. */
@@ -54,7 +54,7 @@ export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
   )
 }
 
-/** When clients are to be told how many are here; null where they know. */
+/** Returns when the next attendance update is due, or null if clients are up to date. */
 function tellingTime({ crowd }: Meeting, { census, told, toldAt }: Assembly): Millis | null {
   if (!census) return null
   if (!told || told.quorate !== census.quorate) return -Infinity
@@ -67,11 +67,11 @@ function tellingTime({ crowd }: Meeting, { census, told, toldAt }: Assembly): Mi
   return isSame ? null : toldAt + (crowd.isOne ? tellCrowdEveryMs : tellEveryMs)
 }
 
-/** When holders and chairs are to be told of the mandates; null where they know. */
+/** Returns when the next mandate update is due, or null if holders and chairs are up to date. */
 const mandatesTime = ({ mandates, untold, mandatesToldAt }: Assembly): Millis | null =>
   untold.size === 0 ? null : mandatesToldAt + Math.max(tellEveryMs, mandates.size * tellMandateMs)
 
-/** When something will be due that is not yet; null where nothing will. */
+/** Returns the time of the next automatic change, or null. */
 export function assemblyNextDue(meeting: Meeting): Millis | null {
   const { assembly, state, poll } = meeting
   if (!assembly || state === 'closed') return null

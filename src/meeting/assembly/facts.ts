@@ -11,7 +11,7 @@ export type AssemblyFact =
   /** If `people` is null, the roll must be read again. */
   | { type: 'rollRead'; people: [MemberId, string, boolean][] | null; isFixed: boolean }
   | { type: 'rollChanged'; member: MemberId; name: string; entitled: boolean }
-  /** `ended`: those that hold no more, or were given to somebody else. */
+  /** `ended` holds the mandates that ended or went to another holder. */
   | { type: 'mandated'; given: Mandate[]; ended: Mandate[] }
   /** The quorum state that the record now shows. */
   | { type: 'quorumRecorded'; quorate: boolean }
@@ -29,7 +29,7 @@ export type AssemblyFact =
   | { type: 'urnOpened'; endsInMs: number }
   | { type: 'tellerJoined'; teller: Teller }
   | { type: 'urnClosed'; endsInMs: number }
-  /** They are in the urn; or it was opened, and this is what they say. */
+  /** These ballots were cast, or were decrypted when the urn was opened. */
   | { type: 'ballotsCast'; ballots: InUrn[] }
 
 /** The facts about a secret vote. */
@@ -41,7 +41,7 @@ export type BallotFact = Extract<
 /** Somebody who may vote on a question; `holder`: the member who held their vote then, if they were absent. */
 export type Elector = { member: MemberId; holder: MemberId | null; barred: boolean }
 
-/** A mandate that is given, in the place of an older one, or taken back; `by` is 0 for the operator. */
+/** A mandate that is given, replacing any older one, or revoked. `by` is 0 for the operator. */
 export type MandateWrite = {
   principal: MemberId
   holder: MemberId | null

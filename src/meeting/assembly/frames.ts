@@ -35,8 +35,8 @@ export function assemblyData({ rules, isFixed, told, census }: Assembly): Assemb
 }
 
 /**
- * Gives all mandates, or those that somebody has given or holds. As many may be told at once, what they have in common is looked up
- * once.
+ * Returns a lookup of all mandates, or of those that a member gave or holds. Shared work is done once for all
+ * recipients.
  */
 export function mandatesIn(meeting: Meeting): (member: MemberId | 'all') => MandatesData {
   const { mandates } = meeting.assembly ?? none
@@ -53,7 +53,7 @@ export function mandatesIn(meeting: Meeting): (member: MemberId | 'all') => Mand
     }))
 }
 
-/** Gives the votes that somebody has in the question under way, or has cast; looked up as in `mandatesIn`. */
+/** Returns a lookup of a member's open and cast votes in the current question, like `mandatesIn`. */
 export function votesIn(
   meeting: Meeting,
   { id, votes }: Poll,

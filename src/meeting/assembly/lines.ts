@@ -19,7 +19,7 @@ const maxLine = 10_000
 export const tieLine = ({ name, by, answer }: Tiebreak, answers: readonly string[]): string =>
   `${name} decided the tie ${by === 'lot' ? 'by lot' : 'as the chair'}: ${answers[answer] ?? ''}`
 
-/** A part in per cent with one decimal, which is cut: two thirds are not 66.7 %. */
+/** Formats a percentage, truncated to one decimal: two thirds are not 66.7 %. */
 export function percent(part: number, of: number): string {
   const thousandths = of === 0 ? 0 : Math.floor((part * 1000) / of)
   return `${Math.floor(thousandths / 10)}.${thousandths % 10} %`
@@ -43,7 +43,7 @@ export const rollLine = (entitled: number): string => `Members on the roll: ${en
 export const partText = ({ need, atLeast }: Threshold): string =>
   `${atLeast ? 'at least' : 'more than'} ${need.join('/')}`
 
-/** How a question will be decided, before anybody has voted on it. */
+/** Returns the lines that announce a question's rule before voting starts. */
 export function ruleLines({
   number,
   majority,

@@ -51,7 +51,7 @@ export function allowedMandates(
   return valid
 }
 
-/** Ends those that are not valid once the roll is fixed; null where all are. */
+/** Ends the mandates that are invalid once the roll is fixed. Returns null if there are none. */
 export function endInvalid({ mandates, valid }: Assembly): Change | null {
   if (mandates.size === valid.size) return null
   const ended = Array.from(mandates.values()).filter(({ principal }) => !valid.has(principal))
@@ -72,7 +72,7 @@ export function endInvalid({ mandates, valid }: Assembly): Change | null {
   )
 }
 
-/** Gives a mandate, in the place of an older one, or takes it back. */
+/** Gives a mandate, replacing any older one, or revokes it. */
 export function changeMandate(
   { state, attendees }: Meeting,
   { rules, roll, mandates }: Assembly,

@@ -19,7 +19,7 @@ export type Right = 'everybody' | 'chair' | Role
 /** An event for `plenum.v1` clients, encoded once for all recipients. `everyone` means members, chairs and screens. */
 export type PartTelling = { to: 'everyone' | 'admins' | 'screens' | readonly MemberId[]; event: PartEvent }
 
-/** The wall's clock at a moment of the steady one, in milliseconds; without one it is now. */
+/** Converts a monotonic time, by default now, to wall-clock milliseconds. */
 export type WallAt = (at?: Millis) => number
 
 /** A part's scheduled change. */
@@ -40,7 +40,7 @@ export type Part<Name extends PartName> = {
     command: PartTypes[Name]['command'],
     now: Millis,
   ) => Change | Rejection
-  /** `stored`: none where nothing was ever stored. It is also what other nodes get. */
+  /** `stored` is undefined if nothing was ever stored. Other nodes get the same form. */
   build: (stored: PartTypes[Name]['stored'] | undefined, now: Millis) => PartTypes[Name]['state']
   pack: (state: PartTypes[Name]['state'], now: Millis) => PartTypes[Name]['stored']
   /** Changes its state in `meeting.assembly` by any fact, which the meeting itself has already. */

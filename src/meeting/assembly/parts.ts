@@ -19,7 +19,7 @@ export type PartStates = { [Name in PartName]: PartTypes[Name]['state'] }
 export type StoredParts = { [Name in PartName]?: PartTypes[Name]['stored'] }
 export type PartWrites = { [Name in PartName]?: PartTypes[Name]['write'] }
 
-/** A command to one of them; `wire`: its name there. */
+/** A command to a part. `wire` is its name in the protocol. */
 export type PartCommand<Any extends PartName = PartName> = {
   [Name in Any]: {
     type: 'part'

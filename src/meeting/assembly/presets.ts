@@ -13,8 +13,8 @@ const common = {
 } satisfies Partial<Rules>
 
 /**
- * Rules to begin with, by name. They are no legal advice: the statutes of an association come before them, and `source` says where each
- * is from, which minutes say too.
+ * The named rule presets. They are not legal advice: an association's statutes take precedence. `source` gives each
+ * one's origin, which the minutes also state.
  */
 export const presets: Readonly<Record<'pgeu' | 'de' | 'fr' | 'sv', Rules>> = {
   pgeu: {
@@ -37,7 +37,7 @@ export const presets: Readonly<Record<'pgeu' | 'de' | 'fr' | 'sv', Rules>> = {
     source:
       'Germany, BGB: § 32 (majority of yes and no votes, BGHZ 83, 35; no quorum), § 33 (three quarters for statutes, all members for the purpose), § 41 (three quarters to dissolve), §§ 38, 40 (no proxies unless the statutes allow them).',
     quorum: null,
-    // Persons one by one, unless the statutes allow lists.
+    // Candidates are voted on individually, unless the statutes allow lists.
     elections: { method: 'each', order: 'name' },
     mandates: { allowed: false, perHolder: 2, until: 'end', presence: 'suspends' },
     majorities: {

@@ -70,7 +70,7 @@ const paperFields = v.pipe(
   v.transform(({ for: member, ...paper }) => ({ ...paper, member })),
 )
 
-/** The keys of a teller: one as `Ballot.pk`, and that by which they countersign papers. */
+/** A teller's keys: the sealing key, encoded like `Ballot.pk`, and the countersigning key. */
 const sealFields = v.object({
   poll: idField('Invalid poll'),
   key: v.pipe(
@@ -212,7 +212,7 @@ export function parseDraft(
 
 const VoteForFields = v.object({ for: v.optional(v.nullable(idField('Invalid or no for')), null) })
 
-/** Whose vote it is, where it is not one's own. */
+/** Parses the principal of a vote cast by proxy. */
 export function parseVoteFor(json: object): { for?: MemberId } | Rejection {
   const read = readFields(VoteForFields, json)
   if (isRejection(read)) return read

@@ -50,7 +50,7 @@ function majorityFor(
     // A vote on each name is treated like a motion.
     return kind === 'motion' || election?.method === 'each' ? majorities['ordinary'] : null
   }
-  // A name may be one that every object has, as `constructor`.
+  // The name could be an inherited property, such as `constructor`.
   return typeof majority === 'string'
     ? Object.hasOwn(majorities, majority)
       ? majorities[majority]
@@ -58,7 +58,7 @@ function majorityFor(
     : majority
 }
 
-/** How many votes each holds for others, in a question: the page of the site has no way to cast them. */
+/** Lists how many proxy votes each member holds in a question, because the site's page cannot cast them. */
 function heldByOthers(electors: readonly Elector[], mandates: Assembly['valid']): string[] {
   const held = new Map<string, number>()
   for (const { member } of electors.filter(({ holder }) => holder !== null)) {
@@ -153,7 +153,7 @@ export function voteRefusal(meeting: Meeting, by: MemberId, member: MemberId): R
   return electors.has(member) ? null : reject('You may not vote on this question')
 }
 
-/** The outcome of a question that has ended with a result, and the lines that say it, behind those of every poll. */
+/** Returns a finished question's outcome, and the lines that follow an ordinary poll's. */
 export function endQuestion(
   poll: Pick<Poll, 'answers' | 'votes' | 'assembly'>,
   question: Question,

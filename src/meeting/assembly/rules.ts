@@ -3,7 +3,7 @@ import { reject, type Rejection } from '../../hub/rejection.ts'
 import { methods } from '../election/marks.ts'
 import { FloorRules } from '../floor/rules.ts'
 
-/** A numerator and a denominator: a part of something, exactly. */
+/** An exact fraction: numerator and denominator. */
 const Fraction = v.pipe(
   v.strictTuple([
     v.pipe(v.number(), v.integer(), v.minValue(1)),
@@ -12,7 +12,7 @@ const Fraction = v.pipe(
   v.check(([numerator, denominator]) => numerator <= denominator),
 )
 
-/** `atLeast`: exactly this part is enough; else it has to be more. */
+/** With `atLeast`, reaching the share is enough; otherwise it must be exceeded. */
 const Threshold = { need: Fraction, atLeast: v.boolean() }
 /** More than all of something is never there. */
 const isPossible = ({ need: [numerator, denominator], atLeast }: Threshold): boolean =>
@@ -80,12 +80,12 @@ const RulesFields = v.strictObject({
   /** Whether questions may be put to a secret vote. */
   secretVotes: v.optional(v.boolean()),
   floor: v.optional(FloorRules),
-  /** How persons are elected unless the chair says otherwise, and in which order they stand on the paper. */
+  /** The default election method, and the order of names on the paper. */
   elections: v.optional(
     v.strictObject({
       method: v.picklist(methods),
       order: v.picklist(['name', 'drawn']),
-      /** Whether results have the votes of those who are not elected, or from which part of all papers on. */
+      /** Whether results show the counts of unelected candidates, or the share of papers from which they do. */
       showAll: v.optional(v.union([v.boolean(), ThresholdFields])),
     }),
   ),
@@ -99,7 +99,7 @@ const RulesFields = v.strictObject({
 export type Fraction = v.InferOutput<typeof Fraction>
 export type Threshold = Readonly<{ need: Fraction; atLeast: boolean }>
 export type Majority = v.InferOutput<typeof MajorityFields>
-/** How an assembly decides: fixed before its roll is. */
+/** An assembly's rules, which are fixed before its roll is. */
 export type Rules = v.InferOutput<typeof RulesFields>
 
 /** Reads rules, or says which of them is not understood. */
@@ -111,7 +111,7 @@ export function parseRules(input: unknown): Rules | Rejection {
   return reject(`Invalid rules: ${place}`, { reason: 'Invalid rules' })
 }
 
-/** A majority by its name in the rules, or one of its own; what is wrong with it is said when the rules are known. */
+/** A named or custom majority. It is validated once the rules are known. */
 export const MajorityChoice = v.union([name, MajorityFields], 'Invalid majority')
 export type MajorityChoice = v.InferOutput<typeof MajorityChoice>
 

@@ -129,6 +129,6 @@ export const assemblyTables = `
       where l.meeting_id = meeting and p.paiduntil >= day;
   end $$`
 
-/** Mandates that the operator has given or ended, and of which the record does not say so yet. */
+/** This column marks the operator's mandate changes that are not in the record yet. */
 export const unsaidMandates =
   'alter table plenum.mandate add column if not exists unsaid boolean not null default false'

@@ -25,7 +25,7 @@ export function followAssembly(
 ): Change | null {
   if (assembly && assembly.revision > asOf) return null
   const planned = assembly?.parts.agenda ?? []
-  // Items are only added there, and those that are known stay what they are.
+  // The operator can only add items, so known ones stay unchanged.
   const ofAgenda =
     assembly && agenda && agenda.length > planned.length
       ? changeIn('agenda', [], undefined, { type: 'itemsChanged', ...difference(planned, agenda) })

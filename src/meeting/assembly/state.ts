@@ -25,7 +25,7 @@ export type Assembly = {
   valid: Map<MemberId, Mandate>
   /** The numbers of the questions that were put, by the ids of their polls. */
   questions: Map<number, number>
-  /** Whether there is a quorum, as the record said last; null before it has said so. */
+  /** The last recorded quorum state, or null if there is none yet. */
   recorded: boolean | null
   /** This is null until there is a roll. */
   census: Census | null
@@ -34,7 +34,7 @@ export type Assembly = {
   toldAt: Millis
   /** The principals whose holder could vote for them now. */
   counting: Set<MemberId>
-  /** Whose mandates are others, or count otherwise, than those holders and the chairs were told, and when they were. */
+  /** The holders whose mandates changed since the last update to holders and chairs, and that update's time. */
   untold: Set<MemberId>
   mandatesToldAt: Millis
   /** The time since which the recorded quorum state has been out of date. */

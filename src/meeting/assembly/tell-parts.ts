@@ -7,7 +7,7 @@ import type { PartEvent } from './data.ts'
 import { isInAssembly, type WallAt } from './part.ts'
 import { partNames, parts } from './parts.ts'
 
-/** Tells somebody who is here, by a client of `plenum.v1`. */
+/** Sends a frame to a member, if they are connected with `plenum.v1`. */
 export function tellOne({ attendees }: Meeting, member: MemberId, frame: () => Buffer): Telling[] {
   const attendee = attendees.get(member)
   const subscriber = attendee ? subscriberOf(attendee) : null
@@ -24,7 +24,7 @@ function encoder(): (event: PartEvent) => Buffer {
   }
 }
 
-/** Gives what the parts tell somebody at entry; null: a screen. */
+/** Returns a builder of the parts' frames for a joining member, or for a screen (null). */
 export function greeterOfParts(meeting: Meeting, wallAt: WallAt): (member: MemberId | null) => Buffer[] {
   if (!isInAssembly(meeting)) return () => []
   const greeters = partNames.map((name) => parts[name].greet(meeting, wallAt))

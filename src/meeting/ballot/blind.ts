@@ -2,7 +2,8 @@ import { RSABSSA } from '@cloudflare/blindrsa-ts'
 import { ballotKeys, type Checker } from './check.ts'
 import { type Ballot, ballotText, fromBase64url, paperText, toBase64url } from './texts.ts'
 
-// The half of the voter (RFC 9474, 4.1, 4.2 and 4.4), and what a teller signs in a browser (4.3); the server signs by OpenSSL.
+// This file has the voter's side of RFC 9474 (4.1, 4.2, 4.4) and a teller's signing in the browser (4.3). The server
+// uses OpenSSL.
 const suite = RSABSSA.SHA384.PSS.Randomized()
 const prefixLength = 32
 
@@ -11,7 +12,7 @@ const maxTries = 10
 /** The blinded paper for one signer. `inverse` removes the blinding. */
 type Veiled = Readonly<{ blinded: string; inverse: string }>
 
-/** A paper that nobody has signed yet; what the tellers are to countersign stands apart, in their order. */
+/** An unsigned paper. `countersign` holds the blinded version for each teller, in order. */
 export type Blinded = Veiled & Readonly<{ pk: string; prefix: string; countersign?: readonly Veiled[] }>
 
 /** A paper, on which a choice can be made. */
@@ -25,7 +26,7 @@ export async function blind({ vote, papers }: Checker, pk: string): Promise<Blin
       const { blindedMsg, inv } = await suite.blind(key, prepared)
       return { blinded: toBase64url(blindedMsg), inverse: toBase64url(inv) }
     } catch (error) {
-      // A teller can make a key that has factors in common with some numbers; with another salt it is another one.
+      // A teller's modulus may share a factor with the encoded message. A new salt gives a different number.
       if (triesLeft === 0) throw error
       return await veil(key, triesLeft - 1)
     }
@@ -70,7 +71,7 @@ export async function makeSigningKey(): Promise<SigningKey> {
   return { signs: toBase64url(new Uint8Array(spki)), signer: await exportKey(privateKey) }
 }
 
-/** Signs what nobody here can read. It takes about half a second, in which the page does nothing else. */
+/** Signs a blinded paper. This blocks the page for about half a second. */
 export async function signUnseen({ signer }: SigningKey, blinded: string): Promise<string> {
   const algorithm = { name: 'RSA-PSS', hash: 'SHA-384' }
   const key = await crypto.subtle.importKey('jwk', signer, algorithm, true, ['sign'])

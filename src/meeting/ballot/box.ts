@@ -17,7 +17,7 @@ type Deps = {
   cast: ((meeting: number, job: CastJob) => void) | null
 }
 
-/** Ballots come to the urn together: nobody can tell which of them came first. */
+/** Ballots are batched, so that nobody can tell their order. */
 const gatherMs = 2000
 /** A client that gets no answer within this time sends its request again. */
 const timeoutMs = 8000
@@ -29,7 +29,7 @@ export type Receipt =
   { stamp: string } | 'unknown' | 'closed' | 'used' | 'foreign' | 'invalid' | 'unavailable'
 
 type One = { ballot: Ballot; checked: Checked }
-/** Ballots that wait for others, and what each of them is answered, in their order. */
+/** A batch of waiting ballots, and their receipts in the same order. */
 type Gathered = { ballots: One[]; receipts: Promise<readonly Receipt[]> }
 type Known = Promise<Checker | null>
 
@@ -117,7 +117,7 @@ export class BallotBox {
     return (await gathered.receipts)[place] ?? 'unavailable'
   }
 
-  /** Puts them into the urn, and says of each what has become of it. */
+  /** Casts the ballots and returns a receipt for each. */
   async #cast(vote: Vote, ballots: readonly One[]): Promise<Receipt[]> {
     const results = await this.#hand(
       vote,

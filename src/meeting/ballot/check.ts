@@ -24,7 +24,7 @@ export type PublicKeys = Readonly<{ key: string; stampKey: string }>
  */
 export type Checker = Readonly<{ vote: Vote; papers: readonly Key[]; stamps: Key | null }>
 
-/** Throws where a key is none. */
+/** Throws if a key is invalid. */
 export async function openChecker(
   vote: Omit<Vote, 'keyHash'>,
   { key, stampKey }: PublicKeys,
@@ -49,7 +49,7 @@ export async function openChecker(
   }
 }
 
-/** Whether the ballot's key was made a paper of this very vote, by all who have to sign it. */
+/** Whether all required signers have signed the ballot's key for this vote. */
 export async function isPaper({ vote, papers: keys }: Checker, ballot: Ballot): Promise<boolean> {
   const text = Uint8Array.from([...fromBase64url(ballot.prefix), ...utf8(paperText(vote, ballot.pk))])
   const signatures = [ballot.paper, ...(ballot.countersigned ?? [])]
@@ -60,7 +60,7 @@ export async function isPaper({ vote, papers: keys }: Checker, ballot: Ballot): 
   return found.every(Boolean)
 }
 
-/** Whether who has the paper has made this choice. */
+/** Whether the paper's holder signed this choice. */
 export async function isSigned({ vote }: Checker, ballot: Ballot): Promise<boolean> {
   const key = await subtle
     .importKey('raw', fromBase64url(ballot.pk), ballotKeys, false, ['verify'])
@@ -70,7 +70,7 @@ export async function isSigned({ vote }: Checker, ballot: Ballot): Promise<boole
   return await subtle.verify(ballotKeys, key, fromBase64url(ballot.signature), utf8(ballotText(vote, ballot)))
 }
 
-/** Whether the server has said that it is in the urn; null where that cannot be found out here. */
+/** Whether the server stamped the ballot, or null if this runtime cannot check that. */
 export async function isStamped(
   { vote, stamps: key }: Checker,
   ballot: Ballot,

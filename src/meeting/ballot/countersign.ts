@@ -7,14 +7,17 @@ import { notPermitted } from '../rejections.ts'
 import { isSignedBlinded } from './sign.ts'
 import type { Paper, SecretVote, Teller } from './state.ts'
 
-// Papers that tellers sign too, as blindly as the server does: without each of them nobody can make one (docs/secret.md).
+// Tellers can blindly countersign papers, so that no paper can be made without all of them (docs/secret.md).
 
 /** A teller's signature on one member's paper. */
 export type Countersigned = { member: MemberId; signed: string }
 
 const notSigned = reject('Invalid signature')
 
-/** Whether somebody can give keys to a vote whose papers are countersigned: once, as who has a paper by others could be told from it. */
+/**
+ * Whether a teller may submit keys for a countersigned vote. They may do so only once, because different keys would
+ * distinguish voters.
+ */
 export const maySign = (
   signers: readonly Signer[],
   known: readonly Pick<Teller, 'member'>[],

@@ -21,7 +21,7 @@ const PublishedFields = v.object({
   answers: v.pipe(v.array(line), v.minLength(1)),
   key: der,
   stampKey: der,
-  /** How many could have drawn a paper, and who has. */
+  /** The number of electors, and the members who drew a paper. */
   electors: count,
   papers: v.array(v.object({ id: count, name: v.string() })),
   ballots: v.array(v.object({ ...BallotFields, stamp: bytes(64) })),
@@ -55,14 +55,14 @@ const PublishedFields = v.object({
 export type Published = v.InferOutput<typeof PublishedFields>
 type Stamped = Published['ballots'][number]
 
-/** `ok`: null where it cannot be found out here. */
+/** `ok` is null if the check is not possible here. */
 export type Check = Readonly<{
   check: 'form' | 'papers' | 'choices' | 'signatures' | 'stamps' | 'seal' | 'once' | 'numbers' | 'result'
   ok: boolean | null
   text: string
 }>
 
-/** `ballots`: by their codes, with what they say. */
+/** `ballots` holds each ballot and its choice, by code. */
 export type Checked = Readonly<{
   checks: readonly Check[]
   list: Published | null

@@ -20,7 +20,7 @@ type Deps = {
   cast: () => ((meeting: number, job: CastJob | OpenJob) => void) | null
 }
 
-/** A ballot has 540 for each teller who seals and signs it. */
+/** A ballot grows by 540 bytes for each teller who seals and signs it. */
 const maxBytes = 8192
 const Cast = v.strictObject(BallotFields)
 const Key = v.strictObject({ key: BallotFields.pk, opens: bytes(32) })
@@ -78,7 +78,7 @@ export function ballotRoutes(deps: Deps): Hono {
   return app
 }
 
-/** Nothing of what fails is logged either. */
+/** Failures are not logged either. */
 const orNot = async <Answer extends Receipt | Opening>(
   asked: Promise<Answer>,
 ): Promise<Answer | 'unavailable'> => await asked.catch(() => 'unavailable' as const)

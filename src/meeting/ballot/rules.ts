@@ -37,7 +37,7 @@ const keyMinutes = 30
 /** The public halves of a teller's keys, as in `Teller`. */
 type Seal = Pick<Teller, 'key' | 'signs'> & { poll: number }
 
-/** A paper for the vote of `member`; `countersign`: what the tellers are to sign of it, in their order. */
+/** A request for the paper of `member`. `countersign` holds the blinded version for each teller, in order. */
 type AskedPaper = { poll: number; member: MemberId; blinded: string; countersign?: readonly string[] }
 
 /** The commands of a secret vote. */
@@ -107,7 +107,7 @@ export function drawPapers(
   return { answers, made: changeOf(write, ...again.map((paper) => ({ type: 'paperDrawn', paper }) as const)) }
 }
 
-/** Takes the key of a teller, whose page has made it: until the urn is open they can give another one. */
+/** Registers the key from a teller's page. They can replace it until the urn opens. */
 function sealUrn(
   { id, name }: Attendee,
   { poll, ...keys }: Seal,
@@ -194,7 +194,7 @@ export function urnDue(meeting: Meeting, now: Millis): Change | null {
   return openUrn(meeting, poll, poll.assembly.secret)
 }
 
-/** When that is; null where somebody has no paper yet, or no teller a key. */
+/** Returns when the urn opens, or null while a paper is missing or no teller has a key. */
 export function urnDueAt(
   question: { electors: ReadonlySet<MemberId>; secret?: SecretVote; completeAt?: Millis } | undefined,
 ): Millis | null {
@@ -226,8 +226,8 @@ export function lastCall({ id, assembly, endsAt }: Poll, now: Millis): Change | 
 }
 
 /**
- * Closes a sealed urn at the end of its vote: only then a teller's page gives its key away. Null where there is nothing to open, or that
- * has been done.
+ * Closes a sealed urn when voting ends; only then does a teller's page release its key. Returns null if there is
+ * nothing to open, or the urn is already closed.
  */
 export function lockUrn({ id, assembly }: Poll): Change | null {
   const { secret, number } = assembly ?? {}
@@ -275,7 +275,7 @@ export function readUrn(
 /** A ballot whose paper and signature have been found right, as it is stored. */
 export type Checked = InUrn & { body: string }
 
-/** `again`: the same is in the urn already; `used`: another one of that paper is. */
+/** `again`: this ballot is already in the urn; `used`: another ballot on the same paper is. */
 export type CastResult = 'cast' | 'again' | 'used' | 'closed'
 
 /** Puts ballots into the urn, in the order of their hashes. Whose they are nobody knows. */
@@ -291,7 +291,7 @@ export function castBallots(
   const results = ballots.map((ballot): CastResult => {
     const known = secret?.urn.get(ballot.hash) ?? put.get(ballot.hash)
     if (known) return known.digest === ballot.digest ? 'again' : 'used'
-    // More of them than papers were forged.
+    // Any ballots beyond the number of papers must be forged.
     if (!isOpen || secret.urn.size + put.size >= secret.papers.size) return 'closed'
     put.set(ballot.hash, ballot)
     return 'cast'

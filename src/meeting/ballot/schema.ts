@@ -1,4 +1,4 @@
-/** Urns that tellers have to open. `private_key`: that by which it was done, once the vote is over. */
+/** The schema for sealed urns. `private_key` is the key that opened the urn after the vote. */
 export const sealedUrns = `
   alter table plenum.poll
     add column seal text check (seal in ('tellers')),

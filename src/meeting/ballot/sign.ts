@@ -23,7 +23,7 @@ export type BallotKeys = Readonly<{
   stampPrivate: Buffer
 }>
 
-/** Makes the keys of a ballot, beside the event loop: one that signs papers, and one that stamps ballots. */
+/** Generates a vote's keys off the event loop: one signs papers, and one stamps ballots. */
 export async function makeBallotKeys(): Promise<BallotKeys> {
   const [papers, stamps] = await Promise.all([
     makePair('rsa', { modulusLength: 2048, publicExponent: 65_537 }),
@@ -65,7 +65,7 @@ export function signBlinded({ privateKey, publicKey }: PaperSigner, blinded: Uin
   return signed
 }
 
-/** Whether this is a point of P-256 that is not compressed, in base64url: nobody could seal anything by another. */
+/** Whether this is an uncompressed P-256 point in base64url. Nothing could be sealed with any other key. */
 export function isPoint(key: string): boolean {
   const point = Buffer.from(key, 'base64url')
   const [x, y] = [point.toString('base64url', 1, 33), point.toString('base64url', 33)]
@@ -80,13 +80,13 @@ export function isPoint(key: string): boolean {
 const ofSpki = (key: string) =>
   createPublicKey({ key: Buffer.from(key, 'base64url'), format: 'der', type: 'spki' })
 
-/** Whether papers can be countersigned by this: an RSA key as the server's own is, SPKI in base64url. */
+/** Whether this is a valid countersigning key: RSA like the server's own, as SPKI in base64url. */
 export function isPaperKey(key: string): boolean {
   try {
     const read = ofSpki(key)
     const { modulusLength, publicExponent } = read.asymmetricKeyDetails ?? {}
     const isRsa = read.asymmetricKeyType === 'rsa' && modulusLength === 2048 && publicExponent === 65_537n
-    // Nothing else may stand in it, so that it has one spelling.
+    // The encoding must be canonical.
     const isWhole = isRsa && read.export({ type: 'spki', format: 'der' }).toString('base64url') === key
     return isWhole && !hasSmallFactor(key)
   } catch {
@@ -106,7 +106,7 @@ function hasSmallFactor(key: string): boolean {
   return false
 }
 
-/** Whether who has this key has signed what they could not read. */
+/** Verifies a blind signature. */
 export function isSignedBlinded(key: string, blinded: string, signed: string): boolean {
   const padding = constants.RSA_NO_PADDING
   try {

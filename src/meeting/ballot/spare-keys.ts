@@ -1,6 +1,6 @@
 import { type BallotKeys, makeBallotKeys } from './sign.ts'
 
-/** Keys of the next secret vote, made before somebody waits for them: prime numbers take a while to find. */
+/** Generates the next secret vote's keys in advance, because finding primes is slow. */
 export class SpareKeys {
   #spare: Promise<BallotKeys> | null = null
 

@@ -5,7 +5,7 @@ import type { Poll } from '../rules/poll.ts'
 import { maxTellers, type Read } from './sealed.ts'
 import { digestText } from './texts.ts'
 
-/** A ballot paper that was given out: `blinded` is what was signed unseen. Both in base64url. */
+/** An issued ballot paper. The blinded message and its signature are in base64url. */
 export type Paper = {
   member: MemberId
   by: MemberId
@@ -63,7 +63,7 @@ export const unpackSecret = ({ papers, urn, ...rest }: PackedSecret): SecretVote
 
 /** How long papers are given out at most; it is a part of the poll's time until the urn is opened. */
 export const papersMinutes = 60
-/** The one answer that pages are shown which cannot vote secretly. */
+/** The only answer shown to pages that cannot vote secretly. */
 export const whereToVote = 'Where do I vote?'
 export const voteElsewhere = reject(
   'This is a secret ballot: open this meeting on the page of Plenum to vote',
@@ -87,7 +87,7 @@ export const newSecret = (
   urn: [],
 })
 
-/** Whether all have signed a paper who have to. */
+/** Whether a paper has all required signatures. */
 export const isWhole = ({ countersigned = [] }: Paper): boolean =>
   countersigned.every(({ signed }) => signed !== null)
 
@@ -102,7 +102,7 @@ export const unsignedIn = ({ tellers = [], papers }: SecretVote): number[] =>
 /** Ballots may be on their way when the time is over. */
 export const lateMs = 5000
 
-/** When a poll is to be ended, whose time is over at `endsAt`. */
+/** Returns when a poll actually closes. A secret vote allows for late ballots. */
 export const closingOf = ({ endsAt, assembly }: Poll): number => endsAt + (assembly?.secret ? lateMs : 0)
 
 /** Whether nobody can put a ballot into the urn any more. */
@@ -118,7 +118,7 @@ export const tooManyTellers = reject(`An urn is sealed by at most ${maxTellers} 
 /** Stands in a line for the hash of a key that is known once the vote is stored. */
 const keyPlace = '…'
 
-/** The key that signs the papers, for all to compare it with the one that they are given. */
+/** Returns the line that announces the signing key, so that everybody can compare it with the one they got. */
 export const keyLine = (number: number, keyHash: string | null): string =>
   `Question ${number} is a secret ballot; its papers are signed by key ${keyHash === null ? keyPlace : digestText(keyHash)}`
 

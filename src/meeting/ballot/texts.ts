@@ -2,7 +2,7 @@
 
 import type { Choice, Election } from '../assembly/data.ts'
 
-/** A secret ballot, as each voter has it before them. `keyHash`: the SHA-256 of the key that signs its papers, in hex. */
+/** A secret vote as every voter sees it. `keyHash` is the SHA-256 of the paper-signing key, in hex. */
 export type Vote = Readonly<{
   meeting: number
   poll: number
@@ -77,7 +77,7 @@ export function codeOf(hash: Uint8Array): string {
   return `${code.slice(0, 4)}-${code.slice(4)}`
 }
 
-/** The first letters of a hash in hex, as people read them: 64 bits of a key that stays the same for years. */
+/** Formats the start of a hex hash for people. The default of 64 bits suits a key that lasts for years. */
 export const shortHash = (hash: string, letters = 16): string =>
   (hash.slice(0, letters).match(/.{4}/g) ?? []).join('-')
 
@@ -90,14 +90,14 @@ export const digestLetters = 32
 /** A digest as people read it, and type it. */
 export const digestText = (hash: string): string => shortHash(hash, digestLetters)
 
-/** Base64url without padding, as all bytes are written that pages and server tell each other of a ballot. */
+/** Encodes as unpadded base64url, the format of all ballot data between pages and server. */
 export const toBase64url = (bytes: Uint8Array): string =>
   btoa(String.fromCharCode(...bytes))
     .replaceAll('+', '-')
     .replaceAll('/', '_')
     .replace(/=+$/, '')
 
-/** Throws where it is none. */
+/** Throws on invalid input. */
 export function fromBase64url(text: string): Uint8Array<ArrayBuffer> {
   const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'))
   return new Uint8Array(binary.length).map((_, at) => binary.charCodeAt(at))

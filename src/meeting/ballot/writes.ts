@@ -13,11 +13,11 @@ export type BallotWrite = {
   papers?: readonly BlindedPaper[]
   /** The signatures of the teller at index `place`. */
   countersigned?: { place: number; papers: readonly Countersigned[] }
-  /** The urn is opened for so long. */
+  /** Opens the urn for this many minutes. */
   urnMinutes?: number
   put?: readonly Checked[]
   teller?: Teller
-  /** The urn is closed, and waits so long for a key. */
+  /** Closes the urn, which then waits this many minutes for a key. */
   keyMinutes?: number
   /** The private key of the teller who has opened it. */
   opened?: { member: MemberId; opens: string }

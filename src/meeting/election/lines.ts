@@ -2,7 +2,7 @@ import type { Election, Majority, Outcome } from '../assembly/data.ts'
 import { bases, listLines, outcomeLines, partText, percent, ruleLines } from '../assembly/lines.ts'
 import type { Question } from '../assembly/question.ts'
 
-/** How a paper is marked; the pages of other languages know these words by themselves. */
+/** The descriptions of the methods. Pages translate these phrases themselves. */
 const papers: Readonly<Record<Election['method'], string>> = {
   single: 'one name a paper',
   limited: 'up to one name for each seat',
@@ -18,7 +18,7 @@ const baseText = ({ method }: Election, base: Majority['base']): string =>
       ? 'all papers'
       : bases[base]
 
-/** How a question will be decided, before anybody has voted on it. */
+/** Returns the lines that announce a question's rule before voting starts. */
 export function rulesOf(
   question: Pick<Question, 'number' | 'majority' | 'election'> & { electors: { size: number } },
   names: number,

@@ -5,13 +5,13 @@ export const methods = ['single', 'limited', 'approval', 'each'] as const
 /** The maximum number of names on a ballot paper. */
 export const maxNames = 30
 
-/** How many names may be marked on a paper of so many. */
+/** Returns the maximum number of marks on a paper with this many names. */
 export function maxMarks({ method, seats }: Election, names: number): number {
   if (method === 'single') return 1
   return method === 'limited' ? Math.min(seats, names) : names
 }
 
-/** Whether there is a mark for each name, and each is one that this method has. How many there may be `maxMarks` says. */
+/** Whether each name has a mark that is valid for the method. See `maxMarks` for the limit on their number. */
 export const areMarks = ({ method }: Election, names: number, marks: Marks): boolean =>
   marks.length === names &&
   marks.every((mark) => mark === 0 || mark === 1 || (mark === -1 && method === 'each'))
@@ -19,7 +19,7 @@ export const areMarks = ({ method }: Election, names: number, marks: Marks): boo
 /** How many names are marked. */
 export const markedIn = (marks: Marks): number => marks.filter((mark) => mark !== 0).length
 
-/** Whether somebody can have chosen this on a paper; null is a blank one, which has marks too in an election. */
+/** Whether a choice is valid. A blank ballot is null, except in an election, where it has marks too. */
 export function isChoice(
   { answers, election }: { answers: readonly string[]; election?: Election },
   choice: Choice | null,

@@ -20,7 +20,7 @@ export function electionOutcome(question: Terms, election: Election, counted: Co
     of: papers,
     need: majority?.need ?? null,
     atLeast: majority?.atLeast ?? false,
-    // It is another number for each name where each has a vote of its own.
+    // The required number can differ per candidate.
     needed: 0,
     ...{ minimum: null, winner: null, tiebreak: null },
     election: elected,

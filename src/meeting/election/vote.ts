@@ -2,7 +2,10 @@ import type { Choice, Election } from '../assembly/data.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
 import { areMarks, markedIn, maxMarks } from './marks.ts'
 
-/** Why this is no vote in an election; null if it is one. The page of the site sends an index: it cannot vote for several. */
+/**
+ * Validates an election vote, returning null if it is valid. The site's page sends an index, so it cannot mark several
+ * names.
+ */
 export function marksRefusal(election: Election, names: number, choice: Choice | null): Rejection | null {
   if (typeof choice === 'number')
     return reject('This is an election: open this meeting on the page of Plenum to vote')

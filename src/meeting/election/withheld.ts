@@ -18,7 +18,7 @@ export function markWithheld(outcome: Outcome, rules: Pick<Rules, 'elections'> |
   return withheld.length === 0 ? outcome : { ...outcome, election: { ...election, withheld } }
 }
 
-/** Something for each name, with null for those whose votes are withheld. */
+/** Replaces the values of withheld candidates with null. */
 export const shownOf = <T>(all: readonly T[], outcome: Outcome | null | undefined): (T | null)[] =>
   all.map((one, name) => (outcome?.election?.withheld?.includes(name) ? null : one))
 

@@ -22,7 +22,7 @@ export type FloorCommand =
   | { type: 'askHands'; question: string | null }
   | { type: 'showHand'; isYes: boolean }
 
-/** A meeting as far as the floor goes by it; `item`: where its agenda is. */
+/** The part of a meeting that the floor needs. `item` is the current agenda item. */
 export type InFloor = Pick<Meeting, 'attendees' | 'state'> & {
   floor: Floor
   rules?: FloorRules | undefined
@@ -33,7 +33,7 @@ export type InFloor = Pick<Meeting, 'attendees' | 'state'> & {
 export type Done = { lines: string[]; write: FloorWrite; facts: FloorFact[] }
 
 const done = (write: FloorWrite, facts: FloorFact[], lines: string[] = []): Done => ({ lines, write, facts })
-/** It is so already. */
+/** The result of a command that changes nothing. */
 const nothing = done({}, [])
 
 const notOpen = reject('Meeting is not open')

@@ -16,7 +16,7 @@ export type Request = {
   note: string
 }
 
-/** `floor`: at entry, and whenever it has changed. */
+/** The `floor` event is sent on joining and after changes. */
 export type FloorData = {
   /** The current speaker. `left`: their remaining milliseconds, negative in overtime, null without a limit. */
   speaker: (Request & { left: number | null; paused: boolean }) | null
@@ -25,7 +25,7 @@ export type FloorData = {
   waiting: number
   /** Whether everybody can get on the list; points of order are always heard. */
   open: boolean
-  /** Whether only who has the floor may write, and chairs. */
+  /** Whether only the speaker and chairs may write. */
   called: boolean
   /** A show of hands, which decides nothing. */
   hands: { question: string; yes: number; no: number } | null

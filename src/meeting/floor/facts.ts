@@ -17,7 +17,7 @@ export type FloorFact =
   /** A null question ends the show of hands. */
   | { type: 'handsAsked'; question: string | null }
   | { type: 'handShown'; user: MemberId; isYes: boolean }
-  /** Clients are told how the floor stands. */
+  /** Clients are sent the floor's state. */
   | { type: 'floorTold' }
 
 /** The floor changes to store. */

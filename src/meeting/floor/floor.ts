@@ -18,7 +18,7 @@ export type FloorTypes = {
   write: FloorWrite
 }
 
-/** Hands are many: everybody is told at most so often how the list stands, but at once of what a chair does. */
+/** Updates for raised hands are throttled to this interval. A chair's actions are sent at once. */
 const tellEveryMs = 1000
 
 const floorIn = ({ attendees, state, assembly }: InAssembly): InFloor => ({
@@ -32,7 +32,7 @@ const floorIn = ({ attendees, state, assembly }: InAssembly): InFloor => ({
 /** Derives the monotonic time from `wallAt`, the only clock that parts get. */
 const nowBy = (wallAt: WallAt): Millis => wallAt() - wallAt(0)
 
-/** Gives what somebody is told, or a screen (null): most get the same event. */
+/** Returns a lookup of the event for a member or a screen (null). Most share one event. */
 function eventsIn(meeting: InAssembly, wallAt: WallAt): (member: MemberId | null) => PartEvent {
   const dataFor = floorDataIn(floorIn(meeting), nowBy(wallAt))
   const forAll = { type: 'floor', data: dataFor(null) } as const

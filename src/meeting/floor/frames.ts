@@ -11,8 +11,8 @@ const maxNamed = 20
 const noOne = { yourPlace: null, yourKinds: [], yourHand: null } satisfies Partial<FloorData>
 
 /**
- * Says how the floor stands to somebody, or to a screen (null). Those get the same object who neither wait nor have shown a hand: it is
- * encoded once.
+ * Returns a lookup of the floor data for a member or a screen (null). Those who neither wait nor showed a hand share
+ * one object, which is encoded once.
  */
 export function floorDataIn(meeting: InFloor, now: Millis): (member: MemberId | null) => FloorData {
   const { floor, rules = defaultFloor, state } = meeting

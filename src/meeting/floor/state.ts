@@ -3,7 +3,7 @@ import type { MemberId } from '../rules/member.ts'
 import type { Request } from './data.ts'
 import type { FloorFact, StoredFloor } from './facts.ts'
 
-/** How long somebody may still speak; past `until` their time is up, and they go on speaking. */
+/** A speaker's remaining time. They may go on speaking past `until`. */
 export type SpeakingTime =
   { type: 'unlimited' } | { type: 'running'; until: Millis } | { type: 'paused'; leftMs: number }
 

@@ -36,7 +36,7 @@ export const floorStore: PartStore<'floor'> = {
       values (${meeting}, ${number}, ${user}, ${kind}, ${note})
       on conflict (meeting_id, number) do nothing`
     for (const request of requests) await changed('plenum.request', await insert(request))
-    // First: only one can speak at a time.
+    // End the old speech first, because there can be only one speaker.
     if (ended)
       await changed(
         'plenum.request',

@@ -16,6 +16,6 @@ const field = (value: string | number): string => `${Buffer.byteLength(`${value}
 export const beginChain = (meeting: number, opening: number): Buffer =>
   sha256(`plenum-record-1\n${meeting}\n${opening}`)
 
-/** The hash of the record up to this line, by that of the record before it. */
+/** Extends the hash chain by one line. */
 export const addLine = (before: Buffer, { id, t, sender, text }: ChainLine): Buffer =>
   sha256(before, sha256([id, t, sender ?? -1, text].map(field).join('')))

@@ -8,13 +8,13 @@ import type { Attendee, Minutes, MinutesFacts, MinutesItem, MinutesPoll } from '
 import { hashOfKey, sha256 } from './sign.ts'
 import type { MinutesWords } from './words.ts'
 
-/** A part of a document: what the page and the text are both made of. */
+/** A document block, from which both the page and the plain text are rendered. */
 export type Block =
   | { type: 'facts'; rows: (readonly [string, string])[] }
   | { type: 'section'; title: string }
   /** An item of the agenda, or a question, which may belong to one. `title`: what somebody has asked. */
   | { type: 'item' | 'question'; number: string; title: string }
-  /** `isResult`: what a question has come to. */
+  /** `isResult` marks a question's outcome. */
   | { type: 'lines'; texts: string[]; isResult?: true }
   | { type: 'table'; head: string[]; rows: string[][] }
   | { type: 'signatures'; roles: string[] }
@@ -26,11 +26,11 @@ const say = (line: string, { words }: Language): string => translate(line, words
 const lines = (texts: string[]): Block[] => (texts.length === 0 ? [] : [{ type: 'lines', texts }])
 const table = (head: string[], rows: string[][]): Block[] =>
   rows.length === 0 ? [] : [{ type: 'table', head, rows }]
-/** A section, where there is something to say in it. */
+/** Returns a section, unless it would be empty. */
 const section = (title: string, blocks: Block[]): Block[] =>
   blocks.length === 0 ? [] : [{ type: 'section', title }, ...blocks]
 
-/** Minutes in one language, all parts in the order in which associations have them. */
+/** Builds the minutes in one language, in the customary order. */
 export function minutesDocument(minutes: Minutes, language: Language): Block[] {
   const { facts } = minutes
   const { participation } = facts.rules

@@ -43,7 +43,7 @@ export type MinutesPoll = Omit<RecordPoll, 'decision'> & {
 /** The facts of an assembly, as read from its tables. The signature covers these (docs/verify.md). */
 export type MinutesFacts = {
   format: 'plenum-minutes-1'
-  /** Counted over the endings of the meeting. `previous`: the SHA-256 of the version before it. */
+  /** The version increases each time the meeting finishes. `previous` is the SHA-256 of the prior version. */
   version: number
   previous: string | null
   /** The public key by which they are signed, SPKI in base64url; null where they are not. */

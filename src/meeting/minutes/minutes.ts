@@ -13,11 +13,11 @@ export type MinutesTypes = {
   write: never
 }
 
-/** The record was sealed up to a line. `changed`: lines whose older seals were found not to hold any more. */
+/** A new seal of the record. `changed` lists the lines whose older seals no longer match. */
 export type SealJob = SealData &
   Readonly<{
     type: 'seal'
-    /** Whether the record is to have it, so that everybody who keeps the talk is a witness. */
+    /** Whether to write the digest into the record, which makes everybody who saves the log a witness. */
     isSaid: boolean
     changed: readonly number[]
     /** The final seal has the address of the minutes. */

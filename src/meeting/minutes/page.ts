@@ -80,7 +80,7 @@ ${block.rows.map(([first = '', ...cells]) => markup`<tr><th scope="row" lang="" 
   }
 }
 
-/** Nothing is changed by them: each adds a note. */
+/** These forms only append notes. */
 const forms = ({ own }: Language): Markup => markup`<form method="post" action="minutes">
 <label for="text">${own.correct}</label>
 <textarea id="text" name="text" rows="3" maxlength="10000" required></textarea>

@@ -9,7 +9,7 @@ import { writeMinutes } from '../store/minutes.ts'
 import type { SealJob } from './minutes.ts'
 import type { Signer } from './sign.ts'
 
-/** The record is sealed at least so often while the meeting is open. */
+/** The maximum interval between seals while the meeting is open. */
 const everyMs = 5 * 60_000
 
 type Deps = Readonly<{
@@ -44,8 +44,8 @@ const both = (one: SealRequest | null, other: SealRequest): SealRequest => ({
 })
 
 /**
- * Seals the record of an assembly beside its room: when it is opened, after each question, every few minutes, and at the end. It reads
- * what is stored, so that no line waits for it and none costs more. The first time, after a restart too, it looks at the whole record.
+ * Seals an assembly's record in the background: at the opening, after each question, every few minutes, and at the end.
+ * It reads stored lines, so it never delays new ones. Its first run, also after a restart, checks the whole record.
  */
 export class Sealer {
   readonly #deps: Deps
@@ -59,7 +59,7 @@ export class Sealer {
     this.#deps = deps
   }
 
-  /** These facts have become true, and been told. */
+  /** Handles facts after they have been committed and broadcast. */
   follow(view: Meeting | null, facts: readonly Fact[]): void {
     if (!view?.assembly || view.state === 'pending' || view.state === 'closed') return
     if (!this.#isBegun) this.#ask({ isSaid: false, isWhole: true, isFinal: view.state === 'finished' })

@@ -22,7 +22,7 @@ const spki = (key: KeyObject): Buffer => key.export({ type: 'spki', format: 'der
 export const makeKey = (): string =>
   generateKeyPairSync(kind).privateKey.export({ type: 'pkcs8', format: 'pem' }).toString()
 
-/** Reads a private key in PEM. Throws where it is none of the kind Ed25519. */
+/** Reads a private key in PEM. Throws unless it is Ed25519. */
 export function readSigner(pem: string): Signer {
   const own = createPrivateKey(pem)
   if (own.asymmetricKeyType !== kind) throw new Error('no Ed25519 key')
@@ -53,7 +53,7 @@ export const sha256 = (data: string | Buffer): string => createHash('sha256').up
 /** The hash of a public key, by which people compare it. */
 export const hashOfKey = (key: string): string => sha256(Buffer.from(key, 'base64url'))
 
-/** JSON that is always the same for the same value (RFC 8785): its members are in the order of their names. */
+/** Returns canonical JSON (RFC 8785), with sorted keys. */
 export function canonical(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
   if (Array.isArray(value)) return `[${value.map(canonical).join()}]`

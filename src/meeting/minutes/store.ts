@@ -1,6 +1,6 @@
 import type { PartStore } from '../store/parts.ts'
 
-/** Seals are written beside the room (src/meeting/store/seals.ts). */
+/** Seals are written outside the room's commits (src/meeting/store/seals.ts). */
 export const minutesStore: PartStore<'minutes'> = {
   stored: (sql) => sql`(
     select json_build_object('line', s.line_id, 'hash', encode(s.hash, 'hex'))

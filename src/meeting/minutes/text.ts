@@ -29,7 +29,7 @@ function blockText(block: Block, colon: string): string {
 
 const oneLine = (text: string): string => text.replaceAll(/\s+/gu, ' ')
 
-/** Columns are as wide as what stands in them; the last one ends where it ends. */
+/** Pads all columns but the last to the width of their contents. */
 function tableText(rows: readonly (readonly string[])[]): string {
   const cells = rows.map((row) => row.map(oneLine))
   const widths = (cells[0] ?? []).map((_, n) =>

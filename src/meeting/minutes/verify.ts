@@ -44,17 +44,14 @@ const MinutesFields = v.strictObject({
 })
 type Fields = v.InferOutput<typeof MinutesFields>
 
-/** `ok`: null where it cannot be found out. */
+/** `ok` is null if the check is not possible here. */
 export type MinutesCheck = Readonly<{
   check: 'form' | 'record' | 'signature' | 'notes' | 'votes' | 'ballots' | 'digest'
   ok: boolean | null
   text: string
 }>
 
-/**
- * Checks minutes by themselves, without the server that has written them. `digest`: one that somebody has kept. Null where `input` are
- * no minutes at all.
- */
+/** Verifies minutes offline, optionally against a digest that somebody kept. Returns null if `input` is not minutes. */
 export async function checkMinutes(input: unknown, digest: string | null): Promise<MinutesCheck[] | null> {
   if (!v.is(v.object({ format: v.literal(format) }), input)) return null
   const read = v.safeParse(MinutesFields, input, { abortEarly: true })
@@ -73,7 +70,7 @@ export async function checkMinutes(input: unknown, digest: string | null): Promi
   ]
 }
 
-/** Each seal is that of the lines before it, and no line is behind the last one. */
+/** Checks that each seal matches the lines before it, and that no line follows the last seal. */
 function checkRecord({ facts, lines }: Fields): MinutesCheck {
   const { seals, meeting } = facts
   const check = 'record'
@@ -128,7 +125,7 @@ function checkNotes({ facts, signature, notes }: Fields): MinutesCheck[] {
   ]
 }
 
-/** The form of polls is not known before: whatever cannot be counted is damaged. */
+/** Polls have not been validated yet, so any that cannot be counted are reported as damaged. */
 async function checkPolls({ polls, rules }: MinutesFacts): Promise<MinutesCheck[]> {
   try {
     const read = await Promise.all(
@@ -172,7 +169,7 @@ function recomputed(
   return tiebreak && decided.tied ? breakTie(decided, decision, tiebreak) : decided
 }
 
-/** Whether the numbers are those of the votes, and the result is that of the numbers. `secret`: what ballots say. */
+/** Checks the tally against the votes, and the result against the tally. `secret` holds the ballots' choices. */
 function checkVotes(poll: MinutesPoll, secret: readonly (Choice | null)[], rules: Rules): MinutesCheck[] {
   const { question, answers, tally, votes, decision } = poll
   if (!tally) return []

@@ -10,5 +10,5 @@ export type Officer = { user: MemberId; name: string; role: Role }
 export const hasOffice = (officers: readonly Officer[], member: MemberId, role: Role): boolean =>
   officers.some((officer) => officer.user === member && officer.role === role)
 
-/** `offices`: at entry, and when they have changed. */
+/** The `offices` event is sent on joining and after changes. */
 export type OfficesData = readonly Officer[]

@@ -19,7 +19,7 @@ const noMember = reject('There is no such member')
 const maxOfficers = 50
 const tooMany = reject(`Too many have an office, at most ${maxOfficers}`)
 
-/** Gives somebody an office who is here or on the roll, or takes it from them. Several may have the same one. */
+/** Appoints or dismisses an attendee or a member on the roll. Several people may share an office. */
 function appoint(
   { assembly, attendees }: InAssembly,
   by: MemberId,

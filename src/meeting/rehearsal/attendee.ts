@@ -30,7 +30,7 @@ export type AttendeeDeps = Readonly<{
   meeting: number
   front: Front
   figures: Figures
-  /** Whether the server is there: else it is no wonder that nobody gets in. */
+  /** Whether the server is running. If not, refusals are expected. */
   isServed: () => boolean
   signal: AbortSignal
 }>
@@ -40,17 +40,17 @@ const returnMs = { stock: 2000, v1: 1000 }
 const againMs = 300
 
 /**
- * A member as a page is: they come back when the line is lost, and with `plenum.v1` send again what was not acknowledged. `isV1`:
- * they speak that, else as pgeu-system's own page does.
+ * A simulated member that reconnects like a page. With `isV1` it speaks `plenum.v1` and resends unacknowledged
+ * commands; otherwise it behaves like pgeu-system's page.
  */
 export class Attendee {
   readonly seat: Seat
   readonly isV1: boolean
-  readonly #around: AttendeeDeps
+  readonly #attendeeDeps: AttendeeDeps
   #socket: WebSocket | null = null
   readonly #pending = new Map<string, Pending>()
   #isIn = false
-  /** Why they are not to come back. */
+  /** The reason for a final disconnect. */
   #gone: string | null = null
   /** How often each line has come, by its id. */
   readonly heard = new Map<number, number>()
@@ -60,10 +60,10 @@ export class Attendee {
   assembly: AssemblyData | null = null
   votes: VotesData | null = null
 
-  constructor(seat: Seat, isV1: boolean, around: AttendeeDeps) {
+  constructor(seat: Seat, isV1: boolean, attendeeDeps: AttendeeDeps) {
     this.seat = seat
     this.isV1 = isV1
-    this.#around = around
+    this.#attendeeDeps = attendeeDeps
   }
 
   get isIn(): boolean {
@@ -81,7 +81,7 @@ export class Attendee {
     await this.#connect().catch((error: unknown) => {
       throw this.#gone === null ? error : new Fault(`${this.seat.name} was not let in: ${this.#gone}`)
     })
-    this.#around.figures.entry.add(performance.now() - begun)
+    this.#attendeeDeps.figures.entry.add(performance.now() - begun)
   }
 
   /** Sends a command of `plenum.v1`. Resolves when it is done; throws `Fault` where the server refuses it. */
@@ -94,19 +94,19 @@ export class Attendee {
     })
   }
 
-  /** Sends a command as pgeu-system's page does, which hears nothing of it. */
+  /** Sends a command without acknowledgement, as pgeu-system's page does. */
   send(command: object): void {
     if (this.#isIn) this.#socket?.send(JSON.stringify(command))
   }
 
-  /** Whether this question is on the screen, with the votes that one has. */
+  /** Whether this question and the member's votes have arrived. */
   canVote(question: string): boolean {
     if (this.poll?.question !== question) return false
     if (!this.isV1) return true
     return this.votes !== null && this.votes.poll === this.poll.id && this.votes.votes.length > 0
   }
 
-  /** Casts all votes that one has, one's own and those of others, for one answer. Resolves to how many these are. */
+  /** Casts the member's own and proxy votes for one answer. Resolves to their number. */
   async vote(question: string, answer: number): Promise<number> {
     const vote = { type: 'vote', question, vote: answer }
     if (!this.isV1) {
@@ -136,7 +136,7 @@ export class Attendee {
 
   /** Resolves when they are in. */
   async #connect(): Promise<void> {
-    const { front, meeting } = this.#around
+    const { front, meeting } = this.#attendeeDeps
     const last = Math.max(0, ...this.heard.keys())
     const url = front.socketUrl(`/ws/meeting/${meeting}/${this.seat.key}/${last}`)
     await new Promise<void>((resolve, reject) => {
@@ -162,7 +162,7 @@ export class Attendee {
   }
 
   async #comeBack(): Promise<void> {
-    const { signal, figures, isServed } = this.#around
+    const { signal, figures, isServed } = this.#attendeeDeps
     const lostAt = performance.now()
     const wasKilled = !isServed()
     while (!signal.aborted && this.#gone === null) {
@@ -181,7 +181,7 @@ export class Attendee {
   }
 
   #take(frame: Frame): void {
-    const { figures } = this.#around
+    const { figures } = this.#attendeeDeps
     switch (frame.type) {
       case 'message':
         figures.shown(frame.data.message)

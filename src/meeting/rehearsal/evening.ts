@@ -27,17 +27,17 @@ const rules: Rules = {
 /** Answers of a motion: yes, no, abstain. */
 const answers = 3
 
-/** Plays an evening from the entry to the record. Throws `Fault` where something is not as it has to be. */
+/** Runs an evening from joining to the record. Throws `Fault` on any problem. */
 export async function playEvening(evening: Evening): Promise<void> {
-  const { meeting, around, ms } = evening
+  const { meeting, attendeeDeps, ms } = evening
   const present = meeting.seats.slice(0, -1)
-  const people = present.map((seat, index) => new Attendee(seat, index % 2 === 0, around))
+  const people = present.map((seat, index) => new Attendee(seat, index % 2 === 0, attendeeDeps))
   const [chair] = people
   if (!chair) throw new Error('nobody comes')
   const pass = async (share: number): Promise<void> => {
-    await wait(share * ms, undefined, { signal: around.signal })
+    await wait(share * ms, undefined, { signal: attendeeDeps.signal })
   }
-  const talk = new Talk(people, around)
+  const talk = new Talk(people, attendeeDeps)
   const play: Play = { ...evening, people, chair, talk, pass, sent: new Map() }
   try {
     await join(play)
@@ -59,7 +59,7 @@ export async function playEvening(evening: Evening): Promise<void> {
   }
 }
 
-async function join({ people, chair, around, ms, explain, done }: Play): Promise<void> {
+async function join({ people, chair, attendeeDeps, ms, explain, done }: Play): Promise<void> {
   const arrive = async (one: Attendee): Promise<void> => {
     try {
       await one.join()
@@ -69,11 +69,11 @@ async function join({ people, chair, around, ms, explain, done }: Play): Promise
   }
   await arrive(chair)
   await chair.ask({ type: 'rules', rules })
-  await until('the meeting has rules', () => chair.assembly?.quorate === false, around.signal)
+  await until('the meeting has rules', () => chair.assembly?.quorate === false, attendeeDeps.signal)
   const others = people.slice(1)
   await Promise.all(
     others.map(async (one, index) => {
-      await wait(((index + 1) / others.length) * ms * 0.2, undefined, { signal: around.signal })
+      await wait(((index + 1) / others.length) * ms * 0.2, undefined, { signal: attendeeDeps.signal })
       await arrive(one)
     }),
   )
@@ -84,8 +84,8 @@ async function join({ people, chair, around, ms, explain, done }: Play): Promise
   )
 }
 
-async function openMeeting({ chair, people, meeting, around, done }: Play): Promise<void> {
-  await until('there is a quorum', () => chair.assembly?.quorate === true, around.signal)
+async function openMeeting({ chair, people, meeting, attendeeDeps, done }: Play): Promise<void> {
+  await until('there is a quorum', () => chair.assembly?.quorate === true, attendeeDeps.signal)
   const { needed = 0, entitled = 0 } = chair.assembly ?? {}
   done('quorum', `there was no quorum, and there is one now: ${needed} of ${entitled} are needed`)
   const [absent, holder] = [meeting.seats.at(-1), people[2]]
@@ -102,7 +102,7 @@ async function openMeeting({ chair, people, meeting, around, done }: Play): Prom
 
 /** Puts a question to the vote, and has everybody vote. While votes are hidden a tenth of the members lose the line. */
 async function openQuestion(play: Play, mode: 'named' | 'hidden'): Promise<void> {
-  const { people, chair, around, ms, sent, done } = play
+  const { people, chair, attendeeDeps, ms, sent, done } = play
   const question = `A ${mode} question of the rehearsal?`
   await chair.ask({ type: 'newpoll', kind: 'motion', mode, question, minutes: pollMinutes(play) })
   const id = chair.poll?.id
@@ -112,23 +112,23 @@ async function openQuestion(play: Play, mode: 'named' | 'hidden'): Promise<void>
   sent.set(question, tally)
   await Promise.all(
     people.map(async (one, index) => {
-      await wait((index / people.length) * ms * 0.1, undefined, { signal: around.signal })
-      await until(`${one.seat.name} can vote`, () => one.isIn && one.canVote(question), around.signal)
+      await wait((index / people.length) * ms * 0.1, undefined, { signal: attendeeDeps.signal })
+      await until(`${one.seat.name} can vote`, () => one.isIn && one.canVote(question), attendeeDeps.signal)
       const answer = index % answers
       const votes = await one.vote(question, answer)
       tally[answer] = (tally[answer] ?? 0) + votes
     }),
   )
-  await until(`all votes on "${question}" are in`, () => chair.result?.id === id, around.signal)
+  await until(`all votes on "${question}" are in`, () => chair.result?.id === id, attendeeDeps.signal)
   done(mode, `${tally.reduce((sum, count) => sum + count, 0)} votes on a ${mode} question`)
   if (lost.length > 0)
     done('lines', `${lost.length} of them had lost the line when it was put, and came back`)
 }
 
-async function removeOne({ people, chair, around, done }: Play): Promise<void> {
+async function removeOne({ people, chair, attendeeDeps, done }: Play): Promise<void> {
   const [one] = people.splice(1, 1)
   if (!one) return
   await chair.ask({ type: 'kick', user: one.seat.memberId, canrejoin: false })
-  await until(`${one.seat.name} is removed`, () => one.gone !== null, around.signal)
+  await until(`${one.seat.name} is removed`, () => one.gone !== null, attendeeDeps.signal)
   done('removal', `${one.seat.name} was removed by the chair, for good`)
 }

@@ -19,7 +19,7 @@ export class Figures {
     this.#sent.set(text, performance.now())
   }
 
-  /** It may have to be sent again: how long that takes says nothing. */
+  /** Excludes a line from the latencies, because it may have to be resent. */
   forget(text: string): void {
     this.#sent.delete(text)
   }

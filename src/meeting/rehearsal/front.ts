@@ -115,7 +115,7 @@ export async function seeCertificate(site: URL): Promise<Shown> {
   }
 }
 
-/** An upgrade that was answered otherwise; `status` is null where there was no answer. */
+/** A refused upgrade. `status` is null if there was no response. */
 export class Refused extends Error {
   readonly status: number | null
   readonly body: string

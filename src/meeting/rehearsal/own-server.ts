@@ -40,7 +40,7 @@ export class OwnServer {
     return this.#residentBytes
   }
 
-  /** Resolves when it serves. Throws `Fault` with its own words where it does not. */
+  /** Resolves when the server is ready. Otherwise throws `Fault` with the server's message. */
   async start(): Promise<void> {
     const child = this.#stage.launch(this.#place)
     this.#child = child

@@ -8,10 +8,10 @@ import type { Talk } from './talk.ts'
 /** The dependencies of a rehearsed evening. */
 export type Evening = Readonly<{
   meeting: SampleMeeting
-  around: AttendeeDeps
+  attendeeDeps: AttendeeDeps
   server: OwnServer
   sql: Sql
-  /** How long it is to last, about. */
+  /** The approximate duration. */
   ms: number
   /** Returns advice for a refused connection. */
   explain: (refused: Refused) => string
@@ -32,5 +32,5 @@ export type Play = Evening &
     sent: Map<string, number[]>
   }>
 
-/** Longer than an evening: what ends a question is its votes. */
+/** Polls outlast the evening, so that only their votes end them. */
 export const pollMinutes = ({ ms }: Evening): number => 2 + Math.ceil(ms / 60_000)

@@ -12,18 +12,24 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) =>
 
 /** Finishes the meeting, and compares its record with what was sent and what came to each screen. */
 export async function checkRecord(play: Play): Promise<void> {
-  const { chair, people, meeting, around, server, sql, talk, sent, done } = play
+  const { chair, people, meeting, attendeeDeps, server, sql, talk, sent, done } = play
   await server.measure()
   await chair.ask({ type: 'finish' })
-  const { status, body } = await around.front.ask(`/meeting/${meeting.id}/${chair.seat.key}/record.json`)
+  const { status, body } = await attendeeDeps.front.ask(
+    `/meeting/${meeting.id}/${chair.seat.key}/record.json`,
+  )
   if (status !== 200) throw new Fault(`the record cannot be read: ${status} ${body.trim().slice(0, 200)}`)
   const { polls, lines } = JSON.parse(body) as StoredRecord
   const last = lines.at(-1)?.id ?? 0
-  await until('the end is on every screen', () => people.every(({ heard }) => heard.has(last)), around.signal)
+  await until(
+    'the end is on every screen',
+    () => people.every(({ heard }) => heard.has(last)),
+    attendeeDeps.signal,
+  )
 
   const [row] = await sql<{ stored: number }[]>`
     select ((select count(*) from plenum.vote) + (select count(*) from plenum.ballot))::integer stored`
-  const { votes } = around.figures
+  const { votes } = attendeeDeps.figures
   votes.sent = sum(Array.from(sent.values(), sum))
   votes.stored = row?.stored ?? 0
   votes.counted = sum(polls.map(({ tally }) => sum(tally ?? [])))
@@ -53,8 +59,10 @@ export async function checkRecord(play: Play): Promise<void> {
 }
 
 /** Fetches the minutes of the finished meeting as a member does, and checks them as "plenum verify" does. */
-export async function verifyMinutes({ chair, meeting, around, done }: Play): Promise<void> {
-  const { status, body } = await around.front.ask(`/meeting/${meeting.id}/${chair.seat.key}/minutes.json`)
+export async function verifyMinutes({ chair, meeting, attendeeDeps, done }: Play): Promise<void> {
+  const { status, body } = await attendeeDeps.front.ask(
+    `/meeting/${meeting.id}/${chair.seat.key}/minutes.json`,
+  )
   const checks = status === 200 ? await checkMinutes(JSON.parse(body), null) : null
   if (!checks) throw new Fault(`the minutes cannot be read: ${status} ${body.trim().slice(0, 200)}`)
   const wrong = checks.find(({ ok }) => ok === false)

@@ -26,7 +26,7 @@ import {
 export type RehearsalOptions = Readonly<{
   members: number
   minutes: number
-  /** The address of the web server; null: members come past it. */
+  /** The web server's address, or null to bypass it. */
   through: URL | null
   socket: string
   database: string | null
@@ -99,7 +99,7 @@ async function lookAround(
     )
 }
 
-/** Makes database and server for `work`, and removes both whatever becomes of it. */
+/** Creates a database and a server for `work`, and always removes both. */
 async function onScratch(
   stage: Stage,
   { through, socket, database }: RehearsalOptions,
@@ -140,7 +140,7 @@ async function play(
   const meeting = await ensureMeeting(scratch.sql, { name: 'Rehearsal', people })
   await server.start()
   report.add('server', `a server of its own runs, on the database ${scratch.name}`)
-  const around = {
+  const attendeeDeps = {
     meeting: meeting.id,
     front: web ?? server.direct,
     figures,
@@ -148,7 +148,7 @@ async function play(
     signal,
   }
   const evening = playEvening({
-    ...{ meeting, around, server },
+    ...{ meeting, attendeeDeps, server },
     sql: scratch.sql,
     ms: minutes * 60_000,
     explain: (refused) => (through ? explainRefusal(refused, through, socket) : refused.message),
@@ -172,7 +172,7 @@ const inventPerson = (index: number): Person => ({
   proxyName: null,
 })
 
-/** Looks at the certificate, and whether there is a way to a rehearsal, before anything is made for one. */
+/** Checks the certificate and the proxy route before anything is created. */
 async function lookAtWebServer(site: URL, socket: string, report: Report): Promise<Front> {
   const { days, fault, isUsable } = await seeCertificate(site)
   report.place.certificateDays = days

@@ -55,7 +55,7 @@ export class Report {
     if (!this.#json) this.#stage.say(`${ok ? 'ok   ' : 'WRONG'} ${text}`)
   }
 
-  /** The end. `figures`: null where nothing was played. */
+  /** Prints the end of the report. `figures` is null if nothing ran. */
   finish(figures: Figures | null): void {
     const { say, version, runtime } = this.#stage
     if (this.#json) {

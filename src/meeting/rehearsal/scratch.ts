@@ -97,7 +97,9 @@ export async function openScratch(options: DatabaseOptions, given: string | null
   }
 }
 
-/** Removes databases that a rehearsal left which was killed: by their name, this role's, and older than any can last. */
+/**
+ * Drops databases left by killed rehearsals: those with a matching name, owned by this role, and older than any run.
+ */
 export async function removeStale(site: Sql, now = Date.now()): Promise<string[]> {
   const rows = await site<{ name: string }[]>`
     select datname as name from pg_database

@@ -14,16 +14,16 @@ const againMs = 500
 /** Ballots on their way. */
 const atOnce = 20
 
-/** A secret vote, in the middle of which the server is killed. Only who speaks `plenum.v1` can vote. */
+/** Runs a secret vote and kills the server in the middle. Only `plenum.v1` members can vote. */
 export async function secretQuestion(play: Play): Promise<void> {
-  const { people, chair, around, server, pass, sent, done } = play
+  const { people, chair, attendeeDeps, server, pass, sent, done } = play
   const voters = people.filter(({ isV1 }) => isV1)
   const asked = { type: 'newpoll', kind: 'motion', mode: 'secret', question, minutes: pollMinutes(play) }
   await chair.ask(asked)
   await until(
     'all see the secret question',
     () => voters.every((one) => one.canVote(question)),
-    around.signal,
+    attendeeDeps.signal,
   )
   const { id = 0, answers = [], key = '', stampKey = '' } = chair.poll ?? {}
   const vote = { meeting: play.meeting.id, poll: id, question, answers }
@@ -39,7 +39,7 @@ export async function secretQuestion(play: Play): Promise<void> {
   await crash(play)
   await cast(play, id, ballots.slice(half))
   await pass(0.1)
-  await until('the secret vote has ended', () => chair.result?.id === id, around.signal)
+  await until('the secret vote has ended', () => chair.result?.id === id, attendeeDeps.signal)
   const tally = answers.map((_, answer) => ballots.filter(({ choice }) => choice === answer).length)
   sent.set(question, tally)
   await checkList(play, id)
@@ -62,9 +62,9 @@ async function fill(
 }
 
 /** Retries each ballot until the urn has it, as a page does. The urn batches ballots over a few seconds. */
-async function cast({ around }: Play, poll: number, ballots: readonly Ballot[]): Promise<void> {
+async function cast({ attendeeDeps }: Play, poll: number, ballots: readonly Ballot[]): Promise<void> {
   const limit = pLimit(atOnce)
-  await Promise.all(ballots.map((ballot) => limit(() => castOne(around, poll, ballot))))
+  await Promise.all(ballots.map((ballot) => limit(() => castOne(attendeeDeps, poll, ballot))))
 }
 
 async function castOne({ front, signal }: Play['around'], poll: number, ballot: Ballot): Promise<void> {
@@ -80,21 +80,25 @@ async function castOne({ front, signal }: Play['around'], poll: number, ballot: 
 }
 
 /** Kills the server, starts it again, and waits until everybody is back. */
-async function crash({ people, around, server, done }: Play): Promise<void> {
-  around.figures.forgetAll()
+async function crash({ people, attendeeDeps, server, done }: Play): Promise<void> {
+  attendeeDeps.figures.forgetAll()
   await server.kill()
   await until(
     'members notice that the server is gone',
     () => people.every(({ isIn }) => !isIn),
-    around.signal,
+    attendeeDeps.signal,
   )
   await server.start()
-  await until('everybody is back after the restart', () => people.every(({ isIn }) => isIn), around.signal)
+  await until(
+    'everybody is back after the restart',
+    () => people.every(({ isIn }) => isIn),
+    attendeeDeps.signal,
+  )
   done('restart', 'the server was killed in the middle of the secret vote; everybody is back')
 }
 
-async function checkList({ chair, meeting, around }: Play, poll: number): Promise<void> {
-  const answer = await around.front.ask(`/meeting/${meeting.id}/${chair.seat.key}/ballots/${poll}.json`)
+async function checkList({ chair, meeting, attendeeDeps }: Play, poll: number): Promise<void> {
+  const answer = await attendeeDeps.front.ask(`/meeting/${meeting.id}/${chair.seat.key}/ballots/${poll}.json`)
   const checked = await checkBallots(answer.body)
   const wrong = checked?.checks.filter(({ ok }) => ok === false) ?? [{ text: `${answer.status}` }]
   if (wrong.length > 0)

@@ -9,13 +9,13 @@ export class Talk {
   /** Lines that were acknowledged. */
   readonly said: string[] = []
   readonly #people: readonly Attendee[]
-  readonly #around: AttendeeDeps
+  readonly #attendeeDeps: AttendeeDeps
   readonly #underWay = new Set<Promise<void>>()
   #goesOn = true
 
-  constructor(people: readonly Attendee[], around: AttendeeDeps) {
+  constructor(people: readonly Attendee[], attendeeDeps: AttendeeDeps) {
     this.#people = people
-    this.#around = around
+    this.#attendeeDeps = attendeeDeps
   }
 
   begin(): void {
@@ -33,7 +33,7 @@ export class Talk {
   }
 
   async #talk(): Promise<void> {
-    const { signal } = this.#around
+    const { signal } = this.#attendeeDeps
     for (let n = 1; this.#goesOn && !signal.aborted; n++) {
       const one = this.#people[n % this.#people.length]
       if (one?.isIn) this.#say(one, `Line ${n} of the rehearsal`)
@@ -42,7 +42,7 @@ export class Talk {
   }
 
   #say(one: Attendee, message: string): void {
-    this.#around.figures.sending(message)
+    this.#attendeeDeps.figures.sending(message)
     const line = { type: 'message', message }
     // Nobody tells pgeu-system's page whether its line has arrived.
     if (!one.isV1) return one.send(line)

@@ -5,7 +5,7 @@ const lookEveryMs = 20
 /** A machine that does other things too may be slow, and is not broken for that. */
 const timeoutMs = 120_000
 
-/** Waits until something is so. Throws `Fault` that says `what` is missing when it lasts too long, and an error once `signal` is aborted. */
+/** Waits for a condition. Throws a `Fault` that names `what` on timeout, and an error if `signal` aborts. */
 export async function until(
   what: string | (() => string),
   isSo: () => boolean | Promise<boolean>,

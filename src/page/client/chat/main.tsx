@@ -25,7 +25,7 @@ const words: LogWords = {
   texts,
   language: tag,
   timeOf: ({ at, stamp }) => (Number.isNaN(at) ? stamp : new Date(at).toLocaleString(tag)),
-  // Nobody but people says anything here.
+  // A chat has no system lines.
   SystemText: () => null,
   inShort: () => '',
 }
@@ -137,7 +137,7 @@ function App({ talk, client, vault }: AppProps): JSX.Element {
   )
 }
 
-/** Why the page does not come back: what it can do about it depends on that. */
+/** Explains why the page does not reconnect, and what the user can do. */
 function whyRefused({ code, error }: Talk): string {
   if (code === badRequestCode) return texts.refusal(error ?? 'Invalid or no message')
   return code === refusedCode ? texts.unreadable : texts.notAllowed
@@ -147,7 +147,7 @@ type EntryProps = {
   entry: Entry<MessageCommand>
   phase: Talk['phase']
   client: ChatClient
-  /** Puts it where one writes; null: there is no such place. */
+  /** Moves the message into the composer. It is null if there is no composer. */
   onEdit: ((message: string) => void) | null
 }
 

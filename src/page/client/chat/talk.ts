@@ -15,7 +15,7 @@ import type { Line } from './lines.ts'
 /** A message that the server has not acknowledged yet. */
 export type MessageCommand = { type: 'message'; message: string }
 
-/** A line that was not taken, and would not be if it were sent again. `text`: what the server said. */
+/** A permanently refused line. `text` is the server's error. */
 export type Refusal = { key: string; text: string; message: string }
 
 export type Talk = Reading & {
@@ -25,11 +25,11 @@ export type Talk = Reading & {
   refusals: readonly Refusal[]
   /** The server's latest error that was not about a line. */
   error: string | null
-  /** How the connection has ended for good; 0 while it has not. */
+  /** The final close code, or 0 if there is none yet. */
   code: number
   /** Whether the server takes no connections from pages of this address. */
   isOriginRefused: boolean
-  /** Whether all has come that was said before: what comes from here on is new. */
+  /** Whether the history is complete, so that further lines are new. */
   live: boolean
 }
 
@@ -48,12 +48,12 @@ type Frame = Partial<Omit<Line, 'id'>> & {
 const firstLines = 500
 /** The maximum number of lines kept on the page. */
 const maxLines = 5000
-/** How connections end that the page does not begin again (docs/chat.md). */
+/** The page does not reconnect after these close codes (docs/chat.md). */
 export const badRequestCode = 4400
 export const refusedCode = 4500
 const finalCodes = [badRequestCode, 4401, refusedCode]
 const maxWaitMs = 15_000
-/** Nobody expects words to be said that have waited for longer. The server knows for days whether it has stored them. */
+/** Nobody expects a message to be posted after a longer wait. The server can detect duplicates for days. */
 const freshFor = (): number => 3_600_000
 const lookEveryMs = 1000
 
@@ -62,7 +62,7 @@ const names = { queue: 'outbox', refusals: 'refused', seen: 'seen' }
 /** The per-tab state of an entry. Other tabs send it on their own connections. */
 type OfTab = Pick<Entry<MessageCommand>, 'onWire' | 'waitUntil' | 'tries'>
 
-/** The page's side of a chat: one websocket at a time, and what has come by it. */
+/** The page's chat client: one websocket at a time, and the lines received. */
 export class ChatClient {
   talk: Talk
   readonly #address: URL
@@ -81,7 +81,7 @@ export class ChatClient {
   #arrived: Line[] = []
   #showing = false
 
-  /** `changed` is told of each change, with the lines that are new in it. */
+  /** `changed` is called on each change, with the new lines. */
   constructor(
     { page, key, vault, dayOf }: { page: URL; key: string; vault: Vault; dayOf: DayOf },
     changed: (talk: Talk, news: readonly LogLine[]) => void,
@@ -92,7 +92,7 @@ export class ChatClient {
     this.#vault = vault
     this.#dayOf = dayOf
     this.#changed = changed
-    // How long ago another page has written something nobody knows where it did not know the time itself.
+    // An entry's age is unknown if the page that wrote it did not know the server's time.
     const left = vault.read<CommandQueue<MessageCommand>>(names.queue, [])
     if (left.length > 0)
       vault.write(
@@ -145,7 +145,7 @@ export class ChatClient {
     this.#sendDue()
   }
 
-  /** Sends what has asked whether it is to be sent. It is the same message: it is said once. */
+  /** Sends an entry that was waiting for confirmation. It keeps its id, so it is posted only once. */
   sendAnyway(id: string): void {
     this.#own.set(id, commandQueue.untried)
     this.#change((queue) => commandQueue.resubmitted(queue, id, id, this.#now()))
@@ -195,7 +195,7 @@ export class ChatClient {
     if (now !== undefined) this.#ahead = now - steadyNow()
     if (authenticated) this.#joined(user)
     else if (ack !== undefined) {
-      // Its line has come before: from one to the next moment it stands there.
+      // The line has already arrived. Show it just as its pending entry disappears.
       this.#show()
       this.discard(ack)
       this.#sendDue()
@@ -281,7 +281,7 @@ export class ChatClient {
     this.#show()
     this.#socket = null
     this.#heartbeat.ended()
-    // It is sent again: what the server has stored already it does not say twice.
+    // Entries in flight are resent; the server ignores duplicates.
     this.#change((queue) => commandQueue.lost(queue))
     if (finalCodes.includes(code)) return this.#update({ phase: 'refused', code })
     const wait = Math.min(maxWaitMs, 500 * 2 ** this.#attempt++) * (0.5 + Math.random() / 2)

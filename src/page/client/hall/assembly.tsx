@@ -13,7 +13,7 @@ export { spokenResult } from '../meeting/assembly/outcome-view.tsx'
 export const { numbered } = words
 export const candidatesTitle = ofElections.candidates.title
 
-/** How many are here or represented, and whether that is enough. */
+/** Shows how many are present or represented, and whether that is a quorum. */
 export function QuorumFigure({ assembly }: { assembly: Assembly }): JSX.Element {
   const { entitled, needed, quorate, rules } = assembly
   const here = hereOf(assembly, rules)

@@ -107,7 +107,7 @@ export function Hall({ words }: { words: HallTexts }): JSX.Element {
   )
 }
 
-/** Whether something, as a speech, has begun after the last result, or else that is to be read first. */
+/** Whether something, such as a speech, began after the last result. If not, the result stays on screen. */
 function useSince(begun: number | undefined, result: number | undefined): boolean {
   const [isSince, set] = useState(false)
   const before = useRef({ begun, result })
@@ -120,7 +120,7 @@ function useSince(begun: number | undefined, result: number | undefined): boolea
   return isSince
 }
 
-/** More of them, as in an election, stand in columns. */
+/** More answers than this, as in an election, are laid out in columns. */
 const fewAnswers = 5
 
 const Names = ({ names }: { names: readonly string[] }): JSX.Element => (
@@ -194,7 +194,7 @@ function Standing({ meeting, words }: { meeting: Meeting; words: HallTexts }): J
   )
 }
 
-/** Why nothing more is shown. */
+/** Explains why the display has ended. */
 function Over({ phase, words }: { phase: Phase & { type: 'ended' }; words: HallTexts }): JSX.Element {
   const { texts } = useTools()
   const refusedCode = 4500
@@ -259,7 +259,7 @@ function FullScreen({ label }: { label: string }): JSX.Element | null {
 const smallest = 40
 const step = 2
 
-/** Makes the texts of an element as much smaller as it takes for all of them to be seen, each time that `what` changes. */
+/** Shrinks an element's text until it fits, whenever `what` changes. */
 function useFit(element: RefObject<HTMLElement | null>, what: readonly unknown[]): void {
   const fit = (): void => {
     const { current } = element

@@ -21,7 +21,7 @@ function takeAddress(): string {
     // If the browser stores nothing, the key must stay in the address.
     if (keptInTab(stored) === key) replaceAddress(shown)
   }
-  // The server refuses what is no key.
+  // The server will refuse this placeholder key.
   const known = key ?? keptInTab(stored) ?? '-'.repeat(54)
   return `${location.origin.replace(/^http/, 'ws')}/ws/meeting/${meeting}/${known}/hall`
 }

@@ -1,8 +1,8 @@
-/** Keeps the screen from being switched off while the page is shown, where the browser can: nobody touches it for hours. */
+/** Keeps the screen on while the page is visible, if the browser can: nobody touches it for hours. */
 export function stayAwake(): void {
   const ask = (): void => {
     if (document.visibilityState === 'visible')
-      // It refuses where the battery is low.
+      // The browser refuses if the battery is low.
       void navigator.wakeLock?.request('screen').catch(() => undefined)
   }
   document.addEventListener('visibilitychange', ask)

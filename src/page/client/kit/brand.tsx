@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 
-/** Whose pages these are, as the server has written it into the page; null where nobody has said it. */
+/** The association's branding, which the server embeds in the page; null if none is configured. */
 export const brand = read()
 
 function read(): { name: string; logo: string | null } | null {

@@ -5,6 +5,6 @@
  */
 export const steadyNow = (): number => performance.now()
 
-/** The time of day, in milliseconds since 1970, as far as this machine knows: to be shown, and never to be counted with. */
+/** This machine's wall-clock time in Unix milliseconds. Use it for display, never for durations. */
 // oxlint-disable-next-line no-restricted-properties -- here alone
 export const wallNow = (): number => Date.now()

@@ -6,7 +6,7 @@ export type Question = {
   children: ComponentChildren
   yes: string
   no: string
-  /** Whether it takes nothing away: then the answer is not red. */
+  /** Whether the action is non-destructive, so that its button is not red. */
   isHarmless?: boolean
   onYes: () => void
   onClose: () => void
@@ -15,10 +15,7 @@ export type Question = {
 /** The second click of a double click that opened the dialog must not be its answer. */
 const armMs = 500
 
-/**
- * Asks before what cannot be undone. The way back has the focus, and the other one is not there yet for a hand that has
- * clicked twice.
- */
+/** Confirms an irreversible action. Cancel has the focus, and a double click cannot trigger the confirmation. */
 export function AskDialog({ title, children, yes, no, isHarmless, onYes, onClose }: Question): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null)
   const back = useRef<HTMLButtonElement>(null)

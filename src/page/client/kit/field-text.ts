@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
 
-/** The text of a field: `known`, until one writes something else, and again when something else is known. */
+/** The state of a text field, which resets whenever `known` changes. */
 export function useFieldText(known: string): [text: string, write: (text: string) => void] {
   const [text, write] = useState(known)
   // This must run before paint: afterwards the user may have started typing.

@@ -9,7 +9,7 @@ export type Following = {
   box: RefObject<HTMLDivElement | null>
   content: RefObject<HTMLDivElement | null>
   isAtEnd: boolean
-  /** Whether somebody is at the end now, where what is new is seen; false where the box is not shown. */
+  /** Whether the reader is at the end and sees new lines. It is false while the container is hidden. */
   follows: () => boolean
   /** The container's `onScroll` handler. */
   scrolled: () => void
@@ -42,7 +42,7 @@ export function useFollowing(said: number, looked: () => void = () => undefined)
     if (!current || !isShown()) return
     const before = height.current
     height.current = current.clientHeight
-    // A long text, or a keyboard, has made the box another one: nobody has scrolled.
+    // A long draft or a keyboard resized the container; the user did not scroll.
     if (isFollowing.current && before !== height.current) return scroll()
     isFollowing.current = current.scrollHeight - current.scrollTop - current.clientHeight < nearPx
     setAtEnd(isFollowing.current)

@@ -1,6 +1,6 @@
 /**
- * A name for what a browser keeps for a secret address, from which the address cannot be had: 53 bits of something that
- * has 320. Browsers offer no better hash to pages without TLS, and nothing rests on this one but that names differ.
+ * Derives a storage name from a secret address. Its 53 bits cannot reveal the secret's 320. Pages without TLS have no
+ * better hash, and the only requirement is that names differ.
  */
 export function nameFor(secret: string): string {
   let [high, low] = [0xdeadbeef, 0x41c6ce57]

@@ -3,7 +3,7 @@ import { AssociationName, Logo } from './brand.tsx'
 
 type HeaderProps = {
   title: string
-  /** How things stand: in words, and as little as that takes. */
+  /** A short status text. */
   children?: ComponentChildren
   /** Controls that are available everywhere on the page. */
   tools?: ComponentChildren
@@ -29,7 +29,7 @@ export function Header({ title, children, tools }: HeaderProps): JSX.Element {
 type ConnectionProps = {
   /** The state as text. Screen readers announce only this. */
   words: string
-  /** Whether it is as it should be: then it is for those who ask. */
+  /** Whether the connection is healthy, in which case the text is unobtrusive. */
   isWell: boolean
   /** Whether that is shown all the same. */
   isShown?: boolean
@@ -38,7 +38,7 @@ type ConnectionProps = {
   children?: ComponentChildren
 }
 
-/** How the connection is. */
+/** Shows the connection state. */
 export function Connection(props: ConnectionProps): JSX.Element {
   const { words, isWell, isShown, isForGood, children } = props
   const look = isWell ? (isShown ? 'pill on' : 'hidden') : isForGood ? 'trouble for-good' : 'trouble'
@@ -54,17 +54,23 @@ type ToggleProps = {
   name: string
   isOn: boolean
   icons: readonly [on: JSX.Element, off: JSX.Element]
-  /** Whether it changes only what is read out. */
-  isForEars?: boolean
+  /** Whether it affects only screen readers. */
+  isForScreenReaders?: boolean
   onToggle: (isOn: boolean) => void
 }
 
 /** A switch among the tools. */
-export function Toggle({ name, isOn, icons: [on, off], isForEars, onToggle }: ToggleProps): JSX.Element {
+export function Toggle({
+  name,
+  isOn,
+  icons: [on, off],
+  isForScreenReaders,
+  onToggle,
+}: ToggleProps): JSX.Element {
   return (
     <button
       type="button"
-      class={isForEars ? 'bare for-ears' : 'bare'}
+      class={isForScreenReaders ? 'bare for-ears' : 'bare'}
       aria-pressed={isOn}
       aria-label={name}
       title={name}

@@ -5,7 +5,7 @@ type Connection = {
   ask: () => void
   /** Whether something was sent that will be answered. */
   awaits: () => boolean
-  /** The connection is to be taken for lost. */
+  /** Called when the connection should be considered lost. */
   lost: () => void
 }
 
@@ -27,9 +27,9 @@ function everyLook(look: () => void, ends: AbortSignal): void {
 }
 
 /**
- * Finds out within 40 seconds that a connection is dead which the browser still shows as open: after a sleep, or in another
- * network. A page hears nothing of the server's pings. Whatever comes is a sign of life; where nothing comes the server is
- * asked. Times are those of a clock that nobody sets.
+ * Detects within 40 seconds that a connection is dead although the browser shows it as open, as after a sleep or a
+ * network change. Pages cannot see the server's pings, so any frame counts as a sign of life, and silence triggers a
+ * probe. All times are monotonic.
  */
 export class Heartbeat {
   readonly #connection: Connection
@@ -39,7 +39,7 @@ export class Heartbeat {
   /** The start and timeout of the current wait for the server, or null if nothing is awaited. */
   #awaited: { since: number; limitMs: number } | null = null
   #isLate = false
-  /** Whether something has come that is no sign of life yet, so that the server is to be asked once more. */
+  /** Whether a possibly stale frame arrived, so that another probe is needed. */
   #isDoubtful = false
 
   /** Milliseconds of `clock` must not depend on the wall clock. */
@@ -85,7 +85,7 @@ export class Heartbeat {
     this.#phase = 'off'
   }
 
-  /** The machine, the page or the network may have been away: the connection has to show soon that it is alive. */
+  /** Demands a prompt sign of life, after the machine, the page or the network may have been suspended. */
   check(): void {
     if (this.#phase === 'off') return
     const limitMs = this.#phase === 'joining' ? joinMs.awake : answerMs.awake
@@ -108,7 +108,7 @@ export class Heartbeat {
       this.#connection.ask()
     }
     if (now - this.#awaited.since <= this.#awaited.limitMs) return
-    // The page may have been stopped, and what has come meanwhile is told to it after this turn.
+    // The page may have been suspended, in which case queued frames arrive after this turn.
     if (this.#isLate) this.#connection.lost()
     else this.#isLate = true
   }
@@ -127,9 +127,9 @@ export class Heartbeat {
 const gapMs = 5000
 
 /**
- * Calls back when the machine, the page or the network may have been away. A machine may sleep while the page is shown, and
- * then the steady clock may stand still: only the device's clock tells. Nobody can tell that from a clock that was set, so
- * that `callback` must change nothing where all is well.
+ * Calls back when the machine, the page or the network may have been suspended. The monotonic clock can stop during
+ * sleep, so only the wall clock reveals it. That looks the same as a clock change, so `callback` must be harmless when
+ * nothing happened.
  */
 export function onWake(callback: () => void, ends = never): void {
   let [steady, wall] = [steadyNow(), wallNow()]

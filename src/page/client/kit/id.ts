@@ -1,4 +1,4 @@
-/** An id that nobody guesses or has twice: 120 bits, in letters that a command's id may have. Works without TLS too. */
+/** Returns 120 random bits in characters valid for a command id. It works without TLS too. */
 export function randomId(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(15))
   return btoa(String.fromCharCode(...bytes))

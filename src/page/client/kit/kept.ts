@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { Vault } from './vault.ts'
 
-/** A value that the browser keeps, the same in all tabs; what is as at `first` need not be kept. */
+/** State that is stored in the browser and shared by all tabs. The default, `first`, need not be stored. */
 export function useKept<Value>(vault: Vault, name: string, first: Value): [Value, (value: Value) => void] {
   const [value, set] = useState(() => vault.read(name, first))
   useEffect(() => vault.watch(name, () => set(vault.read(name, first))), [])

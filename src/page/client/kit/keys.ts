@@ -8,16 +8,15 @@ export type Press = Pick<
 const processedCode = 229
 
 /**
- * Whether a key belongs to an input method: it composes or confirms a word, and nothing else. Safari tells the Enter that
- * confirms after the composition has ended, so that only the code says it.
+ * Whether an input method uses this key to compose or confirm a word. Safari reports the confirming Enter after the
+ * composition has ended, so only `keyCode` reveals it.
  */
 export const isOfInputMethod = ({ isComposing, keyCode }: Pick<Press, 'isComposing' | 'keyCode'>): boolean =>
   isComposing || keyCode === processedCode
 
 /**
- * Whether a key pressed in a field for a message sends it: Enter, and with Shift it begins a new line. A touch keyboard
- * (`isTouch`) has no Shift to hold, so that Enter is always a new line there; a real one that is attached to a tablet has
- * Ctrl and Cmd, which send everywhere.
+ * Whether a key press sends the message. Enter sends, and Shift+Enter starts a new line. Touch keyboards cannot hold
+ * Shift, so there Enter always starts a line. Ctrl+Enter and Cmd+Enter send everywhere.
  */
 export function sends(press: Press, isTouch: boolean): boolean {
   if (press.key !== 'Enter' || isOfInputMethod(press)) return false

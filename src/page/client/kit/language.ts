@@ -1,4 +1,4 @@
-/** The first of the reader's languages that there is, by its tag's first part; else the first one there is. */
+/** Returns the reader's first offered language, ignoring regions, or else the first one offered. */
 export function chooseLanguage<Language extends string>(
   wanted: readonly string[],
   offered: readonly [Language, ...Language[]],
@@ -11,7 +11,7 @@ export function chooseLanguage<Language extends string>(
   return offered[0]
 }
 
-/** The reader's first tag of the language, with its region: dates are written by it. Some systems' tags are none. */
+/** Returns the reader's first locale for this language, for formatting dates. Some systems report invalid tags. */
 export function chooseTag(wanted: readonly string[], language: string): string {
   const isOne = (tag: string): boolean => {
     try {

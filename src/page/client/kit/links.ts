@@ -24,7 +24,7 @@ export function findLinks(text: string): Piece[] {
 
 /** Strips the surrounding sentence's punctuation. A bracket stays if it was opened within the address. */
 function trimEnd(found: string): string {
-  // How many of each closing bracket have nothing to close: counted once, as a text may be nothing but brackets.
+  // Count the unmatched closing brackets only once, because a text may be nothing but brackets.
   const loose = new Map<string, number>()
   for (const [closer, opener] of Object.entries(closers)) {
     const count = (character: string): number => found.split(character).length - 1

@@ -29,7 +29,7 @@ function stored(name: string): string | null {
   }
 }
 
-/** Shows another address of this page, without loading it. False where the browser does not let it. */
+/** Replaces the page's address without loading it. Returns false if the browser refuses. */
 export function replaceAddress(address: string, state: unknown = history.state): boolean {
   try {
     history.replaceState(state, '', address)

@@ -10,7 +10,7 @@ export type Vault = {
   watch: (name: string, changed: () => void) => () => void
 }
 
-/** `secret`: whose it is. It shows in no name. */
+/** `secret` identifies the owner, and appears in no storage key. */
 export function openVault(secret: string): Vault {
   const prefix = `plenum:${nameFor(secret)}:`
   /** The serialized values that could not be stored. */
@@ -46,7 +46,7 @@ export function openVault(secret: string): Vault {
     },
     watch(name, changed) {
       const heard = ({ key }: StorageEvent): void => {
-        // No key: everything was cleared.
+        // A null key means that the storage was cleared.
         if (key === prefix + name || key === null) changed()
       }
       window.addEventListener('storage', heard)

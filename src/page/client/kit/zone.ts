@@ -3,7 +3,7 @@ export type Zone = { name: string; offsetAt: (instant: number) => number }
 
 const dayMs = 86_400_000
 
-/** The zone of this name as the browser knows it; where it does not, one that is always as far ahead as it is now. */
+/** Returns the named zone, or a fixed offset if the browser does not know the name. */
 export function zoneOf(name: string, utcOffsetSeconds: number): Zone {
   try {
     const format = new Intl.DateTimeFormat('en-US', {
@@ -31,12 +31,12 @@ export function zoneOf(name: string, utcOffsetSeconds: number): Zone {
 }
 
 /**
- * Reads wall-clock times of a zone as instants. Those of a record ascend, which tells the two apart that have the same
- * wall clock when it is put back.
+ * Converts a zone's wall-clock times to instants. A record's times ascend, which resolves the ambiguous hour when
+ * clocks go back.
  */
 export class WallClock {
   readonly zone: Zone
-  /** The offset of a whole day, where there is but one: formatting is slow, and a record has many lines a day. */
+  /** Caches the offset of days that have only one, because formatting is slow. */
   readonly #days = new Map<string, number | null>()
 
   constructor(zone: Zone) {
@@ -58,7 +58,7 @@ export class WallClock {
       .map((ms) => wall - this.zone.offsetAt(wall + ms))
       .filter((instant) => wall - this.zone.offsetAt(instant) === instant)
       .sort((a, b) => a - b)
-    // A second is what the wall clock leaves out.
+    // Wall-clock times are truncated to seconds.
     const fitting = instants.find((instant) => instant > notBefore - 1000)
     return fitting ?? instants.at(-1) ?? wall - this.zone.offsetAt(wall)
   }

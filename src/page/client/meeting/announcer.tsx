@@ -10,7 +10,7 @@ import { secondsLeft } from './results.ts'
 import { translated } from './translated.ts'
 import { wordsOf } from './words.ts'
 
-/** Lines are read out at most so often, and more than so many at once only by their number. */
+/** Lines are announced at most once per `pauseMs`. Above `maxLines`, only their count is announced. */
 const pauseMs = 1000
 const maxLines = 3
 const maxCharacters = 300
@@ -23,7 +23,7 @@ type Said = { key: number; text: string }
 
 type AnnouncerProps = {
   readsLines: boolean
-  /** Says what came of a question where rules decide, null where none have. */
+  /** Describes a result that rules decided; returns null for others. */
   spokenResult: ((result: Result) => string | null) | undefined
 }
 

@@ -82,7 +82,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
         {labels.people} <span class="count">{texts.number(present)}</span>
       </h2>
     )
-  // Always there: what was typed, and where one was, stays when another part is looked at.
+  // The talk stays mounted, so that its draft and scroll position survive a switch of tabs.
   const talk = (
     <div
       key="talk"
@@ -125,7 +125,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
               name={texts.readLines}
               isOn={readsLines}
               icons={[<Speech />, <SpeechOff />]}
-              isForEars
+              isForScreenReaders
               onToggle={setReadsLines}
             />
             <Toggle

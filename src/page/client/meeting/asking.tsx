@@ -9,7 +9,7 @@ import type { State } from './state.ts'
 
 type AskingProps = { ask: Ask; state: State; onClose: () => void }
 
-/** The question before something that has no way back, with what follows from it. */
+/** Confirms an irreversible action and explains its consequences. */
 export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
   const { texts, client } = useTools()
   const [canRejoin, setRejoin] = useState(true)

@@ -13,7 +13,7 @@ import type { Refusal, State } from './state.ts'
 
 /** The interval for checking whether delayed commands can be sent. */
 const lookEveryMs = 1000
-/** History is drawn when no further page of it has come for so long. */
+/** History is rendered once no further page has arrived for this long. */
 const historyPauseMs = 200
 
 /**
@@ -36,7 +36,7 @@ export class MeetingClient {
   readonly #heartbeat: Heartbeat
   /** All times in this class use the monotonic clock. */
   #heardAt = 0
-  /** The ids of what was sent on this connection to be answered, and nothing else. */
+  /** The ids of requests on this connection that were sent only to get an answer. */
   readonly #probes = new Set<string>()
   /** Whether the steady clock may have stood still since the server's was last heard. */
   #mayHaveSlept = false
@@ -79,7 +79,7 @@ export class MeetingClient {
     this.#watchers.add(watcher)
   }
 
-  /** Gives a command to the server, at once or when it can be reached again. */
+  /** Sends a command now, or when the server is reachable again. */
   give(command: Command): string {
     const id = randomId()
     this.#update(states.command(this.state, id, command, steadyNow()))
@@ -87,7 +87,7 @@ export class MeetingClient {
     return id
   }
 
-  /** Sends what has asked whether it is to be sent. */
+  /** Sends a command that was waiting for the user's confirmation. */
   sendAnyway(id: string): void {
     const queue = commandQueue.resubmitted(
       this.state.queue,
@@ -108,17 +108,17 @@ export class MeetingClient {
     this.#update({ ...this.state, refusals })
   }
 
-  /** Asks who has a key and is not here; the state says it once it is known. For admins. */
+  /** Requests the absent members who have a key (admins only). The answer appears in the state. */
   askAbsent(): void {
     this.#ask({ type: 'absent' })
   }
 
-  /** Asks who is here with `search` in their name, as `askAbsent` does: in a crowd the page does not know all. */
+  /** Searches attendees by name, because in a large meeting the page does not know them all. */
   askPresent(search: string): void {
     this.#ask({ type: 'present', search })
   }
 
-  /** Asks whom of an assembly a chair can name, with `search` in their name. */
+  /** Searches by name among the assembly members whom a chair can select. */
   askMembers(search: string): void {
     this.#ask({ type: 'members', search })
   }
@@ -233,7 +233,7 @@ export class MeetingClient {
     socket.close(lostCode)
   }
 
-  /** Sends what changes nothing and is acknowledged: an empty message, unless it is a question. */
+  /** Sends a request without side effects, by default an empty message, which the server acknowledges. */
   #ask(question: object = { type: 'message', message: '' }): void {
     if (this.#socket?.readyState !== WebSocket.OPEN) return
     const id = randomId()
@@ -281,7 +281,7 @@ export class MeetingClient {
       this.#take()
       this.#show()
     })
-    // Hidden meanwhile: no frame of the screen comes any more.
+    // If the page has become hidden, no animation frame will come.
     setTimeout(() => {
       if (!this.#isDrawing || document.visibilityState !== 'hidden') return
       this.#isDrawing = false

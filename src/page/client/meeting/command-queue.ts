@@ -23,15 +23,15 @@ export function enqueue(queue: CommandQueue, id: string, command: Command, now: 
 /** Messages, votes, and the commands that pages send automatically in a secret vote. */
 const lasting: readonly Command['type'][] = ['message', 'vote', 'paper', 'sealurn', 'countersign']
 
-/** `rememberedMs`: for how long the server knows what it has done. */
+/** `rememberedMs` is how long the server remembers completed commands. */
 export const freshFor =
   (rememberedMs: number): FreshFor<Command> =>
   ({ type }) =>
     lasting.includes(type) ? rememberedMs : Math.min(deskMs, rememberedMs)
 
 /**
- * Votes that have come too late, now that this poll is under way, or none. One that was sent is not: the server knows
- * whether it has counted it, and says so when it gets it again.
+ * Returns the unsent votes that are not for the current poll. Sent ones are kept: on a resend, the server says whether
+ * it counted them.
  */
 export function lateVotes(queue: CommandQueue, poll: number | null): Entry[] {
   return queue.filter(
@@ -40,7 +40,7 @@ export function lateVotes(queue: CommandQueue, poll: number | null): Entry[] {
   )
 }
 
-/** The answer that a command gives for oneself; null where it gives none, or marks several. */
+/** Returns the user's own single answer in a command, or null. */
 export function givenBy(entry: Entry | undefined): { poll: number; answer: number } | null {
   const { command } = entry ?? {}
   if (command?.type !== 'vote' || command.for !== undefined || typeof command.vote !== 'number') return null

@@ -27,7 +27,7 @@ export type Ask =
 type DeskProps = {
   state: State
   onAsk: (ask: Ask) => void
-  /** A poll that could not be started, to be changed; `onTaken` says that it is being. */
+  /** A refused poll to edit. `onTaken` is called when the form has taken it over. */
   refused: Draft | null
   onTaken: () => void
   /** The assembly module, or null if it is not loaded. */

@@ -23,7 +23,7 @@ export function useNow(everyMs: number): number {
   return now
 }
 
-/** Somebody who writes a name does not ask for each letter. */
+/** The search is debounced while the user types. */
 const askAfterMs = 300
 
 /** Searches on the server for the name being typed. `ask` is null if the page knows all names. */

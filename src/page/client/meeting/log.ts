@@ -3,7 +3,7 @@ import type { DayOf, LineKind, Log, LogLine, ToldLine } from '../kit/talk/log.ts
 import type { WallClock } from '../kit/zone.ts'
 import type { Line } from './protocol.ts'
 
-/** A line as it may come: a database that has its ids as bigint may give them as texts. */
+/** A raw line. Ids may be strings if the database stores them as bigint. */
 type Given = Omit<Line, 'id' | 'from'> & { id: number | string; from: number | string }
 
 /** Adds lines of a meeting to its log. */

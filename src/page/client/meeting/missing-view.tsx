@@ -5,7 +5,7 @@ import { nameOf } from './words.ts'
 type MissingProps = {
   summary: string
   people: readonly { id: number; name: string; proxy?: string }[]
-  /** How many there are besides. */
+  /** The number of people not listed. */
   more?: number
 }
 

@@ -28,7 +28,7 @@ export function noticesOf(before: State, after: State): Notice[] {
   if (after.result && (after.result.id !== before.result?.id || isDecided(after) !== isDecided(before)))
     notices.push({ type: 'pollEnded', result: after.result })
   if (after.log.last > before.log.last) {
-    // Votes are many, and their sums are told; so is the result.
+    // Individual votes are too many to announce, and tallies and results have their own notices.
     const lines = linesAfter(after.log, before.log.last).filter(
       ({ from, kind }) => from !== after.you?.id && !['vote', 'poll', 'tally'].includes(kind),
     )

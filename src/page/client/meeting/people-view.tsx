@@ -9,7 +9,7 @@ import { nameOf, plain } from './words.ts'
 
 type PeopleProps = {
   people: ReadonlyMap<number, Person>
-  /** How many there are of whom `people` are some; 0 where these are all. */
+  /** The total attendance if `people` is incomplete, otherwise 0. */
   here: number
   /** The result of a search among all attendees. */
   present: Present | null

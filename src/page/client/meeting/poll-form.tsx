@@ -9,10 +9,7 @@ import type { State } from './state.ts'
 
 type FieldFaultProps = { id: string; text: string; limit: number; fault: string | null }
 
-/**
- * Says at its field what is wrong with it. A text that is too long is never cut: part of a question would be another
- * question.
- */
+/** Shows a field's error. Long text is never truncated, because that would change the question. */
 function FieldFault({ id, text, limit, fault }: FieldFaultProps): JSX.Element {
   const { texts } = useTools()
   const over = excess(text, limit)
@@ -62,7 +59,7 @@ export function PollForm(props: FormProps): JSX.Element {
     if (found) return
     then(tidied)
     keepLast(tidied.answers)
-    // The next question hardly has the same answers: one who forgets to change them asks something else.
+    // Reset the answers: the next question rarely has the same ones, and the chair might overlook them.
     if (!edited) change({ ...empty, minutes: draft.minutes })
     question.current?.focus()
   }

@@ -12,14 +12,14 @@ type PollViewProps = {
   endsAt: number
   own: number | null
   pending: number | null
-  /** Whether the running sums are shown before one has voted. */
+  /** Whether the running tally is shown before the user has voted. */
   showsSums: boolean
   isConnected: boolean
   /** Whether the server has been asked several times in vain to take the vote. */
   isStuck: boolean
 }
 
-/** Answers longer than that, or more of them, stand below each other. */
+/** Answers are stacked if they are longer or more numerous than this. */
 const shortAnswer = 20
 const fewAnswers = 3
 /** A longer question is written smaller. */
@@ -27,7 +27,7 @@ const shortQuestion = 80
 /** Leads to the ballot from wherever the focus is. */
 export const ballotKey = 'F8'
 
-/** The poll under way, and the own vote in it. Choosing is one thing and voting another, so that no slip is a vote. */
+/** Shows the current poll and the user's vote. Choosing and voting are separate steps, so that a slip is not a vote. */
 export function PollView(props: PollViewProps): JSX.Element {
   const { poll, endsAt, own, pending, isConnected, isStuck } = props
   const { texts, client } = useTools()
@@ -87,13 +87,13 @@ export function PollView(props: PollViewProps): JSX.Element {
 
 type BallotCardProps = {
   question: string
-  /** How it stands; folded it is hidden where `status` says more. */
+  /** The poll's state. When collapsed, it is hidden if `status` says more. */
   eyebrow: string
   /** The deadline on the page's monotonic clock, or null while no time is running. */
   endsAt: number | null
-  /** Whether one could vote, and has not. */
+  /** Whether the user can still vote and has not. */
   isOpen: boolean
-  /** Whether all that one has to do is stored. */
+  /** Whether all of the user's votes are stored. */
   isDone: boolean
   /** The status of the user's vote. */
   status: string
@@ -102,7 +102,7 @@ type BallotCardProps = {
   children: ComponentChildren
 }
 
-/** A question that one votes on, with its ballot. */
+/** Shows a question with its ballot. */
 export function BallotCard(props: BallotCardProps): JSX.Element {
   const { question, eyebrow, endsAt, isOpen, isDone, status, onVote, button, children } = props
   const { texts } = useTools()
@@ -159,7 +159,7 @@ export function BallotCard(props: BallotCardProps): JSX.Element {
   )
 }
 
-/** The ballot folds by itself once the vote is stored, and takes the focus along that was on what it folds. */
+/** Collapses the ballot once the vote is stored, and moves the focus out of the hidden part. */
 function useFolding(
   section: RefObject<HTMLElement | null>,
   isDone: boolean,
@@ -269,7 +269,7 @@ function verdictOf({ answers, tally }: Result, texts: Texts): string {
   return leading.length === 1 ? texts.leads(first, max, all) : texts.leadTogether(leading, max)
 }
 
-/** How many of those who were there have voted, where that is known. */
+/** Describes the turnout, if it is known. */
 function turnoutOf({ tally, present }: Result, texts: Texts): string {
   const all = tally ? sumOf(tally) : 0
   return present === undefined || all === 0 ? '' : texts.turnoutWas(all, Math.max(all, present))
@@ -280,7 +280,7 @@ const shownMs = 20_000
 
 type ResultViewProps = {
   result: Result
-  /** The id of the last line that somebody has said: it folds when there is another. */
+  /** The id of the last message by a person. The result collapses when it changes. */
   spoken: number
   /** Shows the outcome under an assembly's rules, instead of the leading answer. */
   Verdict: ComponentType<{ result: Result; isSmall: boolean }> | undefined

@@ -18,7 +18,7 @@ export type Line = {
   color: string
   message: string
 }
-/** `proxy`: by whom the member is represented. */
+/** `proxy` names the member's representative. */
 export type Person = { id: number; name: string; color: string; proxy?: string }
 export type MeetingState = 'pending' | 'open' | 'finished' | 'closed'
 export type Meeting = { id: number; name: string; state: MeetingState; admins: number[] }
@@ -44,7 +44,7 @@ export type Result = {
   /** None for an aborted poll; in an election none for a name whose votes are withheld. */
   tally: (number | null)[] | null
   ending: Ending
-  /** How many were there when it ended; the page counts them, and does not know it of a poll that ended before it came. */
+  /** The attendance at the end, as counted by the page. It is unknown for polls that ended before the page joined. */
   present?: number
 } & Partial<QuestionResult>
 
@@ -100,7 +100,7 @@ export type Draft = { question: string; answers: string[]; minutes: number } & P
 
 export type Command =
   | { type: 'message'; message: string }
-  /** `for`: whose vote it is, where it is not one's own. */
+  /** `for` is the principal, if the vote is cast by proxy. */
   | { type: 'vote'; poll: number; question: string; vote: Choice; for?: number }
   | { type: 'open' }
   | { type: 'finish' }
@@ -140,10 +140,10 @@ export const kickedForGoodCode = 4508
 /** Whether the member has no way to rejoin. */
 export const isForGood = (code: number): boolean => code === kickedForGoodCode || code === deletedCode
 
-/** Whether a close code of the server says not to come back. */
+/** Whether a close code forbids reconnecting. */
 export const isFinal = (code: number): boolean => code >= 4500 && code <= 4999
 
-/** How long to wait before another attempt to connect, the first one being 0: longer each time, and not all at once. */
+/** Returns the reconnect delay: exponential backoff with jitter. Attempts count from 0. */
 export function retryDelay(attempt: number, random: () => number): number {
   return Math.min(10_000, 1000 * 1.7 ** attempt) * (0.75 + random() / 2)
 }

@@ -5,11 +5,10 @@ export type Share = {
   /** Its fraction of all votes, from 0 to 1. */ part: number
 }
 
-/** How many votes there are. */
 export const sumOf = (tally: readonly (number | null)[]): number =>
   tally.reduce<number>((sum, votes) => sum + (votes ?? 0), 0)
 
-/** How votes are divided, in the order of the answers. */
+/** Returns each answer's share of the votes, in order. */
 export function sharesOf(answers: readonly string[], tally: readonly (number | null)[]): Share[] {
   const all = sumOf(tally)
   return answers.map((answer, index) => {
@@ -18,7 +17,7 @@ export function sharesOf(answers: readonly string[], tally: readonly (number | n
   })
 }
 
-/** A part of a whole, cut after one decimal of a percent: where rules decide 66.66 % is never shown as 66.7 %. */
+/** Truncates a share to a tenth of a percent, so that 66.66 % is never shown as 66.7 % when rules decide. */
 export const cutPart = (votes: number, of: number): number =>
   of === 0 ? 0 : Math.floor((votes * 1000) / of) / 1000
 

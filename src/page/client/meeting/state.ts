@@ -26,7 +26,7 @@ import type {
   Welcome,
 } from './protocol.ts'
 
-/** How one stands to the server. */
+/** The connection's state. */
 export type Phase =
   | { type: 'connecting'; again: boolean }
   | { type: 'in' }
@@ -47,9 +47,9 @@ export type State = Reading &
     phase: Phase
     you: Person | null
     meeting: Meeting | null
-    /** Whether a whole entry has been received, ever. */
+    /** Whether a join has ever completed. */
     wasIn: boolean
-    /** The poll and the proxies as the frames of an entry tell them, until they are complete. */
+    /** The poll and proxies received during a join, held until it completes. */
     joining: Joining | null
     people: ReadonlyMap<number, Person>
     /** The absent members at the last query; null before the first. */
@@ -57,22 +57,22 @@ export type State = Reading &
     /** The result of a search among attendees, when the list is incomplete. */
     present: Present | null
     members: Members
-    /** How many people are here, where not all of them are told; else 0. */
+    /** The total attendance if the list is incomplete, otherwise 0. */
     here: number
     clock: WallClock
     poll: Poll | null
-    /** When the poll under way ends, at the latest, by the page's steady clock. */
+    /** The current poll's latest end, on the monotonic clock. */
     pollEndsAt: number
     /** The own vote, as the index of an answer, and in which poll. */
     vote: { poll: number; answer: number } | null
-    /** The highest id of a poll that was seen: one that is told once more is not a new one. */
+    /** The highest poll id seen, so that a repeated poll is not taken for a new one. */
     newestPoll: number
     result: Result | null
     /** Null in a meeting without rules. */
     assembly: Assembly | null
     /** The mandates that the user gave or holds. Admins get all of them. */
     mandates: readonly Mandate[]
-    /** The votes that one has in the question under way. */
+    /** The user's votes in the current question. */
     votes: Votes | null
     /** The newest digest of the record. */
     seal: Seal | null
@@ -150,7 +150,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
   }
 }
 
-/** A moment of the page's steady clock by both clocks; to be used once one has been welcomed. */
+/** Pairs a monotonic time with the server's time. It is valid only after the welcome. */
 export const momentAt = ({ skew }: State, steady: number): Moment => ({ steady, server: steady - skew })
 
 function welcome(state: State, data: Welcome, now: number): State {
@@ -226,7 +226,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'offices':
       return receiveOfAssembly(state, frame, now)
     default:
-      // A later version's: to be ignored.
+      // Frames from later protocol versions are ignored.
       return state
   }
 }
@@ -323,7 +323,7 @@ function keepRefusals(refusals: readonly Refusal[]): readonly Refusal[] {
   return refusals.filter((refusal) => last.has(refusal) || isWritten(refusal.command))
 }
 
-/** Whether it has a text that one would not like to write once more. */
+/** Whether the command has text that the user would not want to retype. */
 export const isWritten = (command: Command | null): boolean =>
   command?.type === 'message' || command?.type === 'newpoll'
 
@@ -344,7 +344,7 @@ function withoutYou(state: State): State {
   return { ...state, people }
 }
 
-/** Gives a command to the server, now (by the page's steady clock) or when it can be reached. */
+/** Queues a command. `now` is the page's monotonic time. */
 export function command(state: State, id: string, command: Command, now: number): State {
   return { ...state, queue: enqueue(state.queue, id, command, momentAt(state, now)) }
 }
@@ -368,11 +368,11 @@ export const answerOf = (choice: Choice | null): number | null => (typeof choice
 export const blockedEntries = ({ queue }: State): Entry[] =>
   queue.filter((entry) => entry.asks || commandQueue.isStuck(entry))
 
-/** The answer that one has voted for in the poll under way. */
+/** Returns the user's answer in the current poll. */
 export const ownVote = ({ vote, poll }: State): number | null =>
   vote !== null && vote.poll === poll?.id ? vote.answer : null
 
-/** Whether a vote of one's own, or one that one holds, is still to be cast. */
+/** Whether the user still has a vote to cast, their own or a proxy's. */
 export function isAsked(state: State): boolean {
   const { poll, votes } = state
   if (!poll) return false

@@ -24,7 +24,7 @@ type TalkProps = {
   onEditPoll: (draft: Draft) => void
 }
 
-/** The log, what waits to be said, and where one writes. */
+/** Shows the log, pending messages and the composer. */
 export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Element {
   const tools = useTools()
   const { texts, client } = tools
@@ -65,7 +65,7 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
           </ul>
         )}
       </LogView>
-      {/* Each is said aloud by itself, and not once more with the next one. */}
+      {/* Each refusal is announced once, and not repeated with the next. */}
       <div role="alert" aria-atomic="false" class="refusals">
         {state.refusals.map(({ key, command, text }) => (
           <RefusalView

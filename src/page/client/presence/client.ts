@@ -3,7 +3,7 @@ import { isRefusedHere } from '../kit/origin.ts'
 import type { Channel, Link, Options, State as PresenceState } from './module/api.ts'
 import { Presence, Refusal } from './module/presence.ts'
 
-/** `isOnline`: null while nobody knows. */
+/** `isOnline` is null while it is unknown. */
 export type Person = { user: string; isOnline: boolean | null }
 
 /** One tab of the other side of a link. Times in milliseconds; null before they are known. */
@@ -192,7 +192,7 @@ export class PresenceClient {
       await ask()
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
-      // Why there is no connection any more is said already.
+      // The reason for the disconnect is already shown.
       if (this.state.connection.phase !== 'ended') this.#update({ refusal: error.message })
     }
   }
@@ -205,7 +205,7 @@ export class PresenceClient {
 
 type DistributiveOmit<T, Key extends PropertyKey> = T extends unknown ? Omit<T, Key> : never
 
-/** The application says what somebody is known by: a name, or something that has one. */
+/** The application identifies people by a name, or by an object that has one. */
 function nameOf(query: unknown): string {
   if (typeof query === 'string') return query
   const { user } = (query ?? {}) as { user?: unknown }

@@ -17,7 +17,7 @@ const page = document.getElementById('page')
 const vault = openVault('presence')
 const keptToken = 'token of presence'
 
-/** Leaves whom to watch in the address, which may be shared, and takes the token out of it, which may not. */
+/** Removes the token from the address, and leaves the shareable watch list. */
 function takeFragment(): ReturnType<typeof readFragment> {
   const { people, token } = readFragment(location.hash)
   if (token !== null) keepInTab(keptToken, token)

@@ -8,7 +8,7 @@ type Props = {
   people: readonly Person[]
   /** The people who are linked already. */
   linked: readonly string[]
-  /** Why the last thing that was asked for was not done; '' where it was. */
+  /** The error of the last request, or ''. */
   fault: string
   onWatch: (people: readonly string[]) => void
   /** Null while there is no connection. */

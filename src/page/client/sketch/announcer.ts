@@ -9,7 +9,7 @@ const gatherMs = 2000
 export function createAnnouncer(texts: Texts): {
   say: (words: string) => void
   tell: (news: readonly Entry[]) => void
-  /** Names that may be said, by whose they are. */
+  /** Sets the names that may be announced, by author id. */
   useNames: (names: Names) => void
 } {
   const place = document.createElement('div')

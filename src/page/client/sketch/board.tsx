@@ -7,7 +7,7 @@ import type { Texts } from './texts.ts'
 
 const step = 20
 const longStep = 100
-/** Nearer points than this are one. */
+/** Points closer than this are merged. */
 const nearest = 3
 
 export type Pen = { color: number; width: number }

@@ -17,7 +17,7 @@ import {
 export type Pointer = { by: string; color: number; x: number | null; y: number | null; drawing: number }
 
 export type Sketch = {
-  /** `refused`: the server does not open it; it is tried again when somebody asks for it. */
+  /** `refused` means that the server does not open the sketch. The user can retry. */
   phase: 'connecting' | 'in' | 'waiting' | 'gone' | 'denied' | 'refused'
   /** The stored entries, in the server's order. */
   entries: readonly Entry[]
@@ -65,14 +65,14 @@ export class SketchClient {
   readonly #address: URL
   readonly #id: string
   readonly #by: string
-  readonly #keeping: DraftStorage
+  readonly #draftStorage: DraftStorage
   readonly #changed: (sketch: Sketch, news: readonly Entry[]) => void
   readonly #heartbeat: Heartbeat
   #socket: WebSocket | null = null
   #retry: ReturnType<typeof setTimeout> | undefined
   #attempt = 0
   #wasIn = false
-  /** How long the document is as far as is known here, in bytes, and what follows its last line. */
+  /** The document's known length in bytes, and the incomplete rest after its last line. */
   #length = 0
   #decoder = new TextDecoder()
   #rest = ''
@@ -82,15 +82,15 @@ export class SketchClient {
   #complaint: string | null = null
   /** The maximum number of steps per append. It shrinks after a refusal until the refused step is isolated. */
   #max = Infinity
-  /** The document's length when an append was refused: what makes it so long has to come first. */
+  /** The document's length when an append was refused. The retry waits until that much has arrived. */
   #awaited = 0
   #key = ''
   #pointer: Pointer
   #pointerIsDue = false
 
-  /** `changed` is told of each change, with what others have done since. */
+  /** `changed` is called on each change, with other people's new entries. */
   constructor(
-    given: { page: URL; id: string; by: string; keeping: DraftStorage },
+    given: { page: URL; id: string; by: string; draftStorage: DraftStorage },
     changed: (sketch: Sketch, news: readonly Entry[]) => void,
   ) {
     this.#address = new URL('../socket', given.page)
@@ -99,12 +99,12 @@ export class SketchClient {
     this.#id = given.id
     this.#by = given.by
     this.#pointer = { by: given.by, color: 0, x: null, y: null, drawing: 0 }
-    this.#keeping = given.keeping
+    this.#draftStorage = given.draftStorage
     this.#changed = changed
-    const kept = (given.keeping.read() ?? '').split('\n').map(parseLine)
+    const kept = (given.draftStorage.read() ?? '').split('\n').map(parseLine)
     this.sketch = { ...this.sketch, pending: kept.filter((entry) => entry !== null) }
     this.#heartbeat = new Heartbeat({
-      // The protocol has no other question that changes nothing: its key has another version, so that this is refused.
+      // The protocol has no ping. This sets a key with a wrong version, which is refused without side effects.
       ask: () =>
         this.#send(setKeyMessage({ name: this.#key, value: '', oldVersion: 2, version: 3, request: 2 })),
       awaits: () => this.#underWay !== null,
@@ -132,7 +132,7 @@ export class SketchClient {
     this.#flush()
   }
 
-  /** Tells the others where one is, at most every 50 ms and the last position always. */
+  /** Broadcasts the pointer at most every 50 ms, always including the last position. */
   point(change: Partial<Omit<Pointer, 'by'>>): void {
     this.#pointer = { ...this.#pointer, ...change }
     if (this.#pointerIsDue) return
@@ -189,7 +189,7 @@ export class SketchClient {
     this.#wasIn = true
     this.#heartbeat.joined()
     this.#update({ phase: 'in', fault: null, stepRefused: false })
-    // A name that no earlier connection had: the key of a lost one stays until the server has found that out.
+    // Each connection needs a new key, because a lost connection's key stays until the server notices.
     this.#key = `pointer ${Math.random().toString(36).slice(2)}`
     this.#tellPointer(0)
   }
@@ -211,7 +211,7 @@ export class SketchClient {
     } else if (result === 'notPermitted' && complaint !== null) this.#refused(sent.entries)
     else if (result === 'notPermitted') this.#update({ pending: [], closed: 'readOnly' })
     else if (length !== sent.offset) this.#awaited = length
-    // Nobody was first: it is too much, all together or by itself, or the server takes no more.
+    // This was not a race: the batch or the step is too large, or the server is full.
     else if (sent.entries > 1 || (complaint !== null && concernsStep(complaint))) this.#refused(sent.entries)
     else this.#update({ pending: [], closed: 'full', fault: complaint })
     this.#flush()
@@ -273,7 +273,7 @@ export class SketchClient {
 
   #failed(code: number, text: string): void {
     if (code === 4) this.#update({ phase: 'denied' })
-    // It is no more, or another one that is shorter.
+    // The document was deleted, or replaced by a shorter one.
     else if (code === 1 || code === 3) this.#update({ phase: 'gone' })
     else if (this.sketch.phase !== 'in' && passes(text)) this.#update({ fault: text })
     else if (this.sketch.phase !== 'in') this.#update({ phase: 'refused', fault: text })
@@ -333,7 +333,7 @@ export class SketchClient {
       if (lines.length + line.length > maxKept) break
       lines += line
     }
-    this.#keeping.write(lines === '' ? null : lines)
+    this.#draftStorage.write(lines === '' ? null : lines)
   }
 }
 

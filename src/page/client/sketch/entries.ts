@@ -2,23 +2,23 @@
 export const sheet = { width: 2000, height: 1600 } as const
 export const colors = 6
 export const widths = [6, 14, 34] as const
-/** A stroke has so many points at most; a longer one goes on as another. */
+/** A stroke with more points continues as a new stroke. */
 export const maxPoints = 2000
 
 export type Point = { x: number; y: number }
 export type Stroke = { type: 'stroke'; id: string; by: string; color: number; width: number; points: Point[] }
 /** Hides everything drawn before it. Undoing it restores the drawing. */
 export type Clear = { type: 'clear'; id: string; by: string }
-/** Takes back what the same person has done. */
+/** Undoes one of the author's own steps. */
 export type Undo = { type: 'undo'; id: string; by: string; target: string }
-/** Does again what the same person has taken back. */
+/** Redoes a step that the author undid. */
 export type Redo = { type: 'redo'; id: string; by: string; target: string }
 /** Sets the name shown on all of a person's strokes; '' removes it. The latest entry wins. */
 export type Name = { type: 'name'; id: string; by: string; name: string }
 /** The document is a log of these, one JSON object a line, in the order in which the server took them. */
 export type Entry = Stroke | Clear | Undo | Redo | Name
 
-/** Points are written as steps from one to the next, which are short. */
+/** Points are delta-encoded to keep them short. */
 export function lineOf(entry: Entry): string {
   if (entry.type !== 'stroke') return `${JSON.stringify(entry)}\n`
   let last: Point = { x: 0, y: 0 }
@@ -64,7 +64,7 @@ export const isOnSheet = (x: unknown, y: unknown): boolean =>
 export const isName = (value: unknown): value is string =>
   typeof value === 'string' && value !== '' && value.length <= 40
 
-/** A person's name has so many characters at most. */
+/** The maximum length of a name, in characters. */
 export const maxName = 40
 
 /** A name as it is shown: on one line, without characters that turn or break a line, or that XML cannot hold. */
@@ -129,7 +129,7 @@ export function pictureOf(entries: readonly Entry[]): Picture {
 /** A step can be taken back, and done again. */
 const isStep = ({ type }: Entry): boolean => type === 'stroke' || type === 'clear'
 
-/** People take back what is their own: by and id together name it. */
+/** People undo only their own steps, so author and id together identify a step. */
 const nameOf = (by: string, id: string): string => `${by} ${id}`
 
 /** Returns the undone steps, each person's redo stack (next step last), and the names. */
@@ -152,7 +152,7 @@ function historyOf(entries: readonly Entry[]): {
       else again.set(by, [entry.target])
     } else if (entry.type === 'redo') {
       if (!undone.delete(nameOf(by, entry.target))) continue
-      // Mostly the last one: what another tab of the same person did may be another.
+      // The target is usually the last one, unless the same person used another tab.
       const at = own?.lastIndexOf(entry.target) ?? -1
       if (at >= 0) own?.splice(at, 1)
     } else if (entry.type !== 'name') again.delete(by)

@@ -125,5 +125,5 @@ const passing = new Set<keyof Faults>([
 /** Whether the same may be done a moment later. */
 export const passes = (text: string): boolean => (passing as Set<string>).has(text)
 
-/** Whether it is for one step, and not for the sketch: others can be stored. */
+/** Whether an error concerns a single step, so that others can still be stored. */
 export const concernsStep = (text: string): boolean => text.startsWith('a message of more than ')

@@ -1,9 +1,9 @@
 import { type Point, sheet, type Stroke } from './entries.ts'
 
-/** A name on the sheet; `at` is where its first letter stands, on the line. */
+/** A name on the sheet. `at` is the start of its baseline. */
 export type Label = { text: string; at: Point }
 
-/** Strokes of one person that begin in the same field of so many letters' heights have one name. */
+/** A person's strokes that start in the same grid cell share a label. The cell is measured in font sizes. */
 const fieldInSizes = { width: 10, height: 6 }
 
 /** Clamps a text's start `x` so that the text fits on the sheet. `size` is its height. */

@@ -182,7 +182,7 @@ function App({ sketch, client }: { sketch: Sketch; client: SketchClient }): JSX.
   )
 }
 
-/** The day where the reader is, as 2026-11-29: files are sorted by it. */
+/** Formats the local date as 2026-11-29, so that files sort by it. */
 const isoDate = (date: Date): string =>
   [
     date.getFullYear(),
@@ -252,11 +252,11 @@ window.addEventListener('hashchange', () => {
 })
 if (page) {
   const keptName = `sketch: unsent of ${name}`
-  const keeping = {
+  const draftStorage = {
     read: () => keptInTab(keptName),
     write: (lines: string | null) => keepInTab(keptName, lines),
   }
-  const given = { page: new URL(location.href), id: name, by, keeping }
+  const given = { page: new URL(location.href), id: name, by, draftStorage }
   const client = new SketchClient(given, (sketch, news) => {
     render(<App sketch={sketch} client={client} />, page)
     announcer.tell(news)

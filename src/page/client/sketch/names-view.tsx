@@ -31,7 +31,7 @@ export function NamesView({ texts, picture, own, isShown, onShow, onName }: Name
   )
 }
 
-/** The names of those who drew what stands, and how much; those without a name are counted as one. */
+/** Lists the authors of the visible strokes with their counts. Anonymous authors are combined. */
 function Drawers({ texts, picture }: Pick<NamesProps, 'texts' | 'picture'>): JSX.Element | null {
   const counts = new Map<string, number>()
   for (const { by } of picture.strokes) {

@@ -8,7 +8,7 @@ const trailWidth = 6
 
 type Overlay = { own: Stroke | null; pen: Point | null; others: ReadonlyMap<string, Pointer> }
 
-/** Names at strokes and pointers by whose they are; none where nobody wants to see them. */
+/** The names for strokes and pointers, by author id. It is empty if names are hidden. */
 export type Names = ReadonlyMap<string, string>
 
 /** The colors to paint with: pens, the sheet, and what is written on it. */

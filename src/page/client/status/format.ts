@@ -1,7 +1,7 @@
 const numbers = new Intl.NumberFormat('en', { maximumSignificantDigits: 3 })
 const wholes = new Intl.NumberFormat('en', { maximumFractionDigits: 0 })
 
-/** A number for people: three digits that count, and no fraction of large ones. */
+/** Formats a number with three significant digits, or as an integer if it is large. */
 export const number = (value: number): string => (Math.abs(value) >= 100 ? wholes : numbers).format(value)
 
 /** The unit of a latency, and how many milliseconds it is. */
@@ -10,7 +10,7 @@ function unitOf(milliseconds: number): [unit: string, size: number] {
   return milliseconds >= 0.1 ? ['ms', 1] : ['µs', 0.001]
 }
 
-/** Milliseconds as a latency; several have the unit of the largest, said once. */
+/** Formats latencies in milliseconds. Several share the unit of the largest. */
 export function latency(...milliseconds: number[]): string {
   const [unit, size] = unitOf(Math.max(...milliseconds))
   return `${milliseconds.map((one) => number(one / size)).join(' / ')} ${unit}`
@@ -42,5 +42,5 @@ export function duration(milliseconds: number): string {
   return shown.map(([count, unit]) => `${count} ${unit}`).join(' ')
 }
 
-/** The same, rounded to what is worth knowing of the past. */
+/** Like `duration`, but with only the largest unit. */
 export const ago = (milliseconds: number): string => duration(milliseconds).split(' ').slice(0, 2).join(' ')

@@ -17,7 +17,7 @@ type PlotProps = {
   series: Series
   /** A part of `series` that is shown within it, as the half of latencies. */
   within?: Series
-  /** `bars`: each value stands for itself, as what is counted or measured in a while; `line`: a level that goes on. */
+  /** `bars` suits values per interval, and `line` a continuous level. */
   kind: 'bars' | 'line'
   /** The end of the axis, for the largest value. */
   end: (max: number) => number
@@ -85,7 +85,7 @@ function barsOf(series: Series, top: number): string {
     .join('')
 }
 
-/** A level is there at each sample: what is not known is left out. */
+/** Unknown samples are skipped. */
 function lineOf(series: Series, top: number): string {
   const points = series.flatMap((value, index) =>
     value === null ? [] : [`${xOf(index, series)} ${yOf(value, top)}H${xOf(index + 1, series)}`],

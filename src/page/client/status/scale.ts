@@ -1,8 +1,8 @@
 const steps = [1, 2, 5, 10]
 
 /**
- * The end of an axis that begins at 0: the least of 1, 2, 5, 10, 20 … times `unit` that is not below `max`, and half of which can
- * be said. `min` is the shortest axis, so that what is next to nothing does not look like much.
+ * Returns the end of an axis from 0: the smallest of 1, 2, 5, 10, 20 … times `unit` that covers `max` and whose half
+ * makes a good label. `min` keeps tiny values from looking large.
  */
 export function axisEnd(max: number, min: number, unit = 1): number {
   const wanted = Math.max(max, min) / unit

@@ -18,7 +18,7 @@ export type State = {
   way: Transport
   /** Whether the server has its message bus; null while nobody knows. */
   isSourceUp: boolean | null
-  /** Why no other connection is made; null where one is. */
+  /** The reason for not reconnecting, or null. */
   ending: Exclude<Ending, 'lost'> | null
   /** The server's errors for refused patterns. */
   refusals: readonly string[]
@@ -38,8 +38,8 @@ const maxWaitMs = 15_000
 const maxFailuresPerTransport = 2
 
 /**
- * How the next connection is made, after so many that have failed one after another: by websocket, unless only the other way
- * has ever worked; and two in each way, in turn.
+ * Chooses the transport after consecutive failures. It starts with websocket unless only events have ever worked, and
+ * switches after every two failures.
  */
 export function chooseTransport(failures: number, worked: ReadonlySet<Transport>): Transport {
   const first = worked.has('events') && !worked.has('websocket') ? 'events' : 'websocket'
@@ -47,7 +47,7 @@ export function chooseTransport(failures: number, worked: ReadonlySet<Transport>
   return Math.floor(failures / maxFailuresPerTransport) % 2 === 0 ? first : other
 }
 
-/** The page's side of a feed: one connection at a time, and what has come by it. */
+/** The page's feed client: one connection at a time, and the messages received. */
 export class FeedClient {
   state: State
   readonly #page: string
@@ -68,7 +68,7 @@ export class FeedClient {
   #arrived: Message[] = []
   #isDrawing = false
 
-  /** `changed` is told at most ten times a second. */
+  /** `changed` is called at most ten times a second. */
   constructor(
     { page, token, patterns }: { page: string; token: string | null; patterns: readonly string[] },
     changed: (state: State) => void,
@@ -167,7 +167,7 @@ export class FeedClient {
         if (arrival.hasGap) this.#tellGap()
         return this.#update({ isSourceUp: arrival.isUp })
       case 'refusal':
-        // Each new connection says the same again.
+        // Every new connection repeats the refusal.
         return this.#update({ refusals: Array.from(new Set([...this.state.refusals, arrival.text])) })
       case 'away':
         this.#heartbeat.ended()

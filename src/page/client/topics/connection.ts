@@ -1,20 +1,17 @@
 import type { Message } from './feed.ts'
 
-/** How much of what came after a cursor is told (docs/topic.md). */
+/** The completeness of the replay after a cursor (docs/topic.md). */
 export type Replay = 'live' | 'exact' | 'overlap' | 'gap'
 
-/**
- * Why a connection has ended. After `lost` another one may do. Else it takes another token, pages of another `origin`, or
- * other patterns.
- */
+/** The reason for a disconnect. Only `lost` is retried; the others need a new token, origin or patterns. */
 export type Ending = 'lost' | 'token' | 'expired' | 'origin' | 'patterns'
 
 /** An event from a connection of either transport. */
 export type Arrival =
   | { type: 'message'; message: Message }
-  /** How one goes on from here, where nothing else has come. */
+  /** A cursor to resume from while there are no messages. */
   | { type: 'tick'; cursor: string }
-  /** Something that says no more than that the connection lives. */
+  /** A mere sign of life. */
   | { type: 'sign' }
   /** The active patterns. Permissions may narrow the requested ones. */
   | { type: 'served'; patterns: readonly string[] }
@@ -36,9 +33,9 @@ export type Request = {
 }
 
 export type Connection = {
-  /** Says something that the server answers at once; where one cannot, it does nothing. */
+  /** Pings the server, if the transport allows it. */
   ask: () => void
-  /** Nothing is heard of it afterwards. */
+  /** No events follow this call. */
   close: () => void
 }
 
@@ -97,7 +94,7 @@ export function readFrame(text: string): Arrival[] {
         : [{ type: 'sign' }]
     case 'error': {
       const refusal = { type: 'refusal', text: msg } as const
-      // Nothing of what was asked for is served: the connection stands all the same.
+      // The whole subscription was refused, but the connection stays open.
       return id === subscription ? [refusal, { type: 'joined', replay: 'live' }] : [refusal]
     }
     default:
@@ -193,7 +190,7 @@ export const connectByEvents: Connect = ({ page, patterns, after, token }, heard
   }
 }
 
-/** An `EventSource` gives up for good at any status but 200, and tells its page none. */
+/** An `EventSource` gives up on any status but 200, without revealing the status. */
 async function whyRefused(address: URL): Promise<Arrival[]> {
   const asking = new AbortController()
   try {

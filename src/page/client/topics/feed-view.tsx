@@ -16,11 +16,11 @@ const moment = new Intl.DateTimeFormat(tag, { dateStyle: 'full', timeStyle: 'lon
 type FeedProps = {
   rows: readonly Row[]
   vault: Vault
-  /** How many have come, and how many come in a second. */
+  /** The text for the message count and rate. */
   counted: string
   /** The text shown while there are no messages. */
   silence: string
-  /** Asks for the messages of one topic alone. It stays the same function. */
+  /** Filters by one topic. The function's identity must be stable. */
   onFilter: (topic: string) => void
 }
 

@@ -1,20 +1,20 @@
 /** A message of the bus, as the server has sent it. */
 export type Message = {
-  /** How one goes on behind it. */
+  /** The cursor for resuming after this message. */
   cursor: string
   topic: string
   /** Any JSON. */
   body: unknown
-  /** Characters of its frame: about what it takes to keep it. */
+  /** The frame's length in characters, as an estimate of its memory use. */
   size: number
 }
 
-/** `number` counts all that was ever here. A gap says that messages are missing between its neighbours. */
+/** `number` is a running row number. A gap marks missing messages. */
 export type Row = { number: number; at: number } & ({ type: 'message'; message: Message } | { type: 'gap' })
 
 const maxRows = 500
 const maxCharacters = 16_000_000
-/** Another node may begin 2 s early: with what came later than that before the end, by this page's clock. */
+/** Messages from this long before a disconnect may repeat, because another node may resume 2 s early. */
 const repeatedMs = 5000
 /** Duplicates arrive first. An identical message after this time is new, such as a sensor's next reading. */
 const repeatingMs = 5000
@@ -33,7 +33,7 @@ export class Feed {
   count = 0
   #number = 0
   #size = 0
-  /** Keys of what may come once more, and how often. */
+  /** The keys of possible duplicates, with their counts. */
   readonly #repeats = new Map<string, number>()
   #repeatsEnd = 0
 
@@ -89,7 +89,7 @@ export class Feed {
 
 const sizeOf = (row: Row | undefined): number => (row?.type === 'message' ? row.message.size : 0)
 
-/** Finds rows by what is in their topic or their body, whatever the case of its letters. Gaps go with any search but none. */
+/** Returns a case-insensitive search of topics and bodies. Gaps are shown only without a search term. */
 export function createSearch(): (rows: readonly Row[], wanted: string) => readonly Row[] {
   const texts = new WeakMap<Message, string>()
   const textOf = (message: Message): string => {
@@ -113,7 +113,7 @@ export function createSearch(): (rows: readonly Row[], wanted: string) => readon
 
 const meteredSeconds = 10
 
-/** How many messages come in a second: the mean of the last ten. Times are of a clock that nobody sets. */
+/** Measures messages per second over the last ten seconds, on the monotonic clock. */
 export class Meter {
   readonly #counts = new Map<number, number>()
   #since: number | null = null

@@ -1,10 +1,10 @@
 /** The parameters in the page's URL fragment, named as in `GET /topics/events`. */
 export type Fragment = { patterns: readonly string[]; token: string | null }
 
-/** Every topic: what is asked for where nothing is. */
+/** The default pattern, which matches every topic. */
 const everything = '#'
 
-/** The patterns in a text for people: between blanks, each once. */
+/** Parses a space-separated list of patterns, without duplicates. */
 export const patternsOf = (text: string): string[] =>
   Array.from(new Set(text.split(/\s+/).filter((pattern) => pattern !== '')))
 
@@ -12,19 +12,19 @@ export const patternsOf = (text: string): string[] =>
 export const askedOf = (patterns: readonly string[]): readonly string[] =>
   patterns.length > 0 ? patterns : [everything]
 
-/** `hash`: with its # if there is one. */
+/** `hash` may include its leading #. */
 export function readFragment(hash: string): Fragment {
   const said = new URLSearchParams(hash.replace(/^#/, ''))
   return { patterns: patternsOf(said.getAll('topic').join(' ')), token: said.get('token') }
 }
 
-/** The link to a filter, which holds no token: it is for others too. '' where nothing is filtered. */
+/** Returns a shareable fragment without the token, or '' if there is no filter. */
 export function writeFragment(patterns: readonly string[]): string {
   const said = new URLSearchParams(patterns.map((pattern) => ['topic', pattern]))
   return patterns.length > 0 ? `#${said.toString()}` : ''
 }
 
-/** Whether a JSON Web Token says of itself that its time is over; `now` in milliseconds since 1970. False where it is none. */
+/** Whether a JWT has expired at `now` (Unix milliseconds). Returns false for a malformed token. */
 export function hasExpired(token: string, now: number): boolean {
   try {
     const claims = token.split('.')[1] ?? ''

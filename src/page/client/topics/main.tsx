@@ -15,7 +15,7 @@ const page = document.getElementById('page')
 const vault = openVault('topics')
 const keptToken = 'token of topics'
 
-/** Leaves the filter in the address, which is to be shared, and takes the token out of it, which is not. */
+/** Removes the token from the address, and leaves the shareable filter. */
 function takeFragment(): ReturnType<typeof readFragment> {
   const { patterns, token } = readFragment(location.hash)
   if (token !== null) keepInTab(keptToken, token)

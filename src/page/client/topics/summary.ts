@@ -32,7 +32,7 @@ export function summaryOf(body: unknown): string {
   return isFull() ? `${text.slice(0, maxLength).trimEnd()} …` : text
 }
 
-/** When a message was made, in milliseconds since 1970, as far as it says so. */
+/** Returns a message's own timestamp in Unix milliseconds, if it has one. */
 export function madeAt(body: unknown): number | null {
   const seconds = isEnvelope(body) ? body.timestamp : null
   return typeof seconds === 'number' && Math.abs(seconds) < 1e11 ? seconds * 1000 : null

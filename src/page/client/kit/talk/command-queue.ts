@@ -16,9 +16,9 @@ export type Entry<Command extends Given> = {
   onWire: boolean
   /** The earliest time to send it, on the page's monotonic clock. */
   waitUntil: number
-  /** Whether it waits for the user to say that it is to be sent. */
+  /** Whether it needs the user's confirmation before it is sent. */
   asks: boolean
-  /** How often the server has answered on this connection that it is to be sent again. */
+  /** The number of times the server asked for a retry on this connection. */
   tries: number
 }
 
@@ -30,7 +30,7 @@ export type Moment = { steady: number; server: number | null }
 /** Returns how many milliseconds a command may be sent without asking the user again. */
 export type FreshFor<Command extends Given> = (command: Command) => number
 
-/** It is tried again soon, and less often once it is stuck: still within the five seconds in which all goes on again. */
+/** A stuck command is retried less often, but still within the five seconds allowed for recovery. */
 const againMs = 2000
 const stuckMs = 4000
 /** After this many tries a command is shown as stuck, and blocks only commands of its own type. */
@@ -126,7 +126,7 @@ export function again<Command extends Given>(
   })
 }
 
-/** The user wants it sent: as something new, as the server may not know any more that it was done. */
+/** Requeues a command that the user confirmed, under `newId`, because the server may have forgotten the old id. */
 export const resubmitted = <Command extends Given>(
   queue: CommandQueue<Command>,
   id: string,

@@ -2,7 +2,7 @@ import type { RefObject } from 'preact'
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Chunk, Log } from './log.ts'
 
-/** A page draws so many chunks by itself, and as many more each time that the reader asks. */
+/** The number of chunks rendered initially, and added each time the reader asks for more. */
 const chunksAtOnce = 5
 
 /**
@@ -27,7 +27,7 @@ export function useDrawn(
     window.addEventListener('keydown', (event) => opensSearch(event) && ask(0), { signal })
     return () => listening.abort()
   }, [])
-  // The reader stays at the line where they were, with their eyes and with the keyboard: the button has moved or gone.
+  // Keep the scroll position and the focus at the reader's line, because the button has moved or gone.
   useLayoutEffect(() => {
     const chunk = formerFirst.current
     formerFirst.current = null

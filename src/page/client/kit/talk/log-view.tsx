@@ -9,16 +9,16 @@ import { runsOf } from './log.ts'
 import type { Chunk, Log, LogLine } from './log.ts'
 import type { TalkTexts } from './texts.ts'
 
-/** How a page words its log: the same object each time. */
+/** A page's texts and formatters for its log. The object's identity must be stable. */
 export type LogWords = {
   texts: TalkTexts
   /** A tag by which dates are written. */
   language: string
-  /** The time of a line for those who ask: as it came, or with its zone. */
+  /** Returns a line's detailed time: as received, or with its zone. */
   timeOf: (line: LogLine) => string
   /** Renders a system line. */
   SystemText: FunctionComponent<{ text: string }>
-  /** Lines of many who do the same one after the other, in a few words. */
+  /** Summarizes a run of similar lines. */
   inShort: (lines: readonly LogLine[]) => string
 }
 
@@ -29,9 +29,9 @@ type LogViewProps = {
   unseen: number
   /** Whose lines are the reader's own. */
   you: LogLine['from'] | null
-  /** How often the reader has said something here: that goes to the end, where it is seen. */
+  /** The number of lines the reader has sent here. Sending one scrolls to the end. */
   said: number
-  /** Whether it is known that nobody has said anything. */
+  /** Whether the history is known, so that an empty log really is empty. */
   isKnown: boolean
   /** Told whether somebody looks at the end. */
   onLook: (looking: boolean) => void
@@ -165,7 +165,7 @@ const ChunkView = memo(function ChunkView(props: ChunkProps): JSX.Element {
 
 type RunProps = { lines: readonly LogLine[]; words: LogWords; children: ComponentChildren }
 
-/** Many who do the same one after the other, in a line that unfolds. */
+/** Shows a run of similar lines as one expandable summary. */
 function Run({ lines, words, children }: RunProps): JSX.Element {
   return (
     <details class="run">
@@ -240,12 +240,12 @@ function timeView(at: number, title?: string): JSX.Element {
 
 const colors = new Set(Array.from({ length: 10 }, (_, digit) => String(digit)))
 
-/** The class for somebody's color: only a digit ever becomes part of one. */
+/** Returns the class for a person's color. Only a digit ever becomes part of it. */
 export const colorClass = (color: string): string => (colors.has(color) ? `c${color}` : 'c0')
 
 /**
- * A text of somebody: nothing of it is ever markup, and only addresses of the web become links. No component, as each of
- * thousands of lines would have one.
+ * Renders user text, never as markup, and links only web addresses. It is not a component, because thousands of lines
+ * would each need one.
  */
 export function linked(text: string): ComponentChildren {
   if (!text.includes('://')) return text

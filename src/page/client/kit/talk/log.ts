@@ -1,14 +1,14 @@
-/** How a line of the system looks; what people say is `said`. */
+/** A line's style. People's messages are `said`; the other kinds are system lines. */
 export type LineKind = 'said' | 'milestone' | 'poll' | 'tally' | 'vote' | 'presence' | 'system'
 
-/** A line as a page was told it. */
+/** A line as the page received it. */
 export type ToldLine = {
   id: number
-  /** Milliseconds since 1970; NaN where the time is none that a browser knows. */
+  /** The time in Unix milliseconds, or NaN if the browser cannot represent it. */
   at: number
   /** The timestamp as it was received, shown on request. */
   stamp: string
-  /** Whose it is: lines of the same speaker are grouped. */
+  /** The sender. Consecutive lines of one sender are grouped. */
   from: number | string
   name: string
   /** A digit. */
@@ -18,7 +18,7 @@ export type ToldLine = {
 }
 
 export type LogLine = ToldLine & {
-  /** Whether the speaker's name is to stand above: not for what somebody goes on saying. */
+  /** Whether to show the sender's name. It is omitted on their follow-up lines. */
   named: boolean
   /** Whether it is the first one of a day in the reader's zone. */
   newDay: boolean
@@ -29,7 +29,7 @@ export type Chunk = { readonly key: number; readonly lines: readonly LogLine[] }
 
 export type Log = {
   readonly chunks: readonly Chunk[]
-  /** The highest id, with which one comes back. */
+  /** The highest id, from which a reconnection resumes. */
   readonly last: number
   readonly count: number
 }
@@ -47,8 +47,8 @@ export type DayOf = (instant: number) => string
 export const localDay: DayOf = (instant) => new Date(instant).toDateString()
 
 /**
- * Adds lines in the order of their ids; those that it has are left out. Ids are compared as numbers, whatever came: as
- * texts "10" would be less than "9", and be left out. `read`: what a line says, after the one `before` it.
+ * Appends lines in id order, skipping known ones. Ids are compared as numbers, because as strings "10" is less than
+ * "9". `read` converts a raw line, given the previous line.
  */
 export function extendLog<Raw extends { id: number | string }>(
   log: Log,
@@ -102,20 +102,17 @@ export function shortenLog(log: Log, max: number): Log {
   return from === 0 ? log : { ...log, chunks: log.chunks.slice(from), count }
 }
 
-/** The id of the last line that somebody has said; 0 where nobody has, as far as the newest lines know. */
+/** Returns the id of the last message by a person in the newest chunk, or 0. */
 export const lastSaid = ({ chunks }: Log): number =>
   chunks.at(-1)?.lines.findLast(({ kind }) => kind === 'said')?.id ?? 0
 
-/** Lines that are shown together: folded where many come, go or vote, and the sums of a poll. */
+/** Lines shown as a group. Runs of arrivals, departures, votes and tallies are collapsed. */
 export type Run = { readonly lines: readonly LogLine[]; readonly isFolded: boolean }
 
 /** Runs of at least this many lines are collapsed. */
 const minFolded: Readonly<Partial<Record<LineKind, number>>> = { presence: 3, vote: 3, tally: 2 }
 
-/**
- * Divides lines into those of one kind that say the same of many, one after the other, and those between. A day, and the mark of
- * what is new, begin another run.
- */
+/** Splits lines into runs of similar ones and the lines between. A new day or the unread marker starts a new run. */
 export function runsOf(lines: readonly LogLine[], marked: LogLine | undefined): Run[] {
   const runs: { lines: LogLine[]; isFolded: boolean }[] = []
   let run: LogLine[] = []

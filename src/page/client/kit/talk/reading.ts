@@ -1,17 +1,17 @@
 import { linesAfter } from './log.ts'
 import type { Log, LogLine } from './log.ts'
 
-/** How far somebody has read a log. */
+/** The reader's position in a log. */
 export type Reading = {
   log: Log
-  /** The last line that was on the screen while somebody looked; null: there was none. */
+  /** The last line that the reader saw, if any. */
   seen: number | null
   looking: boolean
   /** The number of unread lines that count as news. */
   unseen: number
 }
 
-/** The log has become longer. `isNews`: whether a line is to be counted. */
+/** Updates the state for a longer log. `isNews` selects the lines that count as unread. */
 export function extended<State extends Reading>(
   state: State,
   log: Log,
@@ -26,7 +26,7 @@ export function extended<State extends Reading>(
 /** Somebody begins or ceases to look at the end of the log. */
 export function look<State extends Reading>(state: State, looking: boolean): State {
   if (looking === state.looking) return state
-  // The mark stays where it is while one looks, and goes to the end when one ceases to.
+  // The marker stays in place while the user looks, and moves to the end when they stop.
   return looking
     ? { ...state, looking, unseen: 0 }
     : { ...state, looking, seen: state.log.last || state.seen }

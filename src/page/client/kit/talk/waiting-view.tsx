@@ -5,9 +5,9 @@ import type { TalkTexts } from './texts.ts'
 type WaitingProps = {
   texts: TalkTexts
   text: string
-  /** Why it is not said yet; null for the moment in which it is being answered. */
+  /** The reason for the delay, or null while the answer is on its way. */
   hint: string | null
-  /** Whether something is to be done about it. */
+  /** Whether it needs the user's attention. */
   isTroubled: boolean
   /** Each action is null while it is unavailable. */
   onSend: (() => void) | null

@@ -74,7 +74,7 @@ export function ItemDesk({ item, state, onAsk }: ItemProps): JSX.Element {
   )
 }
 
-/** The question of an item as it is prepared here, also while that is being stored: it may be changed further, or put. */
+/** Holds an item's prepared question, which can be edited or put even while it is being saved. */
 function useDraft(item: Item, state: State): DraftProps {
   const { client, texts } = useTools()
   const [changed, change] = useState<Draft | null>(null)
@@ -92,7 +92,7 @@ function useDraft(item: Item, state: State): DraftProps {
   }
 }
 
-/** Puts the prepared question of an item, as the rules want it; to an election on those who stand. */
+/** Puts an item's prepared question according to the rules. An election uses the standing candidates. */
 function PutIt({ item, draft, state, onAsk }: ItemProps & Pick<DraftProps, 'draft'>): JSX.Element {
   const { client } = useTools()
   const hasNames =
@@ -126,7 +126,7 @@ function PutIt({ item, draft, state, onAsk }: ItemProps & Pick<DraftProps, 'draf
   )
 }
 
-/** The question of an item; `answers`: those of a new one. */
+/** Returns an item's draft question. `answers` are the defaults for a new one. */
 function draftIn({ draft, kind, title }: Item, { assembly }: State, answers: readonly string[]): Draft {
   const isElection = kind === 'election'
   const known: Draft = {
@@ -138,7 +138,7 @@ function draftIn({ draft, kind, title }: Item, { assembly }: State, answers: rea
   return isOther && assembly ? withKind(known, 'election', assembly.rules, answers) : known
 }
 
-/** Up and down among its like: a motion takes its amendments along. */
+/** Moves an item among its siblings. A motion takes its amendments along. */
 function Order({
   item,
   state,
@@ -175,7 +175,7 @@ type FieldsProps = { item: Item; state: State; onChange: (patch: ItemPatch) => v
 function ItemFields({ item, state, onChange, draft, onPrepare }: FieldsProps & DraftProps): JSX.Element {
   const { id, kind, voted } = item
   const isOver = item.state === 'withdrawn' || item.state === 'postponed'
-  // How many seats there are is to be seen before an election is put.
+  // The chair should see the number of seats before putting an election.
   const isPutFirst = kind === 'election' && isChair(state)
   const question = <QuestionToPut item={item} state={state} draft={draft} onPrepare={onPrepare} />
   return (

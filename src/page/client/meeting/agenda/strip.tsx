@@ -58,7 +58,7 @@ export function AgendaStrip({ state }: { state: State }): JSX.Element | null {
   )
 }
 
-/** How an item stands, where that is worth a word. */
+/** Shows an item's state, if it is noteworthy. */
 export const Tag = ({ item: { state, proposed, voted } }: { item: Item }): JSX.Element | null => {
   const said =
     proposed && state === 'planned' ? words.proposed : words.states[state] || (voted ? words.voted : '')

@@ -19,7 +19,7 @@ type DeskProps = { state: State; onAsk: (ask: Ask) => void }
 export function AssemblyDesk({ state, onAsk }: DeskProps): JSX.Element {
   const { client } = useTools()
   const canAsk = state.phase.type === 'in' && state.assembly !== null
-  // When the meeting is opened the roll is another one.
+  // The roll changes when the meeting opens.
   const isFixed = state.assembly?.forecast === false
   useEffect(() => {
     if (canAsk) client.askMembers('')

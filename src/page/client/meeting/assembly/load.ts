@@ -15,7 +15,7 @@ export const assemblyPart = (): AssemblyPart | null => loaded
 /** After this many failures the page suggests a reload. */
 const manyTimes = 3
 
-/** Loads it once it is needed. `isMissing`: it could not be had for a while. */
+/** Loads the module when it is needed. `isMissing` means that loading has failed repeatedly. */
 export function useAssembly(isNeeded: boolean): { part: AssemblyPart | null; isMissing: boolean } {
   const [part, set] = useState(loaded)
   const [failures, fail] = useState(0)

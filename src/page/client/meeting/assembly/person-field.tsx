@@ -19,7 +19,7 @@ type PersonFieldProps = {
   onSearch?: ((name: string) => void) | null
 }
 
-/** Nobody reads a longer list, and drawing it takes a while: one writes a part of the name first. */
+/** Longer lists are unreadable and slow to render, so the user first types part of a name. */
 const maxOptions = 100
 
 /** A field for choosing a person by name. */

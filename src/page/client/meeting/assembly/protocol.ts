@@ -61,7 +61,7 @@ export type ItemPatch = Partial<
   before?: number | null
 }
 
-/** How a question is to be decided, as the chair asks for it. `plain`: a poll as everywhere, for which no rule is sent. */
+/** The chair's options for deciding a question. `plain` is an ordinary poll, for which no rule is sent. */
 export type QuestionDraft = {
   kind: QuestionRules['kind'] | 'plain'
   mode: QuestionRules['mode']

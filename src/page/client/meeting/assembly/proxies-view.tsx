@@ -6,7 +6,7 @@ import type { State } from '../state.ts'
 import { PersonField } from './person-field.tsx'
 import { words } from './words.ts'
 
-/** The proxies of the one who reads this: whom they have given theirs, and for whom they vote. */
+/** Shows the proxies that the user has given and holds. */
 export function ProxiesView({ state }: { state: State }): JSX.Element | null {
   const { client } = useTools()
   const [holder, choose] = useState<number | null>(null)

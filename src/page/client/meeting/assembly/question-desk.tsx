@@ -10,7 +10,7 @@ import { sealing } from './question-fields.tsx'
 import { AwaitedView, tellersOf } from './teller-view.tsx'
 import { words } from './words.ts'
 
-/** A poll is given so many minutes more at a time. */
+/** The steps by which a poll can be extended. */
 const moreMinutes = [1, 5]
 
 type DeskProps = { state: State; onAsk: (ask: Ask) => void }
@@ -72,7 +72,7 @@ function ClosedDesk({ state, poll, onAsk }: DeskProps & { poll: Poll }): JSX.Ele
 
 type EndButtonProps = DeskProps & { label: string; title: string; more: string; yes: string }
 
-/** Ends the question under way once the chair has said so twice. */
+/** Ends the current question after the chair confirms. */
 function EndButton({ state, onAsk, label, ...asked }: EndButtonProps): JSX.Element {
   const { client } = useTools()
   const isConnected = state.phase.type === 'in'

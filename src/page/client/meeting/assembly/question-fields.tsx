@@ -208,7 +208,7 @@ const rolesOf = (answers: readonly string[]): Role[] =>
 export const lacksQuorum = ({ assembly }: State, { kind }: Draft): boolean =>
   kind !== undefined && kind !== 'plain' && assembly !== null && !assembly.quorate
 
-/** Starts a question as its rules want it; where there is no quorum the chair is asked first. */
+/** Starts a question according to its rules. Without a quorum the chair must confirm. */
 export function startQuestion(
   state: State,
   draft: Draft,

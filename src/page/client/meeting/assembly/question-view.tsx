@@ -15,7 +15,7 @@ import { words } from './words.ts'
 type QuestionProps = {
   state: State
   poll: Poll
-  /** Whether the running sums are shown before one has voted. */
+  /** Whether the running tally is shown before the user has voted. */
   showsSums: boolean
   /** Whether the server has been asked several times in vain to take a vote. */
   isStuck: boolean
@@ -24,7 +24,7 @@ type QuestionProps = {
 /** The user's own vote or one held as proxy. `current` is the submitted choice, `choice` the selected one. */
 export type Row = Vote & { current: Choice | null; isPending: boolean; choice: Choice | null }
 
-/** The question under way in an assembly: its rule, and a row of answers for each vote that one has. */
+/** Shows an assembly's current question: its rule, and a row of answers for each of the user's votes. */
 export function QuestionView({ state, poll, showsSums, isStuck }: QuestionProps): JSX.Element {
   const { texts } = useTools()
   const { election } = poll

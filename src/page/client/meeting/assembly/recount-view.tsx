@@ -38,7 +38,7 @@ async function countAgain(result: Result, ballots: Ballots): Promise<void> {
   redrawSecretViews()
 }
 
-/** Counts each secret vote that ends, and shows what is wrong with those whose result is no longer on the page. */
+/** Recounts each secret vote that ends, and shows problems with those whose result is no longer displayed. */
 export function Recounts({ result }: { result: Result | null }): JSX.Element {
   const { texts } = useTools()
   useSecretChanges()

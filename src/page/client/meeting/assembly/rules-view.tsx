@@ -19,7 +19,7 @@ const names = ['pgeu', 'de', 'fr', 'sv'] as const
 const choices = [...names, 'own'] as const
 type Choice = (typeof choices)[number]
 
-/** The rules of a meeting: what they mean, and until it is opened where they are chosen. */
+/** Explains a meeting's rules, and lets the chair choose them until it opens. */
 export function RulesView({ state, onAsk }: RulesProps): JSX.Element {
   const { assembly } = state
   const [isChanging, change] = useState(false)
@@ -66,7 +66,7 @@ function NewRules({ state, onAsk, onChosen }: RulesProps & { onChosen: () => voi
   const canSend = state.phase.type === 'in' && !isUnderWay(state, 'rules')
   const [options, setOptions] = useState(optionsOf(own))
   const rules: Rules = { ...(choice === 'own' ? own : presets[choice]), ...options }
-  // No preset says whose votes are withheld, and to take one must not publish them.
+  // Presets do not say whose counts are withheld, and choosing one must not publish them.
   if (known?.elections?.showAll !== undefined) rules.elections = { ...known.elections, ...rules.elections }
   return (
     <form

@@ -23,7 +23,7 @@ const { secret } = words
 
 type SecretProps = { state: State; poll: Poll }
 
-/** A secret vote: a paper for each vote that one has, the choice, and what has become of it. */
+/** Shows a secret vote: the paper, choice and state for each of the user's votes. */
 export function SecretView({ state, poll }: SecretProps): JSX.Element {
   const { ballots, isWrongKey } = useBallots(state, poll)
   const [mayDraw, allow] = useState(!storesNothing())

@@ -52,7 +52,7 @@ export const listAddress = (poll: number): string => `${pagePath}/ballots/${poll
 /** The address to which ballots are posted. */
 export const urnAddress = (poll: number): string => `${pagePath.replace(/\/meeting\/.*$/, '')}/ballot/${poll}`
 
-/** Whether nothing that is put into this browser's storage stays: then a reload would lose the paper. */
+/** Whether browser storage is unavailable, so that a reload would lose the paper. */
 export function storesNothing(): boolean {
   try {
     localStorage.setItem('plenum:probe', '')
@@ -63,7 +63,7 @@ export function storesNothing(): boolean {
   }
 }
 
-/** The key that signs the papers of a question, as the record says it to everybody. */
+/** Returns the key that the record announces for signing a question's papers. */
 function announcedKey({ log }: State, number: number): string | null {
   const line = `Question ${number} is a secret ballot; its papers are signed by key `
   // A member may be called so, but behind a name there are always more words.
@@ -95,7 +95,7 @@ export function useBallots(state: State, poll: Poll): { ballots: Ballots | null;
   const { id, question, answers, key = '', stampKey = '', electors = 0, number = 0, election } = poll
   const { signers, tellers = [] } = poll
   const seal = sealOf(state, poll)
-  // A paper names the keys of all who have to sign it: they and their lines come one after the other.
+  // A paper names all its signers' keys, so wait until every key and its record line have arrived.
   const isComplete =
     !signers || (tellers.length === signers.length && (seal?.announced.length ?? 0) >= signers.length)
   const announced = isComplete ? announcedKey(state, number) : null

@@ -14,7 +14,7 @@ export const shareOf = (
 const named = (kind: QuestionRules['kind'], base: Base | null): Base | 'votes' =>
   base === null || (kind === 'choice' && (base === 'decided' || base === 'cast')) ? 'votes' : base
 
-/** How many count for the quorum. */
+/** Returns the number of members who count towards the quorum. */
 export const hereOf = (
   { present, represented }: Pick<Census, 'present' | 'represented'>,
   { quorum }: Pick<Rules, 'quorum'>,

@@ -8,7 +8,7 @@ import { words } from './words.ts'
 
 const spokenMs = 8000
 
-/** How many are here or represented, and how many it takes. It is spoken only when there comes to be a quorum, or none any more. */
+/** Shows attendance against the quorum. Screen readers hear it only when the quorum is reached or lost. */
 export function Strip({ assembly }: { assembly: Assembly }): JSX.Element {
   const { entitled, needed, quorate, rules } = assembly
   const here = hereOf(assembly, rules)

@@ -24,7 +24,7 @@ export type Kept =
   | { step: 'cast'; ballot: Ballot; stamp: string; code: string }
   | { step: 'failed'; reason: Failure }
 
-/** Papers are not all asked for at once: this many a second. */
+/** Requests for papers are spread out to this rate. */
 const papersPerSecond = 50
 const maxDrawMs = 20_000
 /** Ballots are sent after a random delay up to this, so that timing does not identify the voter. */
@@ -41,7 +41,7 @@ export class OwnBallots implements Ballots {
   /** The members whose papers are being prepared and are not stored yet. */
   readonly #drawing = new Set<number>()
   readonly #timers = new Map<number, ReturnType<typeof setTimeout>>()
-  /** Whose ballot has been told that the vote ends soon: each sum that comes then says so again. */
+  /** The members whose ballots were already hurried. Every later tally would trigger that again. */
   readonly #hurried = new Set<number>()
   /** Nothing is cast with keys that only this page may have been given; the paper stays good. */
   #isSealWrong = false

@@ -6,7 +6,7 @@ import type { Ballots, Options } from './types.ts'
 /** The server wants to have papers signed by another key than everybody knows. */
 export class WrongKey extends Error {}
 
-/** Opens what this browser has of a secret vote. Rejects with `WrongKey` where its keys are not the announced ones. */
+/** Loads this browser's state of a secret vote. Rejects with `WrongKey` if the keys are not the announced ones. */
 export async function openBallots(options: Options): Promise<Ballots> {
   const { seal, vote } = options
   if (vote.signers && !(seal && (await isAnnounced(seal, vote.signers)))) throw new WrongKey('tellers')

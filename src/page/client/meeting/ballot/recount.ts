@@ -4,8 +4,8 @@ import type { Kept } from './ballots.ts'
 import type { Signed } from './teller.ts'
 
 /**
- * Checks and counts the list at `address`, and looks for one's own ballots in it. `countersigned`: for whose votes this browser has signed
- * papers as a teller's, by their ids.
+ * Verifies and counts the list at `address`, and looks for the user's ballots. `countersigned` holds the papers that
+ * this browser signed as a teller, by member id.
  */
 export async function recount(
   address: string,
@@ -18,7 +18,7 @@ export async function recount(
   if (!answer.ok) throw new Error(`the list cannot be had: ${answer.status}`)
   const found = await checkBallots(await answer.text())
   const list = found?.list
-  // Its own list is right in itself where it is that of another vote.
+  // Another vote's list would be self-consistent too.
   const isThis =
     list?.poll === poll &&
     list.key === key &&

@@ -9,7 +9,7 @@ const retryMs = 2000
 /** A teller's keys for a vote: one opens the urn, and an optional one countersigns papers. */
 export type TellerKeys = SealKey & Partial<SigningKey> & { poll: number }
 
-/** The keys that this browser has of a sealed urn; null where there are none. */
+/** Returns this browser's keys for a sealed urn, or null. */
 export function tellerKeysOf(vault: Vault, poll: number): TellerKeys | null {
   const kept = vault.read<TellerKeys | null>(tellerKeys, null)
   return kept?.poll === poll ? kept : null
@@ -25,7 +25,7 @@ export async function makeTellerKeys(vault: Vault, poll: number, signs: boolean)
   return made
 }
 
-/** Gives the key away, by which everybody can count then. `urn`: its address. */
+/** Releases the private key to the address `urn`, so that everybody can count. */
 export async function openUrn(urn: string, { key, opens }: SealKey): Promise<void> {
   for (;;) {
     const answer = await fetch(`${urn}/key`, {
@@ -42,7 +42,7 @@ export async function openUrn(urn: string, { key, opens }: SealKey): Promise<voi
 
 /** Maps each member to their name and the hash of the paper signed for them. */
 export type Signed = Readonly<Record<string, { name: string; hash: string }>>
-/** Each vote has a name of its own: else a server that says another one has begun could have papers of this one signed twice. */
+/** Each vote has its own storage key. Otherwise a server could get papers signed twice by announcing another vote. */
 const signedPapers = (poll: number): string => `signed.${poll}`
 
 /** Returns the members whose papers this browser countersigned in this vote, or null if there are none. */
@@ -70,7 +70,7 @@ export class Countersigner {
     this.#options = options
   }
 
-  /** The names of those for whose votes it has signed. */
+  /** The names of the members whose papers were signed. */
   get names(): string[] {
     const { vault, keys } = this.#options
     return Object.values(signedFor(vault, keys.poll) ?? {}).map(({ name }) => name)
@@ -91,7 +91,7 @@ export class Countersigner {
         const one = await this.#sign(paper)
         if (one !== null) signed.push({ for: paper.for, signed: one })
       }
-      // How long a signature takes could say something of the key: the server sees whole seconds.
+      // Signing time could leak the key, so the server sees only whole seconds.
       await new Promise((resolve) => setTimeout(resolve, 1000 - (performance.now() % 1000)))
       if (signed.length > 0) this.#options.give({ poll: this.#options.keys.poll, papers: signed })
     }

@@ -33,8 +33,8 @@ export type Paper =
   | { state: 'failed'; reason: Failure }
 
 /**
- * `closed`: the ballot did not arrive in time; `refused`: the server does not take it; `unsigned`: the server's signature of the
- * paper is wrong, or that of a teller; `unstamped`: that of the ballot is; `unsealed`: it was to be sealed with keys that the record does not name.
+ * `closed`: the ballot arrived too late; `refused`: the server rejected it; `unsigned`: a signature on the paper is
+ * invalid; `unstamped`: the ballot's stamp is invalid; `unsealed`: the record does not name the sealing keys.
  */
 export type Failure = 'closed' | 'refused' | 'unsigned' | 'unstamped' | 'unsealed'
 
@@ -55,12 +55,12 @@ export interface Vault {
 
 /** The result of checking the published list. */
 export interface Recount {
-  /** Whether everything in it is right, and all of one's own ballots are there. */
+  /** Whether the list is valid and contains all of the user's ballots. */
   isRight: boolean
   /** The checks performed, described in English. */
   checks: readonly { ok: boolean | null; text: string }[]
   ballots: number
-  /** The codes of one's own ballots that are counted, and those that are missing although the urn has stamped them. */
+  /** The codes of the user's ballots that were counted, and of those missing despite a stamp. */
   counted: readonly string[]
   missing: readonly string[]
   /** If a ballot is missing, this is the proof, as the text of a file to save. */
@@ -78,7 +78,7 @@ export interface Options {
   vault: Vault
   /** This member has the page open. */
   member: number
-  /** Takes ballots: `…/ballot/POLL`. */
+  /** The address for ballots: `…/ballot/POLL`. */
   urn: string
   /** Gives the command `paper` to the server; its answer goes to `drawn`. */
   ask: (paper: { poll: number; for: number; blinded: string; countersign?: readonly string[] }) => void
@@ -86,24 +86,27 @@ export interface Options {
   changed: () => void
 }
 
-/** The sums that the meeting was told; null is one that the rules withhold. */
+/** The announced tally. Null is a count that the rules withhold. */
 export type Announced = readonly (number | null)[]
 
 export interface Ballots {
   /** The paper for this member's vote. */
   paper(member: number): Paper
-  /** Asks for a paper, once and at a moment of its own. Does nothing where there is one. */
+  /** Requests a paper after a random delay, unless there is one already. */
   draw(member: number): void
   /** The answer to `ask`: the data of the frame `paper`. */
   drawn(answer: Omit<PaperData, 'poll'>): void
   /**
-   * Puts a choice into the urn, null for a blank one (of an election marks): it cannot be changed. It goes after some seconds, so that nobody can tell whose it
-   * is by the time; at once where the vote ends within a minute.
+   * Casts a final choice; null is a blank ballot. It is sent after some seconds, so that timing does not identify the
+   * voter, or at once if the vote ends within a minute.
    */
   cast(member: number, choice: Choice | null, secondsLeft: number, seal?: Seal): void
-  /** The vote ends in so many seconds: where that is soon, what waits goes to the urn now. */
+  /** Sends delayed ballots now if the vote is about to end. */
   hurry(secondsLeft: number): void
-  /** Checks and counts the published list, a file of `/meeting/…/ballots/`, and compares the sums. Throws where it cannot be had. */
+  /**
+   * Verifies and counts the published list (`/meeting/…/ballots/`), and compares the tally. Throws if it cannot be
+   * fetched.
+   */
   recount(address: string, announced: Announced): Promise<Recount>
   /** Whether the list has a paper for this page's member which the page did not get: it may be a forged one. */
   hasStrayPaper(found: Recount): boolean

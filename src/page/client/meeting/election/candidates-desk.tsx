@@ -16,7 +16,7 @@ const texts = words.candidates
 
 const fieldOf = ({ id }: Item): string => `item-candidate-${id}`
 
-/** The candidates of an item at the desk, where it is also recorded what those have said who cannot do so on this page. */
+/** Lists an item's candidates at the desk, and records answers for those who cannot give them on this page. */
 export function CandidatesDesk({ item, state }: { item: Item; state: State }): JSX.Element {
   const { client } = useTools()
   const [typed, write] = useState('')
@@ -40,7 +40,7 @@ export function CandidatesDesk({ item, state }: { item: Item; state: State }): J
     <div class="candidates" role="group" aria-label={texts.title}>
       <ul class="mandates">
         {item.candidates.map((one) => (
-          // Another one when they have accepted: so the focus goes on.
+          // The key changes on acceptance, so that the focus moves on.
           <CandidateLine key={`${one.stands} ${one.name}`} item={item} candidate={one} onSay={say} />
         ))}
       </ul>

@@ -21,7 +21,7 @@ export function isToCome({ id, kind, proposed, state: its }: Item, { meeting, po
 const ownOf = ({ candidates }: Item, { you }: State): Item['candidates'][number] | undefined =>
   candidates.find(({ user }) => user !== null && user === you?.id)
 
-/** Whether one is nominated, and has not answered. */
+/** Whether the user is nominated and has not answered. */
 const isAsked = (item: Item, state: State): boolean =>
   isToCome(item, state) && ownOf(item, state)?.stands === false
 

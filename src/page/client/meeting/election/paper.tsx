@@ -5,7 +5,7 @@ import { marksText } from './sentences.ts'
 import { words } from './words.ts'
 
 type PaperProps = {
-  /** Begins the names of its fields: each vote has a paper of its own. */
+  /** The prefix of the field names, because each vote has its own paper. */
   name: string
   answers: readonly string[]
   election: Election
@@ -27,7 +27,7 @@ export function ElectionPaper(props: PaperProps): JSX.Element {
   )
 }
 
-/** Names with a box for each, or of which one is chosen. More marks than are allowed can be made, and are told. */
+/** Shows the names as checkboxes or radio buttons. Excess marks are possible, and reported. */
 function Names({ name, answers, election, marks, onMark }: PaperProps): JSX.Element {
   const isSingle = election.method === 'single'
   const none: Marks = answers.map(() => 0)

@@ -14,7 +14,7 @@ export function electionShare(
   return `${share(need, atLeast)} ${isOfPapers ? texts.ofPapers[base] : ofBase[base]}`
 }
 
-/** How a paper is marked, and what decides. */
+/** Explains how to mark the paper and how the election is decided. */
 export function electionRule(
   election: Election,
   majority: QuestionRules['majority'],
@@ -48,7 +48,7 @@ export function paperText(
 export const excessOf = (election: Election, marks: Marks): number =>
   markedIn(marks) - maxMarks(election, marks.length)
 
-/** How many marks there are, or are left. */
+/** Describes the number of marks made or left. */
 export function marksText(election: Election, marks: Marks | null, texts: ElectionTexts): string {
   if (!marks) return ''
   const sum = (wanted: number): number => marks.filter((mark) => mark === wanted).length

@@ -25,7 +25,7 @@ type VotesProps = {
   onMark: (principal: number, marks: Marks | null) => void
 }
 
-/** A paper for each vote that one has in an election. */
+/** Shows a paper for each of the user's votes in an election. */
 export function ElectionVotes({ poll, election, rows, you, onMark }: VotesProps): JSX.Element {
   const { texts } = useTools()
   return (

@@ -36,7 +36,7 @@ export function FloorBar({ state }: { state: State }): JSX.Element | null {
   )
 }
 
-/** How many seconds somebody may still speak, below 0 once their time is up; null where there is no limit. */
+/** Returns the speaker's remaining seconds: negative in overtime, null without a limit. */
 function useSecondsLeft(floor: Floor, everyMs: number): number | null {
   const now = useNow(everyMs)
   const end = useRef<SpeechEnd>(null)
@@ -158,7 +158,7 @@ const spokenMs = 8000
 /** Changes of place are announced only this near the front of the queue. */
 const nearPlace = 3
 
-/** Says aloud, once each, when the time runs out, that one is called, and that one's turn comes near. */
+/** Announces, once each, that time is running out, that the user is called, and that their turn is near. */
 function Spoken({ floor, isYou }: { floor: Floor; isYou: boolean }): JSX.Element {
   const [spoken, speak] = useState('')
   const left = useSecondsLeft(floor, 1000)

@@ -143,7 +143,7 @@ function Written({ state, floor }: DeskProps): JSX.Element | null {
   )
 }
 
-/** Somebody gets the floor who has not asked for it, or is put on the list. */
+/** Lets the chair call or enqueue somebody who has not asked to speak. */
 function Somebody({ state }: DeskProps): JSX.Element {
   const { client } = useTools()
   const [user, choose] = useState<number | null>(null)

@@ -2,7 +2,7 @@ import { type FloorData, handInWords } from '../../../../meeting/floor/data.ts'
 
 export type { FloorData, Request, RequestKind } from '../../../../meeting/floor/data.ts'
 
-/** The floor as the page was told of it last, and when that was by its steady clock. */
+/** The latest floor data, with its arrival time on the monotonic clock. */
 export type Floor = FloorData & { toldAt: number }
 
 export type FloorCommand =
@@ -16,7 +16,7 @@ export type FloorCommand =
   | { type: 'hands'; yes: boolean }
   | { type: 'hands'; question: string | null }
 
-/** When a speech is to end, by the page's steady clock; null where no time runs. */
+/** A speech's deadline on the monotonic clock, or null if no time is running. */
 export type SpeechEnd = { speech: number; endsAt: number } | null
 
 /** Updates a speech's end from a new frame. Among frames about the same speech the least delayed one wins. */
@@ -29,7 +29,7 @@ export function endOf({ speaker, toldAt }: Floor, before: SpeechEnd): SpeechEnd 
   }
 }
 
-/** The marks at which it is said aloud how long somebody may still speak, in seconds. */
+/** The remaining seconds at which the speaking time is announced. */
 const marks = [30, 0] as const
 export type Mark = (typeof marks)[number]
 

@@ -9,7 +9,7 @@ const defaults: FloorRules = { mode: 'free', quietFirst: false, seconds: {} }
 /** The highest time limit that can be set for a speech. */
 const maxMinutes = 60
 
-/** How people get to speak, among the rules that an association has of its own: each kind of speech has the same time. */
+/** Edits an association's custom floor rules. All kinds of speech get the same time. */
 export function OwnFloor({
   rules,
   onChange,

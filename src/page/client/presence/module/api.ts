@@ -1,17 +1,18 @@
 /** The public types of `/presence/client.js`. This file is served as `/presence/client.d.ts`, so it has no code. */
 
 export interface Options {
-  /** The server's websocket, `wss://…/ws/presence`. Without it that of the server from which the module comes. */
+  /** The websocket's URL, `wss://…/ws/presence`. It defaults to the server that served this module. */
   url: string
-  /** Gives a JWT before each connection. Without it the cookies of the application's session count. */
+  /** Returns a JWT before each connection. Without it, the application's session cookies are used. */
   token?: () => string | Promise<string>
   /** The name of this device, where neither the token nor the session has one. */
   client?: string
 }
 
 /**
- * Why there is no connection any more, and none is tried: `left` by `leave()`; `refused` without a good token or session; `logout`
- * and `kicked` by the application; `crowded` where one person has too many tabs; `unreadable` where module and server do not fit.
+ * The reason for a final disconnect. `left`: `leave()` was called; `refused`: the token or session is invalid; `logout`
+ * and `kicked`: the application ended it; `crowded`: the person has too many tabs; `unreadable`: module and server are
+ * incompatible.
  */
 export type Ending = 'left' | 'refused' | 'logout' | 'kicked' | 'crowded' | 'unreadable'
 
@@ -41,7 +42,7 @@ export interface Reply {
   content: unknown
 }
 
-/** A command was not done, and `message` says why: in the words of the server, or of `Ending`. */
+/** A refused command. `message` is the server's error or an `Ending`. */
 export declare class Refusal extends Error {}
 
 /** A tab that is online until `leave()`. It reconnects automatically, and queues requests meanwhile. */
@@ -50,7 +51,7 @@ export interface Presence {
   onstate: ((state: State) => void) | null
   /** The application has sent an event. */
   onevent: ((name: string, ...values: unknown[]) => void) | null
-  /** Somebody who is watched has come or gone. */
+  /** Called when a watched user goes online or offline. */
   onpresence: ((user: string, isOnline: boolean) => void) | null
   /** Somebody has made a link to this person, or another tab of theirs has made one. */
   onlink: ((link: Link) => void) | null
@@ -58,8 +59,8 @@ export interface Presence {
   watch(users: readonly string[]): Promise<string[]>
   unwatch(users: readonly string[]): Promise<void>
   /**
-   * Makes a link to whom `query` means: the name of a user, `{ user, client }`, or what the application makes of it. Refused with
-   * `DENIED`, `OFFLINE`, `LIMIT` or `UNAVAILABLE`.
+   * Links to the target of `query`: a user name, `{ user, client }`, or a value that the application resolves. It can
+   * be refused with `DENIED`, `OFFLINE`, `LIMIT` or `UNAVAILABLE`.
    */
   link(query: unknown): Promise<Link>
   /** Asks the application. */
@@ -68,17 +69,15 @@ export interface Presence {
     url: string,
     more?: { query?: Readonly<Record<string, string>>; body?: unknown },
   ): Promise<Reply>
-  /** Tries now, where it waits. */
+  /** Skips the current reconnect delay. */
   retryNow(): void
-  /** Leaves its connection for another one. Nobody hears of that. */
+  /** Replaces the connection without others noticing. */
   reconnect(): void
   /** Goes offline at once, and for good. */
   leave(): void
 }
 
-/**
- * Leads from this tab to each tab of somebody else. It lasts while both have one open, and reaches those that come later by itself.
- */
+/** Connects this tab to all tabs of another person, including later ones. It lasts while both have a tab open. */
 export interface Link {
   readonly token: string
   /** The query by which this side identifies the other. */
@@ -89,7 +88,7 @@ export interface Link {
   onmessage: ((text: string, from: string) => void) | null
   /** A channel has come, has opened or has ended. */
   onchange: (() => void) | null
-  /** It has ended. */
+  /** Called when the link has ended. */
   onclose: (() => void) | null
   /** Says something to each tab that is there. Returns to how many. */
   send(text: string): number
@@ -99,7 +98,7 @@ export interface Link {
 
 /** A channel to one tab. */
 export interface Channel {
-  /** The browser's own: both sides may add tracks to it at any time (`addTrack`), and hear of the other's (`track`). */
+  /** The underlying connection. Both sides may call `addTrack` at any time, and listen for `track`. */
   readonly connection: RTCPeerConnection
   readonly isOpen: boolean
   send(text: string): void

@@ -9,7 +9,7 @@ const openWithinMs = 30_000
 
 export type ChannelEvents = {
   signal: (signal: Signal) => void
-  /** It opens, or has ended for good. */
+  /** Called when the channel opens or ends for good. */
   changed: () => void
   message: (text: string) => void
 }
@@ -65,7 +65,7 @@ export class Channel implements api.Channel {
     if (this.isOpen) this.#data.send(text)
   }
 
-  /** Takes what the other side has told. */
+  /** Handles a signal from the other side. */
   receive(signal: Signal): void {
     this.#signals = this.#signals.then(() => this.#take(signal)).catch(() => undefined)
   }

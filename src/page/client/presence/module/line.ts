@@ -11,7 +11,7 @@ export type LineDeps = {
   /** The first frame of each connection. Where it cannot be made the next connection is tried. */
   hello: () => Promise<object>
   heard: (frame: unknown) => void
-  /** There is no connection: another one is made after a while, or is being made. */
+  /** Called while disconnected: a new attempt is scheduled or under way. */
   changed: (phase: 'connecting' | 'waiting') => void
 }
 
@@ -65,7 +65,7 @@ export class Line {
     if (this.#socket?.readyState === WebSocket.OPEN) this.#socket.send(JSON.stringify(frame))
   }
 
-  /** Leaves this connection for another one. */
+  /** Drops this connection and reconnects. */
   lose(): void {
     const socket = this.#socket
     if (!socket) return

@@ -29,7 +29,7 @@ type Command = { type: string; [field: string]: unknown }
 type Asked = { command: Command; resolve: (answer: unknown) => void; reject: (error: Error) => void }
 
 const gotMs = 300
-/** A link without a channel for so long is asked for once more: an introduction may be lost. */
+/** A link without a channel for this long is requested again, because an introduction can be lost. */
 const mendMs = 10_000
 
 export class Presence implements api.Presence {
@@ -212,7 +212,7 @@ export class Presence implements api.Presence {
       if (link.channels.size === 0) this.#ask({ type: 'link', query: link.query }).catch(() => undefined)
   }
 
-  /** Asks, at once or as soon as there is a connection, and again with the next one where it was lost meanwhile. */
+  /** Sends a request as soon as there is a connection, and resends it after a reconnect. */
   #ask(command: Command): Promise<unknown> {
     const id = randomId()
     return new Promise((resolve, reject) => {

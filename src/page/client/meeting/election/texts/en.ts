@@ -3,7 +3,7 @@ import { speak } from '../../../kit/language.ts'
 
 const { number, plural, list } = speak('en')
 
-/** Behind a name: how many votes it has, and of those that count against it. */
+/** Formats a candidate's votes for and, if counted, against. */
 const voted = (votes: number, against: number | null): string =>
   against === null ? plural(votes, '# vote', '# votes') : `${number(votes)} yes, ${number(against)} no`
 

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { brotliCompressSync, constants } from 'node:zlib'
+import { promisify } from 'node:util'
+import { brotliCompress, constants } from 'node:zlib'
 import { build } from 'esbuild'
 
 const folder = 'src/page/client'
@@ -116,7 +117,7 @@ async function buildParts(name) {
       const textOf = (end) => outputFiles.find(({ path }) => path.endsWith(end))?.text ?? ''
       const text = Buffer.from(textOf('.js') + adopting(textOf('.css')))
       const part = source.replace(/\.tsx?$/, '')
-      const { tag, brotli } = pack(text)
+      const { tag, brotli } = await pack(text)
       return { name: part, file: `${part}-${tag}.js`, brotli, metafile }
     }),
   )
@@ -163,18 +164,24 @@ ${Object.entries(unready)
 </body>
 </html>
 `)
-  return { page: { policy: policyFor(code, style, parts.length > 0), ...pack(html) }, parts, metafile }
+  return {
+    page: { policy: policyFor(code, style, parts.length > 0), ...(await pack(html)) },
+    parts,
+    metafile,
+  }
 }
 
 /** A text as it is served. */
-const pack = (text) => ({
+const pack = async (text) => ({
   tag: createHash('sha256').update(text).digest('base64url').slice(0, 22),
-  brotli: brotliCompressSync(text, {
-    params: {
-      [constants.BROTLI_PARAM_MODE]: constants.BROTLI_MODE_TEXT,
-      [constants.BROTLI_PARAM_SIZE_HINT]: text.length,
-    },
-  }).toString('base64'),
+  brotli: (
+    await promisify(brotliCompress)(text, {
+      params: {
+        [constants.BROTLI_PARAM_MODE]: constants.BROTLI_MODE_TEXT,
+        [constants.BROTLI_PARAM_SIZE_HINT]: text.length,
+      },
+    })
+  ).toString('base64'),
 })
 
 /**

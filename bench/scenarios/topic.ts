@@ -78,7 +78,8 @@ const ownPatterns: Scenario = {
   async play(stage) {
     const [count, perSecond] = [10_000, 2000]
     const pattern = 'org.example.{n}.*'
-    const server = await serve(stage, { pattern })
+    // The floor sends no pings. Ours would fall into some rounds and not into others.
+    const server = await serve(stage, { pattern, flags: ['-ping', '3600'] })
     const floor = await bareTopics(stage, pattern)
     const played: Round[] = []
     const bares: Round[] = []

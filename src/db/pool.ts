@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net'
 import postgres from 'postgres'
 import type { Sql } from 'postgres'
+import { tryWrite } from '../edge/try-write.ts'
 import { arrayTypes } from './array-types.ts'
 import { ConnectError, connectTo } from './connect.ts'
 import type { DatabaseHost, DatabaseOptions, SessionAttrs } from './conninfo.ts'
@@ -244,20 +245,24 @@ const literal = (text: string): string => `E'${text.replaceAll('\\', '\\\\').rep
  */
 function watchSilence(socket: Socket, silenceMs: number | null): Socket {
   if (silenceMs === null) return socket
-  let timer: NodeJS.Timeout | null = null
-  const disarm = (): void => {
-    if (timer) clearTimeout(timer)
-    timer = null
-  }
-  const write = socket.write.bind(socket) as (...args: unknown[]) => boolean
-  socket.write = (...args: unknown[]): boolean => {
-    timer ??= setTimeout(() => {
+  let isWaiting = false
+  let timer: NodeJS.Timeout | undefined
+  const expire = (): void => {
+    timer = undefined
+    if (isWaiting)
       socket.destroy(new ConnectError('CONNECTION_SILENT', 'the database server does not answer any more'))
-    }, silenceMs)
-    return write(...args)
   }
-  socket.on('data', disarm)
-  socket.on('close', disarm)
+  const write = socket.write.bind(socket) as (bytes: Buffer, callback: unknown) => boolean
+  socket.write = (bytes: Buffer, callback?: unknown): boolean => {
+    // To restart a timer costs less than to set and clear one for each statement.
+    if (!timer) timer = setTimeout(expire, silenceMs).unref()
+    else if (!isWaiting) timer.refresh()
+    isWaiting = true
+    const rest = callback ? bytes : tryWrite(socket, bytes)
+    return rest === null || write(rest, callback)
+  }
+  socket.on('data', () => (isWaiting = false))
+  socket.on('close', () => clearTimeout(timer))
   return socket
 }
 

@@ -176,8 +176,14 @@ const modeOf = (byte: number): Mode => (byte === 1 ? 'open' : byte === 2 ? 'crea
 
 /** Offsets beyond the safe integers become Infinity: no document is that long. */
 function readOffset(bytes: Buffer, at: number): number {
-  const offset = bytes.readBigUInt64BE(at)
-  return offset > Number.MAX_SAFE_INTEGER ? Infinity : Number(offset)
+  const offset = bytes.readUInt32BE(at) * 2 ** 32 + bytes.readUInt32BE(at + 4)
+  return offset > Number.MAX_SAFE_INTEGER ? Infinity : offset
+}
+
+/** Writes 64 bits in two halves, which avoids a BigInt. */
+function writeOffset(bytes: Buffer, offset: number, at: number): void {
+  bytes.writeUInt32BE(Math.floor(offset / 2 ** 32), at)
+  bytes.writeUInt32BE(offset % 2 ** 32, at + 4)
 }
 
 /** A zeroed buffer from Node's pool. An unpooled small buffer costs more to collect than to use. */
@@ -187,7 +193,7 @@ const zeros = (length: number): Buffer => Buffer.allocUnsafe(length).fill(0)
 export function appendHead(version: Version, offset: number): Buffer {
   const head = zeros(version === 2 ? 10 : 14)
   head[0] = version === 2 ? types.append2 : types.append3
-  head.writeBigUInt64BE(BigInt(offset), head.length - 8)
+  writeOffset(head, offset, head.length - 8)
   return head
 }
 
@@ -209,7 +215,7 @@ export function appendAnswer(result: keyof typeof appendResults, length: number)
   const message = zeros(12)
   message[0] = types.appendAnswer
   message[3] = appendResults[result]
-  message.writeBigUInt64BE(BigInt(length), 4)
+  writeOffset(message, length, 4)
   return message
 }
 

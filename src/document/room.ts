@@ -206,7 +206,9 @@ export class DocumentRoom implements DocumentClientRoom {
         notStored(error)
         this.close()
       },
-      idle: () => setImmediate(() => this.#forgetIfIdle()),
+      idle: () => {
+        if (this.#replica.subscribers.size === 0) setImmediate(() => this.#forgetIfIdle())
+      },
       failed: (error) => {
         this.#unexpected('document', error)
         this.close()

@@ -84,7 +84,7 @@ export function decide(view: View, run: readonly Job[], limits: Limits): Documen
 }
 
 function writeOf(draft: Draft): Write | null {
-  const parts = draft.facts.flatMap((fact) => (fact.type === 'appended' ? [fact.data] : []))
+  const parts = draft.facts.filter((fact) => fact.type === 'appended').map(({ data }) => data)
   const keys = draft.storedKeys()
   if (parts.length === 0 && keys.length === 0) return null
   const [first] = parts

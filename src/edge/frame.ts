@@ -45,10 +45,18 @@ export function textFrameAround(head: string, bytes: Uint8Array, tail: string): 
 /** A binary frame of a server around `parts`, joined. */
 export function binaryFrame(parts: readonly Uint8Array[]): Buffer {
   const length = parts.reduce((sum, part) => sum + part.length, 0)
-  const header = Buffer.allocUnsafe(headerOf(length))
-  writeHeader(header, 0, 0x82, length)
-  return Buffer.concat([header, ...parts], header.length + length)
+  let at = headerOf(length)
+  const frame = Buffer.allocUnsafe(at + length)
+  writeHeader(frame, 0, 0x82, length)
+  for (const part of parts) {
+    frame.set(part, at)
+    at += part.length
+  }
+  return frame
 }
+
+/** A server's ping without a payload (RFC 6455, 5.5.2). */
+export const pingFrame = Buffer.from([0x89, 0])
 
 /** Writes, at offset `at`, the header of a binary server frame with a payload of `length` bytes. */
 export function writeBinaryHeader(frames: Buffer, at: number, length: number): void {

@@ -2,7 +2,7 @@ import type { Socket as NetSocket } from 'node:net'
 import { WebSocket } from 'ws'
 import { idsOfNode } from './connection-id.ts'
 import type { ConnectionLimits } from './connection-limits.ts'
-import { frameEnd } from './frame.ts'
+import { frameEnd, pingFrame } from './frame.ts'
 import type { Keepalive } from './keepalive.ts'
 import { mayWriteNow, scheduleWrite, untilDrained, writeTogether } from './write-scheduler.ts'
 import { receiverOf, takeInParts } from './receiver.ts'
@@ -264,7 +264,7 @@ export class LiveSocket implements Socket {
   }
 
   ping(): void {
-    if (this.#open && this.#raw.readyState === this.#raw.OPEN) this.#raw.ping()
+    if (this.#open && this.#raw.readyState === this.#raw.OPEN) writeTogether(this.#net, [pingFrame])
   }
 
   /** Takes an event of the connection. An error is always followed by 'close', which does the work. */

@@ -1,6 +1,6 @@
 const perTurn = 4
 const everyMs = 1
-let waiting: (() => void)[] = []
+const waiting: (() => void)[] = []
 
 /**
  * Paces heavy work by resolving for only `perTurn` callers per millisecond. This caps history pages at 256 MB
@@ -13,8 +13,7 @@ export function turn(): Promise<void> {
 }
 
 function next(): void {
-  const now = waiting.slice(0, perTurn)
-  waiting = waiting.slice(perTurn)
+  const now = waiting.splice(0, perTurn)
   if (waiting.length > 0) setTimeout(next, everyMs)
   for (const resolve of now) resolve()
 }

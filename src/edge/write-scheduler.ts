@@ -1,6 +1,5 @@
-import { writeSync } from 'node:fs'
 import type { Socket } from 'node:net'
-import process from 'node:process'
+import { tryWrite } from './try-write.ts'
 
 /** A socket with more to write than may go at once. */
 export type ChunkWriter = {
@@ -52,12 +51,15 @@ function writeChunk(): void {
   if (waiting.length > 0) setImmediate(writeChunk)
 }
 
+/** Up to this size, copying pieces into one buffer costs less than a vectored write through the stream. */
+const maxJoinedBytes = 4000
+
 /** Hands several pieces to a connection in one write, behind all that was written to it before. */
 export function writeTogether(net: Socket, pieces: readonly Buffer[]): void {
-  const only = pieces[0]
-  if (only && pieces.length === 1) {
-    const sent = isDeno ? 0 : writeDirectly(net, only)
-    if (sent < only.length) net.write(sent === 0 ? only : only.subarray(sent))
+  const whole = pieces.length === 1 ? pieces[0] : joinIfSmall(pieces)
+  if (whole) {
+    const rest = tryWrite(net, whole)
+    if (rest) net.write(rest)
     return
   }
   net.cork()
@@ -65,28 +67,9 @@ export function writeTogether(net: Socket, pieces: readonly Buffer[]): void {
   net.uncork()
 }
 
-/** Some versions of Deno give a descriptor, and their `writeSync` takes that number for another file. */
-const isDeno = 'deno' in process.versions
-
-/** What Node's sockets have beyond their type. On Windows the descriptor is -1. */
-type Internals = { encrypted?: boolean; _handle?: { fd?: number } | null }
-
-/**
- * Writes straight to the descriptor and returns the number of bytes accepted. This avoids the stream's
- * request object and callback, a broadcast's only cost besides the system call.
- */
-function writeDirectly(net: Socket & Internals, bytes: Buffer): number {
-  // The descriptor of a TLS socket is that of the connection below it: these bytes would go unencrypted.
-  if (net.encrypted || !net.writable || net.writableLength > 0) return 0
-  // Never cache this: descriptor numbers are reused after a connection closes.
-  const descriptor = net._handle?.fd ?? -1
-  if (descriptor < 0) return 0
-  try {
-    return writeSync(descriptor, bytes)
-  } catch {
-    // The kernel's buffer is full, or the connection is broken: the stream finds the same, and waits or reports it.
-    return 0
-  }
+function joinIfSmall(pieces: readonly Buffer[]): Buffer | undefined {
+  const bytes = pieces.reduce((sum, { length }) => sum + length, 0)
+  return bytes <= maxJoinedBytes ? Buffer.concat(pieces, bytes) : undefined
 }
 
 /** Resolves when a connection takes more, or has ended. */

@@ -141,9 +141,11 @@ function join<Audience extends string>(
   return { bytes: frames.length > 1 ? [Buffer.concat(frames)] : frames, frames: frames.length, ends }
 }
 
+const noBytes = Buffer.alloc(0)
+
 /** The share of a subscriber with exceptions: slices of the common bytes, with its own frames in between. */
 function replace({ bytes, frames, ends }: Share, own: Exceptions): { bytes: Buffer[]; frames: number } {
-  const [all = Buffer.alloc(0)] = bytes
+  const all = bytes[0] ?? noBytes
   const parts: Buffer[] = []
   let from = 0
   for (const { at, frame } of own) {

@@ -14,6 +14,7 @@ import {
   type RoomRules,
   type RoomStore,
 } from './room-rules.ts'
+import { StallDetector } from './stall-detector.ts'
 import type { Millis } from './telling.ts'
 
 /** The room's other half, as far as the owner needs it. */
@@ -40,9 +41,6 @@ export type RoomDeps<View, Job, Write, Committed, Fact, Answer> = {
 }
 
 const retryMs = 1000
-/** After this many ticks a commit counts as stalled: new commands are refused until it ends. */
-const timeoutTicks = 5
-const tickMs = 1000
 
 /** Exclusive work: it is queued in order with the jobs, but never batched. It never rejects. */
 class Alone {
@@ -76,7 +74,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
   readonly #batchLimit = new BatchLimit()
   readonly #dueBatchLimit = new BatchLimit()
   readonly #postponement = new Postponement()
-  #busyTicks = 0
+  readonly #stall = new StallDetector()
   #timer: NodeJS.Timeout | null = null
   #draining = false
   #closed = false
@@ -92,10 +90,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
         done instanceof Alone ? [] : (deps.rules.prioritize?.(done, this.#jobsAtFront(waiting)) ?? []),
     })
     this.#retry = (transaction) =>
-      deps.retry(async () => {
-        this.#checkOpen()
-        return await transaction()
-      })
+      deps.retry(() => (this.#closed ? Promise.reject(new RoomClosed()) : transaction()))
   }
 
   /** How many jobs wait. */
@@ -110,7 +105,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
 
   /** Whether a commit is taking so long that the database counts as unavailable. */
   get stalled(): boolean {
-    return this.#busyTicks >= timeoutTicks
+    return this.#stall.isStalled
   }
 
   get draining(): boolean {
@@ -191,15 +186,13 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
 
   /** Processes one batch, or fails all queued jobs. Either way they are consumed: senders are told of a failure. */
   async #consume(jobs: readonly (Job | Alone)[]): Promise<number> {
-    // Counted, not measured: while this process is halted (SIGSTOP, a suspended machine) the database waits for us.
-    const ticking = setInterval(() => this.#busyTicks++, tickMs)
+    this.#stall.begin()
     let done = 0
     try {
       done = await this.#doRun(jobs)
       await this.#doDue()
     } finally {
-      clearInterval(ticking)
-      this.#busyTicks = 0
+      this.#stall.end()
     }
     if (!this.#closed) this.#schedule(done)
     return done

@@ -4,7 +4,7 @@ import { ballotExposure } from './store/ballot.ts'
 import type { Trial } from '../db/trial.ts'
 import type { DoorSchema } from '../hub/door.ts'
 import { itemCandidates, itemTables } from './agenda/schema.ts'
-import { countersignedPapers, sealedUrns } from './ballot/schema.ts'
+import { countersignedPapers, lastCalls, sealedUrns } from './ballot/schema.ts'
 import { assemblyTables, unsaidMandates } from './assembly/schema.ts'
 import { floorTables } from './floor/schema.ts'
 import { minutesTables } from './minutes/schema.ts'
@@ -139,6 +139,7 @@ const migrations: Migrations = {
   19: itemCandidates,
   20: sealedUrns,
   21: countersignedPapers,
+  22: lastCalls,
 }
 
 const site: ForeignTables = {

@@ -133,4 +133,19 @@ test('a sealed urn: nobody can count before a teller’s key is there, and witho
   assert.equal((await sql`select from plenum.urn`).length, 0)
   assert.equal(await ask(by(0), { ...motion, question: 'The auditors again?', repeats: lost.poll }), 'done')
   await by(3).line('Question 3 is a new vote on question 2')
+  assert.equal(await ask(by(0), { type: 'abortpoll' }), 'done')
+
+  // The chair ends a vote early. The record says so, even after a restart and a longer wait for the key.
+  const early = await begin('And the budget?', [ann])
+  await stampOf(plenum, early.poll, (await early.papers[0]?.(0, early.keys)) ?? assert.fail())
+  assert.equal(await ask(by(0), { type: 'endpoll' }), 'done')
+  await plenum.kill()
+  await sql`update plenum.poll set closes_at = now() - interval '1 minute' where id = ${early.poll}`
+  plenum = await fixture.restart(plenum)
+  members = await join()
+  await by(3).next('poll', isClosed)
+  assert.equal(await ask(by(0), { type: 'extendpoll', minutes: 1 }), 'done')
+  assert.equal((await post(plenum, `${early.poll}/key`, ann)).status, 200)
+  assert.equal((await by(3).next('pollend')).data.ending, 'ended')
+  assert.match((await plenum.get(`${path}/minutes.txt`)).body, /The\s+chair\s+ended\s+it\./)
 })

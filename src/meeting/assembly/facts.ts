@@ -21,7 +21,7 @@ export type AssemblyFact =
   | { type: 'mandatesTold'; holders: MemberId[] }
   /** They may vote on the question under way too. */
   | { type: 'electorsJoined'; members: MemberId[] }
-  | { type: 'pollExtended'; endsInMs: number }
+  | { type: 'pollExtended'; endsInMs: number; isLastCall?: true }
   | { type: 'tieBroken'; outcome: Outcome }
   | { type: 'paperDrawn'; paper: Paper }
   /** By the teller at this place. */
@@ -64,7 +64,7 @@ export type AssemblyWrite = {
   said?: Pick<Mandate, 'principal' | 'holder'>[]
   electors?: { poll: number; people: Elector[] }
   outcome?: { poll: number; outcome: Outcome }
-  extension?: { poll: number; minutes: number }
+  extension?: { poll: number; minutes: number; isLastCall?: true }
 }
 
 /** What is to be written, and what is true of the assembly then. */

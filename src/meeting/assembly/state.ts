@@ -229,7 +229,7 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
       for (const member of fact.members) poll?.assembly?.electors.add(member)
       return countAssembly(meeting, now, fact.members)
     case 'pollExtended':
-      if (poll) poll.endsAt = now + fact.endsInMs
+      if (poll) moveDeadline(poll, now + fact.endsInMs, fact.isLastCall)
       return
     case 'paperDrawn':
     case 'papersSigned':
@@ -241,4 +241,11 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
     case 'tieBroken':
       if (meeting.result) meeting.result = { ...meeting.result, outcome: fact.outcome }
   }
+}
+
+function moveDeadline(poll: Poll, endsAt: Millis, isLastCall = false): void {
+  poll.endsAt = endsAt
+  const secret = poll.assembly?.secret
+  // More time for a teller's key does not change why the urn was closed.
+  if (secret?.phase === 'urn') secret.isLastCall = isLastCall
 }

@@ -7,7 +7,7 @@ import type { AssemblyFact } from '../assembly/facts.ts'
 import { unpackQuestion } from '../assembly/question.ts'
 import { countAssembly } from '../assembly/state.ts'
 import { batch, type CommandJob, decideRun, type MeetingDecision } from '../rules/batch.ts'
-import { authorise, countUrn, decide, endPoll } from '../rules/commands.ts'
+import { authorise, countUrn, decide, endPoll, type V1Command } from '../rules/commands.ts'
 import { due } from '../rules/due.ts'
 import { factsOf } from '../rules/committed.ts'
 import type { Fact } from '../rules/facts.ts'
@@ -197,7 +197,7 @@ test('whose ballot is on its way when a chair ends the vote has a moment left', 
   poll.assembly.secret.papers.set(1, { member: 1, by: 1, blinded: '', signed: '' })
   poll.endsAt = 300_000
   const { write, facts } = end(100_000)
-  assert.deepEqual(write.assembly?.extension, { poll: 5, minutes: -185_000 / 60_000 })
+  assert.deepEqual(write.assembly?.extension, { poll: 5, minutes: -185_000 / 60_000, isLastCall: true })
   for (const fact of facts) apply(meeting, fact, 100_000)
   assert.equal(poll.endsAt, 115_000)
   assert.deepEqual(end(101_000).facts, [])
@@ -244,4 +244,19 @@ test('a sealed urn opens to ballots once a teller has a key, and is counted once
   make(counted, 500_000)
   assert.deepEqual([meeting.result?.ending, meeting.result?.tally], ['time', [1, 0]])
   assert.deepEqual([meeting.result?.outcome?.unread, meeting.result?.outcome?.notVoted], [1, 1])
+})
+
+test('a secret vote that a chair cuts short was ended by them, unless they give it more time again', () => {
+  const endingAfter = (...commands: V1Command[]) => {
+    const meeting = secretVote()
+    meeting.poll?.assembly?.secret?.papers.set(1, { member: 1, by: 1, blinded: '', signed: '' })
+    apply(meeting, { type: 'assembly', fact: { type: 'urnOpened', endsInMs: 300_000 } }, 0)
+    for (const command of commands)
+      for (const fact of outcomeOf(decide(meeting, ada, command, 0)).facts) apply(meeting, fact, 0)
+    const postponed = new Map([['the assembly', Infinity]])
+    return due(meeting, 400_000, postponed, { of: (all) => [...all] }, 0)?.change.write.endPoll?.ending
+  }
+  assert.equal(endingAfter(), 'time')
+  assert.equal(endingAfter({ type: 'endPoll' }), 'ended')
+  assert.equal(endingAfter({ type: 'endPoll' }, { type: 'extendPoll', minutes: 1 }), 'time')
 })

@@ -219,9 +219,9 @@ export function lastCall({ id, assembly, endsAt }: Poll, now: Millis): Change | 
   return changeOf(
     {
       lines: [systemLine(`The urn of question ${assembly?.number} is about to be closed`)],
-      assembly: { extension: { poll: id, minutes: (lastCallMs - left) / 60_000 } },
+      assembly: { extension: { poll: id, minutes: (lastCallMs - left) / 60_000, isLastCall: true } },
     },
-    { type: 'pollExtended', endsInMs: lastCallMs },
+    { type: 'pollExtended', endsInMs: lastCallMs, isLastCall: true },
   )
 }
 

@@ -17,3 +17,7 @@ export const countersignedPapers = `
   alter table plenum.poll add column signers jsonb;
   alter table plenum.teller_key add column signing_key text;
   alter table plenum.paper add column countersigned jsonb`
+
+/** Whether a chair has ended a secret vote, whose urn then stays open for ballots that are on their way. */
+export const lastCalls = `
+  alter table plenum.poll add column last_call boolean not null default false`

@@ -44,6 +44,8 @@ export type SecretVote = PublishedKeys & {
   urn: Map<string, InUrn>
   /** Where it is sealed. */
   tellers?: readonly Teller[]
+  /** Whether a chair has cut its time short, and has not extended it since. */
+  isLastCall?: boolean
 }
 
 /** A `SecretVote` as plain data. */
@@ -105,6 +107,10 @@ export const lateMs = 5000
 
 /** When a poll is to be ended, whose time is over at `endsAt`. */
 export const closingOf = ({ endsAt, assembly }: Poll): number => endsAt + (assembly?.secret ? lateMs : 0)
+
+/** Why a poll has ended that has reached its deadline. */
+export const endingAtDeadline = ({ assembly }: Poll): 'ended' | 'time' =>
+  assembly?.secret?.isLastCall ? 'ended' : 'time'
 
 /** Whether nobody can put a ballot into the urn any more. */
 export const isFull = ({ phase, urn, papers }: SecretVote): boolean =>

@@ -8,7 +8,7 @@ import { isInAssembly } from '../assembly/part.ts'
 import { decideInPart, type PartCommand, rightFor } from '../assembly/parts.ts'
 import type { Assembly } from '../assembly/state.ts'
 import { type BallotCommand, lockUrn, decideBallot, lastCall, type Opened, readUrn } from '../ballot/rules.ts'
-import { papersMinutes, voteElsewhere } from '../ballot/state.ts'
+import { endingAtDeadline, papersMinutes, voteElsewhere } from '../ballot/state.ts'
 import { disconnects, kickedForGood } from '../disconnects.ts'
 import { notPermitted } from '../rejections.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
@@ -262,7 +262,10 @@ export function countUrn(meeting: Meeting, asked: number, opened: Opened): Chang
   if (!found) return null
   const { poll, read } = found
   const { urn, papers } = poll.assembly?.secret ?? {}
-  return both(read, countPoll(poll, urn?.size === papers?.size ? 'voted' : 'time', meeting.assembly))
+  return both(
+    read,
+    countPoll(poll, urn?.size === papers?.size ? 'voted' : endingAtDeadline(poll), meeting.assembly),
+  )
 }
 
 function countPoll(poll: Poll, ending: PollEnding, assembly?: Assembly): Change {

@@ -3,7 +3,7 @@ import type { BatchLimit } from '../../hub/batch-limit.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { Postponed } from '../../hub/postponement.ts'
 import { depart, leftLine } from './attendance.ts'
-import { closingOf, isFull } from '../ballot/state.ts'
+import { closingOf, endingAtDeadline, isFull } from '../ballot/state.ts'
 import { assemblyDue, assemblyNextDue } from '../assembly/due.ts'
 import { isAnyVoterHere } from '../assembly/electors.ts'
 import { endPoll } from './commands.ts'
@@ -47,7 +47,7 @@ export function due(
   if (ofRules) return { names: [ofAssembly], change: ofRules }
   if (poll && !postponed.has(endOf(poll))) {
     const names = [endOf(poll)]
-    if (closingOf(poll) <= now) return { names, change: endPoll(poll, 'time', assembly) }
+    if (closingOf(poll) <= now) return { names, change: endPoll(poll, endingAtDeadline(poll), assembly) }
     // The site has ended the meeting, and did not know of the poll.
     const isSealed = poll.assembly?.secret?.phase === 'closed'
     if (state !== 'open' && !isSealed) return { names, change: endPoll(poll, 'finished', assembly) }

@@ -69,7 +69,7 @@ export async function writeAssembly(
       await tx`
         update plenum.poll set outcome = ${json(outcome.outcome)}::text::jsonb where id = ${outcome.poll}`,
     )
-  if (extension) await extendPoll(tx, extension.poll, extension.minutes)
+  if (extension) await extendPoll(tx, extension.poll, extension.minutes, extension.isLastCall)
   return readRoll && (await takeRoll(tx, meeting, readRoll === 'fixed'))
 }
 
@@ -161,9 +161,10 @@ export async function writeQuestion(tx: ISql, poll: number, { terms, electors }:
   await insertElectors(tx, poll, electors)
 }
 
-async function extendPoll(tx: ISql, poll: number, minutes: number): Promise<void> {
+async function extendPoll(tx: ISql, poll: number, minutes: number, isLastCall = false): Promise<void> {
   const { count } = await tx`
-    update plenum.poll set closes_at = closes_at + ${minutes} * interval '1 minute'
+    update plenum.poll set closes_at = closes_at + ${minutes} * interval '1 minute',
+      last_call = case when urn_closed_at is null then ${isLastCall} else last_call end
     where id = ${poll} and ended_at is null`
   if (count === 0) throw new Conflict('the poll was ended elsewhere')
 }

@@ -189,6 +189,7 @@ export async function sweepUrn(sql: Sql): Promise<void> {
 export const storedSecret = (sql: ISql): PendingQuery<Row[]> => sql`
   (select json_build_object('phase', case when o.urn_opened_at is null then 'papers' when o.urn_closed_at is null then 'urn' else 'closed' end,
       'minutes', round(extract(epoch from o.closes_at - coalesce(o.urn_opened_at, o.opened_at + interval '1 hour')) / 60),
+      'isLastCall', o.last_call,
       'tellers', case when o.seal is not null then coalesce((
         select json_agg(json_strip_nulls(json_build_object('member', t.member_id, 'name', t.name, 'key', t.public_key,
           'signs', t.signing_key)) order by t.member_id)
@@ -216,9 +217,11 @@ export const secretFrom = ({
   phase,
   minutes,
   tellers,
+  isLastCall,
 }: StoredSecret): PackedSecret => ({
   ...{ phase, minutes },
   ...(tellers && { tellers }),
+  ...(isLastCall && { isLastCall }),
   ...publishedKeys(fromHex(key), fromHex(stampKey)),
   papers: papers.map(({ blinded, signed, countersigned, ...people }) => ({
     ...people,

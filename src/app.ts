@@ -2,6 +2,7 @@ import type { HttpBindings } from '@hono/node-server'
 import { type Context, Hono, type MiddlewareHandler } from 'hono'
 import { requestId } from 'hono/request-id'
 import { randomUUID } from 'node:crypto'
+import { mainDoor } from './doors.ts'
 import type { ListenAddress } from './edge/address.ts'
 import type { UpgradeDeps } from './edge/upgrade.ts'
 import { type Brand, setBrand } from './edge/brand.ts'
@@ -159,7 +160,7 @@ function routeDoor(
 
 /** Must be registered after the doors, which may serve websockets at the same path. */
 function routeHome(app: Hono, { home, log, clock }: AppDeps): void {
-  const answer = homePage(home, clock, (error, count) =>
+  const answer = homePage(mainDoor.home, home, clock, (error, count) =>
     log({ level: 'warn', event: 'homeUnreadable', count, error }),
   )
   app.get('/', async function home(c) {

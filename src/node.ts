@@ -8,7 +8,7 @@ import { publicStatus } from './config/server-flags.ts'
 import { type DatabaseOptions, describeDatabase } from './db/conninfo.ts'
 import { openBulkhead } from './db/contention.ts'
 import { openPool } from './db/pool.ts'
-import { doors as allDoors } from './doors.ts'
+import { doors as allDoors, mainDoor } from './doors.ts'
 import { ConnectionLimits } from './edge/connection-limits.ts'
 import { AuthThrottle } from './edge/auth-throttle.ts'
 import { ownHosts, ownNames } from './edge/host.ts'
@@ -111,7 +111,12 @@ export class RunningNode {
       this.#refusals.refused(reason, cut),
     )
     this.#sampler = new StatsSampler(() => this.#stats())
-    this.#registry = new MetricsRegistry({ version, runtime }, () => this.#stats(), this.#sampler)
+    this.#registry = new MetricsRegistry(
+      { version, runtime },
+      () => this.#stats(),
+      this.#sampler,
+      mainDoor.title,
+    )
     this.#refusals = new Refusals({
       log: this.log,
       count: (reason) => this.#registry.refusedRequest(reason),

@@ -9,6 +9,7 @@ import type { Door, DoorHub } from './hub/door.ts'
 import { wire } from './hub/nodes/messages.ts'
 import type { Nodes } from './hub/nodes/nodes.ts'
 import { joinNodes, type Membership, type NodeSelf, type ServedDatabase } from './cluster.ts'
+import { mainDoor } from './doors.ts'
 import { OwnedDoors, type ServedDoor } from './owned-doors.ts'
 import { checkDoors, checkTables, makeTables, migrateDoors } from './setup.ts'
 
@@ -71,7 +72,7 @@ export class Serving {
     return this.#owned ? (this.#owned[0]?.waitsFor ?? null) : this.#waitsFor
   }
 
-  /** Whether the first door is served here. That is the meeting door, if enabled. */
+  /** Whether the first door is served here. */
   get isServing(): boolean {
     return this.#hubs.has(this.#first?.door.name ?? '')
   }
@@ -171,9 +172,16 @@ export class Serving {
     const owned = this.#doors.filter(hasOwners)
     const member = this.#member
     if (!member)
-      return [new OwnedDoors(owned, { ...deps, sql: database.control, holder: { type: 'alone' }, member })]
+      return [
+        new OwnedDoors(owned, {
+          ...deps,
+          sql: database.control,
+          holder: { type: 'alone', what: mainDoor.title },
+          member,
+        }),
+      ]
     const isShared = ({ door }: ServedDoor): boolean => 'isShared' in door && door.isShared
-    const holder = { type: 'node', number: member.number, wire } as const
+    const holder = { type: 'node', what: mainDoor.title, number: member.number, wire } as const
     const leases = [
       new OwnedDoors(owned.filter(isShared), { ...deps, sql: database.control, holder, member }),
     ]

@@ -1,3 +1,4 @@
+import { mainDoor } from '../doors.ts'
 import { readSourceUrl, type SourceUrl } from '../edge/bus-url.ts'
 import type { NatsBusOptions } from '../hub/nats-bus.ts'
 import { contents, flag, type Values, withReason } from './flag.ts'
@@ -11,9 +12,10 @@ export const busFlags = {
     secret: true,
     value: 'BUS',
     default: '',
-    help: 'serve meetings with other nodes, which tell each other by this: postgres, or nats://host',
+    help: `serve ${mainDoor.rooms} with other nodes, which tell each other by this: postgres, or nats://host`,
     meaning:
-      'Serve meetings together with other processes on the same database, which tell each other what happens by this: `postgres` is by the database itself, `nats://user:password@host:port,…` (`tls://` with TLS) by a server of NATS ([how](operations.md#several-nodes))',
+      `Serve ${mainDoor.rooms} ` +
+      'together with other processes on the same database, which tell each other what happens by this: `postgres` is by the database itself, `nats://user:password@host:port,…` (`tls://` with TLS) by a server of NATS ([how](operations.md#several-nodes))',
     takes: 'postgres, or the URL of servers of NATS (nats://host:port,host:port)',
     parse: (text) => (text === '' ? null : withReason(() => parseBus(text))),
   }),

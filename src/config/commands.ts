@@ -1,4 +1,4 @@
-import { doors } from '../doors.ts'
+import { doors, mainDoor } from '../doors.ts'
 import type { Door, DoorCommand, LocalCommand, StagedCommand } from '../hub/door.ts'
 import { statusCommand } from '../hub/nodes/status-command.ts'
 
@@ -34,15 +34,17 @@ export const commands: readonly Command[] = [
   {
     name: 'serve',
     args: '',
-    help: 'serve meetings',
-    manual: 'Serves meetings. This is what is done without a command.',
+    help: `serve ${mainDoor.rooms}`,
+    manual: `Serves ${mainDoor.rooms}. This is what is done without a command.`,
   },
   {
     name: 'migrate',
     args: '',
     help: "create or update Plenum's tables, then end",
-    manual:
-      "Creates the schema plenum in the database, or brings it up to date. With -chat it also makes the chat's tables where there are none.",
+    manual: [
+      'Creates the schema plenum in the database, or brings it up to date.',
+      ...doors.flatMap(({ schema }: Door) => schema.makeManual ?? []),
+    ].join(' '),
   },
   {
     name: 'check',

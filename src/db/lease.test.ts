@@ -33,7 +33,7 @@ after(async () => {
 type Event = ['gained', string] | ['lost'] | ['waits', string]
 
 /** A process, as far as the lease goes. Its first `failures` attempts to serve fail. */
-function start(t: TestContext, failures = 0, holder: LeaseHolder = { type: 'alone' }) {
+function start(t: TestContext, failures = 0, holder: LeaseHolder = { type: 'alone', what: 'the meetings' }) {
   const events: Event[] = []
   const told = {
     async gained(epoch: string) {
@@ -56,7 +56,7 @@ async function until(what: string, look: () => boolean | Promise<boolean>): Prom
 
 const holders = async (): Promise<number> => {
   const rows = await sql`
-    select from pg_locks where locktype = 'advisory' and classid = ${lockSpace} and objid = ${locks.meetings}
+    select from pg_locks where locktype = 'advisory' and classid = ${lockSpace} and objid = ${locks.lease}
       and objsubid = 2 and granted`
   return rows.length
 }
@@ -100,7 +100,8 @@ test('what is left of an older epoch takes nothing away from the one that is hel
 })
 
 test('nodes serve together, with one epoch; those of another version begin when the last of them has ended', async (t) => {
-  const node = (number: number, wire: number) => start(t, 0, { type: 'node', number, wire })
+  const node = (number: number, wire: number) =>
+    start(t, 0, { type: 'node', what: 'the meetings', number, wire })
   const older = [node(1, 1), node(2, 1)] as const
   await until('both serve', () => older.every(({ lease }) => lease.waitsFor === null))
   const [epoch] = older[0].epochs()

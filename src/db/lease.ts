@@ -15,6 +15,9 @@ type Holding =
 
 const retryMs = 500
 
+/** The row of plenum.lease with the epoch of all doors. Released migrations have fixed its name. */
+const mainRow = 'meetings'
+
 export type LeaseEvents = {
   /**
    * Called when the lease is acquired; writes must carry `epoch`. If it rejects, it must leave nothing
@@ -29,16 +32,16 @@ export type LeaseEvents = {
 
 /**
  * `alone`: this process holds the lease exclusively. `node`: it shares the lease with nodes of the same
- * protocol version (`wire`). `one node`: it is the only node serving the unshared doors, whose display name
- * is `what`.
+ * protocol version (`wire`). `one node`: it is the only node serving the unshared doors. `what` names
+ * what the lease covers, for messages.
  */
 export type LeaseHolder =
-  | Readonly<{ type: 'alone' }>
-  | Readonly<{ type: 'node'; number: number; wire: number }>
+  | Readonly<{ type: 'alone'; what: string }>
+  | Readonly<{ type: 'node'; what: string; number: number; wire: number }>
   | Readonly<{ type: 'one node'; what: string }>
 
 /**
- * Holds the session-level advisory lock that lets one process at a time serve the meetings, on a dedicated
+ * Holds the session-level advisory lock that lets one process at a time own the rooms, on a dedicated
  * connection (`sql` with `max: 1`). Cluster nodes hold it in shared mode, and each also locks its own number
  * to show that it is alive.
  */
@@ -54,16 +57,16 @@ export class Lease {
   #ticking: Promise<void> = Promise.resolve()
   #closed = false
 
-  constructor(sql: Sql, on: LeaseEvents, holder: LeaseHolder = { type: 'alone' }) {
+  constructor(sql: Sql, on: LeaseEvents, holder: LeaseHolder) {
     this.#sql = sql
     this.#on = on
     this.#holder = holder
-    this.#lock = holder.type === 'one node' ? locks.unshared : locks.meetings
-    this.#what = holder.type === 'one node' ? holder.what : 'the meetings'
+    this.#lock = holder.type === 'one node' ? locks.unshared : locks.lease
+    this.#what = holder.what
     this.#tick()
   }
 
-  /** Null while this process serves the meetings, else what it waits for, in words. */
+  /** Null while this process holds the lease, else what it waits for, in words. */
   get waitsFor(): string | null {
     return this.#holding.type === 'waiting' ? this.#holding.reason : null
   }
@@ -129,7 +132,7 @@ export class Lease {
     if (holding.type === 'unsure') {
       const [lease] = await this.#sql<{ epoch: string }[]>`
         select epoch::text from plenum.lease
-        where door = ${this.#holder.type === 'one node' ? 'unshared' : 'meetings'}`
+        where door = ${this.#holder.type === 'one node' ? 'unshared' : mainRow}`
       if (lease?.epoch === holding.epoch && (await this.#isUnderstood())) {
         this.#holding = { type: 'held', pid, epoch: holding.epoch }
         return
@@ -146,8 +149,8 @@ export class Lease {
   get #tryLock(): PendingQuery<Row[]> {
     const sql = this.#sql
     const holder = this.#holder
-    if (holder.type === 'alone') return sql`pg_try_advisory_lock(${lockSpace}, ${locks.meetings})`
-    const shared = sql`pg_try_advisory_lock_shared(${lockSpace}, ${locks.meetings})`
+    if (holder.type === 'alone') return sql`pg_try_advisory_lock(${lockSpace}, ${locks.lease})`
+    const shared = sql`pg_try_advisory_lock_shared(${lockSpace}, ${locks.lease})`
     return holder.type === 'node'
       ? sql`${shared} and pg_try_advisory_lock(${nodeLockSpace}, ${holder.number})`
       : sql`${shared} and pg_try_advisory_lock(${lockSpace}, ${locks.unshared})`
@@ -162,7 +165,7 @@ export class Lease {
     if (holder.type !== 'node') return true
     return await this.#sql.begin(async (tx) => {
       // Serialize this check across nodes.
-      await tx`select pg_advisory_xact_lock(${lockSpace}, ${locks.meetingsFence})`
+      await tx`select pg_advisory_xact_lock(${lockSpace}, ${locks.fence})`
       const held = await tx`
         select pg_advisory_lock_shared(${wireLockSpace}, ${holder.wire}) where not exists (
           select from pg_locks where locktype = 'advisory' and classid = ${wireLockSpace} and objid <> ${holder.wire}
@@ -177,14 +180,14 @@ export class Lease {
    */
   async #beginEpoch(tx: TransactionSql): Promise<string> {
     const { type } = this.#holder
-    await tx`select pg_advisory_xact_lock(${lockSpace}, ${locks.meetingsFence})`
+    await tx`select pg_advisory_xact_lock(${lockSpace}, ${locks.fence})`
     const [known] = await tx<{ epoch: string }[]>`
       select m.epoch::text from plenum.lease m join plenum.lease s on s.epoch = m.epoch
-      where m.door = 'meetings' and s.door = 'nodes'`
+      where m.door = ${mainRow} and s.door = 'nodes'`
     let epoch = type === 'alone' ? undefined : known?.epoch
     if (epoch === undefined) {
       const [lease] = await tx<{ epoch: string }[]>`
-        insert into plenum.lease (door, epoch) values ('meetings', 1)
+        insert into plenum.lease (door, epoch) values (${mainRow}, 1)
         on conflict (door) do update set epoch = plenum.lease.epoch + 1 returning epoch::text`
       if (!lease) throw new Error('the lease was not written')
       epoch = lease.epoch

@@ -5,10 +5,11 @@ import { codeOf } from './pool.ts'
 export const lockSpace = 0x506c656e
 
 /**
- * The second integer. `meetings` is held by the process that serves them, or by all nodes that share them, `meetingsFence` around
- * each write; `unshared` by the node that serves those rooms that nodes do not share; `rehearsal` by `plenum rehearse`.
+ * The second integer. `lease` is held by the process that owns the rooms, or by all nodes that share them; `fence` around
+ * each write; `unshared` by the node that serves the rooms that nodes do not share; `stage` by a command that starts its
+ * own servers.
  */
-export const locks = { migration: 0, meetings: 1, meetingsFence: 2, unshared: 3, rehearsal: 4 } as const
+export const locks = { migration: 0, lease: 1, fence: 2, unshared: 3, stage: 4 } as const
 
 /** The namespace of the nodes' liveness locks. The second integer is the node's number. */
 export const nodeLockSpace = lockSpace + 3
@@ -16,10 +17,10 @@ export const nodeLockSpace = lockSpace + 3
 /** The namespace of the locks that record the nodes' protocol version. The second integer is that version. */
 export const wireLockSpace = lockSpace + 5
 
-/** SQLSTATE that `plenum.fence` raises when another process has become the one that serves the meetings. */
+/** SQLSTATE that `plenum.fence` raises when another process has taken the lease. */
 export const fencedState = 'PL001'
 
-/** SQLSTATE that `plenum.fence` raises when the meeting was reloaded after the write was decided. */
+/** SQLSTATE that `plenum.fence` raises when the room was reloaded after the write was decided. */
 export const outdatedState = 'PL002'
 
 /**
@@ -47,7 +48,7 @@ export const ownMigrations: Migrations = {
   begin
     -- Whoever takes over raises the epoch under the exclusive form of this lock: it waits for the writes that are
     -- under way, and all later ones of the old holder fail here.
-    perform pg_advisory_xact_lock_shared(${lockSpace}, ${locks.meetingsFence});
+    perform pg_advisory_xact_lock_shared(${lockSpace}, ${locks.fence});
     if not exists (select from plenum.lease where door = 'meetings' and epoch = expected) then
       raise exception 'another Plenum process serves the meetings now' using errcode = '${fencedState}';
     end if;
@@ -89,7 +90,7 @@ export const ownMigrations: Migrations = {
   -- Epochs of the one node that serves the rooms which nodes do not share are below 0, those of all others above.
   create or replace function plenum.fence(expected bigint) returns boolean language plpgsql volatile as $$
   begin
-    perform pg_advisory_xact_lock_shared(${lockSpace}, ${locks.meetingsFence});
+    perform pg_advisory_xact_lock_shared(${lockSpace}, ${locks.fence});
     if not exists (select from plenum.lease where door in ('meetings', 'unshared') and epoch = expected) then
       raise exception 'another Plenum process serves the meetings now' using errcode = '${fencedState}';
     end if;

@@ -1,6 +1,6 @@
 import type { Context } from 'hono'
 import { readFile, stat } from 'node:fs/promises'
-import { respondWithNotice, notices } from './notice.ts'
+import { respondWithNotice, type InLanguages } from './notice.ts'
 import { type Markup, markup } from './markup.ts'
 import { LogThrottle } from './log-throttle.ts'
 
@@ -13,6 +13,7 @@ const unreadableEveryMs = 60_000
  * failure count, at most once a minute because anybody can trigger it.
  */
 export function homePage(
+  description: InLanguages,
   file: string | null,
   clock: () => number,
   unreadable: (reason: string, count: number) => void,
@@ -26,7 +27,7 @@ export function homePage(
       const count = failures.record()
       if (count !== null) unreadable(error instanceof Error ? error.message : String(error), count)
     }
-    return respondWithNotice(c, 200, notices.home, 'Plenum', {}, list)
+    return respondWithNotice(c, 200, description, 'Plenum', {}, list)
   }
 }
 

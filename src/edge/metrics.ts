@@ -79,8 +79,13 @@ export class MetricsRegistry {
   readonly #refreshes = [() => void (this.#now = this.#stats())]
   readonly #loop = monitorEventLoopDelay({ resolution: 10 })
 
-  /** `sampler` also receives the per-second counts and the latencies. */
-  constructor(build: { version: string; runtime: string }, stats: () => ServerStats, sampler: StatsSampler) {
+  /** `sampler` also receives the per-second counts and the latencies. `title` is that of the main door. */
+  constructor(
+    build: { version: string; runtime: string },
+    stats: () => ServerStats,
+    sampler: StatsSampler,
+    title: string,
+  ) {
     this.#stats = stats
     this.#sampler = sampler
     this.#now = stats()
@@ -101,11 +106,8 @@ export class MetricsRegistry {
     this.#total('log_entries_lost', 'Entries of the log that could not be written', [], (set) =>
       set(this.#now.logLost),
     )
-    this.#gauge(
-      'serving',
-      '1 where this process serves the meetings, or what it has without them',
-      [],
-      (set) => set(Number(this.#now.serving)),
+    this.#gauge('serving', `1 where this process serves ${title}, or what it has without them`, [], (set) =>
+      set(Number(this.#now.serving)),
     )
     this.#loop.enable()
     this.#gauge(

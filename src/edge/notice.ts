@@ -7,29 +7,10 @@ import { beginning, ending, saying } from './html.ts'
 import { type Markup, markup } from './markup.ts'
 
 type Told = readonly [title: string, text: string]
-type InLanguages = Record<'en' | 'de' | 'fr' | 'sv', Told>
+export type InLanguages = Record<'en' | 'de' | 'fr' | 'sv', Told>
 
 /** The notices shown in browsers, instead of the short text that programs get. */
-export const notices = {
-  /** The home page, the only notice that is not an error. */
-  home: {
-    en: [
-      'General assemblies are held here',
-      'To take part in one, open the link that your association has given you. It leads to your own place.',
-    ],
-    de: [
-      'Hier finden Versammlungen statt',
-      'Um teilzunehmen, öffnen Sie den Link, den Sie von Ihrem Verein bekommen haben. Er führt zu Ihrem eigenen Platz.',
-    ],
-    fr: [
-      'Ici se tiennent des assemblées générales',
-      'Pour participer, ouvrez le lien que votre association vous a donné. Il mène à votre propre place.',
-    ],
-    sv: [
-      'Här hålls möten',
-      'För att delta, öppna länken som du har fått av din förening. Den leder till din egen plats.',
-    ],
-  },
+const notices = {
   403: {
     en: [
       'Please open this page by itself',
@@ -156,12 +137,12 @@ export const notices = {
       'Servern kan inte ta emot dig just nu. Om det kvarstår, säg till arrangörerna.',
     ],
   },
-} as const satisfies Record<number | 'home', InLanguages>
+} as const satisfies Record<number, InLanguages>
 
 /** Answers a refused request: with a page in the client's language if it accepts HTML, otherwise with `text`. */
 export function refuseRequest(
   c: Context,
-  status: Exclude<keyof typeof notices, 'home'>,
+  status: keyof typeof notices,
   text: string,
   headers: Readonly<Record<string, string>> = {},
 ): Response {
@@ -171,7 +152,7 @@ export function refuseRequest(
 /** Like `refuseRequest`, for any status; `more` is shown below the text. */
 export function respondWithNotice(
   c: Context,
-  status: Exclude<keyof typeof notices, 'home'> | 200,
+  status: keyof typeof notices | 200,
   told: InLanguages,
   text: string,
   headers: Readonly<Record<string, string>>,

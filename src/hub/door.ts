@@ -16,6 +16,7 @@ import type { OwnListener } from '../edge/refusals.ts'
 import type { Log, LogEntry } from '../edge/log.ts'
 import type { MetricTable } from '../edge/metric-table.ts'
 import type { Metrics } from '../edge/metrics.ts'
+import type { InLanguages } from '../edge/notice.ts'
 import type { Nodes } from './nodes/nodes.ts'
 
 /** The tables of a door. (Method syntax lets schemas with different configs share one list.) */
@@ -26,6 +27,8 @@ export type DoorSchema<Config = unknown> = Readonly<{
   foreign?: ForeignTables
   /** Creates what is missing outside schema plenum, and returns a description of what it created. */
   make?(sql: Sql, config: Config): Promise<string | null>
+  /** A sentence about `make`, for the manual page. */
+  makeManual?: string
   /** Throws `SetupError` if something is missing. Returns optional statements that would make the door faster. */
   check?(sql: ISql, config: Config): Promise<string[]>
   /** A warning if the database's settings expose something that the operator may not intend. */
@@ -239,6 +242,15 @@ export type Door<Config = unknown, Stats = unknown, Hub extends DoorHub<Stats> =
     figures?(stats: Stats | null): Readonly<Record<string, unknown>>
   } & Serving<Config, Hub>
 >
+
+/** The door that the program is known for, in whose words it describes itself. */
+export type MainDoor = Readonly<{
+  title: string
+  /** What its rooms are called, in the plural. */
+  rooms: string
+  /** The title and the text of the home page. */
+  home: InLanguages
+}>
 
 /** What is running. */
 export type About = Readonly<{ version: string; runtime: string; upSince: Date }>

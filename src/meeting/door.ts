@@ -1,9 +1,10 @@
 import { Hono } from 'hono'
-import type { Door, DoorHub } from '../hub/door.ts'
+import type { Door, DoorHub, MainDoor } from '../hub/door.ts'
 import { ballotRoutes } from './ballot/routes.ts'
 import { meetingCommands } from './commands.ts'
 import { type Log, meetingEvents, meetingMetrics, type MeetingStats } from './events.ts'
 import { type MeetingConfig, meetingFlags } from './flags.ts'
+import { home } from './home.ts'
 import { MeetingHub } from './hub.ts'
 import { subprotocol } from './protocol.ts'
 import { keygenCommand } from './keygen.ts'
@@ -22,6 +23,8 @@ type Hub = DoorHub<MeetingStats> & { readonly meetings: MeetingHub }
 export const meetingDoor = {
   name: 'meeting',
   title: 'the meetings',
+  rooms: 'meetings',
+  home,
   flags: meetingFlags,
   commands: meetingCommands,
   localCommands: [verifyCommand, keygenCommand],
@@ -97,4 +100,4 @@ export const meetingDoor = {
     queuedCommands: stats?.queuedCommands ?? 0,
     ...(stats?.people ?? { here: 0, away: 0 }),
   }),
-} as const satisfies Door<MeetingConfig, MeetingStats, Hub>
+} as const satisfies Door<MeetingConfig, MeetingStats, Hub> & MainDoor

@@ -49,7 +49,7 @@ function inTurn(...servers: Plenum[]): Target {
 async function lockHolder(sql: Sql): Promise<number | undefined> {
   const [row] = await sql<{ pid: number }[]>`
     select pid from pg_locks
-    where locktype = 'advisory' and classid = ${lockSpace} and objid = ${locks.meetings} and objsubid = 2 and granted
+    where locktype = 'advisory' and classid = ${lockSpace} and objid = ${locks.lease} and objsubid = 2 and granted
       and database = (select oid from pg_database where datname = current_database())`
   return row?.pid
 }

@@ -105,7 +105,7 @@ async function workingSessions(sql: Sql): Promise<number[]> {
   const rows = await sql<{ pid: number }[]>`
     select pid from pg_stat_activity where datname = current_database() and application_name = 'plenum'
       and pid not in (select pid from pg_locks
-        where locktype = 'advisory' and classid = ${lockSpace} and objid = ${locks.meetings} and objsubid = 2)`
+        where locktype = 'advisory' and classid = ${lockSpace} and objid = ${locks.lease} and objsubid = 2)`
   return rows.map(({ pid }) => pid)
 }
 

@@ -145,7 +145,7 @@ async function dropDatabase(site: Sql, name: string): Promise<void> {
 
 async function takeGiven(sql: Sql, name: string): Promise<void> {
   const [lock] = await sql<{ free: boolean }[]>`
-    select pg_try_advisory_lock(${lockSpace}, ${locks.rehearsal}) free`
+    select pg_try_advisory_lock(${lockSpace}, ${locks.stage}) free`
   if (!lock?.free) throw new Fault(`another rehearsal uses the database ${name} now`)
   const [found] = await sql<{ tables: number; ours: boolean }[]>`
     select count(*)::integer tables, to_regclass(${mark}) is not null ours from pg_class c

@@ -5,7 +5,7 @@ import { reject } from '../hub/rejection.ts'
 import { rollState } from './assembly/schema.ts'
 import { meetingCodec as codec, joinAgain, RefusedElsewhere, explain } from './codec.ts'
 import { idOfClient } from './protocol.ts'
-import type { Job } from './rules/batch.ts'
+import type { Job } from './rules/jobs.ts'
 
 const onTheWay = (packed: unknown): unknown => JSON.parse(JSON.stringify(packed))
 

@@ -13,7 +13,7 @@ import { minutesForms, minutesRoutes } from './minutes/routes.ts'
 import { address, Readers } from './record/readers.ts'
 import { recordForms, recordRoutes } from './record/routes.ts'
 import { meetingRoutes } from './routes.ts'
-import type { CastJob, OpenJob } from './rules/batch.ts'
+import type { CastJob, OpenJob } from './rules/jobs.ts'
 import { meetingSchema } from './schema.ts'
 import { verifyCommand } from './verify.ts'
 

@@ -6,15 +6,14 @@ import type { Nodes } from '../hub/nodes/nodes.ts'
 import { PageCache } from '../hub/page-cache.ts'
 import type { Log } from './events.ts'
 import { JoinQueue, type JoinRequest } from './join-queue.ts'
-import type { CastJob, OpenJob } from './rules/batch.ts'
+import type { CastJob, OpenJob } from './rules/jobs.ts'
 import type { MeetingState } from './rules/view.ts'
 import type { Signer } from './minutes/sign.ts'
 import { Poller } from './poller.ts'
 import { closeCodes } from './disconnects.ts'
 import { MeetingRoom } from './room.ts'
-import type { Together } from './store/commit.ts'
+import { type Together, writeTogether } from './store/meeting-store.ts'
 import type { Zone } from './store/site.ts'
-import { writeTogether } from './store/together.ts'
 
 export type HubDeps = {
   sql: Sql

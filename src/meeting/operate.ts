@@ -2,7 +2,7 @@ import type { Sql } from 'postgres'
 import type { MemberId } from './rules/member.ts'
 import type { MeetingState } from './rules/view.ts'
 import { withoutDirections } from '../hub/text.ts'
-import { setAllowRejoin, storeBan } from './store/commit.ts'
+import { setAllowRejoin, storeBan } from './store/changes.ts'
 import { stateOf } from './store/states.ts'
 
 /** The actor id of bans from the command line. No member has this id. */

@@ -11,16 +11,8 @@ import type { Client } from './client.ts'
 import { joinAgain, meetingCodec } from './codec.ts'
 import { type DisconnectWord, disconnects } from './disconnects.ts'
 import type { Audience } from './rules/announce.ts'
-import {
-  type Answer,
-  batch,
-  decideRun,
-  decisionOf,
-  type Job,
-  prioritize,
-  type Timing,
-} from './rules/batch.ts'
-import { factsOf } from './rules/committed.ts'
+import type { Answer, Job } from './rules/jobs.ts'
+import { batch, decideRun, decisionOf, prioritize, type Timing, factsOf } from './rules/batch.ts'
 import { due, nextDue } from './rules/due.ts'
 import type { Fact, Write } from './rules/facts.ts'
 import { type Meeting, subscriberOf } from './rules/view.ts'

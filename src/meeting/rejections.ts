@@ -4,3 +4,4 @@ import { reject } from '../hub/rejection.ts'
 export const notPermitted = reject('Permission denied')
 export const unavailable = reject('The meeting database is not available, please try again', { again: true })
 export const busy = reject('The meeting is very busy, please try again', { again: true })
+export const meetingClosed = reject('This meeting is closed')

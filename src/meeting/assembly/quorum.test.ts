@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import * as fc from 'fast-check'
 import { houseRules } from '../../../test/support/assembly.ts'
 import { attendeeOf, credentialOf, meetingOf } from '../../../test/support/view.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import { endConnections, join } from '../rules/attendance.ts'
 import { decide } from '../rules/commands.ts'
-import { factsOf } from '../rules/committed.ts'
+import { factsOf } from '../rules/batch.ts'
 import { due } from '../rules/due.ts'
 import type { Change, Fact } from '../rules/facts.ts'
 import { apply, type Meeting } from '../rules/view.ts'
 import { revokeOnJoin } from './mandate.ts'
 import { countAssembly, packAssembly, unpackAssembly } from './state.ts'
+import * as fc from 'fast-check'
 
 /** Those on the roll; 0 is the chair, who is in the meeting all the time, 8 and 9 are guests. */
 const enrolled = [0, 1, 2, 3, 4, 5, 6, 7]

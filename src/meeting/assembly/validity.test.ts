@@ -14,7 +14,7 @@ import {
 } from '../../../test/support/view.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import { decide, type V1Command, vote } from '../rules/commands.ts'
-import { factsOf } from '../rules/committed.ts'
+import { factsOf } from '../rules/batch.ts'
 import { due } from '../rules/due.ts'
 import type { Change } from '../rules/facts.ts'
 import type { PollResult } from '../rules/poll.ts'

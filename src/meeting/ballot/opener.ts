@@ -1,7 +1,7 @@
 import type { Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import type { Election } from '../assembly/data.ts'
-import type { OpenJob } from '../rules/batch.ts'
+import type { OpenJob } from '../rules/jobs.ts'
 import type { CastResult } from './rules.ts'
 import { isPair, openAll, type SealKey } from './sealed.ts'
 import type { Ballot } from './texts.ts'

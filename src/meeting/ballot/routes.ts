@@ -1,17 +1,17 @@
 import { Hono } from 'hono'
 import { bodyLimit } from 'hono/body-limit'
-import pLimit from 'p-limit'
 import type { Sql } from 'postgres'
-import * as v from 'valibot'
 import { suppressLogging } from '../../edge/unlogged.ts'
 import { parseObject } from '../../hub/json.ts'
 import type { Retry } from '../../db/contention.ts'
 import { address, denyReader, type Readers, readerHeaders as headers } from '../record/readers.ts'
-import type { CastJob, OpenJob } from '../rules/batch.ts'
+import type { CastJob, OpenJob } from '../rules/jobs.ts'
 import { BallotBox, type Receipt } from './box.ts'
 import { BallotFields, bytes } from './fields.ts'
 import { readBallots } from './list.ts'
 import { type Opening, openUrn } from './opener.ts'
+import pLimit from 'p-limit'
+import * as v from 'valibot'
 
 type Deps = {
   sql: Sql

@@ -15,16 +15,8 @@ import {
   teaPoll,
 } from '../../../test/support/view.ts'
 import type { Credential } from './attendance.ts'
-import {
-  batch,
-  type CommandJob,
-  decideRun,
-  type Job,
-  type JoinJob,
-  type MeetingDecision,
-  prioritize,
-  type ScreenJob,
-} from './batch.ts'
+import { batch, decideRun, type MeetingDecision, prioritize } from './batch.ts'
+import type { CommandJob, Job, JoinJob, ScreenJob } from './jobs.ts'
 import type { Command } from './commands.ts'
 import type { SiteState } from './site.ts'
 import type { Attendee, Meeting } from './view.ts'

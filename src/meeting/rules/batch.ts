@@ -1,85 +1,29 @@
 import type { MemberId } from './member.ts'
 import { revokeOnJoin } from '../assembly/mandate.ts'
 import type { Decision } from '../../hub/room-rules.ts'
-import { castBallots, type CastResult, type Checked, drawPapers, type Opened } from '../ballot/rules.ts'
+import { castBallots, drawPapers } from '../ballot/rules.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
-import type { DisconnectWord } from '../disconnects.ts'
 import { silenceOf } from '../floor/silence.ts'
+import { type Ended, endConnections, join, refusal, fallbackFacts, screenRefusal } from './attendance.ts'
+import { authorise, countUrn, decide, vote } from './commands.ts'
 import {
-  type JoiningConnection,
-  type Credential,
-  type Ended,
-  endConnections,
-  join,
-  refusal,
-  fallbackFacts,
-  screenRefusal,
-} from './attendance.ts'
-import { authorise, type Command, countUrn, decide, type V1Command, remember, say, vote } from './commands.ts'
-import { both, type Change, change, type IdempotencyKey, type Fact, type Write } from './facts.ts'
-import { type SealJob, tellSeal } from '../minutes/minutes.ts'
-import { followSite, type SiteState } from './site.ts'
+  both,
+  type Change,
+  change,
+  type IdempotencyKey,
+  type Fact,
+  type Write,
+  type LineDraft,
+  type MessageData,
+} from './facts.ts'
+import { tellSeal } from '../minutes/minutes.ts'
+import { followSite } from './site.ts'
 import { type Attendee, attendeeBy, isDone, type Meeting } from './view.ts'
-
-/** A member's command. `subscriber`: the connection that sent it; `id`: set if the client wants an answer. */
-export type CommandJob = {
-  type: 'command'
-  subscriber: number
-  member: MemberId
-  command: Command | V1Command
-  id: string | null
-}
-
-/** A request to join, or to show the meeting on a screen, with the credential found in the database. */
-type AnyJoinJob<Type> = JoiningConnection & {
-  type: Type
-  credential: Credential
-  remote: string
-  /** Whether the connection has ended, or been told to. */
-  readonly gone: boolean
-}
-export type JoinJob = AnyJoinJob<'join'>
-export type ScreenJob = AnyJoinJob<'screen'>
-
-/** Anonymous ballots; `settled` is called with the result of each. */
-export type CastJob = {
-  type: 'cast'
-  poll: number
-  ballots: readonly Checked[]
-  settled?: (results: readonly CastResult[]) => void
-}
-
-/** A teller's key has opened an urn; `settled` gets `closed` if the meeting was not waiting for that. */
-export type OpenJob = {
-  type: 'openUrn'
-  poll: number
-  opened: Opened
-  settled?: (results: readonly CastResult[]) => void
-}
-
-/** What a meeting is asked to do. */
-export type Job =
-  | JoinJob
-  | ScreenJob
-  | { type: 'ended'; subscriber: number; member: MemberId; how: 'left' | 'lost' }
-  | CommandJob
-  | CastJob
-  | OpenJob
-  | SealJob
-  /** The site's tables, read after the view was at `revision`; `site` is undefined if nothing had changed. */
-  | { type: 'site'; site: SiteState | undefined; fingerprint: string; revision: number }
-
-/** The answer to a job's sender. */
-export type Answer =
-  | { type: 'done'; job: CommandJob; id: string }
-  | { type: 'cast'; job: CastJob | OpenJob; results: readonly CastResult[] }
-  | { type: 'rejected'; job: CommandJob; rejection: Rejection }
-  | { type: 'refused'; job: JoinJob | ScreenJob; text: DisconnectWord }
-  /** The screen is shown the meeting from now on. */
-  | { type: 'shown'; job: ScreenJob }
-  /** The connection has ended, so its request is void. */
-  | { type: 'dropped'; job: JoinJob | ScreenJob }
+import type { PackedRoll } from '../assembly/roll.ts'
+import { newSecret, type PublishedKeys } from '../ballot/state.ts'
+import { meetingClosed } from '../rejections.ts'
+import type { CommandJob, JoinJob, ScreenJob, Job, Answer } from './jobs.ts'
 
 export type MeetingDecision = Decision<Write, Fact, Answer>
 
@@ -327,4 +271,87 @@ function named(commands: readonly AttendeeCommand[]): IdempotencyKey[] {
   return commands
     .map(({ attendee, job: { id } }) => ({ member: attendee.id, id }))
     .filter((key): key is IdempotencyKey => key.id !== null)
+}
+
+/** The change for a batch of lines, in order. */
+export function say(meeting: Meeting, lines: { by: MemberId; text: string }[]): Change | Rejection {
+  if (meeting.state === 'closed') return meetingClosed
+  return change({ lines: lines.map(({ by, text }) => ({ sender: by, text })) })
+}
+
+/** Adds the idempotency keys of `commands` to a change. */
+export function remember({ write, facts }: Change, commands: IdempotencyKey[]): Change {
+  if (commands.length === 0) return { write, facts }
+  return { write: { ...write, done: commands }, facts: [...facts, { type: 'commandsDone', commands }] }
+}
+
+type StoredLine = Pick<MessageData, 'id' | 'time' | 'date' | 'message'>
+
+/** The result of a commit; `t`: the time of a line in the database's text form. */
+type Committed = {
+  lines: readonly (StoredLine & { t: string })[]
+  poll: { id: number; endsInMs: number } | null
+  /** The voting roll, if the write asked for it. */
+  roll?: PackedRoll
+  /** The keys of the secret vote that the commit opened. */
+  keys?: PublishedKeys
+  /** The signatures of papers, in their order. */
+  signed?: readonly string[]
+}
+
+/**
+ * The facts of a durable decision: an opened poll first, the lines last. `committed` is null if nothing had to be
+ * written. Throws if the commit's result is incomplete.
+ */
+export function factsOf(
+  meeting: Meeting,
+  { write, facts }: Pick<MeetingDecision, 'write' | 'facts'>,
+  committed: Committed | null,
+): Fact[] {
+  const known: Fact[] = [...facts]
+  if (write?.openPoll) {
+    if (!committed?.poll) throw new Error('a poll was committed without an id')
+    const { question, answers, assembly } = write.openPoll
+    const packed = assembly && {
+      ...assembly.terms,
+      electors: assembly.electors.flatMap(({ member, barred }) => (barred ? [] : [member])),
+      casters: [],
+      ...(committed.keys && {
+        secret: { ...committed.keys, ...newSecret(write.openPoll.minutes, assembly.terms) },
+      }),
+    }
+    const poll = { ...committed.poll, question, answers, ...(packed && { assembly: packed }) }
+    known.unshift({ type: 'pollOpened', poll })
+  }
+  for (const [n, paper] of write?.ballot?.papers?.entries() ?? []) {
+    const signed = committed?.signed?.[n]
+    if (signed === undefined) throw new Error('a paper was not signed')
+    known.push({ type: 'assembly', fact: { type: 'paperDrawn', paper: { ...paper, signed } } })
+  }
+  const readRoll = write?.assembly?.readRoll
+  if (readRoll) {
+    if (!committed?.roll) throw new Error('the roll was not read')
+    const fact = { type: 'rollRead', people: committed.roll, isFixed: readRoll === 'fixed' } as const
+    known.push({ type: 'assembly', fact })
+  }
+  const last = committed?.lines.at(-1)
+  if (write && committed && last)
+    known.push({ type: 'said', lines: linesOf(meeting, write.lines, committed.lines), time: last.t })
+  return known
+}
+
+/** The lines of a commit as members read them. */
+function linesOf(
+  meeting: Meeting,
+  drafts: readonly LineDraft[],
+  stored: readonly StoredLine[],
+): MessageData[] {
+  return stored.map(({ id, time, date, message }, index) => {
+    const draft = drafts[index]
+    if (!draft) throw new Error('the database stored more lines than were written')
+    const from = draft.sender ?? -1
+    const sender = meeting.attendees.get(from) ?? meeting.departed.get(from)
+    const color = draft.sender === null ? 'sys' : (sender?.color ?? 'sys')
+    return { id, time, date, from, fromname: sender?.name ?? '', color, message }
+  })
 }

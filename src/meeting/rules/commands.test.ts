@@ -13,8 +13,8 @@ import {
   teaPoll,
 } from '../../../test/support/view.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
-import { authorise, type Command, decide, remember, say, vote } from './commands.ts'
-import { factsOf } from './committed.ts'
+import { authorise, type Command, decide, vote } from './commands.ts'
+import { remember, say, factsOf } from './batch.ts'
 import type { Change, Fact } from './facts.ts'
 import { apply, type Attendee, isDone, type Meeting } from './view.ts'
 

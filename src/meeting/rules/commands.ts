@@ -10,19 +10,11 @@ import type { Assembly } from '../assembly/state.ts'
 import { type BallotCommand, lockUrn, decideBallot, lastCall, type Opened, readUrn } from '../ballot/rules.ts'
 import { endingAtDeadline, papersMinutes, voteElsewhere } from '../ballot/state.ts'
 import { disconnects, kickedForGood } from '../disconnects.ts'
-import { notPermitted } from '../rejections.ts'
+import { meetingClosed, notPermitted } from '../rejections.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import { depart } from './attendance.ts'
-import {
-  both,
-  type CastVote,
-  type Change,
-  change,
-  type IdempotencyKey,
-  type LineDraft,
-  systemLine,
-} from './facts.ts'
+import { both, type CastVote, type Change, change, type LineDraft, systemLine } from './facts.ts'
 import { marks } from './marks.ts'
 import { hasOffice, type Role } from '../office/data.ts'
 import {
@@ -54,7 +46,6 @@ export type V1Command =
   | { type: 'endPoll' }
   | { type: 'extendPoll'; minutes: number | Rejection }
 
-const closed = reject('This meeting is closed')
 const noPoll = reject('There is no active poll')
 const tieFirst = reject('The tie has to be decided first')
 
@@ -94,18 +85,6 @@ export function authorise(
     case 'kick':
       return attendee.admin ? null : notPermitted
   }
-}
-
-/** Adds the idempotency keys of `commands` to a change. */
-export function remember({ write, facts }: Change, commands: IdempotencyKey[]): Change {
-  if (commands.length === 0) return { write, facts }
-  return { write: { ...write, done: commands }, facts: [...facts, { type: 'commandsDone', commands }] }
-}
-
-/** The change for a batch of lines, in order. */
-export function say(meeting: Meeting, lines: { by: MemberId; text: string }[]): Change | Rejection {
-  if (meeting.state === 'closed') return closed
-  return change({ lines: lines.map(({ by, text }) => ({ sender: by, text })) })
 }
 
 /**
@@ -152,7 +131,7 @@ export function decide(
   command: Exclude<Command, { type: 'say' | 'vote' }> | V1Command,
   now: Millis,
 ): Change | Rejection {
-  if (meeting.state === 'closed') return closed
+  if (meeting.state === 'closed') return meetingClosed
   switch (command.type) {
     case 'open':
       return open(meeting, by)

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import * as fc from 'fast-check'
 import { attendeeOf, credentialOf, meetingOf } from '../../../test/support/view.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import { endConnections, join, refusal } from './attendance.ts'
 import { awaitedIn } from './awaited.ts'
-import { authorise, type Command, decide, remember, say, vote } from './commands.ts'
-import { factsOf } from './committed.ts'
+import { authorise, type Command, decide, vote } from './commands.ts'
+import { remember, say, factsOf } from './batch.ts'
 import { due, nextDue } from './due.ts'
 import type { Change, Fact, Write } from './facts.ts'
 import { followSite, type SiteState } from './site.ts'
 import { apply, isDone, type Meeting, type MeetingState } from './view.ts'
+import * as fc from 'fast-check'
 
 /** What members, the site, the network and time do to a meeting. */
 type ScriptStep =

@@ -1,18 +1,22 @@
-import type { Sql } from 'postgres'
-import type { MemberId } from '../rules/member.ts'
+import type { ISql, PendingQuery, Row, Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
+import { isSchemaFault } from '../../db/failure.ts'
+import { codeOf } from '../../db/pool.ts'
+import { Batcher } from '../../hub/batcher.ts'
 import type { RoomStore } from '../../hub/room-rules.ts'
+import type { Millis } from '../../hub/telling.ts'
 import type { PackedRoll } from '../assembly/roll.ts'
-import type { PaperSigner } from '../ballot/sign.ts'
+import type { BallotKeys, PaperSigner } from '../ballot/sign.ts'
 import { SpareKeys } from '../ballot/spare-keys.ts'
 import { type PublishedKeys, withKey } from '../ballot/state.ts'
 import { toBase64url } from '../ballot/texts.ts'
 import type { BlindedPaper } from '../ballot/writes.ts'
-import type { Write } from '../rules/facts.ts'
+import type { IdempotencyKey, LineDraft, Write } from '../rules/facts.ts'
+import type { MemberId } from '../rules/member.ts'
 import { buildView, type Meeting } from '../rules/view.ts'
-import { publishedKeys, readSigner, signPapers, sweepUrn } from './ballot.ts'
-import { commit, type StoredLine, type Together } from './commit.ts'
-import { nextGeneration, type Fence, type Owner, readMeeting } from './load.ts'
+import { insertPapers, publishedKeys, readSigner, signPapers, sweepUrn } from './ballot.ts'
+import { allSettled, writeChanges } from './changes.ts'
+import { type Fence, nextGeneration, type Owner, readMeeting, serverStart } from './load.ts'
 
 /** The values that a commit produces. `endsInMs` is relative to when it returned. */
 export type Committed = {
@@ -106,4 +110,229 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
     if (this.#signer?.poll !== poll) this.#signer = { poll, signer: await retry(() => readSigner(sql, poll)) }
     return await signPapers(this.#signer.signer, papers)
   }
+}
+
+/**
+ * A line as the database stored it: `t` in its text form, `time` and `date` as members read them. A trigger of the site
+ * may have changed `message`.
+ */
+export type StoredLine = { id: number; t: string; time: string; date: string; message: string }
+
+/** The most common write: lines and their idempotency keys. `lastTime`: the previous line's time, as database text. */
+export type LineWrite = Readonly<{
+  fence: Fence
+  lines: readonly LineDraft[]
+  done: readonly IdempotencyKey[]
+  lastTime: string | null
+}>
+
+/** Limit of one meeting's lines in a shared commit; more get their own, so that other meetings do not wait. */
+const maxShared = 20
+
+/** Writes lines with those of other meetings; null where they have to be written alone. */
+export type Together = (write: LineWrite) => Promise<StoredLine[] | null>
+
+/**
+ * Writes all of `write`, or nothing. It fails if another process has taken over (`fencedState`) or the meeting has been
+ * reloaded since (`outdatedState`). Throws `Conflict` if the meeting or its poll has changed meanwhile. The `endsAt` of
+ * an opened poll is a time of `clock`.
+ */
+export async function commit(
+  sql: Sql,
+  fence: Fence,
+  write: Write,
+  lastTime: string | null,
+  clock: () => Millis,
+  {
+    isAssembly = false,
+    keys = null,
+    signed = [],
+    together = async () => null,
+  }: {
+    isAssembly?: boolean
+    keys?: BallotKeys | null
+    signed?: readonly Buffer[]
+    together?: Together
+  } = {},
+): Promise<{
+  lines: StoredLine[]
+  poll: { id: number; endsAt: Millis } | null
+  roll?: PackedRoll
+}> {
+  const { lines, done = [], ...others } = write
+  const { meeting } = fence
+  const said: LineWrite = { fence, lines, done, lastTime }
+  const { poll, papers } = write.ballot ?? {}
+  if (poll !== undefined && papers) {
+    await insertPapers(sql, fenced(sql, fence), { poll, papers }, signed)
+    return { lines: [], poll: null }
+  }
+  if (Object.values(others).every((part) => Array.isArray(part) && part.length === 0)) {
+    if (lines.length === 0 && done.length === 0) return { lines: [], poll: null }
+    const isShort = lines.length > 0 && lines.length <= maxShared
+    const stored = isShort ? await together(said) : null
+    return { lines: stored ?? (await insertLines(sql, said)), poll: null }
+  }
+  return await sql.begin(async (tx) => {
+    const [stored, changed] = await allSettled([
+      insertLines(tx, said),
+      writeChanges(tx, meeting, write, { clock, keys, isAssembly }),
+    ])
+    return { lines: stored, ...changed }
+  })
+}
+
+/** The CTE that starts a stand-alone write: it raises an error if the fence is lost; otherwise `held` is true. */
+const fenced = (sql: ISql, { epoch, meeting, generation, server }: Fence): PendingQuery<Row[]> => sql`
+  fence as materialized (
+    select plenum.fence(${epoch}::bigint, ${meeting}::bigint,
+      case when ${serverStart(sql)} = ${server} then ${generation}::bigint end) held)`
+
+/** Checks the fence even without lines. `t` grows with the id by at least a microsecond: the site sorts by `t`. */
+async function insertLines(
+  sql: ISql,
+  { fence: named, lines, done, lastTime }: LineWrite,
+): Promise<StoredLine[]> {
+  const { meeting } = named
+  const fence = fenced(sql, named)
+  // An expired id may still be in the table, and may be used again.
+  const remembered = sql`
+    insert into plenum.command (meeting_id, member_id, id)
+    select ${meeting}::bigint, command.member, command.id
+    from fence, unnest(${done.map(({ member }) => member)}::bigint[], ${done.map(({ id }) => id)}::text[])
+      command(member, id)
+    where fence.held
+    on conflict (meeting_id, member_id, id) do update set done_at = excluded.done_at
+    returning id`
+  const known = sql`known as materialized (
+    select plenum.require_rows('plenum.command', count(*), ${done.length}::bigint) from remembered)`
+  if (lines.length === 0) {
+    await sql`with ${fence}, remembered as (${remembered}), ${known} select held from fence, known`
+    return []
+  }
+  return await sql<StoredLine[]>`
+    with ${fence} ${done.length > 0 ? sql`, remembered as (${remembered}), ${known}` : sql``},
+    stored as (
+      insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
+      select greatest(now(), ${lastTime ?? '-infinity'}::text::timestamptz + interval '1 microsecond')
+          + (n - 1) * interval '1 microsecond', message, ${meeting}::bigint, sender
+      from fence, unnest(${lines.map(({ text }) => text)}::text[],
+        ${lines.map(({ sender }) => sender)}::bigint[]) with ordinality line(message, sender, n)
+      where fence.held
+      order by n
+      returning id, t, message),
+    whole as materialized (
+      select plenum.require_rows('membership_meetingmessagelog', count(*), ${lines.length}::bigint) from stored)
+    select stored.id, t::text, to_char(t, 'HH24:MI:SS') as time, to_char(t, 'YYYY-MM-DD') as date, message
+    from whole ${done.length > 0 ? sql`cross join known` : sql``} left join stored on true order by stored.id`
+}
+
+/** Limits of the meetings in one statement, and of concurrent statements. */
+const [maxTogether, statementsAtOnce] = [500, 2]
+
+/** How long a shared statement waits for a foreign lock on one of its meetings. */
+const defaultLockTimeoutMs = 20
+
+/** The SQLSTATEs of a rollback caused by a foreign lock: `lock_timeout`, and a deadlock. */
+const lockedStates = ['55P03', '40P01']
+
+/** Creates the writer for all meetings of a process: a write starts at once, and those that queue up are batched. */
+export function writeTogether(sql: Sql): Together {
+  const batcher = new Batcher<LineWrite, StoredLine[] | null>(
+    (writes) => insertTogether(sql, writes),
+    maxTogether,
+    statementsAtOnce,
+  )
+  return (write) => batcher.ask(write)
+}
+
+/**
+ * Writes the lines of several meetings in one statement. Returns each meeting's stored lines, or null if they must be
+ * written separately: for a meeting that has been reloaded since, and for all after a lock or a schema fault, which may
+ * concern only one. Each then gets the result that it would have had alone. Rejects if another process has taken over,
+ * if the outcome is unknown, or if the database refuses one of the writes.
+ *
+ * A meeting's fence here is the row with its generation, which a reload updates. Either the reload waits for this
+ * statement, or this statement sees the changed row, even after waiting for it.
+ */
+export async function insertTogether(
+  sql: Sql,
+  writes: readonly LineWrite[],
+  lockTimeoutMs = defaultLockTimeoutMs,
+): Promise<readonly (StoredLine[] | null)[]> {
+  // One write per meeting, as results are matched by meeting: a room closed while writing may have a successor.
+  const last = new Map(writes.map((write) => [write.fence.meeting, write]))
+  try {
+    const rows = await insertAll(sql, [...last.values()], lockTimeoutMs)
+    const stored = new Map<number, StoredLine[]>()
+    for (const { meeting, ...line } of rows) {
+      const others = stored.get(meeting)
+      if (others) others.push(line)
+      else stored.set(meeting, [line])
+    }
+    return writes.map((write) => {
+      const { meeting } = write.fence
+      return (last.get(meeting) === write && stored.get(meeting)) || null
+    })
+  } catch (error) {
+    if (!isSchemaFault(error) && !lockedStates.includes(codeOf(error) ?? '')) throw error
+    return writes.map(() => null)
+  }
+}
+
+type MeetingLine = StoredLine & { meeting: number }
+
+/**
+ * Writes the lines of the writes whose fences hold; there is at most one write per meeting. The fence is spelled out
+ * twice, because each embedded fragment costs postgres.js another query object.
+ */
+async function insertAll(
+  sql: Sql,
+  writes: readonly LineWrite[],
+  lockTimeoutMs: number,
+): Promise<MeetingLine[]> {
+  const lines = writes.flatMap(({ fence, lines, lastTime }) =>
+    lines.map((line) => ({ ...line, fence, lastTime })),
+  )
+  const done = writes.flatMap(({ fence, done }) => done.map((command) => ({ ...command, fence })))
+  return await sql<MeetingLine[]>`
+    with fence as materialized (
+      select set_config('lock_timeout', ${String(lockTimeoutMs)}, true), ${serverStart(sql)} server,
+        plenum.fence(${writes[0]?.fence.epoch ?? ''}::bigint) held),
+    line as materialized (
+      select n, meeting, sender, message,
+        greatest(now(), coalesce(last_time::timestamptz, '-infinity') + interval '1 microsecond')
+          + (n - 1) * interval '1 microsecond' t
+      from fence cross join unnest(${lines.map(({ fence }) => fence.meeting)}::bigint[],
+          ${lines.map(({ fence }) => fence.generation)}::bigint[], ${lines.map(({ fence }) => fence.server)}::text[],
+          ${lines.map(({ lastTime }) => lastTime)}::text[], ${lines.map(({ text }) => text)}::text[],
+          ${lines.map(({ sender }) => sender)}::bigint[])
+          with ordinality named(meeting, generation, server, last_time, message, sender, n)
+        join plenum.lease on door = 'meeting ' || meeting and epoch = generation
+      where held and named.server = fence.server
+      for share of lease),
+    command as materialized (
+      select meeting, member, id
+      from fence cross join unnest(${done.map(({ fence }) => fence.meeting)}::bigint[],
+          ${done.map(({ fence }) => fence.generation)}::bigint[], ${done.map(({ fence }) => fence.server)}::text[],
+          ${done.map(({ member }) => member)}::bigint[], ${done.map(({ id }) => id)}::text[])
+          named(meeting, generation, server, member, id)
+        join plenum.lease on door = 'meeting ' || meeting and epoch = generation
+      where held and named.server = fence.server
+      for share of lease),
+    remembered as (
+      insert into plenum.command (meeting_id, member_id, id) select meeting, member, id from command
+      on conflict (meeting_id, member_id, id) do update set done_at = excluded.done_at
+      returning id),
+    stored as (
+      insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
+      select t, message, meeting, sender from line order by n
+      returning id, t, message, meeting_id),
+    whole as materialized (
+      select plenum.require_rows('plenum.command', (select count(*) from remembered), (select count(*) from command)),
+        plenum.require_rows('membership_meetingmessagelog',
+          (select count(*) from stored), (select count(*) from line)))
+    select meeting_id::bigint meeting, id, t::text, to_char(t, 'HH24:MI:SS') as time, to_char(t, 'YYYY-MM-DD') as date,
+      message
+    from whole left join stored on true order by id`
 }

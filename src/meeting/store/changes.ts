@@ -1,102 +1,44 @@
-import type { ISql, PendingQuery, Row, Sql, TransactionSql } from 'postgres'
+import type { ISql, TransactionSql } from 'postgres'
 import type { MemberId } from '../rules/member.ts'
 import { Conflict } from '../../hub/room-rules.ts'
-import type { IdempotencyKey, LineDraft, Write } from '../rules/facts.ts'
+import type { Write } from '../rules/facts.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { MeetingState } from '../rules/view.ts'
-import { type Fence, serverStart } from './load.ts'
 import type { PackedRoll } from '../assembly/roll.ts'
 import type { BallotKeys } from '../ballot/sign.ts'
-import { closeUrn, insertBallotKeys, insertPapers, writeBallot } from './ballot.ts'
+import { closeUrn, insertBallotKeys, writeBallot } from './ballot.ts'
 import { writeAssembly, writeQuestion, writeStays } from './assembly.ts'
 import { writeParts } from './parts.ts'
 import { codeOf } from './states.ts'
 
-/**
- * A line as the database stored it: `t` in its text form, `time` and `date` as members read them. A trigger of the site
- * may have changed `message`.
- */
-export type StoredLine = { id: number; t: string; time: string; date: string; message: string }
-
-/** The most common write: lines and their idempotency keys. `lastTime`: the previous line's time, as database text. */
-export type LineWrite = Readonly<{
-  fence: Fence
-  lines: readonly LineDraft[]
-  done: readonly IdempotencyKey[]
-  lastTime: string | null
-}>
-
-/** Limit of one meeting's lines in a shared commit; more get their own, so that other meetings do not wait. */
-const maxShared = 20
-
-/** Writes lines with those of other meetings; null where they have to be written alone. */
-export type Together = (write: LineWrite) => Promise<StoredLine[] | null>
-
-/**
- * Writes all of `write`, or nothing. It fails if another process has taken over (`fencedState`) or the meeting has been
- * reloaded since (`outdatedState`). Throws `Conflict` if the meeting or its poll has changed meanwhile. The `endsAt` of
- * an opened poll is a time of `clock`.
- */
-export async function commit(
-  sql: Sql,
-  fence: Fence,
+/** Writes all of `write` but its lines and idempotency keys, in a transaction that has begun with the fence. */
+export async function writeChanges(
+  tx: TransactionSql,
+  meeting: number,
   write: Write,
-  lastTime: string | null,
-  clock: () => Millis,
-  {
-    isAssembly = false,
-    keys = null,
-    signed = [],
-    together = async () => null,
-  }: {
-    isAssembly?: boolean
-    keys?: BallotKeys | null
-    signed?: readonly Buffer[]
-    together?: Together
-  } = {},
-): Promise<{
-  lines: StoredLine[]
-  poll: { id: number; endsAt: Millis } | null
-  roll?: PackedRoll
-}> {
-  const { lines, done = [], ...others } = write
-  const { meeting } = fence
-  const said: LineWrite = { fence, lines, done, lastTime }
-  const { poll, papers } = write.ballot ?? {}
-  if (poll !== undefined && papers) {
-    await insertPapers(sql, fenced(sql, fence), { poll, papers }, signed)
-    return { lines: [], poll: null }
-  }
-  if (Object.values(others).every((part) => Array.isArray(part) && part.length === 0)) {
-    if (lines.length === 0 && done.length === 0) return { lines: [], poll: null }
-    const isShort = lines.length > 0 && lines.length <= maxShared
-    const stored = isShort ? await together(said) : null
-    return { lines: stored ?? (await insertLines(sql, said)), poll: null }
-  }
-  return await sql.begin(async (tx) => {
-    const [stored, poll, roll] = await allSettled([
-      insertLines(tx, said),
-      write.openPoll ? insertPoll(tx, meeting, write.openPoll, clock, keys) : null,
-      write.assembly && writeAssembly(tx, meeting, write.assembly),
-      write.ballot && writeBallot(tx, write.ballot),
-      write.parts && writeParts(tx, meeting, write.parts),
-      isAssembly && writeStays(tx, meeting, write),
-      write.state && updateState(tx, meeting, write.state),
-      write.attend && write.attend.length > 0 && insertAttendance(tx, meeting, write.attend),
-      write.depart && write.depart.length > 0 && updateAttendance(tx, meeting, write.depart),
-      write.ban && insertBan(tx, meeting, write.ban),
-      write.votes && upsertVotes(tx, write.votes),
-      write.endPoll && updatePoll(tx, meeting, write.endPoll),
-    ])
-    return { lines: stored, poll, ...(roll && { roll }) }
-  })
+  { clock, keys, isAssembly }: { clock: () => Millis; keys: BallotKeys | null; isAssembly: boolean },
+): Promise<{ poll: { id: number; endsAt: Millis } | null; roll?: PackedRoll }> {
+  const [poll, roll] = await allSettled([
+    write.openPoll ? insertPoll(tx, meeting, write.openPoll, clock, keys) : null,
+    write.assembly && writeAssembly(tx, meeting, write.assembly),
+    write.ballot && writeBallot(tx, write.ballot),
+    write.parts && writeParts(tx, meeting, write.parts),
+    isAssembly && writeStays(tx, meeting, write),
+    write.state && updateState(tx, meeting, write.state),
+    write.attend && write.attend.length > 0 && insertAttendance(tx, meeting, write.attend),
+    write.depart && write.depart.length > 0 && updateAttendance(tx, meeting, write.depart),
+    write.ban && insertBan(tx, meeting, write.ban),
+    write.votes && upsertVotes(tx, write.votes),
+    write.endPoll && updatePoll(tx, meeting, write.endPoll),
+  ])
+  return { poll, ...(roll && { roll }) }
 }
 
 /**
  * Like `Promise.all`, but rejects only once all have settled: no follow-up query may run on a transaction that has
  * ended.
  */
-async function allSettled<Parts extends readonly unknown[] | []>(
+export async function allSettled<Parts extends readonly unknown[] | []>(
   parts: Parts,
 ): Promise<{ -readonly [Index in keyof Parts]: Awaited<Parts[Index]> }> {
   try {
@@ -105,51 +47,6 @@ async function allSettled<Parts extends readonly unknown[] | []>(
     await Promise.allSettled(parts)
     throw error
   }
-}
-
-/** The CTE that starts a stand-alone write: it raises an error if the fence is lost; otherwise `held` is true. */
-const fenced = (sql: ISql, { epoch, meeting, generation, server }: Fence): PendingQuery<Row[]> => sql`
-  fence as materialized (
-    select plenum.fence(${epoch}::bigint, ${meeting}::bigint,
-      case when ${serverStart(sql)} = ${server} then ${generation}::bigint end) held)`
-
-/** Checks the fence even without lines. `t` grows with the id by at least a microsecond: the site sorts by `t`. */
-async function insertLines(
-  sql: ISql,
-  { fence: named, lines, done, lastTime }: LineWrite,
-): Promise<StoredLine[]> {
-  const { meeting } = named
-  const fence = fenced(sql, named)
-  // An expired id may still be in the table, and may be used again.
-  const remembered = sql`
-    insert into plenum.command (meeting_id, member_id, id)
-    select ${meeting}::bigint, command.member, command.id
-    from fence, unnest(${done.map(({ member }) => member)}::bigint[], ${done.map(({ id }) => id)}::text[])
-      command(member, id)
-    where fence.held
-    on conflict (meeting_id, member_id, id) do update set done_at = excluded.done_at
-    returning id`
-  const known = sql`known as materialized (
-    select plenum.require_rows('plenum.command', count(*), ${done.length}::bigint) from remembered)`
-  if (lines.length === 0) {
-    await sql`with ${fence}, remembered as (${remembered}), ${known} select held from fence, known`
-    return []
-  }
-  return await sql<StoredLine[]>`
-    with ${fence} ${done.length > 0 ? sql`, remembered as (${remembered}), ${known}` : sql``},
-    stored as (
-      insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
-      select greatest(now(), ${lastTime ?? '-infinity'}::text::timestamptz + interval '1 microsecond')
-          + (n - 1) * interval '1 microsecond', message, ${meeting}::bigint, sender
-      from fence, unnest(${lines.map(({ text }) => text)}::text[],
-        ${lines.map(({ sender }) => sender)}::bigint[]) with ordinality line(message, sender, n)
-      where fence.held
-      order by n
-      returning id, t, message),
-    whole as materialized (
-      select plenum.require_rows('membership_meetingmessagelog', count(*), ${lines.length}::bigint) from stored)
-    select stored.id, t::text, to_char(t, 'HH24:MI:SS') as time, to_char(t, 'YYYY-MM-DD') as date, message
-    from whole ${done.length > 0 ? sql`cross join known` : sql``} left join stored on true order by stored.id`
 }
 
 /**

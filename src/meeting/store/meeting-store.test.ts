@@ -16,9 +16,14 @@ import { Batcher } from '../../hub/batcher.ts'
 import { pgeuSchema } from '../rehearsal/association.ts'
 import type { Meeting } from '../rules/view.ts'
 import { meetingSchema } from '../schema.ts'
-import type { LineWrite, StoredLine, Together } from './commit.ts'
-import { MeetingStore } from './meeting-store.ts'
-import { insertTogether, writeTogether } from './together.ts'
+import {
+  type LineWrite,
+  type StoredLine,
+  type Together,
+  MeetingStore,
+  insertTogether,
+  writeTogether,
+} from './meeting-store.ts'
 
 const clock = performance.now.bind(performance)
 

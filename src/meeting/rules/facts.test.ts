@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ada, dan, meetingOf, withoutMutation, system } from '../../../test/support/view.ts'
-import { factsOf } from './committed.ts'
+import { factsOf } from './batch.ts'
 import type { Fact, Write } from './facts.ts'
 
 const stored = (id: number, message: string) => ({

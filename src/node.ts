@@ -205,7 +205,6 @@ export class RunningNode {
     this.#keepalive.close()
     this.#connectionLimits.close()
     this.#refusals.close()
-    this.#registry.close()
     this.#sampler.close()
     await Promise.all([this.#serving.close(), ...this.#pools.map((sql) => sql.end({ timeout: 1 }))])
     this.log({ level: 'info', event: 'stopped' })

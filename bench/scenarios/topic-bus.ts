@@ -16,6 +16,7 @@ import {
   type Served,
   serve,
   talk,
+  withoutPings,
   withReaders,
   wrong,
 } from '../topic/talk.ts'
@@ -70,7 +71,7 @@ const unwanted: Scenario = {
     const figures: Record<string, number> = {}
     const goals: Goal[] = []
     await withEach(async (bus, name) => {
-      const server = await serve(stage, { bus, pattern: 'org.other.{n}.*' })
+      const server = await serve(stage, { bus, pattern: 'org.other.{n}.*', flags: withoutPings })
       await withReaders(server.endpoint, patterns, async () => {
         const value = await flood(server, expected[name].messages)
         figures[`cpu µs a message, ${name}`] = value

@@ -13,6 +13,7 @@ import {
   seconds,
   serve,
   talk,
+  withoutPings,
   withReaders,
   wrong,
 } from '../topic/talk.ts'
@@ -78,15 +79,17 @@ const ownPatterns: Scenario = {
   async play(stage) {
     const [count, perSecond] = [10_000, 2000]
     const pattern = 'org.example.{n}.*'
-    // The floor sends no pings. Ours would fall into some rounds and not into others.
-    const server = await serve(stage, { pattern, flags: ['-ping', '3600'] })
+    const server = await serve(stage, { pattern, flags: withoutPings })
     const floor = await bareTopics(stage, pattern)
     const played: Round[] = []
     const bares: Round[] = []
     const silent: number[] = []
     await withReaders(server.endpoint, count, (ours) =>
       withReaders(floor.endpoint, count, async (theirs) => {
-        for (let round = 0; round < rounds; round++) {
+        // Both compile their code first.
+        await talk(server, ours, { perSecond, count, topics: count })
+        await talk(floor, theirs, { perSecond, count, topics: count })
+        for (let round = 0; round < 5; round++) {
           played.push(await talk(server, ours, { perSecond, count, topics: count }))
           bares.push(await talk(floor, theirs, { perSecond, count, topics: count }))
           // To look after so many connections costs something, too, whatever is said.
@@ -179,7 +182,7 @@ const refused: Scenario = {
 
 /** Has 1,000 come again and again to where they are refused, and measures once all have been there. */
 async function beRefused(readers: Readers, { pids: [pid = 0], endpoint }: TopicServer, path: string) {
-  const [count, first, during] = [1000, 5, 20]
+  const [count, first, during] = [1000, 5, 60]
   const insisting = readers.retryRefused(endpoint.port, path, count, first + during)
   await wait(first * 1000)
   const before = cpuSeconds(pid)

@@ -13,6 +13,8 @@ import { startPublisher, type TopicServer } from './servers.ts'
 export const bodyLength = 500
 export const rounds = 3
 export const seconds = 4
+/** Flags for measuring the cost of a message: 10,000 pings would fall into some rounds and not into others. */
+export const withoutPings = ['-ping', '3600']
 
 /** What clients of Moksha say. */
 export const endpointOf = (port: number, pattern: string): Endpoint => ({

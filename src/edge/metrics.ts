@@ -1,4 +1,3 @@
-import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { Hono } from 'hono'
 import Counter from 'prom-client/lib/counter.js'
 import Gauge from 'prom-client/lib/gauge.js'
@@ -43,7 +42,7 @@ type Setter<Label extends string> = (value: number, labels?: Record<Label, strin
 const seconds = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]
 /** These start at 0, because a rate alert misses the first sample of a new series. */
 const refusals = ['origin', 'too many connections', 'too many connections from this address']
-const percentiles = [50, 90, 99]
+const percentiles = [50, 90, 99, 100]
 
 /**
  * This process's metrics in Prometheus text format. Label values are our own constants, never text from
@@ -77,7 +76,6 @@ export class MetricsRegistry {
   #now: ServerStats
   /** Stats are read once per scrape and shared by all gauges. */
   readonly #refreshes = [() => void (this.#now = this.#stats())]
-  readonly #loop = monitorEventLoopDelay({ resolution: 10 })
 
   /** `sampler` also receives the per-second counts and the latencies. `title` is that of the main door. */
   constructor(
@@ -109,16 +107,14 @@ export class MetricsRegistry {
     this.#gauge('serving', `1 where this process serves ${title}, or what it has without them`, [], (set) =>
       set(Number(this.#now.serving)),
     )
-    this.#loop.enable()
     this.#gauge(
       'event_loop_delay_seconds',
       'Delay of the event loop since the last scrape',
       ['percentile'],
       (set) => {
+        const delays = sampler.takeLoopDelays()
         for (const percentile of percentiles)
-          set(this.#loop.percentile(percentile) / 1e9, { percentile: String(percentile) })
-        set(this.#loop.max / 1e9, { percentile: '100' })
-        this.#loop.reset()
+          set((delays.quantile(percentile / 100) ?? 0) / 1000, { percentile: String(percentile) })
       },
     )
     this.#process()
@@ -192,10 +188,6 @@ export class MetricsRegistry {
       return c.body(await this.#registry.metrics(), 200, { 'content-type': this.#registry.contentType })
     })
     return app
-  }
-
-  close(): void {
-    this.#loop.disable()
   }
 
   /** The interface through which doors record their metrics. */

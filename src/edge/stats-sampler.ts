@@ -33,6 +33,7 @@ export class StatsSampler {
   readonly #commits = new Histogram()
   readonly #fanOuts = new Histogram()
   readonly #delays = new Histogram()
+  #delaysSinceScrape = new Histogram()
   readonly #timers: NodeJS.Timeout[]
   #looked = performance.now()
   /** By name, since the last sample. */
@@ -83,6 +84,13 @@ export class StatsSampler {
     return { everySeconds: everyMs / 1000, at: this.#at, series }
   }
 
+  /** Returns the event loop's delays since the previous call, in milliseconds. */
+  takeLoopDelays(): Histogram {
+    const delays = this.#delaysSinceScrape
+    this.#delaysSinceScrape = new Histogram()
+    return delays
+  }
+
   close(): void {
     for (const timer of this.#timers) clearInterval(timer)
   }
@@ -93,7 +101,9 @@ export class StatsSampler {
    */
   #look(): void {
     const now = performance.now()
-    this.#delays.add(Math.max(0, now - this.#looked - lookEveryMs))
+    const delay = Math.max(0, now - this.#looked - lookEveryMs)
+    this.#delays.add(delay)
+    this.#delaysSinceScrape.add(delay)
     this.#looked = now
   }
 

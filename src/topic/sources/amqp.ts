@@ -1,6 +1,7 @@
-import { type Channel, type ChannelModel, connect, type ConsumeMessage, credentials } from 'amqplib'
+import { type ChannelModel, connect, type ConsumeMessage, credentials } from 'amqplib'
 import { describeError } from '../../db/pool.ts'
 import type { Source, SourceMessage, SourceOptions } from '../source.ts'
+import { Acknowledger, prefetch } from './amqp-acknowledger.ts'
 import { AmqpPublisher } from './amqp-publisher.ts'
 import { readQueue, type Take } from './amqp-queue.ts'
 import { StreamReader } from './amqp-stream.ts'
@@ -8,8 +9,6 @@ import { fedmsgEnvelope } from './fedmsg.ts'
 import { ReconnectingSource, type Link, type LinkHandlers } from './reconnecting-source.ts'
 import type { Endpoint, SourceUrl } from '../../edge/bus-url.ts'
 
-/** Limit of unacknowledged messages. They are buffered here, whatever their size. */
-const prefetch = 250
 /** Larger than the frames that brokers use, but small enough to be harmless. */
 const maxFrameSize = 1024 * 1024
 /** The inactivity timeout while connecting. */
@@ -31,19 +30,16 @@ export function openAmqp(url: SourceUrl, options: SourceOptions): Source {
     channel.on('close', () => void connection.close().catch(() => undefined))
     await channel.prefetch(prefetch)
     const publisher = new AmqpPublisher(connection, exchange)
-    let last: ConsumeMessage | null = null
+    const acknowledger = new Acknowledger(channel)
     const take: Take = (message, sequence) => {
-      last = message
+      acknowledger.received(message)
       handlers.message(toMessage(message, sequence))
     }
     return {
       ...(reader
         ? await reader.read(connection, channel, handlers, take)
         : await readQueue(channel, url, handlers, take)),
-      taken() {
-        if (last) acknowledge(channel, last)
-        last = null
-      },
+      taken: () => acknowledger.taken(),
       publish: (topic, body) => publisher.publish(topic, body),
       close: () => connection.close(),
     }
@@ -92,15 +88,6 @@ async function open(
     throw new Error(reasonOf(error, isExternal ? 'the certificate' : 'the user or the password'), {
       cause: error,
     })
-  }
-}
-
-/** Acknowledges all messages up to `message`. */
-function acknowledge(channel: Channel, message: ConsumeMessage): void {
-  try {
-    channel.ack(message, true)
-  } catch {
-    // The channel is closed, and the queue with it.
   }
 }
 

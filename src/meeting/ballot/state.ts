@@ -44,6 +44,8 @@ export type SecretVote = PublishedKeys & {
   urn: Map<string, InUrn>
   /** Only a sealed urn has tellers. */
   tellers?: readonly Teller[]
+  /** Whether a chair has cut its time short, and has not extended it since. */
+  isLastCall?: boolean
 }
 
 /** A `SecretVote` as plain data. */
@@ -104,6 +106,10 @@ export const lateMs = 5000
 
 /** Returns when a poll actually closes. A secret vote allows for late ballots. */
 export const closingOf = ({ endsAt, assembly }: Poll): number => endsAt + (assembly?.secret ? lateMs : 0)
+
+/** Why a poll has ended that has reached its deadline. */
+export const endingAtDeadline = ({ assembly }: Poll): 'ended' | 'time' =>
+  assembly?.secret?.isLastCall ? 'ended' : 'time'
 
 /** Whether nobody can put a ballot into the urn any more. */
 export const isFull = ({ phase, urn, papers }: SecretVote): boolean =>

@@ -67,7 +67,7 @@ async function cast({ attendeeDeps }: Play, poll: number, ballots: readonly Ball
   await Promise.all(ballots.map((ballot) => limit(() => castOne(attendeeDeps, poll, ballot))))
 }
 
-async function castOne({ front, signal }: Play['around'], poll: number, ballot: Ballot): Promise<void> {
+async function castOne({ front, signal }: Play['attendeeDeps'], poll: number, ballot: Ballot): Promise<void> {
   let said = ''
   const isCast = async (): Promise<boolean> => {
     const answer = await front.ask(`/ballot/${poll}`, JSON.stringify(ballot)).catch(() => null)

@@ -18,18 +18,19 @@ export class StallDetector {
   begin(): void {
     this.#ticks = 0
     if (this.#timer) this.#timer.refresh()
-    else this.#timer = setInterval(() => this.#tick(), tickMs).unref()
+    else this.#schedule()
   }
 
   end(): void {
     this.#ticks = null
   }
 
-  #tick(): void {
-    if (this.#ticks !== null) this.#ticks++
-    else if (this.#timer) {
-      clearInterval(this.#timer)
+  #schedule(): void {
+    this.#timer = setTimeout(() => {
       this.#timer = null
-    }
+      if (this.#ticks === null) return
+      this.#ticks++
+      this.#schedule()
+    }, tickMs).unref()
   }
 }

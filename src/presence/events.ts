@@ -33,6 +33,7 @@ export type PresenceStats = Readonly<{
 export const presenceMetrics = metricTable<PresenceEntry, PresenceStats>()({
   counters: {
     presence_refused: { help: 'Connections that were not let in, by why', labels: ['reason'] },
+    presence_polling_only: { help: 'Attempts of Socket.IO clients that polled and never got a websocket' },
   },
   gauges: {
     presence_connections: {

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict'
 import { createRequire } from 'node:module'
 import { after, test, type TestContext } from 'node:test'
+import { readCluster } from '../../src/db/claims.ts'
+import { Tickets } from '../../src/presence/socketio/ticket.ts'
 import { createDatabase } from '../support/database.ts'
+import { scaledTimeout } from '../support/timeouts.ts'
 import { callApi, presenceFlags, tokenOf } from '../support/presence-client.ts'
 import { startPlenum } from '../support/server.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
@@ -116,4 +119,62 @@ test('two of them are linked, and their offers and candidates come through as th
   const about = { token, query: { user: 'ada' } }
   assert.deepEqual(offer, { ...about, from: (offer as { from: string }).from, sdp })
   assert.deepEqual(candidate, { ...about, from: (offer as { from: string }).from, ICE })
+})
+
+const polling = '/socket.io/?EIO=3&transport=polling'
+const newTicket = async (): Promise<string> =>
+  /"sid":"([^"]+)"/.exec((await first.get(`${polling}&b64=1`)).body)?.[1] ?? ''
+const ticketAged = async (seconds: number): Promise<string> =>
+  new Tickets((await readCluster(database.sql)).secret).issue(Date.now() - seconds * 1000)
+
+test('a handshake is binary unless text is asked for, is never cached, and allows its origin credentials', async () => {
+  for (const node of nodes) {
+    const { headers, body } = await node.get(polling, { origin: options.origin })
+    assert.deepEqual(
+      [body[0], headers['content-type'], headers['cache-control']],
+      ['\0', 'application/octet-stream', 'no-store'],
+    )
+    assert.equal(headers['access-control-allow-origin'], options.origin)
+    assert.equal(headers['access-control-allow-credentials'], 'true')
+    assert.match((await node.get(`${polling}&b64=1`)).body, /^\d+:0\{"sid"/)
+  }
+})
+
+test("bad requests are refused with the codes of Socket.IO's own server", async () => {
+  const cases: [method: string, path: string, code: number][] = [
+    ['GET', '/socket.io/?transport=polling', 5],
+    ['GET', '/socket.io/?EIO=2&transport=polling', 5],
+    ['GET', '/socket.io/?EIO=3&transport=websocket', 0],
+    ['GET', `${polling}&j=0`, 3],
+    ['GET', `${polling}&sid=${new Tickets(Buffer.from('another cluster')).issue(Date.now())}`, 1],
+    ['GET', `${polling}&sid=${await ticketAged(31)}`, 1],
+    ['POST', `${polling}&sid=x`, 1],
+    ['POST', polling, 3],
+  ]
+  for (const node of nodes) {
+    const ask = (path: string, method: string, body: string | null = null): Promise<Response> =>
+      fetch(node.url(path), { method, body, signal: AbortSignal.timeout(scaledTimeout(10_000)) })
+    for (const [method, path, code] of cases) {
+      const answer = await ask(path, method)
+      assert.deepEqual([answer.status, ((await answer.json()) as { code: number }).code], [400, code], path)
+    }
+    assert.equal(await (await ask(`${polling}&sid=${await newTicket()}`, 'POST', '1:2')).text(), 'ok')
+    assert.equal((await ask(`${polling}&sid=${await newTicket()}`, 'POST', 'x'.repeat(17_000))).status, 413)
+  }
+})
+
+test('a client that only polls is refused, and counted once, by its polls or by the end of its ticket', async () => {
+  const counted = async (): Promise<number> =>
+    Number(/^plenum_presence_polling_only_total (\d+)/m.exec((await first.get('/metrics')).body)?.[1] ?? 0)
+  const poll = async (ticket: string): Promise<number> => (await first.get(`${polling}&sid=${ticket}`)).status
+  const [before, ticket] = [await counted(), await newTicket()]
+  const statuses = await Promise.all(Array.from({ length: 43 }, () => poll(ticket)))
+  assert.equal(statuses.filter((status) => status === 400).length, 3)
+  assert.equal(await counted(), before + 1)
+  // Among many nodes, none sees 40 polls before the ticket expires.
+  let expiring = ''
+  await until('a poll comes in time', async () => (await poll((expiring = await ticketAged(28)))) === 200)
+  await until('the ticket expires', async () => (await poll(expiring)) === 400)
+  assert.equal(await poll('nonsense'), 400)
+  assert.equal(await counted(), before + 2)
 })

@@ -14,7 +14,7 @@ const overhead = 200
 /** Rate limit for all clients of a node together: anybody can post, and each post reaches all nodes. */
 const posts = { burst: 1000, perSecond: 500 }
 
-type Poll = { count: number; isProbed: boolean; answer: () => void }
+type Poll = { count: number; isProbed: boolean; isRefused: boolean; answer: () => void }
 
 /** What a client has posted, for the node that gets its websocket. */
 export type Posted = Readonly<{ type: 'posted'; ticket: string; messages: readonly string[] }>
@@ -55,6 +55,14 @@ export class Polls {
     return true
   }
 
+  /** Notes that a ticket was refused. Returns true, once, if its client has polled here without a websocket. */
+  refuse(ticket: string): boolean {
+    const poll = this.#polls.get(ticket, { allowStale: true })
+    if (!poll || poll.isProbed || poll.isRefused) return false
+    poll.isRefused = true
+    return true
+  }
+
   /** The client has probed a websocket here. Answer its poll at once, so that it can upgrade. */
   probed(ticket: string): void {
     const poll = this.#pollOf(ticket)
@@ -90,7 +98,7 @@ export class Polls {
   #pollOf(ticket: string): Poll {
     const found = this.#polls.get(ticket)
     if (found) return found
-    const poll = { count: 0, isProbed: false, answer: () => undefined }
+    const poll = { count: 0, isProbed: false, isRefused: false, answer: () => undefined }
     this.#polls.set(ticket, poll)
     return poll
   }

@@ -14,6 +14,7 @@ import { maxFrame } from '../protocol.ts'
 import type { PresenceService } from '../service.ts'
 import { SocketIoClient } from './client.ts'
 import { openPacket, packetText, payloadOf, readPayload, type Revision } from './engine.ts'
+import type { Polls } from './polls.ts'
 
 /** Socket.IO's default path. */
 export const socketIoPath = '/socket.io/'
@@ -85,7 +86,13 @@ function refuseForeign({ origins, log, callerOf }: SocketIoRouteDeps): Middlewar
 
 const refuse = (c: Context, reason: keyof typeof refusals): Response => c.json(refusals[reason], 400)
 
-function readAsked({ closed, service }: SocketIoRouteDeps): MiddlewareHandler<Known> {
+/** Refuses a ticket that is bad, expired or used up. Among several nodes it expires before any of them has used it up. */
+function refuseTicket(c: Context, ticket: string, polls: Polls, metrics: Metrics): Response {
+  if (polls.refuse(ticket)) metrics.counted('presence_polling_only', {})
+  return refuse(c, 'session')
+}
+
+function readAsked({ closed, service, metrics }: SocketIoRouteDeps): MiddlewareHandler<Known> {
   return async function asked(c, next) {
     const { EIO, transport, sid: ticket = null, j } = c.req.query()
     if (EIO !== '3' && EIO !== '4') return refuse(c, 'revision')
@@ -94,7 +101,8 @@ function readAsked({ closed, service }: SocketIoRouteDeps): MiddlewareHandler<Kn
     if (j !== undefined) return refuse(c, 'request')
     const serving = service()
     if (!serving) return refuseRequest(c, 503, closed() ?? 'not served here now')
-    if (ticket !== null && !serving.tickets.isGood(ticket, Date.now())) return refuse(c, 'session')
+    if (ticket !== null && !serving.tickets.isGood(ticket, Date.now()))
+      return refuseTicket(c, ticket, serving.polls, metrics)
     c.set('asked', { revision: EIO === '3' ? 3 : 4, ticket })
     c.set('service', serving)
     return await next()
@@ -105,10 +113,7 @@ function readAsked({ closed, service }: SocketIoRouteDeps): MiddlewareHandler<Kn
 async function poll(c: Context<Known>, { metrics }: SocketIoRouteDeps): Promise<Response> {
   const { revision, ticket } = c.get('asked')
   const { polls, tickets } = c.get('service')
-  if (ticket !== null && !(await polls.hold(ticket))) {
-    metrics.counted('presence_refused', { reason: 'no websocket' })
-    return refuse(c, 'session')
-  }
+  if (ticket !== null && !(await polls.hold(ticket))) return refuseTicket(c, ticket, polls, metrics)
   const packet =
     ticket === null
       ? openPacket(tickets.issue(Date.now()), ['websocket'], revision, maxFrame)

@@ -113,7 +113,7 @@ export type Telling =
   | Readonly<{ type: 'error'; id: string | null; rejection: Rejection }>
   /** The outcomes of a `link` command. */
   | Readonly<{ type: 'linked'; id: string | null; query: unknown; token: string }>
-  | Readonly<{ type: 'notLinked'; id: string | null; query: unknown; error: LinkError }>
+  | Readonly<{ type: 'notLinked'; id: string | null; query: unknown; error: LinkError; detail?: string }>
   /** The application's response to an action, with its parsed `content`. */
   | Readonly<{ type: 'reply'; id: string | null; status: number; content: unknown }>
 

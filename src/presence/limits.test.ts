@@ -139,3 +139,29 @@ test('who has many connections may not ask for more links than others', async (t
   await until('all are answered', () => answers().length === 30)
   assert.equal(answers().filter((text) => text === 'LIMIT').length, 10)
 })
+
+test('whoever has 100 links is told why they get no more', async (t) => {
+  const service = await fixture.open(t)
+  const [ada] = [await Page.join(service, 'ada'), await Page.join(service, 'ben')]
+  await fixture.database.sql`
+    insert into plenum.presence_link (token, domain, a_user, a_client, b_user, b_client, a_query, b_query)
+    select n, 'default', 'ada', '', 'user-' || n, '', '1', '2' from generate_series(1, 100) n`
+  ada.say({ type: 'link', query: 'ben' })
+  await until('it is answered', () => ada.frames.length === 2)
+  assert.deepEqual(ada.frames[1], { type: 'error', msg: 'LIMIT', detail: 'Too many links, at most 100' })
+})
+
+test('a page watches 500 people in all, and changes that come together share a frame', async (t) => {
+  const service = await fixture.open(t)
+  const users = Array.from({ length: 500 }, (_, n) => `user-${n}`)
+  const ada = await Page.join(service, 'ada', { watch: users })
+  await until('it is told how things are', () => ada.frames.length === 2)
+  ada.say({ type: 'watch', users: ['one more'] })
+  assert.equal(ada.frames[2]?.msg, 'Too many users, at most 500')
+  const pages = await Promise.all(users.slice(0, 20).map((user) => Page.join(service, user)))
+  const told = (): unknown[][] => ada.frames.slice(3).map(({ changes }) => changes as unknown[])
+  await until('all are seen to come', () => told().flat().length === 20)
+  for (const page of pages) page.say({ type: 'leave' })
+  await until('all are seen to go', () => told().flat().length === 40)
+  assert.equal(told().at(-1)?.length, 20)
+})

@@ -217,7 +217,7 @@ function encode(telling: Telling): readonly Buffer[] {
     case 'linked':
       return telling.id === null ? [] : [frame({ type: 'ack', id: telling.id, token: telling.token })]
     case 'notLinked':
-      return [errorFrame(telling.id, telling.error)]
+      return [errorFrame(telling.id, telling.error, { detail: telling.detail })]
     case 'reply': {
       const { type, id, status, content } = telling
       return [frame({ type, ...(id !== null && { id }), status, content })]

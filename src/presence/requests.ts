@@ -13,7 +13,7 @@ import type { PresenceConfig } from './flags.ts'
 import type { Hooks } from './hooks.ts'
 import type { Links } from './links.ts'
 import { isName, maxWatched, nameLimits } from './protocol.ts'
-import { connect, type Party } from './store/links.ts'
+import { connect, type Party, tooManyLinks } from './store/links.ts'
 import type { Watchers } from './watchers.ts'
 
 export type RequestsDeps = Readonly<{
@@ -144,7 +144,9 @@ export class Requests {
     if (own.user === other.user && own.client === other.client) return refuse('DENIED')
     const queries = [JSON.stringify(query), JSON.stringify(info)] as const
     const made = await connect(sql, domain, [own, other], queries, config.hooks.peer === null)
-    if (typeof made === 'string') return refuse(made)
+    if (made === 'OFFLINE') return refuse(made)
+    if (made === 'LIMIT')
+      return client.tell({ type: 'notLinked', id, query, error: made, detail: tooManyLinks(own) })
     const { link, isNew } = made
     client.tell({ type: 'linked', id, query, token: link.token })
     links.linked(link, isNew ? null : endpoint.sid)

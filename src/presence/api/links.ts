@@ -1,7 +1,7 @@
 import { Hono } from 'hono'
 import * as v from 'valibot'
 import { isShallow } from '../protocol.ts'
-import { connect } from '../store/links.ts'
+import { connect, tooManyLinks } from '../store/links.ts'
 import { type ApiDeps, type ApiEnv, bodyOf, Domain, Name, Refusal } from './request.ts'
 
 const maxInfo = 8192
@@ -31,13 +31,14 @@ export function linkRoutes({ sql }: ApiDeps): Hono<ApiEnv> {
     const queries = [JSON.stringify(bInfo), JSON.stringify(aInfo)] as const
     const made = await connect(sql, c.var.domainOf(domain), [a, b], queries, false)
     if (made === 'OFFLINE') throw new Refusal(409, 'Both have to be online')
-    if (made === 'LIMIT') throw new Refusal(409, 'One of them has too many links')
+    if (made === 'LIMIT') throw new Refusal(409, tooManyLinks(a))
     c.var.service.links.linked(made.link, null)
     return c.json({ token: made.link.token }, 201)
   })
   app.delete('/links/:token', async function unlink(c) {
     const domain = c.var.domainOf(c.req.query('domain'))
-    const isDone = await c.var.service.links.unlink(domain, c.req.param('token'))
+    const token = c.req.param('token')
+    const isDone = !token.includes('\0') && (await c.var.service.links.unlink(domain, token))
     if (!isDone) throw new Refusal(404, 'There is no such link')
     return c.json({})
   })

@@ -38,6 +38,10 @@ const maxBetween = 20
 /** Limit of connections numbered in one transaction, where their index distinguishes them. */
 export const maxTogether = 500
 
+/** Explains a `LIMIT` of `connect`. */
+export const tooManyLinks = ({ client }: Party): string =>
+  `Too many links, at most ${maxPeople}${client === null ? '' : `, and ${maxBetween} between two people`}`
+
 const toLink = (row: LinkRow): Link => ({
   token: row.token,
   domain: row.domain,

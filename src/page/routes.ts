@@ -32,7 +32,8 @@ export function serveModule(name: string): Hono {
     'cross-origin-resource-policy': 'cross-origin',
   }
   const app = new Hono()
-  app.use(etag())
+  // Other routes share the prefix, and their answers are not to be copied and hashed.
+  for (const path of ['/client.js', '/client.d.ts']) app.use(path, etag())
   app.get('/client.js', (c) =>
     c.body(script, 200, {
       ...headers,

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { eventColumns, type PresenceEvent } from '../../src/presence/store/store.ts'
 import { createDatabase } from '../support/database.ts'
+import { isLong } from '../support/long-form.ts'
 import {
   apiSecret,
   callApi,
@@ -9,6 +11,8 @@ import {
   shopSecret,
   tokenOf,
 } from '../support/presence-client.ts'
+import { faultsOf } from '../support/presence-faults.ts'
+import { rawConnection } from '../support/raw-request.ts'
 import { startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
@@ -16,7 +20,11 @@ const database = await createDatabase()
 const plenum = await startPlenum({
   database: database.url,
   origin: 'https://app.example',
-  flags: await presenceFlags(['-presence-grace', '3', '-presence-watch', 'all', '-rate', '0']),
+  flags: [
+    ...(await presenceFlags(['-presence-grace', '3', '-presence-watch', 'all', '-rate', '0'])),
+    // A reader that stops is to be cut for what it has not read, before it is cut for its silence.
+    ...['-presence-ping', '600'],
+  ],
 })
 after(async () => {
   await plenum.kill()
@@ -252,4 +260,111 @@ test('an application without a good key is told so, and one of another domain re
   assert.deepEqual((await api('send', { user: 'kim', event }, shopSecret)).body, { delivered: 1, silent: 0 })
   await inShop.hears(1)
   assert.deepEqual(kim.events, [])
+})
+
+test('an application lists who is online page by page, and asks about many at once', async () => {
+  for (const user of ['b', 'ä', 'a', 'B']) await join(user, { dom: 'list' })
+  await join('a', { dom: 'list', client: 'phone' })
+  await join('outsider')
+  const list = async (query: string) => (await api(`users?domain=list&${query}`)).body['users']
+  assert.deepEqual(await list(''), ['B', 'a', 'b', 'ä'])
+  assert.deepEqual(await list('limit=2'), ['B', 'a'])
+  assert.deepEqual(await list('limit=2&after=a'), ['b', 'ä'])
+  assert.deepEqual(await list('after=ä'), [])
+  const { body } = await api('active', { domain: 'list', users: ['ä', 'a', 'a', 'outsider', 'nobody'] })
+  assert.deepEqual((body['online'] as string[]).toSorted(), ['a', 'ä'])
+  assert.deepEqual((await api('active', { users: [] })).body, { online: [] })
+  assert.equal((await api('active?domain=list&user=b&client=phone')).body['active'], false)
+  assert.equal((await api('users?domain=list', null, shopSecret)).status, 403)
+})
+
+test('a bad request names its field, and does not reach the database', async () => {
+  const cases: [path: string, body: object | null, error: string][] = [
+    ['users?limit=1001', null, 'limit is a number up to 1000'],
+    ['users?after=%00', null, 'Invalid after'],
+    ['users?domain=%00', null, 'Invalid or no domain'],
+    ['events?domain=%00', null, 'Invalid or no domain'],
+    ['events?after=-1', null, 'after is the number of an event'],
+    ['active', {}, 'Invalid or no users'],
+    ['active', { users: ['\0'] }, 'Invalid or no user'],
+    ['active', { users: Array(1001).fill('a') }, 'Too many users, at most 1000'],
+  ]
+  for (const [path, body, error] of cases)
+    assert.deepEqual(await api(path, body), { status: 400, body: { error } }, path)
+  assert.equal((await callApi(plenum, 'links/%00', null, apiSecret, 'DELETE')).status, 404)
+})
+
+test('a body over 1 MiB is refused, whether its length is declared or not', async () => {
+  const size = 1024 * 1024 + 1
+  const head = `POST /presence/send HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: Bearer ${apiSecret}\r\n`
+  for (const rest of [
+    `Content-Length: ${size}\r\n\r\n`,
+    `Transfer-Encoding: chunked\r\n\r\n${size.toString(16)}\r\n${'x'.repeat(size)}`,
+  ])
+    assert.match(await rawConnection(plenum.port, [head, rest]).ended, /^HTTP\/1.1 413 /)
+  const small = 'Transfer-Encoding: chunked\r\n\r\n1a\r\n{"user":"a","event":["x"]}\r\n0\r\n\r\n'
+  assert.match(await rawConnection(plenum.port, [head, small]).ended, /^HTTP\/1.1 200 /)
+})
+
+test('the module for pages has an ETag, and the answers of the API beside it have none', async () => {
+  const etagOf = async (path: string) =>
+    (await plenum.get(`/presence/${path}`, { authorization: `Bearer ${apiSecret}` })).headers.etag
+  assert.ok(await etagOf('client.js'))
+  assert.equal(await etagOf('users'), undefined)
+})
+
+test('a binary frame and a second hello are refused in words, and an oversized frame ends the connection', async () => {
+  const lea = await join('lea')
+  lea.ws.send(Buffer.from('{}'))
+  await lea.ask({ type: 'hello' })
+  assert.deepEqual(
+    lea.of('error').map(({ msg }) => msg),
+    ['Only text frames of UTF-8 are understood', 'Already welcome'],
+  )
+  lea.ws.send('x'.repeat(256 * 1024 + 1))
+  await lea.ended()
+  assert.equal(await new PresenceClient(plenum, { protocol: [] }).ended(), 4521)
+})
+
+test('a tab that stops reading is cut, and the other tab of that user misses nothing', async () => {
+  const [stopped, reading] = [await join('max'), await join('max')]
+  stopped.ws.pause()
+  const padding = 'x'.repeat(60_000)
+  let sent = 0
+  for (let delivered: unknown = 2; delivered === 2; await reading.hears(sent)) {
+    assert.ok(sent < 1000, 'the server buffers without a limit')
+    delivered = (await api('send', { user: 'max', event: ['n', sent++, padding] })).body['delivered']
+  }
+  await plenum.logged(({ event }) => event === 'slowReader')
+  assert.deepEqual(
+    reading.events.map((event) => (event as unknown[])[1]),
+    Array.from({ length: sent }, (_, n) => n),
+  )
+  stopped.lose()
+  const back = await join('max', {}, { resume: { key: stopped.welcome['resume'], n: 0 } })
+  assert.equal(back.welcome['resumed'], false)
+  assert.deepEqual(await logOf('max'), ['userOnline', 'clientOnline default'])
+})
+
+test('connections that are reset while they upgrade or join leave no ghost', async () => {
+  const count = isLong ? 1000 : 40
+  for (let n = 0; n < count; n++) {
+    // The old wire joins without a frame from the client.
+    const { socket, ended } = rawConnection(plenum.port, [
+      'GET /socket.io/?EIO=3&transport=websocket HTTP/1.1\r\nHost: x\r\nConnection: upgrade\r\nUpgrade: websocket\r\n',
+      `Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: ${Buffer.alloc(16).toString('base64')}\r\n`,
+      `Authorization: Bearer ${await tokenOf(`user-${n}`, { dom: 'reset' })}\r\n\r\n`,
+    ])
+    socket.once(n % 2 ? 'data' : 'connect', () => setTimeout(() => socket.resetAndDestroy(), n % 10))
+    await ended
+  }
+  // This one joins behind all of them.
+  const last = await join('last', { dom: 'reset' })
+  last.say({ type: 'leave' })
+  const { sql } = database
+  const rows = () => sql`select from plenum.presence where domain = 'reset'`
+  await until('nobody is left', async () => (await rows()).length === 0, 10_000)
+  const events = await sql<PresenceEvent[]>`
+    select ${eventColumns(sql)} from plenum.presence_event where domain = 'reset' order by seq`
+  assert.deepEqual(faultsOf(events), [])
 })

@@ -38,6 +38,7 @@ export function peopleRoutes({ sql }: ApiDeps): Hono<ApiEnv> {
     const { domain, after = '', limit = '100' } = c.req.query()
     if (!/^\d{1,4}$/.test(limit) || Number(limit) > maxListed)
       throw new Refusal(400, `limit is a number up to ${maxListed}`)
+    if (after !== '' && !isName(after, nameLimits.user)) throw new Refusal(400, 'Invalid after')
     return c.json({ users: await findUsers(sql, c.var.domainOf(domain), after, Number(limit)) })
   })
   app.get('/connections', async function connections(c) {

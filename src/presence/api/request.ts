@@ -1,4 +1,7 @@
+import { text as readText } from 'node:stream/consumers'
+import type { HttpBindings } from '@hono/node-server'
 import type { Context, MiddlewareHandler } from 'hono'
+import { bodyLimit } from 'hono/body-limit'
 import * as v from 'valibot'
 import { isRefused } from '../../db/failure.ts'
 import { describeError } from '../../db/pool.ts'
@@ -32,12 +35,29 @@ export const Name = (field: keyof typeof nameLimits) =>
   v.custom<string>((text) => isName(text, nameLimits[field]), `Invalid or no ${field}`)
 export const Domain = v.optional(v.pipe(Name('domain')))
 
+const maxBody = 1024 * 1024
+const measureBody = bodyLimit({
+  maxSize: maxBody,
+  onError: (c) => refuse(c, new Refusal(413, `at most ${maxBody} bytes`)),
+})
+
+/**
+ * Whether the body has a declared length within the limit, which the HTTP parser enforces. Such a body is read directly:
+ * Hono would build a full `Request` with a web stream for it, which costs more than the delivery of an event.
+ */
+const isBounded = (c: Context): boolean =>
+  c.req.header('transfer-encoding') === undefined && Number(c.req.header('content-length')) <= maxBody
+
+export const limitBody: MiddlewareHandler = async function limitBody(c, next) {
+  return await (isBounded(c) ? next() : measureBody(c, next))
+}
+
 /** Parses the JSON body and validates it with `schema`. Throws `Refusal`. */
 export async function bodyOf<Schema extends v.GenericSchema>(
   c: Context,
   schema: Schema,
 ): Promise<v.InferOutput<Schema>> {
-  const json = parseObject(await c.req.text())
+  const json = parseObject(await (isBounded(c) ? readText((c.env as HttpBindings).incoming) : c.req.text()))
   const fields = isRejection(json) ? json : readFields(schema, json)
   if (isRejection(fields)) throw new Refusal(400, fields.text)
   return fields
@@ -82,6 +102,8 @@ export function authenticate(deps: ApiDeps): MiddlewareHandler<ApiEnv> {
     }
     c.set('service', serving)
     c.set('domainOf', (given) => {
+      if (given !== undefined && !isName(given, nameLimits.domain))
+        throw new Refusal(400, 'Invalid or no domain')
       if (given !== undefined && key.domain !== null && given !== key.domain)
         throw new Refusal(403, 'This key is for another domain')
       return given ?? key.domain ?? config.domain

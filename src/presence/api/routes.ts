@@ -1,5 +1,4 @@
 import { Hono } from 'hono'
-import { bodyLimit } from 'hono/body-limit'
 import * as v from 'valibot'
 import { isShallow } from '../protocol.ts'
 import {
@@ -9,8 +8,8 @@ import {
   authenticate,
   bodyOf,
   Domain,
+  limitBody,
   Name,
-  refuse,
   Refusal,
 } from './request.ts'
 import { eventRoutes } from './events.ts'
@@ -18,7 +17,6 @@ import { linkRoutes } from './links.ts'
 import { peopleRoutes } from './people.ts'
 import { sessionRoutes } from './sessions.ts'
 
-const maxBody = 1024 * 1024
 const maxEvent = 64 * 1024
 const maxTargets = 1000
 const maxConfirmMs = 5000
@@ -65,10 +63,6 @@ export function apiRoutes(deps: ApiDeps): Hono {
   const app = new Hono<ApiEnv>().basePath('/presence')
   app.onError((error, c) => answerError(c, error, deps))
   const known = authenticate(deps)
-  const read = bodyLimit({
-    maxSize: maxBody,
-    onError: (c) => refuse(c, new Refusal(413, `at most ${maxBody} bytes`)),
-  })
   const paths = [
     'send',
     'active',
@@ -80,7 +74,7 @@ export function apiRoutes(deps: ApiDeps): Hono {
     'events',
     'links/*',
   ]
-  for (const path of paths) app.use(`/${path}`, known, read)
+  for (const path of paths) app.use(`/${path}`, known, limitBody)
   app.post('/send', async function send(c) {
     const { domain, to, user, client, event, except = null, confirm = null } = await bodyOf(c, Send)
     const targets = to ?? (user === undefined ? null : [{ user, client }])

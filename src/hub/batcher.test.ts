@@ -50,3 +50,19 @@ test('what the database refuses of one concerns no other; without an answer all 
   assert.ok(away.every(({ status }) => status === 'rejected'))
   assert.equal(await batcher.ask(1), 1)
 })
+
+test('with a time to gather, a lone question goes at once, and those behind it wait for more', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] })
+  const asked: (readonly number[])[] = []
+  const ask = async (numbers: readonly number[]): Promise<readonly number[]> => {
+    if (asked.push(numbers) === 1) void batcher.ask(2)
+    return numbers
+  }
+  const batcher = new Batcher(ask, 500, 1, 20)
+  await batcher.ask(1)
+  await new Promise((resolve) => setImmediate(resolve))
+  const last = batcher.ask(3)
+  t.mock.timers.tick(20)
+  await last
+  assert.deepEqual(asked, [[1], [2, 3]])
+})

@@ -14,17 +14,25 @@ export class Batcher<Question, Answer> {
   readonly #ask: (questions: readonly Question[]) => Promise<readonly Answer[]>
   readonly #max: number
   readonly #atOnce: number
+  readonly #gatherMs: number
   #waiting: Asked<Question, Answer>[] = []
   #asking = 0
 
   /**
    * `ask` gets up to `max` questions and returns their answers in order. `atOnce`: how many calls may run concurrently.
    * With 1, the first question waits for others from the same turn of the event loop; with more it is sent at once.
+   * `gatherMs`: how long questions that arrived during a call wait for more, unless they fill a batch.
    */
-  constructor(ask: (questions: readonly Question[]) => Promise<readonly Answer[]>, max = 500, atOnce = 1) {
+  constructor(
+    ask: (questions: readonly Question[]) => Promise<readonly Answer[]>,
+    max = 500,
+    atOnce = 1,
+    gatherMs = 0,
+  ) {
     this.#ask = ask
     this.#max = max
     this.#atOnce = atOnce
+    this.#gatherMs = gatherMs
   }
 
   /** Rejects as `ask` does. */
@@ -50,6 +58,8 @@ export class Batcher<Question, Answer> {
         // Promises that have already resolved ignore this.
         for (const { failed } of batch) failed(error)
       }
+      if (this.#gatherMs > 0 && this.#waiting.length > 0 && this.#waiting.length < this.#max)
+        await new Promise((resolve) => setTimeout(resolve, this.#gatherMs))
     }
     this.#asking--
   }

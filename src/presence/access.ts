@@ -30,6 +30,16 @@ type Options = Pick<PresenceConfig, 'domain' | 'tokenKey' | 'audience' | 'foreig
 
 const defaultClient = 'default'
 const maxPatterns = 1000
+const maxBatch = 500
+const gatherMs = 20
+
+/**
+ * A crowd is accepted a few connections at a time, and each few would cost four queries. Those that are gathered for
+ * the first query share the later ones too. Whoever comes alone does not wait.
+ */
+const gathering = <Question, Answer>(
+  ask: (questions: readonly Question[]) => Promise<readonly Answer[]>,
+): Batcher<Question, Answer> => new Batcher(ask, maxBatch, 1, gatherMs)
 
 /** Authenticates clients by JWT or session cookie. */
 export class Access {
@@ -39,13 +49,13 @@ export class Access {
   readonly #verify: Verify
 
   private constructor(sql: Sql, options: Options, verify: Verify) {
-    this.#cutoffs = new Batcher(async (keys) => {
+    this.#cutoffs = gathering(async (keys) => {
       const cutoffs = await findCutoffs(sql, keys)
       return keys.map(({ domain, user }) =>
         cutoffs.filter((cutoff) => cutoff.domain === domain && cutoff.user === user),
       )
     })
-    this.#sessions = new Batcher(async (hashes) => {
+    this.#sessions = gathering(async (hashes) => {
       const sessions = await findSessions(sql, hashes)
       return hashes.map((hash) => sessions.get(hash))
     })

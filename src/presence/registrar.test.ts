@@ -5,6 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import type { Postgres } from '../../demo/postgres.ts'
 import { createCluster } from '../../test/support/database.ts'
+import { isLong } from '../../test/support/long-form.ts'
 import { Random } from '../../test/support/random.ts'
 import { until } from '../../test/support/until.ts'
 import { parseDatabaseUrl } from '../db/conninfo.ts'
@@ -103,7 +104,9 @@ test('however people come and go, in the end the database has who is there', asy
 
 test('a restart of the database is no departure; who comes meanwhile is to come again, who goes is written later', async (t) => {
   const { registrar, told } = await start(t)
-  const people = Array.from({ length: 200 }, (_, n) => keyOf(`user-${String(n).padStart(3, '0')}`))
+  const people = Array.from({ length: isLong ? 2000 : 200 }, (_, n) =>
+    keyOf(`user-${String(n).padStart(3, '0')}`),
+  )
   await Promise.all(people.map((key) => registrar.hold(key)))
   const [first, ...others] = people as [Key, ...Key[]]
   await pg.stop('fast')
@@ -111,10 +114,10 @@ test('a restart of the database is no departure; who comes meanwhile is to come 
   await registrar.hold(others[0] as Key)
   await assert.rejects(registrar.hold(keyOf('late')))
   await pg.start()
-  await until('who has gone is gone', async () => (await online().catch(() => [])).length === 199)
+  await until('who has gone is gone', async () => (await online().catch(() => [])).length === others.length)
   await registrar.hold(keyOf('late'))
   assert.deepEqual(
-    told.slice(400).map(({ kind, user }) => `${kind} ${user}`),
+    told.slice(2 * people.length).map(({ kind, user }) => `${kind} ${user}`),
     ['clientOffline user-000', 'userOffline user-000', 'userOnline late', 'clientOnline late'],
   )
 })

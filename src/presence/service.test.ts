@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
 import { sign } from 'hono/jwt'
 import { createDatabase } from '../../test/support/database.ts'
+import { isLong } from '../../test/support/long-form.ts'
 import {
   type Frame,
   listen,
@@ -53,7 +55,7 @@ test('tabs that come to both sides of a link at the same time are introduced, ea
     ben: [await Page.join(service, 'ben')],
   }
   pages.ada[0]?.say({ type: 'link', query: 'ben' })
-  for (let round = 0; round < 60; round++) {
+  for (let round = 0; round < (isLong ? 1000 : 60); round++) {
     const coming = (['ada', 'ben'] as const).filter(() => random.chance(0.7))
     const came = await Promise.all(
       coming.map(async (user) => [user, await Page.join(service, user)] as const),
@@ -77,15 +79,14 @@ test('tabs that come to both sides of a link at the same time are introduced, ea
 
 test('of many who go at once each link is closed for its other side, and for nobody else', async (t) => {
   const service = await fixture.open(t)
-  const count = 60
+  const count = isLong ? 2000 : 60
   const joinAll = (name: string) =>
     Promise.all(Array.from({ length: count }, (_, n) => Page.join(service, `${name}${n}`)))
   const [left, right] = [await joinAll('left'), await joinAll('right')]
   for (const [n, page] of left.entries()) page.say({ type: 'link', id: 'x', query: `right${n}` })
   const heard = (page: Page, word: string): number => page.frames.filter((frame) => word in frame).length
-  await until('all are introduced', () =>
-    right.every((page, n) => heard(page, 'init') + heard(left[n] as Page, 'init') === 1),
-  )
+  for (const [n, page] of right.entries())
+    await until('they are introduced', () => heard(page, 'init') + heard(left[n] as Page, 'init') === 1)
   for (const [n, page] of left.entries()) if (n % 2 === 0) page.client.ended('lost')
   await until('they are closed', () => right.every((page, n) => n % 2 === 1 || heard(page, 'closed') === 1))
   assert.ok(right.every((page, n) => n % 2 === 0 || heard(page, 'closed') === 0))
@@ -306,7 +307,7 @@ test('whoever breaks off while they come leaves nobody behind', async (t) => {
   const random = new Random(seed)
   const token = await Promise.all(Array.from({ length: 10 }, (_, n) => tokenOf(`user-${n}`)))
   await Promise.all(
-    Array.from({ length: 300 }, async (_, n) => {
+    Array.from({ length: isLong ? 1000 : 300 }, async (_, n) => {
       await wait(random.below(500))
       const page = new Page(service)
       page.say({ type: 'hello', token: token[n % 10] })
@@ -339,4 +340,31 @@ test('a connection ends with its credential, unless the next one is shown in tim
   const other = await Page.join(service, 'ada', { token: await tokenFor(6) })
   await until('the other one has ended', () => other.socket.endedBy !== undefined, 10_000)
   assert.deepEqual([other.socket.endedBy, renewed.socket.endedBy], [4003, undefined])
+})
+
+test('whatever targets an event has, it is counted for exactly the connections that get it', async (t) => {
+  const service = await fixture.open(t)
+  const random = new Random(1)
+  const tabs: { user: string; client: string; sid: string; page: Page; expected: number[][] }[] = []
+  for (const user of ['ada', 'ben'])
+    for (const client of ['desk', 'desk', 'phone']) {
+      const page = await Page.join(service, user, { client })
+      tabs.push({ user, client, sid: page.sid, page, expected: [] })
+    }
+  for (let n = 0; n < 300; n++) {
+    const targets = Array.from({ length: random.below(4) }, () => ({
+      user: random.pick(['ada', 'ben', 'nobody']),
+      ...(random.chance(0.4) && { client: random.pick(tabs).client }),
+      ...(random.chance(0.2) && { sid: random.pick(tabs).sid }),
+    }))
+    const except = random.chance(0.3) ? random.pick(tabs).sid : null
+    const meant = tabs.filter(
+      (tab) => tab.sid !== except && targets.some((target) => isDeepStrictEqual({ ...tab, ...target }, tab)),
+    )
+    for (const { expected } of meant) expected.push([n])
+    const sending = { domain: 'default', targets, event: `[${n}]`, except, confirmMs: null }
+    assert.equal((await service.reach.send(sending)).delivered, meant.length)
+  }
+  const heard = (page: Page): unknown[] => page.frames.slice(1).map(({ event }) => event)
+  for (const { page, expected } of tabs) assert.deepEqual(heard(page), expected)
 })

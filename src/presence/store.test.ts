@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, before, beforeEach, test } from 'node:test'
 import type { Sql } from 'postgres'
 import { createDatabase, type Database } from '../../test/support/database.ts'
+import { isLong } from '../../test/support/long-form.ts'
 import { faultsOf } from '../../test/support/presence-faults.ts'
 import { Random } from '../../test/support/random.ts'
 import { parseDatabaseUrl } from '../db/conninfo.ts'
@@ -117,6 +118,33 @@ test('whatever is done one after the other, what is told is what a model says', 
     assert.deepEqual(words, changesOf(here, next), `seed ${seed}, round ${round}`)
     here = next
   }
+  assert.deepEqual(faultsOf(await log()), [])
+})
+
+// The rows alone decide what a step tells, so each step from each state stands for all sequences of steps.
+test('each step from each state of users with two devices on two nodes tells what the model says', async () => {
+  const nodes = [await register(sql, null), await register(sql, null)]
+  const users = isLong ? ['alice', 'bob'] : ['alice']
+  const all = nodes.flatMap((node) => users.flatMap((user) => [gone(node, user, 'a'), gone(node, user, 'b')]))
+  const visited = new Set<number>()
+  const rowsOf = (state: number): Departure[] => all.filter((_, bit) => state & (1 << bit))
+  const step = async (from: number, to: number, row: Departure): Promise<void> => {
+    const told = await applyChanges(sql, row.node, domain, to > from ? [row] : [], to < from ? [row] : [])
+    const words = told.map(({ kind, user, client }) => [kind, user, client ?? []].flat().join(' '))
+    assert.deepEqual(words, changesOf(rowsOf(from), rowsOf(to)), `from ${from} to ${to}`)
+  }
+  const visit = async (state: number): Promise<void> => {
+    visited.add(state)
+    for (const [bit, row] of all.entries()) {
+      const next = state | (1 << bit)
+      if (next === state) continue
+      await step(state, next, row)
+      if (!visited.has(next)) await visit(next)
+      await step(next, state, row)
+    }
+  }
+  await visit(0)
+  assert.equal(visited.size, 2 ** all.length)
   assert.deepEqual(faultsOf(await log()), [])
 })
 

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { suite, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
+import type { Page } from 'playwright-core'
 import { lanAddress } from '../../demo/links.ts'
 import { launchChromium, noChromium, phone, picture } from '../support/browser.ts'
 import { scaledTimeout } from '../support/timeouts.ts'
@@ -16,6 +17,16 @@ import { until } from '../support/until.ts'
 
 const start = fileURLToPath(new URL('../../demo/start.ts', import.meta.url))
 const skip = currentRuntime() !== 'node' && 'it starts the server on Node'
+
+/** The second identity comes online, and the first one sees it and may link with it. */
+async function meetBen(ada: Page, ben: Page, home: string): Promise<void> {
+  ben.setDefaultTimeout(scaledTimeout(30_000))
+  await ben.goto(home)
+  await ben.getByRole('link', { name: 'Who is online, as Ben' }).click()
+  await ben.getByText('Online as Ben').waitFor()
+  await ada.getByRole('button', { name: 'Link with Ben' }).click()
+  await ben.getByLabel('Say something to Ada').waitFor()
+}
 
 suite('the demo', { skip }, () => {
   const noLan = lanAddress() === null && 'this machine is in no network'
@@ -68,6 +79,7 @@ suite('the demo', { skip }, () => {
       await page.goto(home)
       await page.getByRole('link', { name: 'Who is online, as Ada' }).click()
       await page.getByText('Online as Ada').waitFor()
+      await meetBen(page, await browser.newPage({ locale: 'en-GB' }), home)
     },
   )
 

@@ -34,6 +34,7 @@ const application = createServer((request, response) => {
     const { method = '', url: path = '', headers } = request
     const known = { method, path, headers, body: Buffer.concat(parts).toString() }
     asked.push(known)
+    if (path === '/actions/never') return
     const { status = 200, body } = answers.get(path.split('?')[0] ?? '')?.(known) ?? {}
     response.writeHead(status).end(typeof body === 'string' ? body : JSON.stringify(body))
   })
@@ -223,6 +224,27 @@ test('an application links people by itself, and ends it', async () => {
   const other = await callApi(endpoint, `links/${String(made.body['token'])}`, null, apiSecret, 'DELETE')
   assert.equal(other.status, 200)
   await until('both hear of the end', () => [ida, jon].every((client) => newsOf(client).includes('closed')))
+})
+
+test('a link is unavailable while the hook fails, and only its parties can end it', async () => {
+  const [kim, lou, eve] = [await joinAs('kim'), await joinAs('lou'), await joinAs('eve')]
+  for (const failure of [{ status: 500, body: { user: 'lou' } }, { body: 'no JSON' }]) {
+    answers.set('/peer', () => failure)
+    assert.equal((await kim.ask({ type: 'link', query: 'lou' }))['msg'], 'UNAVAILABLE')
+  }
+  const { token } = (await api('links', { a: { user: 'kim' }, b: { user: 'lou' } })).body
+  const unlink = { type: 'unlink', token }
+  assert.equal((await eve.ask(unlink))['msg'], 'This link is not yours')
+  assert.equal((await lou.ask(unlink)).type, 'ack')
+  await until('both hear of the end', () => [kim, lou].every((client) => newsOf(client).includes('closed')))
+  kim.say({ type: 'peer', token, to: lou.sid, bye: true })
+  assert.equal((await kim.ask(unlink))['msg'], 'This link is not yours')
+  assert.equal(kim.of('peer').at(-1)?.['error'], 'FORBIDDEN')
+})
+
+test('an action that the application never answers has a reply all the same', async () => {
+  const max = await joinAs('max')
+  assert.equal((await max.ask({ type: 'action', method: 'GET', url: '/never' }))['status'], 504)
 })
 
 test('applications ask where they are to alone, and no secret is in the log', async () => {

@@ -14,10 +14,15 @@ export const apiSecret = 'another-secret-of-thirty-two-characters'
 /** That of an application which reaches the domain 'shop' alone. */
 export const shopSecret = 'a-third-secret-of-thirty-two-characters'
 
+const folders: string[] = []
+process.once('exit', () => {
+  for (const folder of folders) rmSync(folder, { recursive: true, force: true })
+})
+
 /** A folder for what such a server reads, until this process ends. */
 export async function presenceFolder(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'plenum-presence-'))
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
+  folders.push(folder)
   return folder
 }
 

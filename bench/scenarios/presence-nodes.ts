@@ -6,6 +6,7 @@ import { apiSecret, presenceFlags, tokenOf } from '../../test/support/presence-c
 import { openTcpProxy } from '../../test/support/tcp-proxy.ts'
 import { until } from '../../test/support/until.ts'
 import { BenchPage, kinds, openAll, percentile, post } from '../presence/page.ts'
+import { clearPresence } from '../presence/tables.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Stage } from '../stage.ts'
 
@@ -61,6 +62,7 @@ export const presenceChanges: Scenario = {
   name: 'presence-changes',
   about: '600 people who come and go without a pause, at one node and at three',
   async play(stage) {
+    await clearPresence(stage)
     // It makes the tables.
     await stage.plenum({ flags: await presenceFlags() })
     const [one, three] = [await comeAndGo(stage, 1, 5, 1), await comeAndGo(stage, 3, 5, 1)]
@@ -89,34 +91,35 @@ export const presenceChanges: Scenario = {
   },
 }
 
-const perNode = 1000
-const away = 100
+const onKilled = 10_000
+const onOthers = 2000
+const away = onKilled / 10
+
+async function countOffline({ sql }: Stage): Promise<{ count: number; people: number }> {
+  const [row] = await sql<{ count: number; people: number }[]>`
+    select count(*)::int count, count(distinct user_id)::int people from plenum.presence_event where kind = 'userOffline'`
+  return row ?? { count: 0, people: 0 }
+}
 
 export const presenceKill: Scenario = {
   name: 'presence-kill',
-  about: `one of three nodes with ${perNode} people each is killed, and all but ${away} of its people come back to the others`,
+  about: `one of three nodes is killed with ${onKilled} people, and all but ${away} of them come back to the others`,
   async play(stage) {
     const flags = await presenceFlags(['-bus', 'postgres'])
-    const nodes = [
-      await stage.plenum({ flags }),
-      await stage.plenum({ flags }),
-      await stage.plenum({ flags }),
-    ]
-    const [killed, second, third] = nodes as [(typeof nodes)[0], (typeof nodes)[0], (typeof nodes)[0]]
-    const known = await Promise.all(Array.from({ length: 3 * perNode }, (_, n) => tokenOf(`user-${n}`)))
+    await clearPresence(stage)
+    const start = () => stage.plenum({ flags })
+    const [killed, second, third] = [await start(), await start(), await start()]
+    const known = await Promise.all(
+      Array.from({ length: onKilled + onOthers }, (_, n) => tokenOf(`user-${n}`)),
+    )
     const pages: BenchPage[] = []
-    await openAll(3 * perNode, 300, async (n) => {
-      pages[n] = await BenchPage.open(nodes[Math.floor(n / perNode)]?.port ?? 0, v1, known[n])
+    await openAll(known.length, 300, async (n) => {
+      pages[n] = await BenchPage.open((n < onKilled ? killed : n % 2 ? second : third).port, v1, known[n])
     })
-    const offline = async (): Promise<{ count: number; people: number }> => {
-      const [row] = await stage.sql<{ count: number; people: number }[]>`
-        select count(*)::int count, count(distinct user_id)::int people from plenum.presence_event where kind = 'userOffline'`
-      return row ?? { count: 0, people: 0 }
-    }
     const times: number[] = []
     let isOver = false
     const telling = (async () => {
-      for (let n = perNode; !isOver; n = n < 3 * perNode - 1 ? n + 1 : perNode) {
+      for (let n = onKilled; !isOver; n = n < known.length - 1 ? n + 1 : onKilled) {
         const begun = clock()
         const heard = new Promise<void>((resolve) => ((pages[n] as BenchPage).onevent = resolve))
         await Promise.all([
@@ -130,15 +133,15 @@ export const presenceKill: Scenario = {
     const quiet = percentile(times.splice(0), 0.99)
     const begun = clock()
     await killed.kill()
-    const back = await openAll(perNode - away, 300, async (n) => {
+    const back = await openAll(onKilled - away, 300, async (n) => {
       pages[n] = await BenchPage.open((n % 2 ? second : third).port, v1, known[n])
     })
-    await until('all others are offline', async () => (await offline()).count >= away, 60_000)
+    await until('all others are offline', async () => (await countOffline(stage)).count >= away, 60_000)
     const seconds = (clock() - begun) / 1000
     isOver = true
     await telling
     await wait(2000)
-    const { count, people } = await offline()
+    const { count, people } = await countOffline(stage)
     return {
       figures: {
         'seconds until they are back': back.seconds,
@@ -146,7 +149,10 @@ export const presenceKill: Scenario = {
         'p99 ms to one of the other nodes before': quiet,
         'p99 ms to one of the other nodes then': percentile(times, 0.99),
       },
-      goals: [{ name: 'seconds until the others are offline', value: seconds, atMost: 13 }],
+      goals: [
+        { name: 'seconds until the others are offline', value: seconds, atMost: 13 },
+        { name: 'p99 of the others, of that before', value: percentile(times, 0.99) / quiet, atMost: 2 },
+      ],
       lost: Math.max(0, away - people),
       repeated: count - people + Math.max(0, people - away),
     }
@@ -161,6 +167,7 @@ export const presenceLinks: Scenario = {
   about: `${pairs} links with ${tabs} tabs on each side, who come at once`,
   async play(stage) {
     const flags = await presenceFlags(['-presence-links', 'any'])
+    await clearPresence(stage)
     const { port } = await stage.plenum({ flags })
     const known = await Promise.all(Array.from({ length: 2 * pairs }, (_, n) => tokenOf(`user-${n}`)))
     type Signal = { type: string; token: string; from: string; init?: true; sdp?: object; ice?: number }
@@ -186,10 +193,10 @@ export const presenceLinks: Scenario = {
       }
       return page
     }
-    await openAll(2 * pairs, 200, async (n) => {
-      const page = await open(n)
-      if (n < pairs) return
-      page.ws.send(JSON.stringify({ type: 'link', query: `user-${n - pairs}` }))
+    await openAll(pairs, pairs, async (n) => void (await open(n)))
+    await openAll(pairs, pairs, async (n) => {
+      const page = await open(pairs + n)
+      page.ws.send(JSON.stringify({ type: 'link', query: `user-${n}` }))
     })
     await until('all first tabs are linked', () => times.length === pairs)
     const begun = clock()
@@ -224,6 +231,7 @@ export const presenceSocketIo: Scenario = {
   about: `${oldClients} clients of Socket.IO 2 come by polling, each request to the next of two nodes`,
   async play(stage) {
     const flags = await presenceFlags(['-bus', 'postgres'])
+    await clearPresence(stage)
     const nodes = [await stage.plenum({ flags }), await stage.plenum({ flags })]
     const proxy = await openTcpProxy(nodes.map((node) => node.port))
     const known = await Promise.all(Array.from({ length: oldClients }, (_, n) => tokenOf(`user-${n}`)))

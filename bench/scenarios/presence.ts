@@ -1,9 +1,11 @@
 import { setTimeout as wait } from 'node:timers/promises'
+import { hasNats, startNats } from '../../test/support/nats-server.ts'
 import { apiSecret, jwtSecret, presenceFlags, tokenOf } from '../../test/support/presence-client.ts'
 import { until } from '../../test/support/until.ts'
 import { cpuSeconds, heldBytes } from '../process.ts'
 import { BenchPage, type Kind, kinds, openAll, percentile, post } from '../presence/page.ts'
-import type { Scenario } from '../scenario.ts'
+import { clearPresence } from '../presence/tables.ts'
+import type { Goal, Scenario } from '../scenario.ts'
 import type { Stage } from '../stage.ts'
 
 const connections = 10_000
@@ -60,6 +62,7 @@ export const presenceCrowd: Scenario = {
   name: 'presence-crowd',
   about: `${people} people come with ${connections} connections at once; floors: a bare accept and upgrade, and socket.io`,
   async play(stage) {
+    await clearPresence(stage)
     const known = await tokens(people)
     const floor = await stage.floor()
     const bare = await come({ pid: floor.pid, port: portOf(floor) }, kinds.bare, 'bare', known)
@@ -70,13 +73,27 @@ export const presenceCrowd: Scenario = {
     const own = await come(plenum, kinds['plenum.v1'], 'plenum', known)
     const seq = await lastSeq(stage)
     await leave(own.pages)
+    await plenum.stop()
+    await clearPresence(stage)
+    const old = await come(
+      await stage.plenum({ flags: await presenceFlags() }),
+      kinds['Socket.IO'],
+      'old wire',
+      known,
+    )
+    await leave(old.pages)
     const { 'plenum: p99 ms of one more': late = NaN, 'plenum: KiB a connection': held = NaN } = own.figures
     return {
-      figures: { ...bare.figures, ...other.figures, ...own.figures },
+      figures: { ...bare.figures, ...other.figures, ...own.figures, ...old.figures },
       goals: [
         { name: 'seconds until all are in', value: own.seconds, atMost: 10 },
         { name: 'p99 ms of one more', value: late, atMost: 250 },
         { name: 'KiB a connection', value: held, atMost: 16 },
+        {
+          name: 'KiB a connection, old wire',
+          value: old.figures['old wire: KiB a connection'] ?? NaN,
+          atMost: 18,
+        },
         { name: 'cpu to come, of socket.io', value: own.cpu / other.cpu, atMost: 1 },
       ],
       // Each has come once, by one device.
@@ -98,10 +115,13 @@ async function lastSeq(stage: Stage): Promise<number> {
 async function tell(pid: number, pages: readonly BenchPage[], send: (to: number[]) => Promise<unknown>) {
   const times: number[] = []
   const sent: Promise<unknown>[] = []
+  const sentAt: number[][] = []
   for (let n = 0; n < 3000; n++) {
     const page = pages[n % pages.length] as BenchPage
-    const begun = performance.now()
-    page.onevent = () => times.push(performance.now() - begun)
+    // The page's last event may still be under way.
+    const waiting = (sentAt[n % pages.length] ??= [])
+    waiting.push(performance.now())
+    page.onevent = () => times.push(performance.now() - (waiting.shift() ?? NaN))
     sent.push(send([n % pages.length]))
     if (n % 2 === 1) await wait(2)
   }
@@ -118,19 +138,52 @@ async function tell(pid: number, pages: readonly BenchPage[], send: (to: number[
   return { p50: percentile(times, 0.5), p99: percentile(times, 0.99), cpu }
 }
 
+const x = 'x'.repeat(50)
+
+const join = async (port: number, kind: Kind): Promise<BenchPage[]> =>
+  await Promise.all((await tokens(targets)).map((token) => BenchPage.open(port, kind, token)))
+
+/** People connect to `server`, and the application sends by `sender`. The stage is cleared afterwards. */
+async function tellBy(stage: Stage, kind: Kind, server: Server, sender = server): ReturnType<typeof tell> {
+  const told = await tell(server.pid, await join(server.port, kind), (to) =>
+    post(sender.port, '/presence/send', apiSecret, {
+      to: to.map((n) => ({ user: `user-${n}` })),
+      event: ['e', x],
+    }),
+  )
+  await stage.clear()
+  await clearPresence(stage)
+  return told
+}
+
+async function tellAcross(stage: Stage, bus: string): ReturnType<typeof tell> {
+  const flags = await presenceFlags(['-bus', bus])
+  return await tellBy(stage, kinds['plenum.v1'], await stage.plenum({ flags }), await stage.plenum({ flags }))
+}
+
+async function tellAcrossNats(stage: Stage): ReturnType<typeof tell> {
+  const nats = await startNats()
+  try {
+    return await tellAcross(stage, `nats://plenum:secret%20word@127.0.0.1:${nats.port}`)
+  } finally {
+    await nats.stop()
+  }
+}
+
+type Latency = Readonly<{ p50: number; p99: number }>
+
+const hopGoals = (bus: string, near: Latency, far: Latency, limits: Latency): Goal[] =>
+  (['p50', 'p99'] as const).map((p) => ({
+    name: `${p} ms more by ${bus}`,
+    value: far[p] - near[p],
+    atMost: limits[p],
+  }))
+
 export const presenceEvents: Scenario = {
   name: 'presence-events',
   about: `events to one of ${targets} people, 1,000 a second, and to all of them; floors: a bare broadcast, and socket.io`,
   async play(stage) {
-    const known = await tokens(targets)
-    const join = async (port: number, kind: Kind): Promise<BenchPage[]> =>
-      await Promise.all(known.map((token) => BenchPage.open(port, kind, token)))
-    const x = 'x'.repeat(50)
-    const eventFor = (to: number[]): object => ({
-      to: to.map((n) => ({ user: `user-${n}` })),
-      event: ['e', x],
-    })
-
+    await clearPresence(stage)
     const floor = await stage.floor()
     const pages = await join(portOf(floor), kinds.bare)
     const before = cpuSeconds(floor.pid)
@@ -140,26 +193,23 @@ export const presenceEvents: Scenario = {
     }
     const bare = ((cpuSeconds(floor.pid) - before) / 50 / targets) * 1e6
 
-    const rival = await stage.socketIo(jwtSecret)
-    const others = await join(rival.port, kinds['Socket.IO'])
-    const other = await tell(rival.pid, others, (to) => post(rival.port, '/send', '', eventFor(to)))
-    await leave(others)
-    const sendBy = (port: number) => (to: number[]) => post(port, '/presence/send', apiSecret, eventFor(to))
-    const plenum = await stage.plenum({ flags: await presenceFlags() })
-    const own = await join(plenum.port, kinds['plenum.v1'])
-    const near = await tell(plenum.pid, own, sendBy(plenum.port))
-    await plenum.stop()
-    const flags = await presenceFlags(['-bus', 'postgres'])
-    const [first, second] = [await stage.plenum({ flags }), await stage.plenum({ flags })]
-    const far = await tell(first.pid, await join(first.port, kinds['plenum.v1']), sendBy(second.port))
+    const rival = (): Promise<Server> => stage.socketIo(jwtSecret)
+    const other = await tellBy(stage, kinds['Socket.IO'], await rival())
+    const otherFar = await tellBy(stage, kinds['Socket.IO'], await rival(), await rival())
+    const near = await tellBy(stage, kinds['plenum.v1'], await stage.plenum({ flags: await presenceFlags() }))
+    const far = await tellAcross(stage, 'postgres')
+    const nats = hasNats ? await tellAcrossNats(stage) : null
     return {
       figures: {
         'p50 ms to one': near.p50,
         'p99 ms to one': near.p99,
         'p50 ms to one, by the other node': far.p50,
         'p99 ms to one, by the other node': far.p99,
+        ...(nats && { 'p50 ms to one, by NATS': nats.p50, 'p99 ms to one, by NATS': nats.p99 }),
         'p50 ms to one, socket.io': other.p50,
         'p99 ms to one, socket.io': other.p99,
+        'p50 ms to one, socket.io by the other node': otherFar.p50,
+        'p99 ms to one, socket.io by the other node': otherFar.p99,
         'cpu µs a delivery': near.cpu,
         'cpu µs a delivery, socket.io': other.cpu,
         'cpu µs a delivery, bare broadcast': bare,
@@ -167,6 +217,8 @@ export const presenceEvents: Scenario = {
       goals: [
         { name: 'p50 ms to one', value: near.p50, atMost: 2 },
         { name: 'p99 ms to one', value: near.p99, atMost: 10 },
+        ...hopGoals('PostgreSQL', near, far, { p50: 3, p99: 15 }),
+        ...(nats ? hopGoals('NATS', near, nats, { p50: 1, p99: 5 }) : []),
         { name: 'cpu a delivery, of a bare broadcast', value: near.cpu / bare, atMost: 1.3 },
         { name: 'cpu a delivery, of socket.io', value: near.cpu / other.cpu, atMost: 1 },
       ],
@@ -177,12 +229,13 @@ export const presenceEvents: Scenario = {
 }
 
 const returning = 5000
-const losses = 3
+const losses = 10
 
 export const presenceLoss: Scenario = {
   name: 'presence-loss',
   about: `${returning} people open a second tab, and then all lose their connections and come back, ${losses} times; floor: bare accepts`,
   async play(stage) {
+    await clearPresence(stage)
     const known = await tokens(returning)
     const floor = await stage.floor()
     const bare = await openAll(returning, 500, async () => {

@@ -118,6 +118,7 @@ async function tell(pid: number, pages: readonly BenchPage[], send: (to: number[
   const times: number[] = []
   const sent: Promise<unknown>[] = []
   const sentAt: number[][] = []
+  const begun = performance.now()
   for (let n = 0; n < warmUp + 3000; n++) {
     const page = pages[n % pages.length] as BenchPage
     // The page's last event may still be under way.
@@ -125,7 +126,7 @@ async function tell(pid: number, pages: readonly BenchPage[], send: (to: number[
     waiting.push(performance.now())
     page.onevent = () => times.push(performance.now() - (waiting.shift() ?? NaN))
     sent.push(send([n % pages.length]))
-    if (n % 2 === 1) await wait(2)
+    while (performance.now() - begun < n) await wait(1)
   }
   await Promise.all(sent)
   await until('all have it', () => times.length === sent.length)

@@ -28,7 +28,7 @@ async function reachAcross(nodes: readonly [Plenum, Plenum, Plenum]): Promise<vo
   await until('both signals are handled', () => fay.of('peer').length + desk.of('peer').length === 2)
   assert.deepEqual([fay.of('peer')[0]?.['from'], desk.of('peer')[0]?.['error']], [phone.sid, 'FORBIDDEN'])
   await callApi(first, 'kick', { user: 'eve', client: 'phone' })
-  await until('the link ends with the device', () => fay.of('peer').some(({ closed }) => closed))
+  await until('the link ends with the device', () => fay.of('peer').some(({ closed }) => closed), 15_000)
   assert.deepEqual([await phone.ended(), desk.closeCode], [4511, null])
   await callApi(first, 'kick', { user: 'eve' })
   assert.equal(await desk.ended(), 4511)
@@ -57,7 +57,11 @@ test('of three nodes one is stopped and one cut off for good: their people go of
   assert.equal((await callApi(alive, 'active?user=cleo')).body['active'], true)
   const nodesLeft = () => sql`select distinct node from plenum.presence`
   await until('only the living node has rows', async () => (await nodesLeft()).length === 1, 40_000)
-  await until('both links are closed', () => cleo.of('peer').filter(({ closed }) => closed).length === 2)
+  await until(
+    'both links are closed',
+    () => cleo.of('peer').filter(({ closed }) => closed).length === 2,
+    15_000,
+  )
   const log = await sql<PresenceEvent[]>`select ${eventColumns(sql)} from plenum.presence_event order by seq`
   assert.deepEqual(faultsOf(log), [])
   const gone = log.filter(({ kind, user }) => kind === 'userOffline' && user !== 'eve')

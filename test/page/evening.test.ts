@@ -129,6 +129,13 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   }
   const begin = (title: string): Promise<void> =>
     chair.getByRole('button', { name: `Begin “${title}”`, exact: true }).click()
+  const endAfter = async (votes: number): Promise<void> => {
+    await chair
+      .getByText(new RegExp(`^${votes} of \\d+ have voted`))
+      .first()
+      .waitFor()
+    await clickAndConfirm(chair, 'End and count …', 'End and count')
+  }
   const verdict = (page: Page, said: string | RegExp): Promise<void> =>
     page.locator('.verdict').getByText(said).waitFor()
 
@@ -143,7 +150,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
     await put(text)
     await voteByKeys(typist, text, answer)
     for (const page of [treasurer, board, mover]) await vote(page, 'Yes')
-    await clickAndConfirm(chair, 'End and count …', 'End and count')
+    await endAfter(4)
     await typist.isTold(said)
   }
   const offices = chair.getByRole('region', { name: 'Offices' })
@@ -155,10 +162,10 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await secretary.getByRole('textbox', { name: 'Notes for the minutes' }).fill('The treasurer reported.')
   await secretary.getByText('Saved', { exact: true }).waitFor()
   await put('Shall the accounts be approved?')
+  await voteByKeys(typist, 'Shall the accounts be approved?', 'No')
   await holder.getByRole('group', { name: 'The same for all' }).getByRole('button', { name: 'Yes' }).click()
   await holder.getByRole('button', { name: 'Cast 2 votes' }).click()
   for (const page of [chair, secretary, treasurer, board, mover]) await vote(page, 'Yes')
-  await voteByKeys(typist, 'Shall the accounts be approved?', 'No')
   await typist.isTold('Carried: 7 of 8 ')
 
   // Secret, without the board; the server is killed while the urn is open.
@@ -178,6 +185,8 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await mover.getByText('It is in the urn.').waitFor()
   await plenum.kill()
   plenum = await fixture.restart(plenum)
+  // The time that ballots get after the chair ends the vote must not go into reconnecting.
+  for (const page of [unseen, chair, secretary]) await page.locator('.page.in').waitFor()
   await typist.choose('Yes')
   await typist.use('button', 'Review your vote …')
   await typist.use('button', 'Into the urn')
@@ -203,7 +212,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
     await chair.getByRole('button', { name: `Put it to the vote: “${text}”` }).click()
     await voteByKeys(typist, `${text}?`, answer)
     for (const page of [chair, secretary, treasurer, board, mover]) await vote(page, answer)
-    await clickAndConfirm(chair, 'End and count …', 'End and count')
+    await endAfter(6)
     await typist.isTold(said)
   }
   await begin('The fee')
@@ -214,7 +223,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   stock.vote(0)
   await voteByKeys(typist, 'Shall the fee be as it says?', 'Yes')
   for (const page of [chair, secretary, treasurer]) await vote(page, 'Yes')
-  await clickAndConfirm(chair, 'End and count …', 'End and count')
+  await endAfter(5)
   await typist.isTold('Carried: 5 of 5')
   await picture(late, 'evening-late-german')
 
@@ -234,7 +243,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await typist.use('button', /^Vote$/)
   for (const page of [chair, secretary]) await elect(page, favourites)
   await elect(board, ['Cy Young'])
-  await clickAndConfirm(chair, 'End and count …', 'End and count')
+  await endAfter(4)
   await typist.isTold(/Elected: .*Ada Lovelace/)
   await clickAndConfirm(chair, 'Finish the meeting …', 'Finish the meeting')
   const [page] = await Promise.all([unseen.context().waitForEvent('page'), typist.use('link', 'Minutes')])

@@ -1,5 +1,5 @@
 import type { RefObject } from 'preact'
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Chunk, Log } from './log.ts'
 
 /** The number of chunks rendered initially, and added each time the reader asks for more. */
@@ -20,7 +20,7 @@ export function useDrawn(
   const formerFirst = useRef<HTMLElement | null>(null)
   if (isAtEnd) newestFrom.current = chunks.at(-chunksAtOnce)?.key ?? 0
   const drawn = chunks.filter(({ key }) => key >= Math.min(newestFrom.current, askedFrom))
-  useEffect(() => {
+  useLayoutEffect(() => {
     const listening = new AbortController()
     const { signal } = listening
     window.addEventListener('beforeprint', () => ask(0), { signal })

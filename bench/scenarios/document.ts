@@ -203,8 +203,11 @@ export const documentRate: Scenario = {
       return result
     }
     const taken = ({ milliseconds }: Taken): number => milliseconds.length
+    const sent = { client: 0, size: changeSize, seconds: rateSeconds }
+    // The server compiles its code first.
+    await crowd.pump({ ...sent, inFlight: 2 })
+    await crowd.pump({ ...sent, inFlight })
     for (let round = 0; round < stage.rounds; round++) {
-      const sent = { client: 0, size: changeSize, seconds: rateSeconds }
       const rate = await costing(cpus.rate, taken, crowd.pipeline({ ...sent, perSecond }))
       reached.push(rate.perSecond)
       waits.push(...rate.milliseconds)

@@ -4,6 +4,7 @@ import type { Listening, Telling as HubTelling } from '../hub/telling.ts'
 import { Message } from './message.ts'
 import {
   appendAnswer,
+  appendFrame,
   appendHead,
   broadcastHeadOf,
   encodeKeys,
@@ -11,6 +12,7 @@ import {
   type Fault,
   faults,
   keysHead,
+  maxShortAppend,
   setKeyAnswer,
   type Version,
 } from './protocol.ts'
@@ -60,9 +62,8 @@ export function tell(view: View, fact: Fact): Telling[] {
     case 'appended': {
       const { by, at, data } = fact
       const id = at + data.length
-      const told = prepared.get(fact) ?? appendOf(at, data)
       // Destructured because spreading took as long as everything else here.
-      const { to, stock, v1, long } = toLive(told[2], told[3])
+      const { to, stock, v1, long } = framesOfAppend(fact)
       const except = { subscriber: by, frame: binaryFrame([appendAnswer('accepted', id)]) }
       if (data.length === 0) return [{ type: 'all', to, stock, v1, long, except }]
       return [{ type: 'line', id, item: data, to, stock, v1, long, except }]
@@ -126,6 +127,14 @@ async function prepareAll(
       if (!lacking) break
       await told[lacking.version].prepare(lacking.maxFrameBytes)
     }
+}
+
+function framesOfAppend(fact: Fact & { type: 'appended' }): ReturnType<typeof toLive> {
+  const { at, data } = fact
+  if (data.length <= maxShortAppend)
+    return { to: 'live', stock: appendFrame(2, at, data), v1: appendFrame(3, at, data), long: undefined }
+  const told = prepared.get(fact) ?? appendOf(at, data)
+  return toLive(told[2], told[3])
 }
 
 const appendOf = (at: number, data: Buffer): Told => ({

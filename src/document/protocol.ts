@@ -2,6 +2,7 @@
  * The messages of Zwibbler's collaboration protocol, versions 2 and 3 (docs/document.md). All integers are unsigned and
  * big-endian; byte 0 of each frame is its type, byte 1 says whether more of the message follows.
  */
+import { headerOf, writeBinaryHeader } from '../edge/frame.ts'
 export type Version = 2 | 3
 
 export const types = {
@@ -189,12 +190,31 @@ function writeOffset(bytes: Buffer, offset: number, at: number): void {
 /** A zeroed buffer from Node's pool. An unpooled small buffer costs more to collect than to use. */
 const zeros = (length: number): Buffer => Buffer.allocUnsafe(length).fill(0)
 
+const appendHeadLength = (version: Version): number => (version === 2 ? 10 : 14)
+
 /** The header of an append in the given protocol version. */
 export function appendHead(version: Version, offset: number): Buffer {
-  const head = zeros(version === 2 ? 10 : 14)
-  head[0] = version === 2 ? types.append2 : types.append3
-  writeOffset(head, offset, head.length - 8)
-  return head
+  return writeAppendHead(Buffer.allocUnsafe(appendHeadLength(version)), 0, version, offset)
+}
+
+/** The most data that an append can have and still fit into a frame of any client. */
+export const maxShortAppend = minFrameBytes - appendHeadLength(3)
+
+/** The whole websocket frame of a short append. This is the hot path, so it allocates once. */
+export function appendFrame(version: Version, offset: number, data: Buffer): Buffer {
+  const length = appendHeadLength(version) + data.length
+  const frame = Buffer.allocUnsafe(headerOf(length) + length)
+  writeBinaryHeader(frame, 0, length)
+  frame.set(data, frame.length - data.length)
+  return writeAppendHead(frame, headerOf(length), version, offset)
+}
+
+function writeAppendHead(bytes: Buffer, at: number, version: Version, offset: number): Buffer {
+  bytes[at] = version === 2 ? types.append2 : types.append3
+  const offsetAt = at + appendHeadLength(version) - 8
+  for (let zero = at + 1; zero < offsetAt; zero++) bytes[zero] = 0
+  writeOffset(bytes, offset, offsetAt)
+  return bytes
 }
 
 /** The header of a broadcast. */

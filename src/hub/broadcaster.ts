@@ -91,7 +91,8 @@ type Exceptions = { at: number; frame: Buffer | null }[]
 
 function exceptionsOf(queue: readonly Entry<string>[]): Map<Socket, Exceptions> {
   const exceptions = new Map<Socket, Exceptions>()
-  for (const [at, { except }] of queue.entries()) {
+  for (let at = 0; at < queue.length; at++) {
+    const except = queue[at]?.except
     if (!except) continue
     const known = exceptions.get(except.socket)
     if (known) known.push({ at, frame: except.frame })

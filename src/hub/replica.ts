@@ -161,10 +161,10 @@ export class Replica<
     const { apply, tell, changesAudience } = this.#rules
     const joining: Joining<One>[] = []
     const lines: (Telling<Audience, Word, One, Item> & { type: 'line' })[] = []
+    const now = this.#deps.clock()
     for (const fact of facts) {
       const view = this.#view
       if (!view) return
-      const now = this.#deps.clock()
       // Queued frames go to the subscribers and audiences as they were before this fact.
       if (changesAudience(fact)) this.#broadcaster.flush()
       apply(view, fact, now)

@@ -186,7 +186,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await plenum.kill()
   plenum = await fixture.restart(plenum)
   // The time that ballots get after the chair ends the vote must not go into reconnecting.
-  for (const page of [unseen, chair, secretary]) await page.locator('.page.in').waitFor()
+  for (const page of [unseen, chair, secretary]) await page.getByText('Connected', { exact: true }).waitFor()
   await typist.choose('Yes')
   await typist.use('button', 'Review your vote …')
   await typist.use('button', 'Into the urn')

@@ -288,10 +288,13 @@ const manyRooms: Scenario = {
       )
       // The first node took the meetings that were under way: each goes to where its people are.
       if (house.nodes.length > 1) await wait(5000)
+      const speaking = crowds.filter(({ speakers }) => speakers.length > 0)
+      // Each node compiles its code first.
+      await Promise.all(speaking.map(({ crowd, speakers }) => crowd.speak(speakers, 4, length, 6)))
+      await wait(1000)
       const begun = await stage.lastIds(meetings)
       for (const { crowd } of crowds) await crowd.measure(begun)
       const before = usedBy(house)
-      const speaking = crowds.filter(({ speakers }) => speakers.length > 0)
       const said = await Promise.all(
         speaking.map(({ crowd, speakers }) => crowd.speak(speakers, 1, length, 4)),
       )

@@ -77,8 +77,12 @@ test('a teller’s page countersigns one paper a vote, also when it is loaded ag
   const given: { for: number }[] = []
   const give = ({ papers }: { papers: { for: number }[] }) => void given.push(...papers)
   const later = new Countersigner({ vault, keys, give, changed: () => undefined })
+  // The first paper would not do: it may be larger than this key's modulus.
+  const laterChecker = await openChecker({ ...vote, poll: 8, signers: [other.signs] }, own)
+  const [laterAsked] = (await blind(laterChecker, pk)).countersign ?? []
+  assert.ok(laterAsked)
   // A paper that cannot be signed does not block the others.
-  later.take([{ for: 11, name: 'Ann', blinded: 'A'.repeat(342) }, paper])
+  later.take([{ for: 11, name: 'Ann', blinded: 'A'.repeat(342) }, { ...paper, blinded: laterAsked.blinded }])
   while (later.isBusy) await new Promise((resolve) => setTimeout(resolve, 10))
   assert.deepEqual(later.names, ['Ann', 'Ben'])
   assert.deepEqual(

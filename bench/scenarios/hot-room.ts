@@ -13,6 +13,8 @@ export const hotRoom: Scenario = {
     const meeting = await stage.meeting(20)
     const crowd = stage.crowd(targetOf(plenum))
     await crowd.connect(guestsOf(meeting))
+    // The server compiles its code first.
+    await crowd.pump(8, 60, 2)
     const other = await stage.meeting(20)
     const floors: number[] = []
     const ours: number[] = []
@@ -41,8 +43,11 @@ export const hotRoom: Scenario = {
       }
       sql.release()
     })
+    const { body } = await plenum.get('/metrics')
+    const total = (name: string): number => Number(new RegExp(`^plenum_${name} (\\d+)`, 'm').exec(body)?.[1])
     return {
       figures: {
+        'lines a commit': total('lines_total') / total('commit_seconds_count'),
         'lines a second': median(ours),
         'lines a second, floor': median(floors),
         'cpu µs a line': median(cpus),

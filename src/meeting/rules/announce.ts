@@ -188,7 +188,7 @@ function tell(server: Server, meeting: Meeting, fact: Fact, now: Millis): Tellin
     case 'voted':
       return [{ type: 'sums', soon: true }]
     case 'said':
-      return fact.lines.flatMap((data) => tellLine(meeting, data))
+      return tellLines(meeting, fact.lines)
     case 'vanished':
       return [{ type: 'gone' }]
     case 'banned':
@@ -201,27 +201,27 @@ function tell(server: Server, meeting: Meeting, fact: Fact, now: Millis): Tellin
   }
 }
 
-function tellLine(meeting: Meeting, data: MessageData): Telling[] {
-  const { crowd, attendees } = meeting
-  const isPersonal = isForAdmins(data)
-  const line = encodeLine(data)
-  const frame = messageFrame(line)
-  const speaker =
-    crowd.isOne && crowd.speakers.get(data.from)?.shownAt === data.id ? attendees.get(data.from) : undefined
-  return [
+function tellLines({ crowd, attendees }: Meeting, lines: readonly MessageData[]): Telling[] {
+  const tellings: Telling[] = []
+  for (const data of lines) {
+    const isPersonal = isForAdmins(data)
+    const line = encodeLine(data)
+    const frame = messageFrame(line)
+    const speaker =
+      crowd.isOne && crowd.speakers.get(data.from)?.shownAt === data.id ? attendees.get(data.from) : undefined
     // The speaker is now shown to everybody. Remove first: some clients may already list them.
-    ...(speaker && !speaker.admin
-      ? [removeUserFrame(speaker), addUserFrame(speaker)].map(telling('others'))
-      : []),
-    {
+    if (speaker && !speaker.admin)
+      tellings.push(...[removeUserFrame(speaker), addUserFrame(speaker)].map(telling('others')))
+    tellings.push({
       type: 'line',
       to: crowd.isOne && isPersonal ? 'readingAdmins' : 'readers',
       id: data.id,
       item: isPersonal ? markForAdmins(line) : line,
       stock: frame,
       v1: frame,
-    },
-  ]
+    })
+  }
+  return tellings
 }
 
 type PeopleOf<Type extends Fact['type']> = Extract<Fact, { type: Type; people: unknown }>['people']

@@ -193,10 +193,10 @@ function decideCommands(meeting: Meeting, run: readonly CommandJob[], now: Milli
   const { outcomes, made } = carryOut(meeting, asked, now)
   const next = asked[outcomes.length]?.job
   const rejections = new Map<CommandJob, Rejection>()
-  for (const [n, { job }] of asked.entries()) {
+  asked.forEach(({ job }, n) => {
     const rejection = outcomes[n]
     if (rejection) rejections.set(job, rejection)
-  }
+  })
   const answers: Answer[] = []
   for (const { job } of attendeeCommands) {
     if (job === next) break

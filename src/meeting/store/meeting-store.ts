@@ -265,7 +265,8 @@ export async function insertTogether(
   try {
     const rows = await insertAll(sql, [...last.values()], lockTimeoutMs)
     const stored = new Map<number, StoredLine[]>()
-    for (const { meeting, ...line } of rows) {
+    for (const { meeting, id, t, time, date, message } of rows) {
+      const line = { id, t, time, date, message }
       const others = stored.get(meeting)
       if (others) others.push(line)
       else stored.set(meeting, [line])
@@ -292,9 +293,9 @@ async function insertAll(
   lockTimeoutMs: number,
 ): Promise<MeetingLine[]> {
   const lines = writes.flatMap(({ fence, lines, lastTime }) =>
-    lines.map((line) => ({ ...line, fence, lastTime })),
+    lines.map(({ sender, text }) => ({ sender, text, fence, lastTime })),
   )
-  const done = writes.flatMap(({ fence, done }) => done.map((command) => ({ ...command, fence })))
+  const done = writes.flatMap(({ fence, done }) => done.map(({ member, id }) => ({ member, id, fence })))
   return await sql<MeetingLine[]>`
     with fence as materialized (
       select set_config('lock_timeout', ${String(lockTimeoutMs)}, true), ${serverStart(sql)} server,

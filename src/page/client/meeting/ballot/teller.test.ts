@@ -82,7 +82,10 @@ test('a teller’s page countersigns one paper a vote, also when it is loaded ag
   const [laterAsked] = (await blind(laterChecker, pk)).countersign ?? []
   assert.ok(laterAsked)
   // A paper that cannot be signed does not block the others.
-  later.take([{ for: 11, name: 'Ann', blinded: 'A'.repeat(342) }, { ...paper, blinded: laterAsked.blinded }])
+  later.take([
+    { for: 11, name: 'Ann', blinded: 'A'.repeat(342) },
+    { ...paper, blinded: laterAsked.blinded },
+  ])
   while (later.isBusy) await new Promise((resolve) => setTimeout(resolve, 10))
   assert.deepEqual(later.names, ['Ann', 'Ben'])
   assert.deepEqual(

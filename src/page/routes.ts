@@ -33,15 +33,14 @@ export function serveModule(name: string): Hono {
   }
   const app = new Hono()
   // Other routes share the prefix, and their answers are not to be copied and hashed.
-  for (const path of ['/client.js', '/client.d.ts']) app.use(path, etag())
-  app.get('/client.js', (c) =>
+  app.get('/client.js', etag(), (c) =>
     c.body(script, 200, {
       ...headers,
       'content-type': 'text/javascript; charset=utf-8',
       'x-typescript-types': './client.d.ts',
     }),
   )
-  app.get('/client.d.ts', (c) =>
+  app.get('/client.d.ts', etag(), (c) =>
     c.body(types, 200, { ...headers, 'content-type': 'application/typescript; charset=utf-8' }),
   )
   return app

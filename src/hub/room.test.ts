@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import postgres from 'postgres'
+import { movedState } from '../db/schema.ts'
 import { Room } from './room.ts'
 import { Conflict, type FailurePolicy, RoomClosed } from './room-rules.ts'
 
@@ -49,7 +50,13 @@ function play(onUnknown: FailurePolicy, { view = [] as string[] | null, batch = 
         fallbackFacts: null,
       }),
       facts: (_, { facts }) => facts,
-      due: () => null,
+      due: (view) =>
+        view.at(-1) === 'last vote'
+          ? {
+              names: ['end'],
+              decision: { taken: 0, write: ['end'], facts: ['end'], answers: [], fallbackFacts: null },
+            }
+          : null,
       nextDue: () => null,
     },
     store: {
@@ -83,6 +90,7 @@ function play(onUnknown: FailurePolicy, { view = [] as string[] | null, batch = 
       },
       reloaded: () => seen.push('reloaded'),
       fenced: () => seen.push('fenced'),
+      moved: () => room.close(),
       idle: () => undefined,
       failed: (error) => seen.push(String(error)),
     },
@@ -105,6 +113,13 @@ function play(onUnknown: FailurePolicy, { view = [] as string[] | null, batch = 
     },
   }
 }
+
+test('a finished job is not handed to the next owner when the room moves during the work that was due after it', async () => {
+  const { seen, commits, say } = play('reload', { batch: 1 })
+  commits.push(null, Object.assign(new Error('moved'), { code: movedState }))
+  await say('last vote', 'next')
+  assert.deepEqual(seen, ['done last vote', 'dropped next'])
+})
 
 test('reload: the view is loaded anew before the next decision; a conflict is decided about once more', async () => {
   const { seen, commits, stored, replica, say, loads } = play('reload', { view: null })

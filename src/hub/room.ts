@@ -68,6 +68,8 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
   )
   /** Number of `Alone` entries in the queue. */
   #alone = 0
+  /** Number of finished entries that are still in the queue, while the work that was due after them is done. */
+  #finished = 0
   readonly #retry: Retry
   #isInvalidated = false
   /** The batch sizes for jobs and for due work. */
@@ -168,7 +170,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     this.#closed = true
     if (this.#timer) clearTimeout(this.#timer)
     const jobs: Job[] = []
-    for (const entry of this.#mailbox.close())
+    for (const entry of this.#mailbox.close().slice(this.#finished))
       if (entry instanceof Alone) entry.dropped()
       else jobs.push(entry)
     this.#deps.hooks.dropped(jobs)
@@ -190,8 +192,10 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     let done = 0
     try {
       done = await this.#doRun(jobs)
+      this.#finished = done
       await this.#doDue()
     } finally {
+      this.#finished = 0
       this.#stall.end()
     }
     if (!this.#closed) this.#schedule(done)

@@ -8,6 +8,9 @@ export type Sized = { readonly length: number }
 /** Milliseconds of the process's monotonic clock. */
 export type Millis = number
 
+/** The node that forwarded a job, and the number that it gave the job. No two jobs have the same origin. */
+export type Origin = Readonly<{ node: number; n: number }>
+
 /** A connection in a room. `behind`: the position after which it still needs the record; null if it is live. */
 export interface Listening<Audience extends string, Word> extends Subscriber<Audience> {
   behind: number | null

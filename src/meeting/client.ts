@@ -12,7 +12,6 @@ import {
   ackFrame,
   disconnectFrame,
   errorFrame,
-  idOfClient,
   parseRequest,
   type Question,
   subprotocol,
@@ -106,12 +105,12 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   /** Says that the command with this id was not done, or may be sent again. */
   reply(rejection: Rejection, id: string | null): void {
     this.#deps.metrics.rejected(rejection.reason)
-    this.socket.write([errorFrame(withPage(rejection, this.#page), idOfClient(id))])
+    this.socket.write([errorFrame(withPage(rejection, this.#page), id)])
   }
 
   /** Says that the command with this id is done, and durable. */
   acknowledge(id: string): void {
-    if (idOfClient(id) !== null) this.socket.write([ackFrame(id, Date.now())])
+    this.socket.write([ackFrame(id, Date.now())])
   }
 
   /** Sets the member, and the room that decides on the join and is notified when the connection ends. */

@@ -4,7 +4,6 @@ import { ada, attendeeOf, away, credentialOf, eve, meetingOf, teaPoll } from '..
 import { reject } from '../hub/rejection.ts'
 import { rollState } from './assembly/schema.ts'
 import { meetingCodec as codec, joinAgain, RefusedElsewhere, explain } from './codec.ts'
-import { idOfClient } from './protocol.ts'
 import type { Job } from './rules/jobs.ts'
 
 const onTheWay = (packed: unknown): unknown => JSON.parse(JSON.stringify(packed))
@@ -36,27 +35,24 @@ test('each job reaches another node as it is, or does not go there', () => {
   )
 })
 
-test('a command has a name by which it is done once; that of its client stays, and ours is told to nobody', () => {
+test('a command without an id keeps its first origin, also when it is forwarded again', () => {
   const { command } = jobs
-  const named = codec.named(command, '2.17')
-  assert.ok(named.type === 'command' && named.id !== null)
-  assert.equal(idOfClient(named.id), null)
-  assert.deepEqual(codec.named(named, '3.1'), named)
+  const origin = { node: 2, n: 17 }
+  const marked = codec.withOrigin(command, origin)
+  assert.deepEqual(marked, { ...command, origin })
+  assert.deepEqual(codec.withOrigin(codec.jobFrom(onTheWay(codec.job(marked))), { node: 3, n: 1 }), marked)
   const own = { ...command, id: 'mine' }
-  assert.deepEqual(codec.named(own, '2.17'), own)
-  assert.deepEqual(codec.named(jobs.ended, '2.17'), jobs.ended)
+  assert.deepEqual(codec.withOrigin(codec.jobFrom(onTheWay(codec.job(own))), origin), own)
+  assert.deepEqual(codec.withOrigin(jobs.ended, origin), jobs.ended)
 })
 
-test('an answer crosses without the job, which is known there; none where no client waits for it', () => {
+test('an answer crosses without the job, which is known there', () => {
   const job = { ...jobs.command, id: 'mine' }
   const packed = codec.answer({ type: 'done', job, id: 'mine' })
   assert.deepEqual(packed, { type: 'done', id: 'mine' })
   assert.deepEqual(codec.answerTo(onTheWay(packed), job), { type: 'done', job, id: 'mine' })
-  const named = codec.named(jobs.command, '2.17')
-  assert.ok(named.type === 'command' && named.id !== null)
-  assert.equal(codec.answer({ type: 'done', job: named, id: named.id }), null)
-  const rejection = { type: 'rejected', job: named, rejection: reject('There is no active poll') } as const
-  assert.deepEqual(codec.answerTo(onTheWay(codec.answer(rejection)), named), rejection)
+  const rejection = { type: 'rejected', job, rejection: reject('There is no active poll') } as const
+  assert.deepEqual(codec.answerTo(onTheWay(codec.answer(rejection)), job), rejection)
 })
 
 test('another node sees the meeting as its owner does; times are from now, as their clocks differ', () => {

@@ -3,7 +3,6 @@ import { codeOf } from '../db/pool.ts'
 import { rollState } from './assembly/schema.ts'
 import type { RoomCodec } from '../hub/nodes/contracts.ts'
 import type { Millis } from '../hub/telling.ts'
-import { idOfClient, idOfNode } from './protocol.ts'
 import { withAwaited } from './rules/awaited.ts'
 import type { Choice } from './assembly/data.ts'
 import { type PackedQuestion, packQuestion, unpackQuestion } from './assembly/question.ts'
@@ -90,6 +89,7 @@ function unpack({ attendees, banned, crowd, poll, assembly, ...rest }: Packed, n
     ...(assembly && { assembly: unpackAssembly(assembly, now) }),
     endedPolls: new Map(),
     done: new Map(),
+    forwarded: new Map(),
     revision: 0,
     stateRevision: 0,
     banRevision: 0,
@@ -99,18 +99,29 @@ function unpack({ attendees, banned, crowd, poll, assembly, ...rest }: Packed, n
   return view
 }
 
+/** Nearly all forwarded jobs are lines. In this form they take half the bytes, and less time to encode and parse. */
+type PackedLine = [subscriber: number, member: number, id: string | null, text: string]
+
 /** Serializes a meeting's jobs, answers and view for other nodes. */
 export const meetingCodec: RoomCodec<Meeting, Job, Fact, Answer> = {
   isForOwner: ({ type }) => type === 'site',
-  job: (job) => job,
-  jobFrom: (packed) => packed as Job,
-  named: (job, name) => (job.type === 'command' && job.id === null ? { ...job, id: idOfNode(name) } : job),
+  job: (job): Job | PackedLine =>
+    job.type === 'command' && job.command.type === 'say' && !job.origin
+      ? [job.subscriber, job.member, job.id, job.command.text]
+      : job,
+  jobFrom(packed) {
+    if (!Array.isArray(packed)) return packed as Job
+    const [subscriber, member, id, text] = packed as PackedLine
+    return { type: 'command', subscriber, member, command: { type: 'say', text }, id }
+  },
+  withOrigin(job, origin) {
+    if (job.type !== 'command' || job.id !== null || job.origin) return job
+    const { type, subscriber, member, command, id } = job
+    return { type, subscriber, member, command, id, origin }
+  },
   isForAll: ({ type }) => type !== 'commandsDone' && type !== 'followed',
   jobOf: ({ job }) => job,
-  answer(given) {
-    const { job: _, ...answer } = given
-    return answer.type === 'done' && idOfClient(answer.id) === null ? null : answer
-  },
+  answer: ({ job: _, ...answer }) => answer,
   answerTo: (packed, job) => ({ ...(packed as Answer), job }) as Answer,
   view: pack,
   viewFrom: (packed, now) => unpack(packed as Packed, now),

@@ -81,14 +81,6 @@ const CommandId = v.object({
   id: v.optional(v.nullable(v.pipe(v.string('Invalid id'), v.regex(/^[\w-]{1,64}$/, 'Invalid id'))), null),
 })
 
-/** Prefix of the ids that nodes give to commands without one. Clients' ids cannot contain it. */
-const nodesMark = '~'
-
-export const idOfNode = (name: string): string => `${nodesMark}${name}`
-
-/** The id that the client gave its command; null if it gave none. */
-export const idOfClient = (id: string | null): string | null => (id?.startsWith(nodesMark) ? null : id)
-
 const pollFields = (minAnswers: number, maxAnswers: number) =>
   v.object({
     question: v.pipe(

@@ -238,8 +238,8 @@ const rules = [
   },
   {
     name: 'what a node is asked for is known by the next one',
-    place: /job\.type === "command" && job\.id === null \? \{ \.\.\.job, id: idOfNode\(\w+\) \} : job/,
-    instead: 'job',
+    place: /keys\d*\.concat\(keysOfOrigins\(\w+\)\)/,
+    instead: '[]',
     play: silenceOwner,
     found: /stored 2 times: once/,
     isPlayed: hasNats,

@@ -53,6 +53,7 @@ export function meetingOf(
     endedPolls: new Map(),
     result: null,
     done: new Map(),
+    forwarded: new Map(),
     lastLine: { id: 0, time: null },
     revision: 10,
     stateRevision: 0,

@@ -1,5 +1,5 @@
 import type { RoomHooks } from '../room-rules.ts'
-import type { Millis } from '../telling.ts'
+import type { Millis, Origin } from '../telling.ts'
 import type { Nodes } from './nodes.ts'
 
 /** How a door's jobs, answers and views are serialized for other nodes: as plain data, without secrets. */
@@ -11,8 +11,8 @@ export type RoomCodec<View, Job, Fact, Answer> = {
   isForOwner: (job: Job) => boolean
   job: (job: Job) => unknown
   jobFrom: (packed: unknown) => Job
-  /** Gives the job an idempotency key, so that it is done once however often it is sent. */
-  named: (job: Job, name: string) => Job
+  /** Marks the job, unless it is marked already, so that it is done once however often it is sent. */
+  withOrigin: (job: Job, origin: Origin) => Job
   /** Whether followers need the fact, not just the owner. */
   isForAll: (fact: Fact) => boolean
   jobOf: (answer: Answer) => Job

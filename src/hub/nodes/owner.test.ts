@@ -24,6 +24,7 @@ function open() {
   } as unknown as Nodes
   const codec = {
     jobFrom: (packed: Word) => packed,
+    withOrigin: (word: Word) => word,
     view: (view: string) => view,
     isForAll: () => true,
   } as unknown as RoomCodec<string, Word, string, Word>

@@ -1,11 +1,9 @@
 import { codeOf } from '../../db/pool.ts'
 import { movedState } from '../../db/schema.ts'
-import type { Millis } from '../telling.ts'
+import type { Millis, Origin } from '../telling.ts'
 import type { RoomCodec, OwnedRoom, SharedHooks } from './contracts.ts'
 import type { Item, DirectMessage, JobFailure } from './messages.ts'
 import type { Nodes } from './nodes.ts'
-
-type Origin = Readonly<{ node: number; n: number }>
 
 export type OwnerDeps<View, Job, Fact, Answer> = {
   name: string
@@ -32,8 +30,8 @@ export class Owner<View, Job extends object, Fact, Answer> {
   readonly #silent = new Set<number>()
   /** Followers waiting for a snapshot. */
   readonly #shown = new Set<number>()
-  /** The origin of each job forwarded by another node. */
-  readonly #origins = new WeakMap<Job, Origin>()
+  /** The origin of each job forwarded by another node, until the job is finished. */
+  readonly #origins = new Map<Job, Origin>()
   #items: Item[] = []
   #flushing: NodeJS.Immediate | null = null
   #seq = 0
@@ -76,8 +74,9 @@ export class Owner<View, Job extends object, Fact, Answer> {
         if (message.after < taken) return
         this.#listeners.set(from, message.upTo)
         const jobs = message.jobs.map(([n, packed]) => {
-          const job = codec.jobFrom(packed)
-          this.#origins.set(job, { node: from, n })
+          const origin = { node: from, n }
+          const job = codec.withOrigin(codec.jobFrom(packed), origin)
+          this.#origins.set(job, origin)
           return job
         })
         return this.room.push(...jobs)
@@ -131,23 +130,25 @@ export class Owner<View, Job extends object, Fact, Answer> {
     this.#flushing ??= setImmediate(() => this.flush())
   }
 
-  #tellOrigins(jobs: readonly Job[], item: (to: number, n: number) => Item | null): void {
+  #tellOrigins(jobs: readonly Job[], item: (to: number, n: number) => Item): void {
     if (this.#listeners.size === 0) return
     for (const job of jobs) {
       const origin = this.#origins.get(job)
-      const told = origin ? item(origin.node, origin.n) : null
-      if (told) this.#tell(told)
+      if (origin) this.#tell(item(origin.node, origin.n))
     }
   }
 
   #finished(jobs: readonly Job[]): void {
+    if (this.#origins.size === 0) return
     const byNode = new Map<number, number[]>()
-    this.#tellOrigins(jobs, (to, n) => {
-      const others = byNode.get(to)
-      if (others) others.push(n)
-      else byNode.set(to, [n])
-      return null
-    })
+    for (const job of jobs) {
+      const origin = this.#origins.get(job)
+      if (!origin) continue
+      this.#origins.delete(job)
+      const others = byNode.get(origin.node)
+      if (others) others.push(origin.n)
+      else byNode.set(origin.node, [origin.n])
+    }
     for (const [to, jobs] of byNode) this.#tell({ type: 'finished', to, jobs })
   }
 
@@ -179,7 +180,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
     return {
       ...hooks,
       published: (facts) => {
-        const told = facts.filter(codec.isForAll)
+        const told = this.#listeners.size === 0 ? [] : facts.filter(codec.isForAll)
         if (told.length > 0) this.#tell({ type: 'facts', facts: told })
         hooks.published(facts)
       },

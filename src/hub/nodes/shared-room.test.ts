@@ -59,7 +59,7 @@ const codec: RoomCodec<View, Word, string, Word> = {
   isForOwner: ({ text }) => text === ownerly,
   job: (word) => word,
   jobFrom: (packed) => packed as Word,
-  named: (word, name) => ({ ...word, name: word.name ?? name }),
+  withOrigin: (word, { node, n }) => ({ ...word, name: word.name ?? `${node}.${n}` }),
   isForAll: () => true,
   jobOf: (word) => word,
   answer: (word) => word,

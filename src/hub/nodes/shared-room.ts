@@ -264,7 +264,9 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
       moved: () => this.#giveWay(),
     })
     this.#role = { type: 'owning', owner }
-    owner.room.push(...this.#pending.takeAll().map(([n, job]) => codec.named(job, `${nodes.number}.${n}`)))
+    owner.room.push(
+      ...this.#pending.takeAll().map(([n, job]) => codec.withOrigin(job, { node: nodes.number, n })),
+    )
     owner.room.wake()
     for (const node of this.#asking) owner.receive(node, { type: 'attach' })
     this.#asking.clear()
@@ -376,7 +378,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     const { codec, nodes, name } = this.#deps
     const { after, upTo, jobs } = this.#pending.takeUnsent()
     if (jobs.length === 0) return
-    const packed = jobs.map(([n, job]) => [n, codec.job(codec.named(job, `${nodes.number}.${n}`))] as const)
+    const packed = jobs.map(([n, job]) => [n, codec.job(job)] as const)
     nodes.send(role.owner, name, { type: 'do', after, upTo, jobs: packed })
   }
 }

@@ -19,7 +19,7 @@ import { batch, decideRun, type MeetingDecision, prioritize } from './batch.ts'
 import type { CommandJob, Job, JoinJob, ScreenJob } from './jobs.ts'
 import type { Command } from './commands.ts'
 import type { SiteState } from './site.ts'
-import type { Attendee, Meeting } from './view.ts'
+import { apply, type Attendee, type Meeting, rememberedMs } from './view.ts'
 
 const now = 50_000
 const timing = { graceMs: 10_000, closeAfterMs: 300_000, joinWindowMs: null }
@@ -155,6 +155,37 @@ test('what has been done before is answered again, and not done', () => {
     { type: 'done', job: other, id: 'a' },
     { type: 'done', job: again, id: 'a' },
   ])
+})
+
+const forwarded = (node: number, n: number): CommandJob => ({
+  ...say(1, `${node}.${n}`),
+  origin: { node, n },
+})
+
+test('forwarded commands are stored as ranges; sent again, exactly those that were not done are done', () => {
+  const meeting = meetingOf()
+  const first = decideAbout(meeting, forwarded(2, 7), forwarded(2, 8), forwarded(2, 10), forwarded(3, 11))
+  assert.deepEqual(
+    first.write?.done?.map(({ id }) => id),
+    ['~2.7-8', '~2.10-10', '~3.11-11'],
+  )
+  assert.deepEqual(first.answers, [])
+  for (const fact of first.facts) apply(meeting, fact, now)
+  const again = decideAbout(meeting, ...[6, 7, 8, 9, 10, 11].map((n) => forwarded(2, n)))
+  assert.deepEqual(
+    again.write?.lines.map(({ text }) => text),
+    ['2.6', '2.9', '2.11'],
+  )
+
+  for (const fact of again.facts) apply(meeting, fact, now + 2 * rememberedMs)
+  assert.deepEqual(
+    Array.from(meeting.forwarded, ([node, { ranges }]) => [node, ranges.length]),
+    [[2, 3]],
+  )
+})
+
+test('a forwarded command does not share a commit with its own repetition', () => {
+  assert.equal(batch([forwarded(2, 7), forwarded(3, 1), forwarded(2, 8), forwarded(2, 7)]), 3)
 })
 
 test('where lines are rejected each of them is answered, without an id too', () => {

@@ -3,7 +3,7 @@ import { revokeOnJoin } from '../assembly/mandate.ts'
 import type { Decision } from '../../hub/room-rules.ts'
 import { castBallots, drawPapers } from '../ballot/rules.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
-import type { Millis } from '../../hub/telling.ts'
+import type { Millis, Origin } from '../../hub/telling.ts'
 import { silenceOf } from '../floor/silence.ts'
 import { type Ended, endConnections, join, refusal, fallbackFacts, screenRefusal } from './attendance.ts'
 import { authorise, countUrn, decide, vote } from './commands.ts'
@@ -17,6 +17,7 @@ import {
   type LineDraft,
   type MessageData,
 } from './facts.ts'
+import { keysOfOrigins, wasForwarded } from './forwarded.ts'
 import { tellSeal } from '../minutes/minutes.ts'
 import { followSite } from './site.ts'
 import { type Attendee, attendeeBy, isDone, type Meeting } from './view.ts'
@@ -32,15 +33,21 @@ export type Timing = { graceMs: number; closeAfterMs: number; joinWindowMs: numb
 
 /**
  * How many jobs at the front can share a commit: lines, votes, ballot papers, joins of different members, or ended
- * connections. A command repeated under the same id starts a new batch.
+ * connections. A command repeated under the same id or origin starts a new batch.
  */
 export function batch(jobs: readonly Job[]): number {
   const first = jobs[0]
   if (!first || !['say', 'vote', 'drawPaper', 'join', 'ended'].includes(kind(first)))
     return Math.min(1, jobs.length)
   const seen = new Set<string>()
+  const highest = new Map<number, number>()
   const end = jobs.findIndex((job) => {
     if (kind(job) !== kind(first)) return true
+    if (job.type === 'command' && job.origin) {
+      const { node, n } = job.origin
+      if (n <= (highest.get(node) ?? 0)) return true
+      highest.set(node, n)
+    }
     const name =
       job.type === 'join'
         ? `${job.credential.id}`
@@ -187,8 +194,8 @@ function decideCommands(meeting: Meeting, run: readonly CommandJob[], now: Milli
   const attendeeCommands = run
     .map((job) => ({ job, attendee: attendeeBy(meeting, job.member, job.subscriber) }))
     .filter((one): one is AttendeeCommand => one.attendee !== undefined)
-  const asked = attendeeCommands.filter(
-    ({ job: { id }, attendee }) => id === null || !isDone(meeting, { member: attendee.id, id }),
+  const asked = attendeeCommands.filter(({ job: { id, origin, member } }) =>
+    origin ? !wasForwarded(meeting.forwarded, origin) : id === null || !isDone(meeting, { member, id }),
   )
   const { outcomes, made } = carryOut(meeting, asked, now)
   const next = asked[outcomes.length]?.job
@@ -238,14 +245,14 @@ function carryOut(
         if (job.command.type === 'say') lines.push({ by: attendee.id, text: job.command.text })
       const said = say(meeting, lines)
       if (isRejection(said)) return { outcomes: asked.map(() => said), made: none }
-      return { outcomes, made: remember(said, named(heard)) }
+      return { outcomes, made: remember(said, keysOf(heard)) }
     }
     case 'vote': {
       const votes = asked.flatMap(({ attendee, job: { command } }) =>
         command.type === 'vote' ? [{ ...command, by: attendee.id }] : [],
       )
       const { answers, change } = vote(meeting, votes, now)
-      const done = named(asked.filter((_, n) => answers[n] === null))
+      const done = keysOf(asked.filter((_, n) => answers[n] === null))
       return { outcomes: answers, made: remember(change, done) }
     }
     case 'open':
@@ -261,16 +268,19 @@ function carryOut(
       const decided =
         authorise(first.attendee, command, meeting) ?? decide(meeting, first.attendee, command, now)
       if (isRejection(decided)) return { outcomes: [decided], made: none }
-      return { outcomes: [null], made: remember(decided, named([first])) }
+      return { outcomes: [null], made: remember(decided, keysOf([first])) }
     }
   }
 }
 
-/** The idempotency keys of the commands that have an id. */
-function named(commands: readonly AttendeeCommand[]): IdempotencyKey[] {
-  return commands
-    .map(({ attendee, job: { id } }) => ({ member: attendee.id, id }))
-    .filter((key): key is IdempotencyKey => key.id !== null)
+/** The idempotency keys of the commands that may be sent again, by their clients or by other nodes. */
+function keysOf(commands: readonly AttendeeCommand[]): IdempotencyKey[] {
+  const keys: IdempotencyKey[] = []
+  const origins: Origin[] = []
+  for (const { job } of commands)
+    if (job.id !== null) keys.push({ member: job.member, id: job.id })
+    else if (job.origin) origins.push(job.origin)
+  return origins.length === 0 ? keys : keys.concat(keysOfOrigins(origins))
 }
 
 /** The change for a batch of lines, in order. */

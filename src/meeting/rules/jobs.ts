@@ -1,6 +1,7 @@
 import type { MemberId } from './member.ts'
 import type { CastResult, Checked, Opened } from '../ballot/rules.ts'
 import type { Rejection } from '../../hub/rejection.ts'
+import type { Origin } from '../../hub/telling.ts'
 import type { DisconnectWord } from '../disconnects.ts'
 import type { JoiningConnection, Credential } from './attendance.ts'
 import type { Command, V1Command } from './commands.ts'
@@ -14,6 +15,8 @@ export type CommandJob = {
   member: MemberId
   command: Command | V1Command
   id: string | null
+  /** Set if it has no id and was forwarded by a node, which may send it again. */
+  origin?: Origin
 }
 
 /** A request to join, or to show the meeting on a screen, with the credential found in the database. */

@@ -14,6 +14,7 @@ import {
 } from '../assembly/state.ts'
 import { countCrowd, type Crowd, crowdOf, hearSpeakers } from './crowd.ts'
 import type { IdempotencyKey, Fact } from './facts.ts'
+import { forgetRanges, type Forwarded, rememberRange } from './forwarded.ts'
 import { type Poll, type PollEnding, type PollResult, resultOf, sameQuestionMs } from './poll.ts'
 
 export type MeetingState = 'pending' | 'open' | 'finished' | 'closed'
@@ -55,6 +56,8 @@ export type Meeting = {
   result: PollResult | null
   /** When each command with an id was done, by `doneKey`, oldest first; kept for `rememberedMs`. */
   done: Map<string, Millis>
+  /** The same for commands without an id that other nodes have forwarded. */
+  forwarded: Forwarded
   /** The newest line of the record: its id (0 for none) and its time as the database writes it (null for none). */
   lastLine: { id: number; time: string | null }
   /** Incremented by each change to something that the site can change too. */
@@ -161,7 +164,8 @@ export function buildView(
     poll: poll && buildPoll(poll, now),
     endedPolls: new Map(stored.endedPolls.map(({ question, endedAgoMs }) => [question, now - endedAgoMs])),
     result: lastPoll && { ...lastPoll, tally: lastPoll.ending === 'aborted' ? null : lastPoll.tally },
-    done: new Map(stored.done.map(({ doneAgoMs, ...command }) => [doneKey(command), now - doneAgoMs])),
+    done: new Map(),
+    forwarded: new Map(),
     lastLine: stored.lastLine,
     revision,
     stateRevision: revision,
@@ -189,6 +193,7 @@ export function buildView(
       revision,
     })
   }
+  for (const key of stored.done) rememberKey(view, key, now - key.doneAgoMs)
   countCrowd(view)
   const complete = withAwaited(view)
   countAssembly(complete, now)
@@ -319,7 +324,12 @@ function rememberDone(meeting: Meeting, commands: FactOf<'commandsDone'>['comman
     if (at + rememberedMs > now) break
     meeting.done.delete(key)
   }
-  for (const command of commands) meeting.done.set(doneKey(command), now)
+  forgetRanges(meeting.forwarded, now - rememberedMs)
+  for (const command of commands) rememberKey(meeting, command, now)
+}
+
+function rememberKey(view: Pick<Meeting, 'done' | 'forwarded'>, key: IdempotencyKey, at: Millis): void {
+  if (!rememberRange(view.forwarded, key, at)) view.done.set(doneKey(key), at)
 }
 
 function depart(meeting: Meeting, people: FactOf<'departed'>['people'], now: Millis): void {

@@ -1,0 +1,58 @@
+import type { Millis, Origin } from '../../hub/telling.ts'
+import type { IdempotencyKey } from './facts.ts'
+
+// A node sends its unanswered commands again after a takeover. Those without an id of their client are recognized by
+// their origin. Ranges of numbers are stored, so that a batch of lines costs one row. The highest number alone would not
+// do: a vote that had failed would pass for done because of a later line.
+
+/** Consecutive commands of one node that were done at the time `at`. */
+type Range = { first: number; last: number; at: Millis }
+
+/** The forwarded commands that were done, by node, oldest first. */
+export type Forwarded = Map<number, { highest: number; ranges: Range[] }>
+
+/** The key of a range belongs to no member, and no client's id can contain its `~`. */
+const noMember = -1
+const rangeId = /^~(\d+)\.(\d+)-(\d+)$/
+
+/** Returns the idempotency keys for these commands: one for each range of consecutive numbers. */
+export function keysOfOrigins(origins: readonly Origin[]): IdempotencyKey[] {
+  const ranges: { node: number; first: number; last: number }[] = []
+  for (const { node, n } of origins) {
+    const range = ranges.at(-1)
+    if (range?.node === node && range.last === n - 1) range.last = n
+    else ranges.push({ node, first: n, last: n })
+  }
+  return ranges.map(({ node, first, last }) => ({ member: noMember, id: `~${node}.${first}-${last}` }))
+}
+
+/** Adds a key of `keysOfOrigins`. Returns false for any other key. */
+export function rememberRange(forwarded: Forwarded, { id }: IdempotencyKey, at: Millis): boolean {
+  const found = rangeId.exec(id)
+  if (!found) return false
+  const [node, first, last] = [Number(found[1]), Number(found[2]), Number(found[3])]
+  const known = forwarded.get(node) ?? { highest: 0, ranges: [] }
+  known.highest = Math.max(known.highest, last)
+  known.ranges.push({ first, last, at })
+  forwarded.set(node, known)
+  return true
+}
+
+/** Ranges expire a minute's worth at a time, so that a commit does not copy them all. */
+const slackMs = 60_000
+
+/** Drops the ranges that were done before `oldest`. */
+export function forgetRanges(forwarded: Forwarded, oldest: Millis): void {
+  for (const [node, known] of forwarded) {
+    if ((known.ranges[0]?.at ?? -Infinity) > oldest - slackMs) continue
+    known.ranges = known.ranges.filter(({ at }) => at >= oldest)
+    if (known.ranges.length === 0) forwarded.delete(node)
+  }
+}
+
+/** Whether this command was done. Only one that is sent again costs a search, and it is among the newest. */
+export function wasForwarded(forwarded: Forwarded, { node, n }: Origin): boolean {
+  const known = forwarded.get(node)
+  if (!known || n > known.highest) return false
+  return known.ranges.findLastIndex(({ first, last }) => first <= n && n <= last) !== -1
+}

@@ -1,12 +1,12 @@
 import { median } from './process.ts'
 import type { Outcome, Scenario } from './scenario.ts'
-import type { Stage } from './stage.ts'
+import { Stage } from './stage.ts'
 
 /** One figure for two builds: each median, and the per-round ratios with their median. */
 export type Comparison = { name: string; before: number; now: number; ratios: number[]; ratio: number }
 
 /**
- * Runs a scenario alternately on two builds, so that background load affects both alike. The order swaps each round.
+ * Runs a scenario on two builds in turns, so that background load affects both alike. The order swaps each round.
  */
 export async function playAgainst(
   scenario: Scenario,
@@ -14,15 +14,16 @@ export async function playAgainst(
   rounds: number,
 ): Promise<{ comparisons: Comparison[]; wrong: number }> {
   const played: Record<keyof typeof stages, Outcome[]> = { before: [], now: [] }
-  for (let round = 0; round < rounds; round++)
-    for (const side of round % 2 === 0 ? (['before', 'now'] as const) : (['now', 'before'] as const)) {
-      const stage = stages[side]
-      try {
-        played[side].push(await scenario.play(stage))
-      } finally {
-        await stage.clear()
-      }
+  for (let round = 0; round < rounds; round++) {
+    const order = round % 2 === 0 ? [stages.before, stages.now] : [stages.now, stages.before]
+    try {
+      await Stage.inTurns(order, async (stage) =>
+        played[stage === stages.now ? 'now' : 'before'].push(await scenario.play(stage)),
+      )
+    } finally {
+      for (const stage of order) await stage.clear()
     }
+  }
   const names = Object.keys(played.now[0]?.figures ?? {})
   const comparisons = names.map((name): Comparison => {
     const [before, now] = [played.before, played.now].map((outcomes) =>

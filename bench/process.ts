@@ -56,3 +56,5 @@ export function median(values: readonly number[]): number {
     ? (sorted[middle] ?? NaN)
     : ((sorted[middle - 1] ?? NaN) + (sorted[middle] ?? NaN)) / 2
 }
+
+export const total = (values: readonly number[]): number => values.reduce((sum, one) => sum + one, 0)

@@ -59,6 +59,8 @@ type Setting = Given & {
 export class Stage {
   readonly #setting: Setting
   #ends: (() => Promise<unknown>)[] = []
+  /** Set while this stage takes turns with others. */
+  #passTurn: (() => Promise<void>) | null = null
 
   private constructor(setting: Setting) {
     this.#setting = setting
@@ -89,6 +91,73 @@ export class Stage {
     }
     const { logFile } = cluster
     return new Stage({ ...given, logFile, sql, database, members, folder, remove })
+  }
+
+  /**
+   * Plays on all stages, of which only one works at a time: each goes on until it calls `passTurn`. A machine's speed
+   * changes by a tenth within seconds, so small differences show only where the turns are shorter than that.
+   */
+  static async inTurns<Result>(
+    stages: readonly Stage[],
+    play: (stage: Stage, index: number) => Promise<Result>,
+  ): Promise<Result[]> {
+    const waiting: (() => void)[] = []
+    const turn = (): Promise<void> => new Promise((resolve) => waiting.push(resolve))
+    const playing = stages.map(async (stage, index) => {
+      if (index > 0) await turn()
+      stage.#passTurn = () => {
+        const next = turn()
+        waiting.shift()?.()
+        return next
+      }
+      try {
+        return await play(stage, index)
+      } finally {
+        stage.#passTurn = null
+        waiting.shift()?.()
+      }
+    })
+    await Promise.allSettled(playing)
+    return await Promise.all(playing)
+  }
+
+  /** Plays each variant on a database of its own, in turns. */
+  async compare<Variant, Result>(
+    variants: readonly Variant[],
+    play: (stage: Stage, variant: Variant) => Promise<Result>,
+  ): Promise<Result[]> {
+    const stages: Stage[] = []
+    try {
+      while (stages.length < variants.length) stages.push(await Stage.open(this.#setting))
+      return await Stage.inTurns(stages, (stage, index) => play(stage, variants[index] as Variant))
+    } finally {
+      for (const stage of stages) await stage.close()
+    }
+  }
+
+  /** Lets the other stages have their turn, if there are any. */
+  async passTurn(): Promise<void> {
+    await this.#passTurn?.()
+  }
+
+  /** Applies a load for `seconds`: at once, or for `slice` seconds at a time where stages take turns. */
+  async inSlices<Result>(
+    seconds: number,
+    slice: number,
+    load: (seconds: number) => Promise<Result>,
+  ): Promise<Result[]> {
+    const count = this.#passTurn ? Math.ceil(seconds / slice) : 1
+    const results: Result[] = []
+    while (results.length < count) {
+      await this.passTurn()
+      results.push(await load(seconds / count))
+    }
+    return results
+  }
+
+  /** Has `end` called when the scenario is over. */
+  after(end: () => Promise<unknown>): void {
+    this.#ends.push(end)
   }
 
   get rounds(): number {

@@ -40,6 +40,7 @@ async function play(stage: Stage, way: string): Promise<Outcome> {
   const round = async (): Promise<Round> => {
     const from = await stage.lastId(meeting.id)
     return talk(
+      stage,
       { pid: plenum.pid, crowd, expected: (said) => stage.expected(meeting.id, from, said), from },
       given,
     )

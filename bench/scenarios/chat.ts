@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Crowd, Expected, Guest } from '../crowd.ts'
-import { cpuSeconds, median, peakResident, residentBytes } from '../process.ts'
+import { cpuSeconds, median, peakResident, residentBytes, total } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
 import { guestsOf, type Stage, targetOf } from '../stage.ts'
 
@@ -54,16 +54,20 @@ type Side = {
 type Round = { perLine: number; perDelivery: number; p50: number; p99: number; pumped: number; wrong: number }
 
 /** Runs one round at one door: some paced talk, then as many lines as possible. */
-async function play(pid: number, { crowd, pump, ...side }: Side): Promise<Round> {
+async function play(stage: Stage, pid: number, { crowd, pump, ...side }: Side): Promise<Round> {
+  await stage.passTurn()
   const after = await side.lastId()
   await crowd.measure({ 0: after })
   const before = cpuSeconds(pid)
-  const said = await crowd.speak(speakers, perSecond, lineLength, seconds)
+  const said = total(
+    await stage.inSlices(seconds, 0.5, (some) => crowd.speak(speakers, perSecond, lineLength, some)),
+  )
   const told = await crowd.report({ 0: await side.expected(after, said) })
   const cpu = (cpuSeconds(pid) - before) * 1e6
   const from = await side.lastId()
   await pump.measure({ 0: from })
-  const pumped = (await pump.pump(8, lineLength, seconds / 2)) / (seconds / 2)
+  const pumped =
+    total(await stage.inSlices(seconds / 2, 0.2, (some) => pump.pump(8, lineLength, some))) / (seconds / 2)
   const rest = await pump.report({ 0: await side.pumped(from) })
   return {
     perLine: cpu / said,
@@ -105,7 +109,8 @@ export const chat: Scenario = {
     }
     const played: Record<'chat' | 'meeting', Round[]> = { chat: [], meeting: [] }
     for (let round = 0; round < stage.rounds; round++)
-      for (const door of ['chat', 'meeting'] as const) played[door].push(await play(plenum.pid, doors[door]))
+      for (const door of ['chat', 'meeting'] as const)
+        played[door].push(await play(stage, plenum.pid, doors[door]))
     const of = (door: 'chat' | 'meeting', pick: (round: Round) => number): number =>
       median(played[door].map(pick))
     const figures: Record<string, number> = {}
@@ -122,7 +127,7 @@ export const chat: Scenario = {
         {
           name: 'cpu a line, of that in a meeting',
           value: of('chat', ({ perLine }) => perLine) / of('meeting', ({ perLine }) => perLine),
-          atMost: 1.5,
+          atMost: 1,
         },
         { name: 'p99 ms', value: of('chat', ({ p99 }) => p99), atMost: 50 },
       ],
@@ -177,6 +182,7 @@ export const chatHistory: Scenario = {
       },
       goals: [
         { name: 'ms to the first frame, alone', value: single.result.first[0] ?? NaN, atMost: 100 },
+        { name: 'ms to the last line, alone', value: single.result.all[0] ?? NaN, atMost: 400 },
         { name: 'memory growth MB', value: (peak - before) / 2 ** 20, atMost: 80 },
         { name: "the others' p99 ms", value: told.p99, atMost: 50 },
       ],

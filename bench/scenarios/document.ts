@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import type { Door } from '../document/client.ts'
 import { DocumentCrowd, type Report, type Taken } from '../document/crowd.ts'
 import { Times } from '../document/times.ts'
-import { cpuSeconds, heldBytes, median, peakResident } from '../process.ts'
+import { cpuSeconds, heldBytes, median, peakResident, total } from '../process.ts'
 import { type Outcome, type Scenario, defaultRounds } from '../scenario.ts'
 import type { Stage } from '../stage.ts'
 
@@ -191,30 +191,30 @@ export const documentRate: Scenario = {
     const cpus: Record<'rate' | 'pumped' | 'single', number[]> = { rate: [], pumped: [], single: [] }
     const pumped: number[] = []
     const single: Record<'ours' | 'memory' | 'insert', number[]> = { ours: [], memory: [], insert: [] }
-    /** Measures CPU microseconds per append. */
-    const costing = async <Result>(
-      list: number[],
-      appends: (result: Result) => number,
-      work: Promise<Result>,
-    ) => {
+    /** Appends for `rateSeconds`, and adds the CPU microseconds for each append to `list`. */
+    const costing = async (list: number[], load: (seconds: number) => Promise<Taken>): Promise<Taken> => {
+      await stage.passTurn()
       const before = cpuSeconds(plenum.pid)
-      const result = await work
-      list.push(((cpuSeconds(plenum.pid) - before) / appends(result)) * 1e6)
-      return result
+      const slices = await stage.inSlices(rateSeconds, 0.2, load)
+      const milliseconds = slices.flatMap((slice) => slice.milliseconds)
+      list.push(((cpuSeconds(plenum.pid) - before) / milliseconds.length) * 1e6)
+      return { milliseconds, perSecond: total(slices.map((slice) => slice.perSecond)) / slices.length }
     }
-    const taken = ({ milliseconds }: Taken): number => milliseconds.length
     const sent = { client: 0, size: changeSize, seconds: rateSeconds }
     // The server compiles its code first.
     await crowd.pump({ ...sent, inFlight: 2 })
     await crowd.pump({ ...sent, inFlight })
     for (let round = 0; round < stage.rounds; round++) {
-      const rate = await costing(cpus.rate, taken, crowd.pipeline({ ...sent, perSecond }))
+      const rate = await costing(cpus.rate, (seconds) => crowd.pipeline({ ...sent, seconds, perSecond }))
       reached.push(rate.perSecond)
       waits.push(...rate.milliseconds)
-      pumped.push((await costing(cpus.pumped, taken, crowd.pump({ ...sent, inFlight }))).perSecond)
-      const alone = (one: DocumentCrowd): Promise<number[][]> => one.alone([0], aloneCount, changeSize)
-      single.ours.push(median((await costing(cpus.single, () => aloneCount, alone(crowd)))[0] ?? []))
-      single.memory.push(median((await alone(floor))[0] ?? []))
+      pumped.push(
+        (await costing(cpus.pumped, (seconds) => crowd.pump({ ...sent, seconds, inFlight }))).perSecond,
+      )
+      const alone = await costing(cpus.single, (seconds) => crowd.pump({ ...sent, seconds, inFlight: 1 }))
+      single.ours.push(median(alone.milliseconds))
+      await stage.passTurn()
+      single.memory.push(median((await floor.alone([0], aloneCount, changeSize))[0] ?? []))
       const inserted = await insert(aloneCount)
       inserts.push(...inserted)
       single.insert.push(median(inserted))

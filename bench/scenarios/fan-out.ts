@@ -92,7 +92,11 @@ export const slowReaders: Scenario = {
     const window = async (seconds: number, except: number[]): Promise<Round> => {
       const after = await stage.lastId(meeting.id)
       const expected = (said: number) => stage.expected(meeting.id, after, said)
-      return await talk({ pid: plenum.pid, crowd, expected, from: after, except }, { ...given, seconds })
+      return await talk(
+        stage,
+        { pid: plenum.pid, crowd, expected, from: after, except },
+        { ...given, seconds },
+      )
     }
 
     const before: Round[] = []

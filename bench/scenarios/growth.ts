@@ -93,6 +93,7 @@ async function byRate(stage: Stage): Promise<Row> {
     const before = cpuSeconds(plenum.pid)
     rounds.push(
       await talk(
+        stage,
         { pid: plenum.pid, crowd, expected: (said) => stage.expected(meeting.id, from, said), from },
         { speakers, perSecond: rate / speakers, seconds, length },
       ),

@@ -1,4 +1,4 @@
-import { cpuSeconds, median } from '../process.ts'
+import { cpuSeconds, median, total } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
 import { commitLine, guestsOf, targetOf } from '../stage.ts'
 
@@ -29,10 +29,11 @@ export const hotRoom: Scenario = {
         const begun = performance.now()
         for (; performance.now() - begun < seconds * 1000; lines++) await commitLine(sql, other, lines, 60)
         floors.push(lines / ((performance.now() - begun) / 1000))
+        await stage.passTurn()
         const after = await stage.lastId(meeting.id)
         await crowd.measure({ 0: after })
         const cpu = cpuSeconds(plenum.pid)
-        const said = await crowd.pump(8, 60, seconds)
+        const said = total(await stage.inSlices(seconds, 0.2, (some) => crowd.pump(8, 60, some)))
         ours.push(said / seconds)
         const told = await crowd.report({ 0: await stage.expected(meeting.id, after) })
         cpus.push(((cpuSeconds(plenum.pid) - cpu) / said) * 1e6)
@@ -44,10 +45,11 @@ export const hotRoom: Scenario = {
       sql.release()
     })
     const { body } = await plenum.get('/metrics')
-    const total = (name: string): number => Number(new RegExp(`^plenum_${name} (\\d+)`, 'm').exec(body)?.[1])
+    const counted = (name: string): number =>
+      Number(new RegExp(`^plenum_${name} (\\d+)`, 'm').exec(body)?.[1])
     return {
       figures: {
-        'lines a commit': total('lines_total') / total('commit_seconds_count'),
+        'lines a commit': counted('lines_total') / counted('commit_seconds_count'),
         'lines a second': median(ours),
         'lines a second, floor': median(floors),
         'cpu µs a line': median(cpus),

@@ -23,6 +23,7 @@ export function joinStorm(attendees: number, withinSeconds: number): Scenario {
       const plenum = await stage.plenum({ env: { PGOPTIONS: '-c log_statement=all' } })
       const statements = async (): Promise<number> =>
         (await readFile(stage.logFile, 'utf8')).match(/LOG: {2}(?:execute|statement)/g)?.length ?? 0
+      await stage.passTurn()
       const statementsBefore = await statements()
       const cpuBefore = cpuSeconds(plenum.pid)
       const crowd = stage.crowd(targetOf(plenum))

@@ -2,14 +2,14 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { hasNats, startNats } from '../../test/support/nats-server.ts'
 import type { Plenum } from '../../test/support/server.ts'
 import type { Crowd } from '../crowd.ts'
-import { cpuSeconds, median } from '../process.ts'
+import { cpuSeconds, median, total } from '../process.ts'
 import type { Goal, Outcome, Scenario } from '../scenario.ts'
-import { bareGuests, guestsOf, type Meeting, type Stage, targetOf } from '../stage.ts'
+import { guestsOf, type Meeting, type Stage, targetOf } from '../stage.ts'
 
 const length = 60
 
 /** The nodes of one database, and all processes whose CPU time counts for them. */
-type NodeGroup = Readonly<{ nodes: readonly Plenum[]; pids: readonly number[]; close: () => Promise<void> }>
+type NodeGroup = Readonly<{ nodes: readonly Plenum[]; pids: readonly number[] }>
 
 /** Starts `count` nodes connected by `bus`. A single node has no bus. */
 async function openNodeGroup(
@@ -18,6 +18,7 @@ async function openNodeGroup(
   bus: 'nats' | 'postgres' = 'nats',
 ): Promise<NodeGroup> {
   const nats = count > 1 && bus === 'nats' && hasNats ? await startNats() : null
+  if (nats) stage.after(() => nats.stop())
   const address = nats ? `nats://plenum:secret%20word@127.0.0.1:${nats.port}` : 'postgres'
   const nodes: Plenum[] = []
   while (nodes.length < count)
@@ -25,10 +26,6 @@ async function openNodeGroup(
   return {
     nodes,
     pids: [...nodes.map(({ pid }) => pid), ...(nats ? [nats.pid] : [])],
-    async close() {
-      await stage.clear()
-      await nats?.stop()
-    },
   }
 }
 
@@ -60,11 +57,16 @@ async function talk(
     seconds,
   }: { crowds: readonly Crowd[]; meeting: Meeting; perSecond: number; seconds: number },
 ): Promise<Round> {
+  await stage.passTurn()
   const after = await stage.lastId(meeting.id)
   for (const crowd of crowds) await crowd.measure({ 0: after })
   const before = usedBy(house)
   const said = await Promise.all(
-    crowds.map((crowd) => crowd.speak([0, 1], perSecond / crowds.length / 2, length, seconds)),
+    crowds.map(async (crowd, n) => {
+      // Lines that came at the same instant would share their writes, which those of a single node do not.
+      await wait((n * 1000) / perSecond)
+      return await crowd.speak([0, 1], perSecond / crowds.length / 2, length, seconds)
+    }),
   )
   const expected = await stage.expected(
     meeting.id,
@@ -92,37 +94,23 @@ const wrongIn = (
 
 const attendees = 2000
 
-/** Background load affects a bare server equally, so each round is compared with one. */
 const tax: Scenario = {
   name: 'nodes-tax',
   about: `${attendees} in one meeting, 20 lines a second, at one node, two and four (with NATS)`,
   async play(stage) {
-    const rows: { count: number; rounds: (Round & { floor: number })[] }[] = []
-    for (const count of [1, 2, 4]) {
+    const rows = await stage.compare([1, 2, 4], async (stage, count) => {
       const house = await openNodeGroup(stage, count)
       const meeting = await stage.meeting(attendees)
-      const crowds = await spread(stage, house, meeting)
-      const floor = await stage.floor()
-      const bare = stage.crowd(floor.target)
-      await bare.connect(bareGuests(attendees))
-      const given = { crowds, meeting, perSecond: 20 }
-      await talk(stage, house, { ...given, seconds: 1 })
-      const rounds: (Round & { floor: number })[] = []
-      for (let round = 0; round < stage.rounds; round++) {
-        const before = cpuSeconds(floor.pid)
-        const said = await bare.speak([0, 1], 10, length, 2)
-        await wait(200)
-        const used = ((cpuSeconds(floor.pid) - before) / said / attendees) * 1e6
-        rounds.push({ ...(await talk(stage, house, { ...given, seconds: 3 })), floor: used })
-      }
-      rows.push({ count, rounds })
-      await house.close()
-    }
-    const ratios = rows.map(({ count, rounds }) => ({
-      count,
-      ratio: of(rounds, ({ cpu, floor }) => cpu / floor),
-    }))
-    const [one, two] = ratios
+      const given = { crowds: await spread(stage, house, meeting), meeting, perSecond: 20 }
+      // Each node compiles its code first.
+      await talk(stage, house, { ...given, perSecond: 400, seconds: 5 })
+      const rounds: Round[] = []
+      while (rounds.length < 5 * stage.rounds) rounds.push(await talk(stage, house, { ...given, seconds: 1 }))
+      return { count, rounds }
+    })
+    const ratios = rows.map(({ rounds }) =>
+      median(rounds.map(({ cpu }, n) => cpu / (rows[0]?.rounds[n]?.cpu ?? NaN))),
+    )
     const points = (pick: (round: Round) => number) =>
       rows.map(({ count, rounds }) => [count, of(rounds, pick)] as [number, number])
     const x = `nodes, ${attendees.toLocaleString('en')} members in one meeting`
@@ -130,14 +118,14 @@ const tax: Scenario = {
       figures: Object.fromEntries(
         rows.flatMap(({ count, rounds }, at) => [
           [`nodes ${count}: cpu µs a delivery`, of(rounds, ({ cpu }) => cpu)],
-          [`nodes ${count}: the same, of a bare server's`, ratios[at]?.ratio ?? NaN],
+          [`nodes ${count}: the same, of one node's`, ratios[at] ?? NaN],
           [`nodes ${count}: p99 ms`, of(rounds, ({ p99 }) => p99)],
         ]),
       ),
       goals: [
         {
           name: 'cpu a delivery at 1,000 a node, of that at one node',
-          value: (two?.ratio ?? NaN) / (one?.ratio ?? NaN),
+          value: ratios[1] ?? NaN,
           atMost: 1.05,
         },
       ],
@@ -146,13 +134,7 @@ const tax: Scenario = {
         {
           title: 'CPU a delivery, of all nodes and the bus, µs',
           x,
-          series: [
-            { name: 'Plenum', points: points(({ cpu }) => cpu) },
-            {
-              name: 'bare ws server',
-              points: rows.map(({ count, rounds }) => [count, of(rounds, ({ floor }) => floor)]),
-            },
-          ],
+          series: [{ name: 'Plenum', points: points(({ cpu }) => cpu) }],
         },
         {
           title: 'From saying to hearing, ms',
@@ -174,9 +156,8 @@ const hotRoom: Scenario = {
   name: 'nodes-hot-room',
   about: `20 attendees, each with ${inFlight} lines in flight: at one node, and all of them at another than the one that has the meeting`,
   async play(stage) {
-    const rows: { perSecond: number; cpu: number }[] = []
     const rounds: Pick<Outcome, 'lost' | 'repeated'>[] = []
-    for (const count of [1, 2]) {
+    const [one, two] = await stage.compare([1, 2], async (stage, count) => {
       const house = await openNodeGroup(stage, count)
       const meeting = await stage.meeting(21)
       const [chair, ...others] = guestsOf(meeting)
@@ -186,22 +167,21 @@ const hotRoom: Scenario = {
       await stage.crowd(targetOf(owner)).connect([{ ...chair, index: 0 }])
       const crowd = stage.crowd(targetOf(other))
       await crowd.connect(others.map((guest, index) => ({ ...guest, index })))
-      await crowd.pump(inFlight, length, 1)
+      await crowd.pump(inFlight, length, 4)
+      await stage.passTurn()
       const said: number[] = []
       const costs: number[] = []
       for (let round = 0; round < stage.rounds; round++) {
         const after = await stage.lastId(meeting.id)
         await crowd.measure({ 0: after })
         const before = usedBy(house)
-        const lines = await crowd.pump(inFlight, length, 3)
+        const lines = total(await stage.inSlices(4, 1, (seconds) => crowd.pump(inFlight, length, seconds)))
         costs.push(((usedBy(house) - before) / lines) * 1e6)
-        said.push(lines / 3)
+        said.push(lines / 4)
         rounds.push(await crowd.report({ 0: await stage.expected(meeting.id, after) }))
       }
-      rows.push({ perSecond: median(said), cpu: median(costs) })
-      await house.close()
-    }
-    const [one, two] = rows
+      return { perSecond: total(said) / said.length, cpu: median(costs) }
+    })
     if (!one || !two) throw new Error('nothing was measured')
     return {
       figures: {
@@ -251,7 +231,7 @@ const latency: Scenario = {
         figures[name] = median(later[which])
         goals.push({ name, value: median(later[which]), atMost: latencies[bus][which] })
       }
-      await house.close()
+      await stage.clear()
     }
     return { figures, goals, ...wrongIn(wrong) }
   },
@@ -264,15 +244,15 @@ const manyRooms: Scenario = {
   name: 'nodes-many-rooms',
   about: `${rooms} meetings of ${size}, a line a second in each: at one node, each at one of two, and each at both`,
   async play(stage) {
-    const meetings = await stage.meetings(rooms, size)
-    const costs: number[] = []
     const wrong: Pick<Outcome, 'lost' | 'repeated'>[] = []
-    for (const nodeOf of [
-      () => 0,
-      (room: number) => room % 2,
-      (_room: number, member: number) => member % 2,
-    ]) {
-      const house = await openNodeGroup(stage, costs.length === 0 ? 1 : 2)
+    const placements = [
+      { count: 1, nodeOf: () => 0 },
+      { count: 2, nodeOf: (room: number) => room % 2 },
+      { count: 2, nodeOf: (_room: number, member: number) => member % 2 },
+    ]
+    const costs = await stage.compare(placements, async (stage, { count, nodeOf }) => {
+      const meetings = await stage.meetings(rooms, size)
+      const house = await openNodeGroup(stage, count)
       const after = await stage.lastIds(meetings)
       const crowds = await Promise.all(
         house.nodes.map(async (node, n) => {
@@ -294,17 +274,20 @@ const manyRooms: Scenario = {
       await wait(1000)
       const begun = await stage.lastIds(meetings)
       for (const { crowd } of crowds) await crowd.measure(begun)
-      const before = usedBy(house)
-      const said = await Promise.all(
-        speaking.map(({ crowd, speakers }) => crowd.speak(speakers, 1, length, 4)),
-      )
-      const lines = said.reduce((sum, one) => sum + one, 0)
-      const used = usedBy(house) - before
-      const expected = await stage.expectedIn(meetings, begun, Math.floor(lines / rooms))
+      let [lines, used] = [0, 0]
+      await stage.inSlices(4 * stage.rounds, 1, async (seconds) => {
+        const before = usedBy(house)
+        const said = await Promise.all(
+          speaking.map(({ crowd, speakers }) => crowd.speak(speakers, 1, length, seconds)),
+        )
+        lines += total(said)
+        used += usedBy(house) - before
+      })
+      await wait(1000)
+      const expected = await stage.expectedIn(meetings, begun, 0)
       wrong.push(...(await Promise.all(crowds.map(({ crowd }) => crowd.report(expected)))))
-      costs.push((used / lines) * 1e6)
-      await house.close()
-    }
+      return (used / lines) * 1e6
+    })
     const [one = NaN, hashed = NaN, mixed = NaN] = costs
     return {
       figures: {

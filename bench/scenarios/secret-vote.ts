@@ -124,7 +124,7 @@ async function whileTalking(
   const begun = performance.now()
   const expected = (said: number) => stage.expected(meeting, from, said)
   const [round, took] = await Promise.all([
-    talk({ pid, crowd, expected, from }, { ...lines, seconds }),
+    talk(stage, { pid, crowd, expected, from }, { ...lines, seconds }),
     work().then(() => (performance.now() - begun) / 1000),
   ])
   return { ...round, seconds: took }

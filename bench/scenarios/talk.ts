@@ -1,5 +1,5 @@
 import type { Crowd, Expected } from '../crowd.ts'
-import { cpuSeconds } from '../process.ts'
+import { cpuSeconds, total } from '../process.ts'
 import { bareGuests, guestsOf, type Stage, targetOf } from '../stage.ts'
 
 export type Talk = { speakers: number; perSecond: number; seconds: number; length: number }
@@ -15,6 +15,7 @@ export type Round = {
 
 /** Runs one period of talk, measuring latency and the server's CPU microseconds per delivered line. */
 export async function talk(
+  stage: Stage,
   given: {
     pid: number
     crowd: Crowd
@@ -25,14 +26,11 @@ export async function talk(
   { speakers, perSecond, seconds, length }: Talk,
 ): Promise<Round> {
   const { pid, crowd, expected, from, except } = given
+  await stage.passTurn()
   await crowd.measure({ 0: from })
   const before = cpuSeconds(pid)
-  const said = await crowd.speak(
-    Array.from({ length: speakers }, (_, index) => index),
-    perSecond,
-    length,
-    seconds,
-  )
+  const who = Array.from({ length: speakers }, (_, index) => index)
+  const said = total(await stage.inSlices(seconds, 0.5, (some) => crowd.speak(who, perSecond, length, some)))
   const { delivered, lost, repeated, p50, p99, ended } = await crowd.report(
     { 0: await expected(said) },
     except,
@@ -65,10 +63,11 @@ export async function sideBySide(
       told += said
       return { count: said, sum: sumOf(from + 1, said), last: told }
     }
-    floors.push(await talk({ pid: floor.pid, crowd: bare, expected, from }, given))
+    floors.push(await talk(stage, { pid: floor.pid, crowd: bare, expected, from }, given))
     const after = await stage.lastId(meeting.id)
     ours.push(
       await talk(
+        stage,
         { pid: plenum.pid, crowd, expected: (said) => stage.expected(meeting.id, after, said), from: after },
         given,
       ),

@@ -442,3 +442,12 @@ test('an error is described in one line, by its code and message only', () => {
   assert.equal(describeError(new TypeError('odd')), 'odd')
   assert.equal(describeError('secret'), 'an unknown error')
 })
+
+test('bytes are the same at the first use of a statement, as text, and at later ones, in binary', async () => {
+  const sql = open(pg.url('postgres'), { max: 1 })
+  const all = Buffer.from(Array.from({ length: 256 }, (_, n) => n))
+  for (const bytes of [all, all, Buffer.alloc(0), Buffer.from('\\x00'), null]) {
+    const [row] = await sql`select 7 before, ${bytes}::bytea bytes, 'é' after`
+    assert.deepEqual(row, { before: 7, bytes, after: 'é' })
+  }
+})

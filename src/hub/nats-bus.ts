@@ -1,3 +1,4 @@
+import { setTimeout as wait } from 'node:timers/promises'
 import type { NatsConnection, Subscription } from '@nats-io/transport-node'
 import { describeError } from '../db/pool.ts'
 import { backoffMs } from '../edge/backoff.ts'
@@ -15,6 +16,9 @@ export type NatsBusOptions = Omit<NatsOptions, 'host' | 'port'> & {
 /** The NATS client buffers without limit. Above this many unsent bytes `publish` rejects. */
 const maxUnsentBytes = 8 * 1024 * 1024
 
+/** Messages leave at once. Asking whether they have arrived costs as much as one, so it is done for several together. */
+const confirmMs = 10
+
 /** A bus over core NATS (without JetStream). It has its own connection, and reconnects when that is lost. */
 export class NatsBus implements Bus {
   /** Half of the server's default payload limit. */
@@ -23,11 +27,11 @@ export class NatsBus implements Bus {
   readonly #subscriptions = new Subscriptions()
   readonly #heard = new Map<string, Subscription>()
   #connection: NatsConnection | null = null
-  /** Resolves when the server has all that was published before; shared by all who publish in a turn. */
+  /** Resolves when the server has all that was published before; shared by all who publish within `confirmMs`. */
   #flushing: Promise<void> | null = null
-  /** Unconfirmed bytes from earlier turns of the event loop, and from this one: a turn is accepted or refused whole. */
+  /** Unconfirmed bytes from earlier periods of `confirmMs`, and from this one: a period is accepted or refused whole. */
   #unsentBytes = 0
-  #turnBytes = 0
+  #recentBytes = 0
   /** Why there is no connection; null before the first attempt has ended. */
   #reason: string | null = null
   readonly #begun: Promise<void>
@@ -47,7 +51,7 @@ export class NatsBus implements Bus {
     if (this.#unsentBytes > maxUnsentBytes) throw new Error('the bus does not take messages fast enough')
     const body = Buffer.from(`${message.seq} ${message.body}`)
     connection.publish(this.#subjectOf(topic), body)
-    this.#turnBytes += body.length
+    this.#recentBytes += body.length
     this.#flushing ??= this.#flush(connection)
     await this.#flushing
   }
@@ -82,15 +86,20 @@ export class NatsBus implements Bus {
   }
 
   async #flush(connection: NatsConnection): Promise<void> {
-    await Promise.resolve()
+    await wait(confirmMs)
+    this.#requireCurrent(connection)
     this.#flushing = null
-    const bytes = this.#turnBytes
-    this.#turnBytes = 0
+    const bytes = this.#recentBytes
+    this.#recentBytes = 0
     this.#unsentBytes += bytes
     await connection.flush()
-    // If the connection ended meanwhile, it is unknown which subscribers got the messages.
-    if (connection !== this.#connection) throw new Error(this.#reason ?? 'the connection was lost')
+    this.#requireCurrent(connection)
     this.#unsentBytes -= bytes
+  }
+
+  /** If the connection ended meanwhile, it is unknown which subscribers got the messages. */
+  #requireCurrent(connection: NatsConnection): void {
+    if (connection !== this.#connection) throw new Error(this.#reason || 'the connection was lost')
   }
 
   async #dial(failures: number): Promise<void> {
@@ -103,7 +112,7 @@ export class NatsBus implements Bus {
       this.#connection = connection
       this.#reason = ''
       this.#unsentBytes = 0
-      this.#turnBytes = 0
+      this.#recentBytes = 0
       void connection
         .closed()
         .then((error) => this.#lose(error ? describeError(error) : 'the server has ended the connection'))
@@ -149,7 +158,8 @@ export class NatsBus implements Bus {
   }
 
   #hear(topic: string, data: Uint8Array): void {
-    const [, digits, body = ''] = /^(\d{1,16}) (.*)$/s.exec(Buffer.from(data).toString()) ?? []
-    if (digits !== undefined) this.#subscriptions.heard(topic, { seq: Number(digits), body })
+    const text = Buffer.from(data.buffer, data.byteOffset, data.length).toString()
+    const [head] = /^\d{1,16} /.exec(text) ?? []
+    if (head) this.#subscriptions.heard(topic, { seq: Number(head), body: text.slice(head.length) })
   }
 }

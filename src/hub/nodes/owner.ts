@@ -1,3 +1,4 @@
+import { nextTick } from 'node:process'
 import { codeOf } from '../../db/pool.ts'
 import { movedState } from '../../db/schema.ts'
 import type { Millis, Origin } from '../telling.ts'
@@ -33,7 +34,6 @@ export class Owner<View, Job extends object, Fact, Answer> {
   /** The origin of each job forwarded by another node, until the job is finished. */
   readonly #origins = new Map<Job, Origin>()
   #items: Item[] = []
-  #flushing: NodeJS.Immediate | null = null
   #seq = 0
   /** Whether anything was published since the last tick. */
   #hasTold = false
@@ -111,8 +111,6 @@ export class Owner<View, Job extends object, Fact, Answer> {
   }
 
   flush(): void {
-    if (this.#flushing) clearImmediate(this.#flushing)
-    this.#flushing = null
     if (this.#items.length === 0) return
     this.#seq++
     this.#hasTold = true
@@ -126,8 +124,8 @@ export class Owner<View, Job extends object, Fact, Answer> {
 
   #tell(item: Item): void {
     if (this.#listeners.size === 0) return
-    this.#items.push(item)
-    this.#flushing ??= setImmediate(() => this.flush())
+    // This runs after the promises of a commit, and before the broadcast: other nodes do not wait for our sockets.
+    if (this.#items.push(item) === 1) nextTick(() => this.flush())
   }
 
   #tellOrigins(jobs: readonly Job[], item: (to: number, n: number) => Item): void {

@@ -21,6 +21,7 @@ type Role<View, Job extends object, Fact, Answer> =
   { type: 'finding' } | { type: 'owning'; owner: Owner<View, Job, Fact, Answer> } | Following
 
 const maxPending = 20_000
+const gatherMs = 2
 const timeoutMs = 2000
 /** After this long without the owner's heartbeat the database is consulted, if somebody is waiting. */
 const worriedMs = 700
@@ -41,7 +42,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
   #role: Role<View, Job, Fact, Answer> = { type: 'finding' }
   /** Empty where this node owns the room. */
   readonly #pending: Pending<Job>
-  #sending: NodeJS.Immediate | null = null
+  #isSendDue = false
   /** Nodes that asked to attach while the owner was unknown. */
   readonly #asking = new Set<number>()
   readonly #leave: () => void
@@ -91,7 +92,11 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     if (this.#closed) return
     if (this.#room) return this.#room.push(...jobs)
     this.#keep(jobs)
-    this.#sending ??= setImmediate(() => this.#send())
+    if (this.#isSendDue) return
+    this.#isSendDue = true
+    // While the owner is busy with earlier jobs these would wait anyway, and each message costs three processes time.
+    if (this.#pending.size > jobs.length) setTimeout(() => this.#send(), gatherMs)
+    else setImmediate(() => this.#send())
   }
 
   wake(): void {
@@ -111,7 +116,6 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     this.#closed = true
     this.#leave()
     this.#unlisten?.()
-    if (this.#sending) clearImmediate(this.#sending)
     const role = this.#role
     const { nodes, name, hooks } = this.#deps
     if (role.type === 'owning') {
@@ -371,8 +375,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
 
   /** Forwards the unsent jobs to the owner. */
   #send(): void {
-    if (this.#sending) clearImmediate(this.#sending)
-    this.#sending = null
+    this.#isSendDue = false
     const role = this.#role
     if (role.type !== 'following' || role.seq === null) return
     const { codec, nodes, name } = this.#deps

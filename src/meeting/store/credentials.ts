@@ -15,9 +15,11 @@ export async function findCredentials(
   sql: ISql,
   requests: readonly { meeting: number; key: string }[],
 ): Promise<(Credential | null)[]> {
+  // The site has no index on keys. `is true` keeps the planner from making a join of the `in`, which may read a meeting's
+  // keys again for each request: so they are read once, and looked up in a hash table.
   const rows = await sql<
     {
-      n: number
+      given: string
       meeting: number
       key: string
       key_id: number
@@ -32,7 +34,11 @@ export async function findCredentials(
       starts_in: number
     }[]
   >`
-    select w.n::int, k.meeting_id meeting, ${hashOfKey(sql)} as key, k.id key_id, k.member_id member, p.fullname as name, k.proxyname,
+    with k as materialized (
+      select * from membership_membermeetingkey
+      where meeting_id = any(${Array.from(new Set(requests.map(({ meeting }) => meeting)))}::bigint[])
+        and key in (select unnest(${requests.map(({ key }) => key)}::text[])) is true)
+    select k.key given, k.meeting_id meeting, ${hashOfKey(sql)} as key, k.id key_id, k.member_id member, p.fullname as name, k.proxyname,
       k.allowrejoin, m.state, extract(epoch from m.dateandtime - now())::float8 starts_in,
       exists (select from membership_meeting_meetingadmins a
         where a.meeting_id = k.meeting_id and a.member_id = k.member_id) as admin,
@@ -40,14 +46,12 @@ export async function findCredentials(
         where a.meeting_id = k.meeting_id and a.member_id = k.member_id and a.left_at is null) attends,
       exists (select from plenum.ban b
         where b.meeting_id = k.meeting_id and b.member_id = k.member_id) banned
-    from unnest(${requests.map(({ meeting }) => meeting)}::bigint[], ${requests.map(({ key }) => key)}::text[])
-        with ordinality w(meeting, key, n)
-      join membership_membermeetingkey k on k.meeting_id = w.meeting and k.key = w.key
+    from k
       join membership_meeting m on m.id = k.meeting_id and m.meetingtype = 1
       join membership_member p on p.user_id = k.member_id`
-  const found = new Map(rows.map((row) => [row.n, row]))
-  return requests.map((_, index) => {
-    const row = found.get(index + 1)
+  const found = new Map(rows.map((row) => [`${row.meeting} ${row.given}`, row]))
+  return requests.map(({ meeting, key }) => {
+    const row = found.get(`${meeting} ${key}`)
     if (!row) return null
     return {
       meeting: row.meeting,

@@ -210,7 +210,7 @@ async function insertLines(
     await sql`with ${fence}, remembered as (${remembered}), ${known} select held from fence, known`
     return []
   }
-  return await sql<StoredLine[]>`
+  const rows = await sql<LineRow[]>`
     with ${fence} ${done.length > 0 ? sql`, remembered as (${remembered}), ${known}` : sql``},
     stored as (
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
@@ -223,8 +223,17 @@ async function insertLines(
       returning id, t, message),
     whole as materialized (
       select plenum.require_rows('membership_meetingmessagelog', count(*), ${lines.length}::bigint) from stored)
-    select stored.id, t::text, to_char(t, 'HH24:MI:SS') as time, to_char(t, 'YYYY-MM-DD') as date, message
+    select stored.id, t::text, message
     from whole ${done.length > 0 ? sql`cross join known` : sql``} left join stored on true order by stored.id`
+  return rows.map(lineOf)
+}
+
+type LineRow = Pick<StoredLine, 'id' | 't' | 'message'>
+
+/** Sessions write times as ISO 8601 with a space. To cut that is cheaper than `to_char`, for which every line waits. */
+function lineOf({ id, t, message }: LineRow): StoredLine {
+  const space = t.indexOf(' ')
+  return { id, t, time: t.slice(space + 1, space + 9), date: t.slice(0, space), message }
 }
 
 /** Limits of the meetings in one statement, and of concurrent statements. */
@@ -265,11 +274,12 @@ export async function insertTogether(
   try {
     const rows = await insertAll(sql, [...last.values()], lockTimeoutMs)
     const stored = new Map<number, StoredLine[]>()
-    for (const { meeting, id, t, time, date, message } of rows) {
-      const line = { id, t, time, date, message }
-      const others = stored.get(meeting)
-      if (others) others.push(line)
-      else stored.set(meeting, [line])
+    for (const row of rows) {
+      // A statement that stored nothing gives one row of nulls.
+      if (row.meeting === null) continue
+      const others = stored.get(row.meeting)
+      if (others) others.push(lineOf(row))
+      else stored.set(row.meeting, [lineOf(row)])
     }
     return writes.map((write) => {
       const { meeting } = write.fence
@@ -281,7 +291,7 @@ export async function insertTogether(
   }
 }
 
-type MeetingLine = StoredLine & { meeting: number }
+type MeetingLine = LineRow & { meeting: number | null }
 
 /**
  * Writes the lines of the writes whose fences hold; there is at most one write per meeting. The fence is spelled out
@@ -333,7 +343,6 @@ async function insertAll(
       select plenum.require_rows('plenum.command', (select count(*) from remembered), (select count(*) from command)),
         plenum.require_rows('membership_meetingmessagelog',
           (select count(*) from stored), (select count(*) from line)))
-    select meeting_id::bigint meeting, id, t::text, to_char(t, 'HH24:MI:SS') as time, to_char(t, 'YYYY-MM-DD') as date,
-      message
+    select meeting_id::bigint meeting, id, t::text, message
     from whole left join stored on true order by id`
 }

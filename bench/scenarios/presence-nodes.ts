@@ -1,3 +1,5 @@
+import { fork } from 'node:child_process'
+import { once } from 'node:events'
 import { setTimeout as wait } from 'node:timers/promises'
 import { parseDatabaseUrl } from '../../src/db/conninfo.ts'
 import { openBulkhead } from '../../src/db/contention.ts'
@@ -6,6 +8,7 @@ import { apiSecret, presenceFlags, tokenOf } from '../../test/support/presence-c
 import { openTcpProxy } from '../../test/support/tcp-proxy.ts'
 import { until } from '../../test/support/until.ts'
 import { BenchPage, kinds, openAll, percentile, post } from '../presence/page.ts'
+import type { Order } from '../presence/returning-worker.ts'
 import { clearPresence } from '../presence/tables.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Stage } from '../stage.ts'
@@ -101,6 +104,18 @@ async function countOffline({ sql }: Stage): Promise<{ count: number; people: nu
   return row ?? { count: 0, people: 0 }
 }
 
+/** Starts a process for a crowd. Returns a function that connects it, and resolves to the seconds that this took. */
+function openCrowd(stage: Stage): (order: Order) => Promise<number> {
+  const child = fork('bench/presence/returning-worker.ts', { execArgv: ['--import', 'tsx'] })
+  const exited = new AbortController()
+  child.once('exit', () => exited.abort())
+  stage.after(async () => child.kill())
+  return async (order) => {
+    child.send(order)
+    return (await once(child, 'message', { signal: exited.signal }))[0] as number
+  }
+}
+
 export const presenceKill: Scenario = {
   name: 'presence-kill',
   about: `one of three nodes is killed with ${onKilled} people, and all but ${away} of them come back to the others`,
@@ -109,33 +124,33 @@ export const presenceKill: Scenario = {
     await clearPresence(stage)
     const start = () => stage.plenum({ flags })
     const [killed, second, third] = [await start(), await start(), await start()]
-    const known = await Promise.all(
-      Array.from({ length: onKilled + onOthers }, (_, n) => tokenOf(`user-${n}`)),
-    )
+    const connectCrowd = openCrowd(stage)
+    await connectCrowd({ count: onKilled, ports: [killed.port] })
     const pages: BenchPage[] = []
-    await openAll(known.length, 300, async (n) => {
-      pages[n] = await BenchPage.open((n < onKilled ? killed : n % 2 ? second : third).port, v1, known[n])
+    await openAll(onOthers, 300, async (n) => {
+      pages[n] = await BenchPage.open((n % 2 ? second : third).port, v1, await tokenOf(`other-${n}`))
     })
     const times: number[] = []
     let isOver = false
     const telling = (async () => {
-      for (let n = onKilled; !isOver; n = n < known.length - 1 ? n + 1 : onKilled) {
+      for (let n = 0; !isOver; n = (n + 1) % onOthers) {
         const begun = clock()
         const heard = new Promise<void>((resolve) => ((pages[n] as BenchPage).onevent = resolve))
         await Promise.all([
           heard,
-          post(second.port, '/presence/send', apiSecret, { user: `user-${n}`, event: ['x'] }),
+          post(second.port, '/presence/send', apiSecret, { user: `other-${n}`, event: ['x'] }),
         ])
         times.push(clock() - begun)
       }
     })()
-    await wait(2000)
+    // The nodes compile their code first.
+    await wait(3000)
+    times.length = 0
+    await wait(4000)
     const quiet = percentile(times.splice(0), 0.99)
     const begun = clock()
     await killed.kill()
-    const back = await openAll(onKilled - away, 300, async (n) => {
-      pages[n] = await BenchPage.open((n % 2 ? second : third).port, v1, known[n])
-    })
+    const back = await connectCrowd({ count: onKilled - away, ports: [second.port, third.port] })
     await until('all others are offline', async () => (await countOffline(stage)).count >= away, 60_000)
     const seconds = (clock() - begun) / 1000
     isOver = true
@@ -144,7 +159,7 @@ export const presenceKill: Scenario = {
     const { count, people } = await countOffline(stage)
     return {
       figures: {
-        'seconds until they are back': back.seconds,
+        'seconds until they are back': back,
         'seconds until the others are offline': seconds,
         'p99 ms to one of the other nodes before': quiet,
         'p99 ms to one of the other nodes then': percentile(times, 0.99),

@@ -242,9 +242,8 @@ export const presenceLoss: Scenario = {
     await clearPresence(stage)
     const known = await tokens(returning)
     const floor = await stage.floor()
-    const bare = await openAll(returning, 500, async () => {
-      await BenchPage.open(portOf(floor), kinds.bare)
-    })
+    const openBare = (): Promise<BenchPage> => BenchPage.open(portOf(floor), kinds.bare)
+    await openAll(returning, 500, async () => void (await openBare()))
     const plenum = await stage.plenum({ flags: await presenceFlags(['-presence-grace', '30']) })
     let pages: BenchPage[] = []
     const open = async (n: number, resume: object | null = null): Promise<BenchPage> =>
@@ -256,7 +255,13 @@ export const presenceLoss: Scenario = {
       return new Set(found.map(({ row }) => row))
     }
     const [before, seq] = [await rows(), await lastSeq(stage)]
-    const second = await openAll(returning, 500, async (n) => (await open(n)).ws.terminate())
+    const tabs: BenchPage[] = []
+    let [second, bare] = [0, 0]
+    for (let from = 0; from < returning; from += 1000) {
+      bare += (await openAll(1000, 500, async () => void tabs.push(await openBare()))).seconds
+      second += (await openAll(1000, 500, async (n) => void tabs.push(await open(from + n)))).seconds
+      await leave(tabs.splice(0))
+    }
     const times: number[] = []
     let resumed = 0
     for (let round = 0; round < losses; round++) {
@@ -277,12 +282,12 @@ export const presenceLoss: Scenario = {
     return {
       figures: {
         'seconds until all have come': first.seconds,
-        'seconds until all have a second tab': second.seconds,
-        'seconds until all have come, bare': bare.seconds,
+        'seconds until all have a second tab': second,
+        'seconds until all have a second tab, bare': bare,
         'seconds until all are back': Math.max(...times),
       },
       goals: [
-        { name: 'second tabs a second, of bare accepts', value: bare.seconds / second.seconds, atLeast: 0.8 },
+        { name: 'second tabs a second, of bare accepts', value: bare / second, atLeast: 0.8 },
         { name: 'rows written for all that', value: written, atMost: 0 },
         { name: 'events of all that', value: changes, atMost: 0 },
       ],

@@ -121,7 +121,10 @@ export const meetingCodec: RoomCodec<Meeting, Job, Fact, Answer> = {
   },
   isForAll: ({ type }) => type !== 'commandsDone' && type !== 'followed',
   jobOf: ({ job }) => job,
-  answer: ({ job: _, ...answer }) => answer,
+  answer(given) {
+    const { job: _, ...answer } = given
+    return answer
+  },
   answerTo: (packed, job) => ({ ...(packed as Answer), job }) as Answer,
   view: pack,
   viewFrom: (packed, now) => unpack(packed as Packed, now),

@@ -9,6 +9,13 @@ const answersPerSecond = 40
 export const tarpitDelayMs = (waiting: number): number =>
   Math.min(maxMs, Math.max(minMs, (waiting / answersPerSecond) * 1000))
 
+/** A crowd is answered at multiples of this time: waking up for each of them costs more than the answer. */
+const beatMs = 2000
+
+/** Shortens a delay to end on a beat, unless it would fall below the minimum. `now` is monotonic milliseconds. */
+export const onBeat = (delayMs: number, now: number): number =>
+  Math.max(minMs, delayMs - ((now + delayMs) % beatMs))
+
 /**
  * Delays the answers to refused clients (a tarpit), because known clients retry at once and forever. If more
  * than `max` are waiting, the oldest is answered.
@@ -30,7 +37,7 @@ export class Tarpit {
         this.#waiting.delete(answer)
         resolve()
       }
-      const timer = setTimeout(answer, tarpitDelayMs(this.#waiting.size)).unref()
+      const timer = setTimeout(answer, onBeat(tarpitDelayMs(this.#waiting.size), performance.now())).unref()
       gone(answer)
       this.#waiting.add(answer)
       const [oldest] = this.#waiting

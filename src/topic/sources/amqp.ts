@@ -1,3 +1,4 @@
+import type { Socket } from 'node:net'
 import { type ChannelModel, connect, type ConsumeMessage, credentials } from 'amqplib'
 import { describeError } from '../../db/pool.ts'
 import type { Source, SourceMessage, SourceOptions } from '../source.ts'
@@ -5,6 +6,7 @@ import { Acknowledger, prefetch } from './amqp-acknowledger.ts'
 import { AmqpPublisher } from './amqp-publisher.ts'
 import { readQueue, type Take } from './amqp-queue.ts'
 import { StreamReader } from './amqp-stream.ts'
+import { coalesceReads } from './coalesce-reads.ts'
 import { fedmsgEnvelope } from './fedmsg.ts'
 import { ReconnectingSource, type Link, type LinkHandlers } from './reconnecting-source.ts'
 import type { Endpoint, SourceUrl } from '../../edge/bus-url.ts'
@@ -46,6 +48,7 @@ export function openAmqp(url: SourceUrl, options: SourceOptions): Source {
   }
   return new ReconnectingSource(url, options, async (endpoint, handlers) => {
     const connection = await open(endpoint, url, options)
+    coalesceReads((connection.connection as unknown as { stream: Socket }).stream)
     connection.on('error', ({ message }) => handlers.lost(message))
     connection.on('close', () => handlers.lost('the connection has ended'))
     try {

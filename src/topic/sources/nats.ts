@@ -1,10 +1,15 @@
+import type { Socket } from 'node:net'
 import { describeError } from '../../db/pool.ts'
 import { dialNats } from '../../edge/nats.ts'
 import type { Source, SourceOptions } from '../source.ts'
+import { coalesceReads } from './coalesce-reads.ts'
 import { ReconnectingSource } from './reconnecting-source.ts'
 import { StreamReader } from './nats-stream.ts'
 import { readSubject } from './nats-subject.ts'
 import type { SourceUrl } from '../../edge/bus-url.ts'
+
+/** Where the library keeps a connection's socket. */
+type Internals = { protocol: { transport: { socket: Socket } } }
 
 /** `nats:`, or `tls:` to require TLS: reads a plain subject or a JetStream stream. */
 export function openNats(url: SourceUrl, options: SourceOptions): Source {
@@ -29,6 +34,7 @@ export function openNats(url: SourceUrl, options: SourceOptions): Source {
       tls: isSecure ? tls : null,
       pingMs,
     })
+    coalesceReads((connection as unknown as Internals).protocol.transport.socket)
     void connection
       .closed()
       .then((error) => handlers.lost(error ? describeError(error) : 'the connection has ended'))

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net'
 import type { SourceFault } from '../source.ts'
+import { coalesceReads } from './coalesce-reads.ts'
 import { ZmtpError } from './zmtp-error.ts'
 import { type ZmtpOptions, ZmtpPeer } from './zmtp.ts'
 
@@ -60,6 +61,7 @@ export class ZmqConnection {
     socket.setNoDelay(true)
     socket.setKeepAlive(true, 60_000)
     socket.on('data', (chunk: Buffer) => this.#received(chunk))
+    coalesceReads(socket)
     socket.on('error', (error) =>
       this.#end(new ZmtpError('broken', `the message bus cannot be reached: ${error.message}`)),
     )

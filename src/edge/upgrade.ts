@@ -28,6 +28,8 @@ export type UpgradeOptions = {
   upgrade: (context: Context) => (socket: Socket) => SocketHandlers
   /** Time between two pings, if it differs from the server's default. */
   pingMs?: number
+  /** The subprotocol without which an upgrade gets 426. */
+  subprotocol?: string
 }
 
 const originRefused = 'origin not allowed'
@@ -67,6 +69,10 @@ export function upgradeRoute(
       log({ level: 'warn', event: 'originRefused', origin: shortHeader(origin ?? ''), ...callerOf(c) })
       return refuseRequest(c, 403, originRefused)
     }
+    if (door.subprotocol !== undefined && c.req.header('sec-websocket-protocol') !== door.subprotocol)
+      return refuseRequest(c, 426, `the subprotocol ${door.subprotocol} is required`, {
+        upgrade: 'websocket',
+      })
     const closed = door.closed()
     if (closed !== null) return refuseRequest(c, 503, closed)
     const full = connectionLimits.refusal(callerOf(c).address)

@@ -39,10 +39,19 @@ test('a node that hangs is said to be silent, and nobody waits for it', async (t
   const [network] = buses.map((bus, index) => openNode(index + 1, bus))
   assert.ok(network)
   await pass(1000)
-  const { answers, silent } = await network.ask('hello')
+  const { answers, silent } = await network.ask('hello', { concerned: () => assert.fail('nobody is late') })
   assert.deepEqual([answers.map(String).toSorted(), silent], [['hello 2', 'hello 3'], 0])
   buses[2]?.lose('it hangs')
+  const early = network.ask('hello', { concerned: async () => [2] })
+  await pass(200)
+  assert.deepEqual(await early, { answers: ['hello 2'], silent: 0 })
   await pass(3000)
+  for (const [nodes, count] of [
+    [[2], 0],
+    [[2, 3], 1],
+    [null, 1],
+  ] as const)
+    assert.equal((await network.ask('hello', { concerned: async () => nodes })).silent, count)
   assert.deepEqual(await network.ask('hello'), { answers: ['hello 2'], silent: 1 })
   assert.deepEqual(await network.ask('hello', { node: 3 }), { answers: [], silent: 1 })
 })

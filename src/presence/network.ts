@@ -8,13 +8,23 @@ type Envelope<Message> =
 const topic = 'presence'
 const answerWithinMs = 1000
 
-type Question = { waitsFor: Set<number>; answers: unknown[]; done: () => void }
+/** Healthy nodes answer within this time, so that nobody has to look up which of them matter. */
+const lateMs = 25
+
+type AskOptions = Readonly<{
+  /** Extends the timeout. */
+  timeoutMs?: number
+  /** The only node to ask. */
+  node?: number
+  /** Finds the nodes whose answers matter, or null for all. It is called once a node is late, and never rejects. */
+  concerned?: () => Promise<readonly number[] | null>
+}>
 
 /** Messaging with the other nodes. Without a cluster it does nothing. */
 export class Network<Message> {
   readonly #nodes: Nodes | null
   readonly #heard: (message: Message, from: number) => unknown
-  readonly #questions = new Map<number, Question>()
+  readonly #questions = new Map<number, (from: number, answer: unknown) => void>()
   readonly #ends: (() => void)[]
   #lastQuestion = 0
 
@@ -47,31 +57,43 @@ export class Network<Message> {
   }
 
   /**
-   * Sends a request to all other nodes, or to one. `timeoutMs` extends the timeout, and `silent` counts the
-   * nodes that did not answer in time. Nodes already unresponsive are not awaited, but may still receive it.
+   * Sends a request to all other nodes, or to one. `silent` counts the nodes that matter and did not answer in time.
+   * Nodes already unresponsive are not awaited, but may still receive it.
    */
   async ask(
     message: Message,
-    { timeoutMs = 0, node = null as number | null } = {},
+    { timeoutMs = 0, node, concerned }: AskOptions = {},
   ): Promise<{ answers: unknown[]; silent: number }> {
-    const asked = this.#others.filter(({ number }) => number === (node ?? number))
-    const waitsFor = new Set(asked.flatMap(({ number, isHeard }) => (isHeard ? number : [])))
-    const unheard = asked.length - waitsFor.size
+    let missing = this.#others.filter(({ number }) => number === (node ?? number))
     const answers: unknown[] = []
-    if (asked.length === 0) return { answers, silent: 0 }
+    if (missing.length === 0) return { answers, silent: 0 }
     const ask = ++this.#lastQuestion
+    const timers: NodeJS.Timeout[] = []
     await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, answerWithinMs + timeoutMs)
-      const done = (): void => {
-        clearTimeout(timer)
-        resolve()
+      let isNarrowed = !concerned
+      const check = (): void => {
+        if (missing.every(({ isHeard }) => isNarrowed && !isHeard)) resolve()
       }
-      this.#questions.set(ask, { waitsFor, answers, done })
-      this.#publish(node === null ? topic : inboxOf(node), { type: 'tell', message, ask })
-      if (waitsFor.size === 0) done()
+      const narrow = async (): Promise<void> => {
+        const nodes = await concerned?.()
+        if (nodes) missing = missing.filter(({ number }) => nodes.includes(number))
+        isNarrowed = true
+        check()
+      }
+      this.#questions.set(ask, (from, answer) => {
+        if (!missing.some(({ number }) => number === from)) return
+        missing = missing.filter(({ number }) => number !== from)
+        answers.push(answer)
+        check()
+      })
+      this.#publish(node === undefined ? topic : inboxOf(node), { type: 'tell', message, ask })
+      timers.push(setTimeout(resolve, answerWithinMs + timeoutMs))
+      if (missing.some(({ isHeard }) => !isHeard)) void narrow()
+      else if (concerned) timers.push(setTimeout(() => void narrow(), lateMs))
     })
+    for (const timer of timers) clearTimeout(timer)
     this.#questions.delete(ask)
-    return { answers, silent: waitsFor.size + unheard }
+    return { answers, silent: missing.length }
   }
 
   close(): void {
@@ -98,10 +120,7 @@ export class Network<Message> {
         )
       return
     }
-    const question = this.#questions.get(envelope.ask)
-    if (!question?.waitsFor.delete(from)) return
-    question.answers.push(envelope.answer)
-    if (question.waitsFor.size === 0) question.done()
+    this.#questions.get(envelope.ask)?.(from, envelope.answer)
   }
 }
 

@@ -1,7 +1,15 @@
+import type { Sql } from 'postgres'
+import { Batcher } from '../hub/batcher.ts'
 import type { ByeReason } from './commands.ts'
 import type { Endpoints, Target } from './endpoint.ts'
 import type { PresenceHub } from './hub.ts'
 import type { Network } from './network.ts'
+import { type Audience, findNodes } from './store/people.ts'
+
+/** Limit of events whose nodes are looked up in one query: each may have 1,000 targets. */
+const maxLookups = 50
+/** Limit of events that wait for that query, which would pile up while the database hangs. */
+const maxWaiting = 1000
 
 /** A connection as reported to applications. */
 export type ConnectionReport = Readonly<{
@@ -45,20 +53,38 @@ export class Reach {
   readonly #hub: PresenceHub
   readonly #endpoints: Endpoints
   readonly #network: Network<ReachMessage>
+  readonly #nodes: Batcher<Audience, number[] | null>
+  readonly #onFailed: (error: unknown) => void
+  #waiting = 0
   /** How many events applications have sent here. */
   sent = 0
 
-  constructor(hub: PresenceHub, endpoints: Endpoints, network: Network<ReachMessage>) {
+  constructor(
+    hub: PresenceHub,
+    endpoints: Endpoints,
+    network: Network<ReachMessage>,
+    sql: Sql,
+    onFailed: (error: unknown) => void,
+  ) {
+    this.#nodes = new Batcher((audiences) => findNodes(sql, audiences), maxLookups)
+    this.#onFailed = onFailed
     this.#hub = hub
     this.#endpoints = endpoints
     this.#network = network
   }
 
+  /**
+   * Delivers an event, and waits only for the nodes that have rows of its targets. All nodes get it: a page that
+   * moves to another node after a lookup would miss it, and be told that it had missed nothing.
+   */
   async send(event: Omit<Sending, 'id'>): Promise<Sent & { silent: number }> {
     const sending = { ...event, id: `${this.#network.number}.${++this.sent}` }
     const [own, { answers, silent }] = await Promise.all([
       this.#send(sending),
-      this.#network.ask({ type: 'send', sending }, { timeoutMs: sending.confirmMs ?? 0 }),
+      this.#network.ask(
+        { type: 'send', sending },
+        { timeoutMs: sending.confirmMs ?? 0, concerned: () => this.#nodesOf(sending) },
+      ),
     ])
     const all = [own, ...(answers as Sent[])]
     const sum = (count: (sent: Sent) => number): number => all.reduce((total, sent) => total + count(sent), 0)
@@ -95,6 +121,14 @@ export class Reach {
       case 'connections':
         return this.#connections(message.domain, message.user)
     }
+  }
+
+  async #nodesOf({ domain, targets }: Audience): Promise<number[] | null> {
+    if (this.#waiting >= maxWaiting) return null
+    this.#waiting++
+    const nodes = await this.#nodes.ask({ domain, targets }).catch(this.#onFailed)
+    this.#waiting--
+    return nodes ?? null
   }
 
   async #send(sending: Sending): Promise<Sent> {

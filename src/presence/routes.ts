@@ -26,6 +26,7 @@ export function presenceRoutes(deps: ApiDeps): Hono {
   const [check, upgrade] = upgradeRoute(deps, {
     name: 'presence',
     pingMs: config.pingMs,
+    subprotocol,
     closed,
     upgrade(c) {
       const visit = visitOf(c, deps)
@@ -41,8 +42,8 @@ export function presenceRoutes(deps: ApiDeps): Hono {
 }
 
 function openClient(socket: Socket, visit: Visit, service: PresenceService | null): SocketHandlers {
-  if (!service || socket.protocol !== subprotocol) {
-    v1Wire.end(socket, service ? 'unreadable' : 'stopping')
+  if (!service) {
+    v1Wire.end(socket, 'stopping')
     return { frame: () => undefined, ended: () => undefined }
   }
   const client = service.hub.accept(socket, v1Wire, visit)

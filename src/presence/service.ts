@@ -98,7 +98,7 @@ export class PresenceService implements DoorHub<PresenceStats> {
       links: this.links,
       network: this.#network,
     })
-    this.reach = new Reach(this.hub, endpoints, this.#network)
+    this.reach = new Reach(this.hub, endpoints, this.#network, sql, onFailed)
   }
 
   static async open(node: Node, config: PresenceConfig, { nodes }: Ownership): Promise<PresenceService> {

@@ -54,7 +54,16 @@ test('of three nodes one is stopped and one cut off for good: their people go of
   // Both keep their locks in the database, so only their silence gives them away.
   stopped.signal('SIGSTOP')
   cable.isolate('both')
-  assert.equal((await callApi(alive, 'active?user=cleo')).body['active'], true)
+  const stoppedAt = Date.now()
+  assert.equal((await callApi(alive, 'active?user=cleo')).body['connections'], 3)
+  // An event waits only for the nodes that have its targets.
+  for (const [target, delivered, silent] of [
+    [{ user: 'fay' }, 1, 0],
+    [{ user: 'ada' }, 0, 1],
+    [{ user: 'ada', client: 'phone' }, 0, 0],
+    [{ user: 'cleo' }, 1, 2],
+  ] as const)
+    assert.deepEqual((await callApi(alive, 'send', { ...target, event: ['hi'] })).body, { delivered, silent })
   const nodesLeft = () => sql`select distinct node from plenum.presence`
   await until('only the living node has rows', async () => (await nodesLeft()).length === 1, 40_000)
   await until(
@@ -66,5 +75,7 @@ test('of three nodes one is stopped and one cut off for good: their people go of
   assert.deepEqual(faultsOf(log), [])
   const gone = log.filter(({ kind, user }) => kind === 'userOffline' && user !== 'eve')
   assert.deepEqual(gone.map(({ user, why }) => `${user} ${why}`).toSorted(), ['ada node', 'ben node'])
+  for (const { user, at } of gone)
+    t.diagnostic(`${user} was offline after ${(Date.parse(at) - stoppedAt) / 1000} s`)
   await stopped.kill()
 })

@@ -105,9 +105,11 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
     const nodes = await openNodeGroup(t, 'postgres')
     const { house, one, other } = nodes
     for (const user of ['cleo', 'dan']) await PresenceClient.join(one, user)
+    const killedAt = Date.now()
     await one.kill()
     await PresenceClient.join(other, 'cleo')
     await until('dan is offline', async () => (await logOf(nodes, 'dan')).length === 2, 30_000)
+    t.diagnostic(`dan was offline after ${(Date.now() - killedAt) / 1000} s`)
     assert.deepEqual(await logOf(nodes, 'dan'), ['userOnline', 'userOffline node'])
     const next = await house.restart(one)
     await other.stop()

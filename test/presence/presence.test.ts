@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { after, test } from 'node:test'
 import { eventColumns, type PresenceEvent } from '../../src/presence/store/store.ts'
 import { createDatabase } from '../support/database.ts'
@@ -76,7 +77,7 @@ test('who is welcome is reachable: by name, by device, by connection, each conne
     silent: 0,
   })
   const active = await api('active?user=ada')
-  assert.deepEqual(active.body['clients'], ['default', 'phone'])
+  assert.deepEqual([active.body['clients'], active.body['connections']], [['default', 'phone'], 2])
   const connections = (await api('connections?user=ada')).body as unknown as { sid: string }[]
   assert.deepEqual(
     connections.map(({ sid }) => sid).toSorted(),
@@ -323,7 +324,12 @@ test('a binary frame and a second hello are refused in words, and an oversized f
   )
   lea.ws.send('x'.repeat(256 * 1024 + 1))
   await lea.ended()
-  assert.equal(await new PresenceClient(plenum, { protocol: [] }).ended(), 4521)
+})
+
+test('an upgrade that does not offer the subprotocol gets 426', async () => {
+  const open = (protocol: string[]) => once(new PresenceClient(plenum, { protocol }).ws, 'open')
+  for (const offers of [[], ['other']]) await assert.rejects(open(offers), /response: 426/)
+  await open(['other', 'plenum.v1'])
 })
 
 test('a tab that stops reading is cut, and the other tab of that user misses nothing', async () => {

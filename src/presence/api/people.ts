@@ -26,6 +26,7 @@ export function peopleRoutes({ sql }: ApiDeps): Hono<ApiEnv> {
     const [first] = found
     return c.json({
       active: found.length > 0,
+      connections: found.reduce((sum, { nodes }) => sum + nodes, 0),
       clients: found.map(({ client }) => client),
       since: first?.since ?? null,
     })

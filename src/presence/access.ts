@@ -1,9 +1,11 @@
+import { LRUCache } from 'lru-cache'
 import type { Sql } from 'postgres'
 import { importJwk, importKey, type Verified, verifyJwt, wasIssuedBefore } from '../edge/jwt.ts'
 import { Jwks } from '../edge/jwks.ts'
 import { hashOf } from '../edge/secret.ts'
 import { Batcher } from '../hub/batcher.ts'
 import type { Hello, Visit } from './commands.ts'
+import { type Endpoints, nameOf } from './endpoint.ts'
 import type { Log } from './events.ts'
 import type { PresenceConfig, TokenKey } from './flags.ts'
 import { isName, nameLimits } from './protocol.ts'
@@ -18,7 +20,10 @@ export type Identity = Key &
     /** The names that they may watch, and link with; a trailing * is a wildcard. */
     watch: readonly string[]
     links: readonly string[]
-    leftMs: number
+    /** When the credential ends, in Unix milliseconds. */
+    expiresAt: number
+    /** The digest by which a second tab with the same credential is recognized; null if it vouches for no other tab. */
+    credential: string | null
     /** The session's id; null for a JWT. */
     session: number | null
     /** When the JWT was issued, in Unix seconds; 0 if unknown. */
@@ -32,23 +37,34 @@ const defaultClient = 'default'
 const maxPatterns = 1000
 const maxBatch = 500
 const gatherMs = 20
+const maxLogouts = 10_000
+const everybody: readonly string[] = ['*']
+const nobody: readonly string[] = []
 
 /**
- * A crowd is accepted a few connections at a time, and each few would cost four queries. Those that are gathered for
+ * A crowd is accepted a few connections at a time, and each few would cost three queries. Those that are gathered for
  * the first query share the later ones too. Whoever comes alone does not wait.
  */
 const gathering = <Question, Answer>(
   ask: (questions: readonly Question[]) => Promise<readonly Answer[]>,
 ): Batcher<Question, Answer> => new Batcher(ask, maxBatch, 1, gatherMs)
 
-/** Authenticates clients by JWT or session cookie. */
+/**
+ * Authenticates clients by JWT or session cookie. An endpoint that is here vouches for further tabs of its device,
+ * without the database: whatever revokes their credential ends that endpoint too.
+ */
 export class Access {
   readonly #cutoffs: Batcher<Key, Cutoff[]>
   readonly #sessions: Batcher<string, Session | undefined>
   readonly #options: Options
   readonly #verify: Verify
+  readonly #endpoints: Endpoints
+  /** The value of `logouts` at each user's last logout. */
+  readonly #loggedOut = new LRUCache<string, number>({ max: maxLogouts })
+  /** How many logouts this node has heard of. */
+  logouts = 0
 
-  private constructor(sql: Sql, options: Options, verify: Verify) {
+  private constructor(sql: Sql, endpoints: Endpoints, options: Options, verify: Verify) {
     this.#cutoffs = gathering(async (keys) => {
       const cutoffs = await findCutoffs(sql, keys)
       return keys.map(({ domain, user }) =>
@@ -61,43 +77,89 @@ export class Access {
     })
     this.#options = options
     this.#verify = verify
+    this.#endpoints = endpoints
   }
 
-  static async open(sql: Sql, options: Options, clock: () => number, log: Log): Promise<Access> {
-    return new Access(sql, options, await verifierOf(options.tokenKey, options.audience, clock, log))
+  static async open(
+    sql: Sql,
+    endpoints: Endpoints,
+    options: Options,
+    clock: () => number,
+    log: Log,
+  ): Promise<Access> {
+    return new Access(
+      sql,
+      endpoints,
+      options,
+      await verifierOf(options.tokenKey, options.audience, clock, log),
+    )
   }
 
   /** Returns null without a valid credential. Rejects with the database's error, or with `KeyUnknown`. */
-  async identify(
-    { client, domestic, ...hello }: Hello,
-    { session, ...visit }: Visit,
-  ): Promise<Identity | null> {
+  identify(hello: Hello, visit: Visit): Promise<Identity | null> {
     const token = hello.token ?? visit.token
-    if (token !== null) return await this.#byToken(token, client)
-    return session === null ? null : await this.#bySession(session, domestic)
+    if (token !== null) return this.#byToken(token, hello.client)
+    return visit.session === null ? Promise.resolve(null) : this.#bySession(visit.session, hello.domestic)
+  }
+
+  /** Notes a logout, which the answers of queries that are under way may lack. */
+  noteLogout(domain: string, user: string): void {
+    this.#loggedOut.set(nameOf({ domain, user }), ++this.logouts)
+  }
+
+  /** Whether this user was logged out after `logouts` had the given value. */
+  isLoggedOutSince(who: Key, logouts: number): boolean {
+    return this.logouts > logouts && (this.#loggedOut.get(nameOf(who)) ?? 0) > logouts
+  }
+
+  #known(credential: string): Identity | null {
+    const identity = this.#endpoints.withCredential(credential)?.identity
+    return identity && identity.expiresAt > Date.now() ? identity : null
   }
 
   async #byToken(token: string, client: string | null): Promise<Identity | null> {
+    // The device is part of it, because a logout may be for one device.
+    const credential = hashOf(`${client ?? ''}\0${token}`)
+    // A published key can be withdrawn, so its signatures are checked each time.
+    const known = this.#options.tokenKey?.type !== 'published' && this.#known(credential)
+    if (known) return known
     const verified = await this.#verify(token)
-    const identity = verified && this.#readClaims(verified, client)
+    const identity = verified && this.#readClaims(verified, client, credential)
     if (!identity) return null
+    for (const other of this.#endpoints.ofUser(identity))
+      if (other.isIn && vouches(other.identity, identity)) return identity
     const cutoffs = await this.#cutoffs.ask(identity)
     return cutoffs.some((cutoff) => isCutOff(identity, cutoff)) ? null : identity
   }
 
   async #bySession(token: string, proof: string | null): Promise<Identity | null> {
     const hash = hashOf(token)
+    const proofHash = proof === null ? null : hashOf(proof)
+    const credential = sessionCredential(hash, proofHash)
+    const known = this.#known(credential)
+    if (known) return known
     const session = await this.#sessions.ask(hash)
     if (session?.state !== 'active') return null
     const { id, domain, user, client, domesticHash, leftMs } = session
-    const isProven = proof !== null && hashOf(proof) === domesticHash
+    const isProven = proofHash === domesticHash
     // A wrong proof is always refused, never downgraded to a foreign page.
     if (!isProven && (proof !== null || !this.#options.foreign)) return null
     const rights = this.#rightsOf({})
-    return { domain, user, client, domestic: isProven, ...rights, leftMs, session: id, issuedAt: 0 }
+    return {
+      domain,
+      user,
+      client,
+      domestic: isProven,
+      ...rights,
+      expiresAt: Date.now() + leftMs,
+      // A replaced token ends sooner than its connection does.
+      credential: session.isReplaced ? null : credential,
+      session: id,
+      issuedAt: 0,
+    }
   }
 
-  #readClaims({ claims, leftMs }: Verified, named: string | null): Identity | null {
+  #readClaims({ claims, leftMs }: Verified, named: string | null, credential: string): Identity | null {
     const { sub: user, dom: domain = this.#options.domain, client = named ?? defaultClient, iat } = claims
     if (!isName(user, nameLimits.user)) return null
     if (!isName(domain, nameLimits.domain) || !isName(client, nameLimits.client)) return null
@@ -108,7 +170,8 @@ export class Access {
       client,
       domestic: true,
       ...this.#rightsOf(claims),
-      leftMs,
+      expiresAt: Date.now() + leftMs,
+      credential,
       session: null,
       issuedAt,
     }
@@ -117,11 +180,23 @@ export class Access {
   #rightsOf({ watch, links }: Readonly<Record<string, unknown>>): Pick<Identity, 'watch' | 'links'> {
     const { watch: watchable, links: linkable } = this.#options
     return {
-      watch: readPatterns(watch) ?? (watchable === 'all' ? ['*'] : []),
-      links: readPatterns(links) ?? (linkable === 'any' ? ['*'] : []),
+      watch: readPatterns(watch) ?? (watchable === 'all' ? everybody : nobody),
+      links: readPatterns(links) ?? (linkable === 'any' ? everybody : nobody),
     }
   }
 }
+
+/** The `credential` of a session, from the hashes of its token and of the proof, which a foreign page lacks. */
+export const sessionCredential = (hash: string, proofHash: string | null): string =>
+  `${hash} ${proofHash ?? ''}`
+
+/** Whether each logout that revokes the JWT of `coming` also revokes that of `present`, who is the same user. */
+const vouches = (present: Identity, coming: Identity): boolean =>
+  present.credential !== null &&
+  present.session === null &&
+  present.client === coming.client &&
+  // Within one second, a whole `iat` outlasts one with a fraction.
+  (coming.issuedAt === present.issuedAt || Math.floor(coming.issuedAt) > present.issuedAt)
 
 /** Whether one of `patterns` allows `user`. */
 export const allows = (patterns: readonly string[], user: string): boolean =>

@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache'
 import { RateLimit } from '../hub/rate.ts'
-import { type Endpoint, Endpoints } from './endpoint.ts'
+import { type Endpoint, Endpoints, nameOf } from './endpoint.ts'
 import type { Node } from '../hub/door.ts'
 import type { Key } from './store/store.ts'
 
@@ -20,6 +20,7 @@ export class Arrivals {
   readonly #endpoints: Endpoints
   readonly #node: Pick<Node, 'clock' | 'ratePerSecond'>
   readonly #rates = new LRUCache<string, RateLimit>({ max: maxRemembered })
+  readonly #perSecond = (): number => Math.min(rate.perSecond, this.#node.ratePerSecond())
 
   constructor(endpoints: Endpoints, node: Pick<Node, 'clock' | 'ratePerSecond'>) {
     this.#endpoints = endpoints
@@ -28,23 +29,21 @@ export class Arrivals {
 
   /** Why this user may not open a connection now, or null. */
   refusal(who: Key): 'crowded' | 'too fast' | null {
-    const known = new Set([...this.#endpoints.ofUser(who), ...this.coming.ofUser(who)])
-    if (known.size - this.#lost(who).length >= maxOfUser) return 'crowded'
-    const { clock, ratePerSecond } = this.#node
-    const perSecond = (): number => Math.min(rate.perSecond, ratePerSecond())
-    const name = `${who.domain}\0${who.user}`
-    const ofUser = this.#rates.get(name) ?? new RateLimit(rate.burst, perSecond)
+    let open = 0
+    for (const { isIn } of this.coming.ofUser(who)) if (!isIn) open++
+    for (const { isIn, grace } of this.#endpoints.ofUser(who)) if (isIn && grace === null) open++
+    if (open >= maxOfUser) return 'crowded'
+    const name = nameOf(who)
+    const ofUser = this.#rates.get(name) ?? new RateLimit(rate.burst, this.#perSecond)
     this.#rates.set(name, ofUser)
-    return ofUser.pass(clock()) ? null : 'too fast'
+    return ofUser.pass(this.#node.clock()) ? null : 'too fast'
   }
 
   /** The user's oldest lost connection, if it must be evicted to make room. */
   surplus(who: Key): Endpoint | null {
-    const lost = this.#lost(who)
+    const all = this.#endpoints.ofUser(who)
+    if (all.size < maxOfUser) return null
+    const lost = Array.from(all).filter(({ grace }) => grace !== null)
     return lost.length >= maxOfUser ? (lost[0] ?? null) : null
-  }
-
-  #lost(who: Key): Endpoint[] {
-    return Array.from(this.#endpoints.ofUser(who)).filter(({ grace }) => grace !== null)
   }
 }

@@ -40,8 +40,7 @@ export class Client implements PresenceClient, Watcher {
   readonly socket: Socket
   readonly wire: Wire
   readonly visit: Visit
-  /** The users that this client watches. */
-  readonly watched = new Set<string>()
+  #watched: Set<string> | null = null
   readonly #deps: ClientDeps
   readonly #rate: RateLimit
   #signalRate: RateLimit | null = null
@@ -53,7 +52,7 @@ export class Client implements PresenceClient, Watcher {
   #timer: NodeJS.Timeout | null
   #open = true
   /** Changes of online state that have not been sent yet, by user. */
-  readonly #changes = new Map<string, boolean>()
+  #changes: Map<string, boolean> | null = null
   #changedAt = 0
 
   constructor(socket: Socket, wire: Wire, visit: Visit, deps: ClientDeps) {
@@ -69,6 +68,15 @@ export class Client implements PresenceClient, Watcher {
   /** False once the connection has ended or has been told to. */
   get open(): boolean {
     return this.#open
+  }
+
+  /** The users that this client watches. The set is made on first use. */
+  get watched(): Set<string> {
+    return (this.#watched ??= new Set())
+  }
+
+  get isWatching(): boolean {
+    return Boolean(this.#watched?.size)
   }
 
   receive(request: Request): void {
@@ -97,18 +105,18 @@ export class Client implements PresenceClient, Watcher {
   welcome(endpoint: Endpoint, first: readonly Telling[]): void {
     this.#endpoint = endpoint
     endpoint.client = this
-    this.expireIn(endpoint.identity.leftMs)
+    this.expireAt(endpoint.identity.expiresAt)
     for (const telling of first) this.tell(telling)
     const early = this.#early ?? []
     this.#early = null
     for (const request of early) this.receive(request)
   }
 
-  /** Ends the connection when its credential expires in `leftMs`. */
-  expireIn(leftMs: number): void {
+  /** Ends the connection when its credential expires, at `time` in Unix milliseconds. */
+  expireAt(time: number): void {
     if (!this.#open) return
     if (this.#timer) clearTimeout(this.#timer)
-    this.#timer = atExpiry(leftMs, () => this.end('expired'))
+    this.#timer = atExpiry(Math.max(0, time - Date.now()), () => this.end('expired'))
   }
 
   tell(telling: Telling): void {
@@ -126,12 +134,13 @@ export class Client implements PresenceClient, Watcher {
   }
 
   changed(seq: number, user: string, online: boolean): void {
-    if (this.#changes.size === 0)
+    if (!this.#changes)
       setTimeout(() => {
-        const changes = Array.from(this.#changes)
-        this.#changes.clear()
+        const changes = Array.from(this.#changes ?? [])
+        this.#changes = null
         this.tell({ type: 'presence', seq: this.#changedAt, changes })
       }, changesEveryMs).unref()
+    this.#changes ??= new Map()
     this.#changes.set(user, online)
     this.#changedAt = seq
   }

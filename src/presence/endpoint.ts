@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import type { Identity } from './access.ts'
 import type { Client } from './client.ts'
 import type { ByeReason, Telling } from './commands.ts'
-import type { LinkMessage } from './links.ts'
+import type { Introduction } from './link-messages.ts'
 import type { Link } from './store/links.ts'
 
 /** An event kept for replay after a reconnect. */
@@ -11,17 +11,18 @@ type Told = Readonly<{ n: number; event: string; at: number; id: string | null }
 const maxKept = 256
 const maxKeptBytes = 256 * 1024
 const maxMissed = 256
+const noLinks: ReadonlyMap<string, Link> = new Map()
 
 /** Limit of unread signals, so that others cannot get a slow reader cut off by sending long ones. */
 const maxUnreadSignals = 256 * 1024
 
 /** A connection's id contains its node's number, so that the id is enough to route to it. */
 const nodeBytes = 4
-const sidBytes = 21
+/** One buffer serves all new sids. */
+const bytes = Buffer.alloc(21)
 
 /** A new id of a connection to the node with this number: 28 characters of Base64url. */
 export function newSid(node: number): string {
-  const bytes = Buffer.alloc(sidBytes)
   bytes.writeUInt32BE(node)
   // 122 random bits. randomUUID caches entropy; randomBytes fetches it on every call.
   bytes.write(randomUUID().replaceAll('-', ''), nodeBytes, 'hex')
@@ -54,8 +55,9 @@ export type Moved = Readonly<{
  */
 export class Endpoint {
   readonly sid: string
-  readonly since = new Date()
+  readonly since = Date.now()
   readonly address: string
+  /** Only `Endpoints.identify` changes it. */
   identity: Identity
   /** Null while its websocket is lost, or waits for its welcome. */
   client: Client | null = null
@@ -70,15 +72,14 @@ export class Endpoint {
   n = 0
   /** Its position in the cluster-wide order of connections; null until assigned. */
   number: number | null = null
-  readonly links = new Map<string, Link>()
-  /** For each link whose other side has too many connections: the number of the oldest one that it is introduced to. */
-  readonly crowds = new Map<string, number>()
+  /** Most endpoints never have a link, so these are made on first use. */
+  #links: Map<string, Link> | null = null
+  #crowds: Map<string, number> | null = null
+  #introduced: Set<string> | null = null
   /** Its previous sid, if it could not be handed over. */
   former: string | null = null
-  /** The peers that it has been introduced to, each as link token and sid. */
-  readonly introduced = new Set<string>()
-  /** Link messages deferred until it has its number. */
-  readonly unheard: LinkMessage[] = []
+  /** Introductions deferred until it has its number. */
+  readonly unheard: Introduction[] = []
   /** Peer messages received while its websocket was lost. */
   #missed: Telling[] = []
   #missedLength = 0
@@ -91,6 +92,31 @@ export class Endpoint {
     this.sid = sid
     this.identity = identity
     this.address = address
+  }
+
+  /** Its links, by token. */
+  get links(): ReadonlyMap<string, Link> {
+    return this.#links ?? noLinks
+  }
+
+  /** For each link whose other side has too many connections: the number of the oldest one that it is introduced to. */
+  get crowds(): Map<string, number> {
+    return (this.#crowds ??= new Map())
+  }
+
+  /** The peers that it has been introduced to, each as link token and sid. */
+  get introduced(): Set<string> {
+    return (this.#introduced ??= new Set())
+  }
+
+  addLink(link: Link): void {
+    this.#links ??= new Map()
+    this.#links.set(link.token, link)
+  }
+
+  deleteLink(token: string): void {
+    this.#links?.delete(token)
+    this.#crowds?.delete(token)
   }
 
   /**
@@ -195,6 +221,8 @@ export type Target = Readonly<{ user: string; client?: string | undefined; sid?:
 export class Endpoints {
   readonly #bySid = new Map<string, Endpoint>()
   readonly #byUser = new Map<string, Set<Endpoint>>()
+  /** For each credential in use, all endpoints of its user. */
+  readonly #byCredential = new Map<string, Set<Endpoint>>()
 
   get size(): number {
     return this.#bySid.size
@@ -208,8 +236,39 @@ export class Endpoints {
     const name = nameOf(endpoint.identity)
     this.#bySid.set(endpoint.sid, endpoint)
     const known = this.#byUser.get(name)
-    if (known) known.add(endpoint)
-    else this.#byUser.set(name, new Set([endpoint]))
+    const ofUser = (known ?? new Set<Endpoint>()).add(endpoint)
+    if (!known) this.#byUser.set(name, ofUser)
+    const { credential } = endpoint.identity
+    if (credential !== null) this.#byCredential.set(credential, ofUser)
+  }
+
+  /** Gives an endpoint another credential of the same user. */
+  identify(endpoint: Endpoint, identity: Identity): void {
+    const { credential } = endpoint.identity
+    endpoint.identity = identity
+    this.#release(credential)
+    if (this.#bySid.has(endpoint.sid)) this.add(endpoint)
+  }
+
+  #release(credential: string | null): void {
+    if (credential === null) return
+    for (const { identity } of this.#byCredential.get(credential) ?? nobody)
+      if (identity.credential === credential) return
+    this.#byCredential.delete(credential)
+  }
+
+  /** A welcomed endpoint with this credential. */
+  withCredential(credential: string): Endpoint | null {
+    for (const endpoint of this.#byCredential.get(credential) ?? nobody)
+      if (endpoint.isIn && endpoint.identity.credential === credential) return endpoint
+    return null
+  }
+
+  /** A welcomed endpoint of this device. */
+  ofDevice(who: Identity): Endpoint | null {
+    for (const endpoint of this.ofUser(who))
+      if (endpoint.isIn && endpoint.identity.client === who.client) return endpoint
+    return null
   }
 
   /** Returns whether it was there. */
@@ -218,6 +277,7 @@ export class Endpoints {
     const known = this.#byUser.get(name)
     known?.delete(endpoint)
     if (known?.size === 0) this.#byUser.delete(name)
+    this.#release(endpoint.identity.credential)
     return this.#bySid.delete(endpoint.sid)
   }
 
@@ -244,4 +304,7 @@ export class Endpoints {
 }
 
 const nobody: ReadonlySet<Endpoint> = new Set()
-const nameOf = ({ domain, user }: Readonly<{ domain: string; user: string }>): string => `${domain}\0${user}`
+
+/** A user's key in maps. */
+export const nameOf = ({ domain, user }: Readonly<{ domain: string; user: string }>): string =>
+  `${domain}\0${user}`

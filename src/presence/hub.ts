@@ -1,15 +1,15 @@
+import { setTimeout as wait } from 'node:timers/promises'
 import { LRUCache } from 'lru-cache'
 import { codeOf } from '../db/pool.ts'
 import { KeyUnknown } from '../edge/jwks.ts'
 import { stackOf } from '../edge/log.ts'
 import type { Socket } from '../edge/socket.ts'
 import type { Node } from '../hub/door.ts'
-import { burst } from '../hub/rate.ts'
 import type { Access, Identity } from './access.ts'
 import { readEvents } from './actions.ts'
 import { Arrivals } from './arrivals.ts'
-import { Client, type ClientHub } from './client.ts'
-import type { ByeReason, Hello, PresenceClient, Telling, Visit, Wire } from './commands.ts'
+import { Client, type ClientDeps } from './client.ts'
+import type { ByeReason, Hello, PresenceClient, Visit, Wire } from './commands.ts'
 import {
   Endpoint,
   type Endpoints,
@@ -23,20 +23,22 @@ import {
 import type { Log, PresenceStats } from './events.ts'
 import type { PresenceConfig } from './flags.ts'
 import type { Hooks } from './hooks.ts'
-import { type Links, queryOf } from './links.ts'
+import type { Links } from './links.ts'
 import type { Network } from './network.ts'
-import { maxQueryBytes, maxWatched } from './protocol.ts'
 import type { Sending } from './reach.ts'
 import type { Registrar } from './registrar.ts'
 import type { Requests } from './requests.ts'
 import type { Key, Why } from './store/store.ts'
 import { Upkeep } from './upkeep.ts'
 import type { Watchers } from './watchers.ts'
+import { welcomeOf } from './welcome.ts'
 
 /** How long (ms) and how many clients kicked while disconnected are remembered, to be told when they return. */
 const expelled = { ttl: 600_000, max: 10_000 }
 /** How long a joining client waits for the application's greeting. */
 const greetWithinMs = 2000
+/** How long a second tab waits for its links before the welcome, and between two attempts to load them. */
+const linksWithinMs = 1000
 
 export type PresenceHubDeps = Readonly<{
   node: Node
@@ -65,7 +67,7 @@ export class PresenceHub {
   /** The reasons of kicks during the grace period, by resume key. */
   readonly #expelled = new LRUCache<string, ByeReason>(expelled)
   readonly #arrivals: Arrivals
-  readonly #asClient: ClientHub
+  readonly #clientDeps: ClientDeps
   readonly #upkeep: Upkeep
   #delivered = 0
   #closed = false
@@ -74,18 +76,24 @@ export class PresenceHub {
     this.#deps = deps
     this.#log = deps.node.log
     this.#arrivals = new Arrivals(deps.endpoints, deps.node)
-    this.#asClient = {
+    const hub: ClientDeps['hub'] = {
       join: (client, hello) => this.#guard(() => this.#join(client, hello)),
       command: (client, endpoint, id, command) => deps.requests.do(client, endpoint, id, command),
       left: (client, endpoint, why) => this.#left(client, endpoint, why),
     }
-    this.#upkeep = new Upkeep({ ...deps, ...deps.node, expel: (endpoint) => this.#expel(endpoint, 'logout') })
+    this.#clientDeps = { ...deps.node, hub }
+    const { coming } = this.#arrivals
+    this.#upkeep = new Upkeep({
+      ...deps,
+      ...deps.node,
+      coming,
+      expel: (endpoint) => this.#expel(endpoint, 'logout'),
+    })
   }
 
   /** Takes a new connection: see `Accept`. */
   readonly accept = (socket: Socket, wire: Wire, visit: Visit): PresenceClient => {
-    const { metrics, clock, ratePerSecond } = this.#deps.node
-    const client = new Client(socket, wire, visit, { hub: this.#asClient, metrics, clock, ratePerSecond })
+    const client = new Client(socket, wire, visit, this.#clientDeps)
     this.#clients.add(client)
     return client
   }
@@ -94,9 +102,9 @@ export class PresenceHub {
     const connections = { v1: 0, old: 0 }
     let watching = 0
     let lost = 0
-    for (const { wire, watched } of this.#clients) {
+    for (const { wire, isWatching } of this.#clients) {
       connections[wire.name]++
-      if (watched.size > 0) watching++
+      if (isWatching) watching++
     }
     for (const { grace } of this.#deps.endpoints) if (grace) lost++
     return { connections, lost, watching, delivered: this.#delivered }
@@ -118,6 +126,8 @@ export class PresenceHub {
   /** Ends the matching local connections, and returns their number. */
   kick(domain: string, targets: readonly Target[], reason: ByeReason): number {
     const found = this.#deps.endpoints.find(domain, targets)
+    for (const endpoint of this.#arrivals.coming.find(domain, targets)) found.add(endpoint)
+    if (reason === 'logout') for (const { user } of targets) this.#deps.access.noteLogout(domain, user)
     for (const endpoint of found) this.#expel(endpoint, reason)
     return found.size
   }
@@ -138,9 +148,11 @@ export class PresenceHub {
   }
 
   async #join(client: Client, hello: Hello): Promise<void> {
+    const { access } = this.#deps
+    const { logouts } = access
     let identity: Identity | null
     try {
-      identity = await this.#deps.access.identify(hello, client.visit)
+      identity = await access.identify(hello, client.visit)
     } catch (error) {
       // Do not refuse on a temporary failure: a refused client never retries.
       if (!(error instanceof KeyUnknown)) return this.#unavailable(client, error)
@@ -149,6 +161,7 @@ export class PresenceHub {
     }
     if (!client.open) return
     if (!identity) return this.#refuse(client)
+    if (access.isLoggedOutSince(identity, logouts)) return await this.#join(client, hello)
     const reason = this.#expelled.get(hello.resume?.key ?? '')
     if (reason) return client.end(reason)
     const resumed = hello.resume && this.#resume(client, identity, hello.resume)
@@ -194,9 +207,15 @@ export class PresenceHub {
       this.#deps.endpoints.delete(endpoint)
       return this.#unavailable(client, error)
     }
-    let number: number
+    const sibling = this.#deps.endpoints.ofDevice(identity)
+    const drawn = sibling ? this.#registerPatiently(endpoint) : this.#deps.links.register(endpoint)
     try {
-      number = await this.#deps.links.register(endpoint)
+      if (!sibling) await drawn
+      // With the same rights as a tab without links, it has none either.
+      else if (sibling.links.size > 0 || sibling.identity.links !== identity.links) {
+        this.#deps.links.inherit(endpoint, sibling)
+        await Promise.race([drawn, wait(linksWithinMs)])
+      }
     } catch (error) {
       this.#remove(endpoint, 'lost')
       return this.#unavailable(client, error)
@@ -211,7 +230,25 @@ export class PresenceHub {
     if (!client.open) return this.#remove(endpoint, endpoint.expelled ? 'kick' : 'lost')
     this.#welcome(client, endpoint, moved && resume ? resume.n : 0, moved !== null)
     if (moved) this.#deps.links.goOn(endpoint, moved.sid)
-    else this.#deps.links.begin(endpoint, number, sidOfKey(resume?.key ?? ''))
+    this.#guard(async () => {
+      const number = await drawn
+      if (number !== null && endpoint.number === null)
+        this.#deps.links.begin(endpoint, number, resume && !moved ? sidOfKey(resume.key) : null)
+    })
+  }
+
+  /** Loads a second tab's links and number, however long the database is away. Null if the tab ends before that. */
+  async #registerPatiently(endpoint: Endpoint): Promise<number | null> {
+    const { endpoints, links, onFailed } = this.#deps
+    while (!this.#closed && endpoints.get(endpoint.sid)) {
+      try {
+        return await links.register(endpoint)
+      } catch (error) {
+        onFailed(error)
+        await wait(linksWithinMs)
+      }
+    }
+    return null
   }
 
   /** The node that issued this resume key, if that is another, responsive node. */
@@ -282,41 +319,16 @@ export class PresenceHub {
     endpoint.grace = null
     endpoint.client = null
     old?.end('elsewhere')
-    endpoint.identity = identity
+    this.#deps.endpoints.identify(endpoint, identity)
     this.#welcome(client, endpoint, n, true)
     return endpoint
   }
 
   #welcome(client: Client, endpoint: Endpoint, after: number, resumed: boolean): void {
-    const { version, ratePerSecond } = this.#deps.node
-    const { graceMs, iceServers } = this.#deps.config
-    const { domain, user, client: device, domestic } = endpoint.identity
-    const missed = endpoint.after(after)
     this.#resumable.delete(endpoint.resumeKey)
     endpoint.resumeKey = newResumeKey(endpoint.sid)
     this.#resumable.set(endpoint.resumeKey, endpoint)
-    const welcome: Telling = {
-      type: 'welcome',
-      version,
-      now: Date.now(),
-      sid: endpoint.sid,
-      domain,
-      user,
-      client: device,
-      domestic,
-      resume: endpoint.resumeKey,
-      resumed: resumed && missed !== null,
-      graceSeconds: graceMs / 1000,
-      limits: { burst, perSecond: ratePerSecond(), watched: maxWatched, queryBytes: maxQueryBytes },
-      links: Array.from(endpoint.links.values(), (link) => ({
-        token: link.token,
-        query: queryOf(endpoint, link),
-        ...(endpoint.crowds.has(link.token) && { crowd: true }),
-      })),
-      iceServers,
-    }
-    const events = (missed ?? endpoint.kept).map(({ n, event }): Telling => ({ type: 'event', n, event }))
-    client.welcome(endpoint, [welcome, ...events, ...endpoint.missed()])
+    client.welcome(endpoint, welcomeOf(endpoint, after, resumed, this.#deps))
   }
 
   #refuse(client: Client): void {
@@ -341,7 +353,7 @@ export class PresenceHub {
   #left(client: Client, endpoint: Endpoint | null, why: Why): void {
     this.#clients.delete(client)
     if (!endpoint) return
-    this.#deps.watchers.unwatch(client, endpoint.identity.domain, client.watched)
+    if (client.isWatching) this.#deps.watchers.unwatch(client, endpoint.identity.domain, client.watched)
     // Another websocket has taken its place.
     if (endpoint.client !== client) return
     endpoint.client = null

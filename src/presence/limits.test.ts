@@ -165,3 +165,16 @@ test('a page watches 500 people in all, and changes that come together share a f
   await until('all are seen to go', () => told().flat().length === 40)
   assert.equal(told().at(-1)?.length, 20)
 })
+
+test('signals have a limit of their own, and a user has ten calls to the application under way', async (t) => {
+  const actions = await listen(t, (_request, response) => response.end())
+  const service = await fixture.open(t, { now: () => 0, hooks: { ...presenceConfig.hooks, actions } })
+  const [one, other] = [await Page.join(service, 'ada'), await Page.join(service, 'ada')]
+  const tooFast = ({ frames }: Page): number =>
+    frames.filter(({ msg }) => msg === 'You are sending too fast').length
+  for (let n = 0; n < 203; n++) one.say({ type: 'peer', token: one.sid, to: other.sid, bye: true })
+  for (const tab of [one, other])
+    for (let n = 0; n < 6; n++) tab.say({ type: 'action', method: 'GET', url: '/' })
+  await until('all are answered', () => other.frames.length === 7)
+  assert.deepEqual([tooFast(one), tooFast(other)], [3, 2])
+})

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { openPresenceDatabase } from '../../test/support/presence-service.ts'
 import { Endpoint, Endpoints, newSid } from './endpoint.ts'
-import { type CrowdMessage, type LinkMessage, Links } from './links.ts'
+import type { CrowdMessage, LinkMessage } from './link-messages.ts'
+import { Links } from './links.ts'
 import { Network } from './network.ts'
 
 /** Writes down what all nodes are told. */
@@ -17,7 +18,15 @@ class HeardNetwork extends Network<LinkMessage | CrowdMessage> {
 test('who asks for a link again is introduced again, and nobody else', () => {
   const network = new HeardNetwork(null, () => undefined)
   const endpoints = new Endpoints()
-  const rights = { domestic: true, watch: [], links: [], leftMs: 1, session: null, issuedAt: 0 }
+  const rights = {
+    domestic: true,
+    watch: [],
+    links: [],
+    expiresAt: 1,
+    credential: null,
+    session: null,
+    issuedAt: 0,
+  }
   const all = ['ada', 'ada', 'ada', 'ben', 'ben', 'ben'].map((user, number) => {
     const identity = { domain: 'd', user, client: 'c', ...rights }
     const endpoint = new Endpoint(newSid(0), identity, '')

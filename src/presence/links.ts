@@ -2,7 +2,8 @@ import type { Sql } from 'postgres'
 import { Batcher } from '../hub/batcher.ts'
 import { allows } from './access.ts'
 import type { Signal } from './commands.ts'
-import { type Endpoint, type Endpoints, nodeOfSid, type Target } from './endpoint.ts'
+import { type Endpoint, type Endpoints, nodeOfSid } from './endpoint.ts'
+import type { CrowdMessage, Introduction, LinkMessage } from './link-messages.ts'
 import type { Network } from './network.ts'
 import {
   disconnect,
@@ -15,54 +16,10 @@ import {
 } from './store/links.ts'
 import type { Key } from './store/store.ts'
 
-/** Messages between nodes about links. */
-export type LinkMessage =
-  /** A link was created, or requested again by the connection `again`. */
-  | Readonly<{ type: 'linked'; link: Link; again: string | null }>
-  /** The links with these tokens have ended. */
-  | Readonly<{ type: 'closed'; tokens: readonly string[] }>
-  /**
-   * The connection `from` has joined. Older connections on the other side should send it an offer, if their
-   * number is at least `youngest`.
-   */
-  | Readonly<{
-      type: 'introduce'
-      link: Link
-      side: Side
-      from: string
-      number: number
-      youngest: number
-      again: boolean
-    }>
-  | Readonly<{ type: 'gone'; link: Link; side: Side; from: string }>
-  /**
-   * The connection `from` now has the sid `name`. `isForgotten` means that its list of peers was not handed
-   * over.
-   */
-  | Readonly<{
-      type: 'renamed'
-      link: Link
-      side: Side
-      from: string
-      name: string
-      isForgotten: boolean
-    }>
-  /** A signal for the connection `to`. `side` is the sender's side. */
-  | Readonly<{
-      type: 'signal'
-      token: string
-      side: Side
-      from: string
-      to: string
-      signal: Signal | 'init' | 'gone'
-    }>
-  | Readonly<{ type: 'unreached'; token: string; from: string; to: string }>
-
-/** Asks a node for the numbers of each party's newest `maxIntroduced` + 1 connections. */
-export type CrowdMessage = Readonly<{ type: 'crowd'; parties: readonly (Target & { domain: string })[] }>
-
 /** Limit of peers introduced to a new connection per link: each costs the browsers a WebRTC connection. */
 const maxIntroduced = 12
+/** Second tabs in a crowd have waited for no other query, and would each cost one here. */
+const gatherMs = 10
 
 const otherSide = (side: Side): Side => (side === 'a' ? 'b' : 'a')
 
@@ -82,7 +39,7 @@ export class Links {
   constructor(sql: Sql, endpoints: Endpoints, network: Network<LinkMessage | CrowdMessage>) {
     this.#sql = sql
     this.#crowds = new Batcher((parties) => this.#findCrowds(parties))
-    this.#entries = new Batcher((keys) => registerLinks(sql, keys), maxTogether)
+    this.#entries = new Batcher((keys) => registerLinks(sql, keys), maxTogether, 1, gatherMs)
     this.#endpoints = endpoints
     this.#network = network
   }
@@ -93,6 +50,7 @@ export class Links {
    */
   async register(endpoint: Endpoint): Promise<number> {
     const { number, links } = await this.#entries.ask(endpoint.identity)
+    if (links.length === 0 || !this.#endpoints.get(endpoint.sid)) return number
     await Promise.all(
       links
         .filter((link) => mayHave(endpoint, link))
@@ -104,6 +62,11 @@ export class Links {
         }),
     )
     return number
+  }
+
+  /** Gives an endpoint the links of another tab of its device, which need no database. */
+  inherit(endpoint: Endpoint, sibling: Endpoint): void {
+    for (const link of sibling.links.values()) if (mayHave(endpoint, link)) this.#join(endpoint, link)
   }
 
   /**
@@ -132,7 +95,8 @@ export class Links {
   }
 
   #hearAgain(endpoint: Endpoint): void {
-    for (const again of endpoint.unheard.splice(0)) this.hear(again)
+    for (const message of endpoint.unheard.splice(0))
+      if (endpoint.links.has(message.link.token)) this.#meet(endpoint, message)
   }
 
   /** Announces a link. `again` is a connection that requested it again, and needs new introductions. */
@@ -267,25 +231,29 @@ export class Links {
     for (const endpoint of coming) this.#introduce(endpoint, link, endpoint.sid === again)
   }
 
-  #hearIntroduced(message: Extract<LinkMessage, { type: 'introduce' }>): void {
-    const { link, side, from, number, youngest, again } = message
+  #hearIntroduced(message: Introduction): void {
+    const { link, side, youngest } = message
     const others = this.#of(link, otherSide(side))
       .filter((other) => other.number === null || other.number >= youngest)
       .toSorted((one, other) => (other.number ?? 0) - (one.number ?? 0))
-    for (const other of others.slice(0, maxIntroduced)) {
-      // Without a number it is unknown which of the two is older, so defer the message.
-      if (other.number === null) other.unheard.push(message)
-      else if (other.number < number) this.#init(other, link, from, again)
-      else if (again)
-        this.#one({
-          type: 'signal',
-          token: link.token,
-          side: otherSide(side),
-          from: other.sid,
-          to: from,
-          signal: 'init',
-        })
-    }
+    for (const other of others.slice(0, maxIntroduced)) this.#meet(other, message)
+  }
+
+  #meet(other: Endpoint, message: Introduction): void {
+    const { link, side, from, number, youngest, again } = message
+    if (other.number !== null && other.number < youngest) return
+    // Without a number it is unknown which of the two is older, so defer the message.
+    if (other.number === null) other.unheard.push(message)
+    else if (other.number < number) this.#init(other, link, from, again)
+    else if (again)
+      this.#one({
+        type: 'signal',
+        token: link.token,
+        side: otherSide(side),
+        from: other.sid,
+        to: from,
+        signal: 'init',
+      })
   }
 
   /** Asks the endpoint to send `from` an offer: only once, unless `again` is set. */
@@ -337,15 +305,14 @@ export class Links {
   }
 
   #join(endpoint: Endpoint, link: Link): void {
-    endpoint.links.set(link.token, link)
+    endpoint.addLink(link)
     const known = this.#byToken.get(link.token)
     if (known) known.add(endpoint)
     else this.#byToken.set(link.token, new Set([endpoint]))
   }
 
   #part(endpoint: Endpoint, token: string): void {
-    endpoint.links.delete(token)
-    endpoint.crowds.delete(token)
+    endpoint.deleteLink(token)
     const known = this.#byToken.get(token)
     known?.delete(endpoint)
     if (known?.size === 0) this.#byToken.delete(token)

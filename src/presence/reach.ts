@@ -161,7 +161,7 @@ export class Reach {
     return Array.from(this.#endpoints.ofUser({ domain, user }), ({ sid, identity, since, address }) => ({
       sid,
       client: identity.client,
-      since: since.toISOString(),
+      since: new Date(since).toISOString(),
       address,
       node: this.#network.number,
     }))

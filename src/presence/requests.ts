@@ -8,7 +8,7 @@ import { type Access, allows, type Identity } from './access.ts'
 import { act } from './actions.ts'
 import type { Client, ClientCommand } from './client.ts'
 import type { LinkError } from './commands.ts'
-import type { Endpoint } from './endpoint.ts'
+import type { Endpoint, Endpoints } from './endpoint.ts'
 import type { PresenceConfig } from './flags.ts'
 import type { Hooks } from './hooks.ts'
 import type { Links } from './links.ts'
@@ -20,6 +20,7 @@ export type RequestsDeps = Readonly<{
   sql: Sql
   clock: () => number
   access: Access
+  endpoints: Endpoints
   watchers: Watchers
   links: Links
   hooks: Hooks
@@ -113,14 +114,17 @@ export class Requests {
 
   /** Switches to a new token of the same user. */
   async #renew(client: Client, endpoint: Endpoint, id: string | null, token: string): Promise<void> {
-    const { access, watchers, links } = this.#deps
+    const { access, endpoints, watchers, links } = this.#deps
     const { domain, user, client: device } = endpoint.identity
     const hello = { type: 'hello', token, client: device, domestic: null, resume: null, watch: [] } as const
     const identity = await access.identify(hello, client.visit)
     if (identity?.domain !== domain || identity.user !== user) return client.refuse(id, otherUser)
-    // Keep the device, even if the new token names another.
-    endpoint.identity = { ...identity, client: device }
-    client.expireIn(identity.leftMs)
+    // Keep the device, even if the new token names another. That token then says nothing about this device's tabs.
+    endpoints.identify(
+      endpoint,
+      identity.client === device ? identity : { ...identity, client: device, credential: null },
+    )
+    client.expireAt(identity.expiresAt)
     const unwatched = Array.from(client.watched).filter((user) => !allows(identity.watch, user))
     for (const user of unwatched) client.watched.delete(user)
     watchers.unwatch(client, domain, unwatched)

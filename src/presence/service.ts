@@ -10,7 +10,8 @@ import { Feed } from './feed.ts'
 import type { PresenceConfig } from './flags.ts'
 import { Hooks } from './hooks.ts'
 import { type MoveMessage, PresenceHub } from './hub.ts'
-import { type CrowdMessage, type LinkMessage, Links } from './links.ts'
+import type { CrowdMessage, LinkMessage } from './link-messages.ts'
+import { Links } from './links.ts'
 import { Network } from './network.ts'
 import { Reach, type ReachMessage } from './reach.ts'
 import { Registrar } from './registrar.ts'
@@ -33,6 +34,7 @@ type Message =
 type OnFailed = (error: unknown) => void
 type Parts = {
   access: Access
+  endpoints: Endpoints
   hooks: Hooks
   webhook: Webhook | null
   tickets: Tickets
@@ -58,12 +60,11 @@ export class PresenceService implements DoorHub<PresenceStats> {
   private constructor(
     node: Node,
     config: PresenceConfig,
-    { access, hooks, webhook, tickets, onFailed }: Parts,
+    { access, endpoints, hooks, webhook, tickets, onFailed }: Parts,
     nodes: Nodes | null,
   ) {
     const { sql, clock } = node
     this.#log = node.log
-    const endpoints = new Endpoints()
     this.#webhook = webhook
     this.#network = new Network<Message>(nodes, (message) => this.#hear(message))
     this.tickets = tickets
@@ -86,6 +87,7 @@ export class PresenceService implements DoorHub<PresenceStats> {
       sql,
       clock,
       access,
+      endpoints,
       watchers,
       links: this.links,
       hooks,
@@ -103,7 +105,8 @@ export class PresenceService implements DoorHub<PresenceStats> {
 
   static async open(node: Node, config: PresenceConfig, { nodes }: Ownership): Promise<PresenceService> {
     const { sql, clock, log } = node
-    const access = await Access.open(sql, config, clock, log)
+    const endpoints = new Endpoints()
+    const access = await Access.open(sql, endpoints, config, clock, log)
     const hooks = new Hooks({ secret: config.hookSecret, clock, log })
     const { webhook: url } = config.hooks
     const tickets = new Tickets((await readCluster(sql)).secret)
@@ -113,7 +116,7 @@ export class PresenceService implements DoorHub<PresenceStats> {
       url === null
         ? null
         : await Webhook.open({ url, hooks, sql, clock, defaultDomain: config.domain, onFailed })
-    return new PresenceService(node, config, { access, hooks, webhook, tickets, onFailed }, nodes)
+    return new PresenceService(node, config, { access, endpoints, hooks, webhook, tickets, onFailed }, nodes)
   }
 
   stats(): PresenceStats {

@@ -1,16 +1,18 @@
 import type { Sql } from 'postgres'
-import { isCutOff } from './access.ts'
+import { isCutOff, sessionCredential } from './access.ts'
 import type { Endpoint, Endpoints } from './endpoint.ts'
 import type { PresenceConfig } from './flags.ts'
 import type { Links } from './links.ts'
 import { forgetEvents } from './store/log.ts'
-import { findEnded, forgetSessions, touchSessions } from './store/sessions.ts'
+import { findEnded, findRenewed, forgetSessions, touchSessions } from './store/sessions.ts'
 
 export type UpkeepDeps = Readonly<{
   sql: Sql
   clock: () => number
   config: Pick<PresenceConfig, 'graceMs' | 'pingMs' | 'keepDays'>
   endpoints: Endpoints
+  /** Endpoints that are authenticated but not yet welcomed. */
+  coming: Endpoints
   links: Links
   /** Disconnects an endpoint whose credential was revoked. */
   expel: (endpoint: Endpoint) => void
@@ -50,23 +52,38 @@ export class Upkeep {
   }
 
   async #look(): Promise<void> {
-    const { sql, clock, config, endpoints, links, expel } = this.#deps
+    const { sql, clock, config, endpoints, coming, links, expel } = this.#deps
     const now = clock()
     const sessions = new Set<number>()
     for (const endpoint of endpoints) {
       endpoint.forget(now - silentPings * config.pingMs - config.graceMs - everyMs)
       if (endpoint.identity.session !== null) sessions.add(endpoint.identity.session)
     }
-    const ended = await findEnded(sql, (now - this.#lookedAt + commitMs) / 1000)
-    this.#lookedAt = now
-    const over = Array.from(endpoints).filter(({ identity }) => ended.sessions.has(identity.session ?? 0))
+    const seconds = (now - this.#lookedAt + commitMs) / 1000
+    const ended = await findEnded(sql, seconds)
+    const over = [...endpoints, ...coming].filter(({ identity }) => ended.sessions.has(identity.session ?? 0))
     // Look up by user instead of comparing all pairs: an application may log out thousands.
     for (const cutoff of ended.cutoffs)
-      for (const endpoint of endpoints.ofUser(cutoff))
+      for (const endpoint of [...endpoints.ofUser(cutoff), ...coming.ofUser(cutoff)])
         if (isCutOff(endpoint.identity, cutoff)) over.push(endpoint)
     for (const endpoint of over) expel(endpoint)
+    if (sessions.size > 0) await this.#followRenewals(sessions, seconds)
+    this.#lookedAt = now
     await links.check()
     await this.#keep(now, sessions)
+  }
+
+  /** Lets the endpoints of renewed sessions vouch for the new cookies, and no longer for the old ones. */
+  async #followRenewals(sessions: ReadonlySet<number>, seconds: number): Promise<void> {
+    const { sql, endpoints } = this.#deps
+    const renewed = await findRenewed(sql, Array.from(sessions), seconds)
+    for (const endpoint of endpoints) {
+      const { identity } = endpoint
+      const renewal = renewed.get(identity.session ?? 0)
+      if (!renewal) continue
+      const credential = sessionCredential(renewal.hash, identity.domestic ? renewal.domesticHash : null)
+      endpoints.identify(endpoint, { ...identity, credential })
+    }
   }
 
   /** Marks the sessions in use as active, and deletes old sessions and events. */

@@ -48,7 +48,11 @@ test('a log is followed for as long as somebody watches, also where it could not
 
 test('nobody waits any more for a client that never says what it has', () => {
   const identity = { domain: 'd', user: 'u', client: 'c', domestic: true, watch: [], links: [] }
-  const endpoint = new Endpoint('sid', { ...identity, leftMs: 1, session: null, issuedAt: 0 }, '')
+  const endpoint = new Endpoint(
+    'sid',
+    { ...identity, expiresAt: 1, credential: null, session: null, issuedAt: 0 },
+    '',
+  )
   endpoint.tell('["x"]', 0)
   const got: string[] = []
   endpoint.await(1, () => got.push('one'))

@@ -162,6 +162,25 @@ suite('the page of presence', { skip }, async () => {
       await page.getByText(`The link with ${name} has ended`).waitFor()
   })
 
+  test('a page that comes back while the database fails takes nobody for gone, and watches again later', async (t) => {
+    const pia = await visit(t, 'pia', 'quin, rae')
+    await visit(t, 'quin', '')
+    await pia.getByText('quin has come online').waitFor()
+    await database.sql`alter table plenum.presence_event rename to away`
+    const restore = () => database.sql`alter table if exists plenum.away rename to presence_event`
+    t.after(restore)
+    await pia.getByRole('button', { name: 'Lose the connection' }).click()
+    await until(
+      'the watch is refused',
+      async () => /database.does.not.answer/i.test((await plenum.get('/metrics')).body),
+      15_000,
+    )
+    await restore()
+    await visit(t, 'rae', '')
+    await until('the page hears of somebody', async () => (await news(pia)).length > 1, 20_000)
+    assert.deepEqual(await news(pia), ['quin has come online', 'rae has come online'])
+  })
+
   test('one gets everywhere by keyboard, on a phone too, and by listening', async (t) => {
     const page = await visit(t, 'kim', 'lea, max', { viewport: phone, locale: 'en-GB' })
     const lea = await visit(t, 'lea', 'kim')

@@ -36,7 +36,9 @@ const application = createServer((request, response) => {
     asked.push(known)
     if (path === '/actions/never') return
     const { status = 200, body } = answers.get(path.split('?')[0] ?? '')?.(known) ?? {}
-    response.writeHead(status).end(typeof body === 'string' ? body : JSON.stringify(body))
+    response
+      .writeHead(status, { location: '/elsewhere' })
+      .end(typeof body === 'string' ? body : JSON.stringify(body))
   })
 })
 await new Promise<void>((resolve) => application.listen(0, '127.0.0.1', resolve))
@@ -245,6 +247,15 @@ test('a link is unavailable while the hook fails, and only its parties can end i
 test('an action that the application never answers has a reply all the same', async () => {
   const max = await joinAs('max')
   assert.equal((await max.ask({ type: 'action', method: 'GET', url: '/never' }))['status'], 504)
+})
+
+test('an action follows no redirect, and takes no answer over 1 MiB', async () => {
+  const ned = await joinAs('ned')
+  answers.set('/actions/moved', () => ({ status: 307 }))
+  answers.set('/actions/long', () => ({ body: 'x'.repeat(1024 * 1024 + 1) }))
+  await ned.ask({ type: 'action', method: 'GET', url: '/moved' })
+  assert.ok(!asked.some(({ path }) => path === '/elsewhere'))
+  assert.equal((await ned.ask({ type: 'action', method: 'GET', url: '/long' }))['status'], 502)
 })
 
 test('applications ask where they are to alone, and no secret is in the log', async () => {

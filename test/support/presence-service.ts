@@ -54,6 +54,10 @@ export class PresenceFixture {
     })
   }
 
+  get url(): string {
+    return this.#db?.url ?? ''
+  }
+
   get database(): Bulkhead {
     if (!this.#database) throw new Error('no test has begun')
     return this.#database
@@ -100,8 +104,8 @@ export class Page {
   readonly client: PresenceClient
   readonly #frames: Frame[] = []
 
-  constructor(service: PresenceService) {
-    this.client = service.hub.accept(this.socket, v1Wire, { session: null, token: null })
+  constructor(service: PresenceService, session: string | null = null) {
+    this.client = service.hub.accept(this.socket, v1Wire, { session, token: null })
   }
 
   static async join(service: PresenceService, user: string, hello: object = {}): Promise<Page> {

@@ -98,25 +98,26 @@ export async function findEnded(sql: ISql, tokens: readonly string[]): Promise<s
 }
 
 /**
- * Assigns each connection an increasing number, then loads its links. The numbers derive from transaction
+ * Assigns each connection an increasing number, and loads its links. The numbers derive from transaction
  * ids, which are cluster-wide and need no privileges.
  */
 export async function registerLinks(
   sql: Sql,
   keys: readonly Key[],
 ): Promise<{ number: number; links: Link[] }[]> {
-  const [drawn] = await sql<{ number: number }[]>`select txid_current()::float8 number`
   const of = (name: keyof Key): string[] => keys.map((key) => key[name])
-  const rows = await sql<(LinkRow & { place: number })[]>`
+  const rows = await sql<(LinkRow & { drawn: number; place: number | null })[]>`
     with k (domain, user_id, client, place) as (
       select * from unnest(${of('domain')}::text[], ${of('user')}::text[], ${of('client')}::text[]) with ordinality)
-    -- Each side by its own index: of one condition for both PostgreSQL before 18 would look at all links.
-    select k.place::int, l.* from k
-    join plenum.presence_link l on l.domain = k.domain and l.a_user = k.user_id and l.a_client in ('', k.client)
-    union all
-    select k.place::int, l.* from k
-    join plenum.presence_link l on l.domain = k.domain and l.b_user = k.user_id and l.b_client in ('', k.client)`
+    select drawn::float8, found.* from txid_current() drawn left join (
+      -- Each side by its own index: of one condition for both PostgreSQL before 18 would look at all links.
+      select k.place::int, l.* from k
+      join plenum.presence_link l on l.domain = k.domain and l.a_user = k.user_id and l.a_client in ('', k.client)
+      union all
+      select k.place::int, l.* from k
+      join plenum.presence_link l on l.domain = k.domain and l.b_user = k.user_id and l.b_client in ('', k.client)
+    ) found on true`
   const links = keys.map((): Link[] => [])
-  for (const row of rows) links[row.place - 1]?.push(toLink(row))
-  return links.map((links, place) => ({ number: (drawn?.number ?? 0) * maxTogether + place, links }))
+  for (const row of rows) if (row.place !== null) links[row.place - 1]?.push(toLink(row))
+  return links.map((links, place) => ({ number: (rows[0]?.drawn ?? 0) * maxTogether + place, links }))
 }

@@ -13,6 +13,8 @@ export type Session = Key &
     state: 'active' | 'idle'
     /** The hash of the `domestic` secret that belongs to this token. */
     domesticHash: string
+    /** Whether a renewal has replaced this token. */
+    isReplaced: boolean
     remember: boolean
     /** The time until its absolute expiry. */
     leftMs: number
@@ -46,7 +48,7 @@ export async function createSession(sql: ISql, key: Key, remember: boolean): Pro
 /** Looks up sessions by token hash. */
 export async function findSessions(sql: ISql, hashes: readonly string[]): Promise<Map<string, Session>> {
   const rows = await sql<(Session & { asked: string })[]>`
-    select s.id::float8 id, s.domain, s.user_id "user", s.client, s.remember, asked,
+    select s.id::float8 id, s.domain, s.user_id "user", s.client, s.remember, asked, s.hash <> asked "isReplaced",
       case when s.hash = asked then s.domestic_hash else s.old_domestic_hash end "domesticHash",
       case when s.ended_at is null and s.active_at > now() - ${idleDays} * interval '1 day'
         and s.login_at > now() - ${loginDays} * interval '1 day' then 'active' else 'idle' end state,
@@ -74,6 +76,20 @@ export async function renewSession(sql: ISql, id: number, token: string): Promis
   const [renewed] = await sql<{ salt: string }[]>`
     select salt from plenum.presence_session where id = ${id}::bigint and old_hash = ${hashOf(token)}`
   return renewed ? next(renewed.salt) : null
+}
+
+type Renewal = Readonly<{ id: number; hash: string; domesticHash: string }>
+
+/** The current hashes of those sessions that were renewed within the last `seconds`, by id. */
+export async function findRenewed(
+  sql: ISql,
+  ids: readonly number[],
+  seconds: number,
+): Promise<Map<number, Renewal>> {
+  const rows = await sql<Renewal[]>`
+    select id::float8 id, hash, domestic_hash "domesticHash" from plenum.presence_session
+    where id = any(${ids as number[]}::bigint[]) and renewed_at > now() - ${seconds} * interval '1 second'`
+  return new Map(rows.map((row) => [row.id, row]))
 }
 
 /** Updates the activity time of these sessions. */

@@ -50,6 +50,8 @@ export class Presence implements api.Presence {
   #resume: { key: string; n: number } | null = null
   #got: ReturnType<typeof setTimeout> | undefined
   #iceServers: RTCIceServer[] = []
+  /** Whether the watches could not be renewed after a reconnect, as when the database is away. */
+  #isWatchOwed = false
 
   constructor(options: Options) {
     this.#options = options
@@ -150,8 +152,13 @@ export class Presence implements api.Presence {
 
   async #watchAgain(): Promise<void> {
     const users = [...this.#watched.keys()]
-    const { online = [] } = (await this.#ask({ type: 'watch', users }).catch(() => ({}))) as Answer
-    for (const user of users) this.#tellPresence(user, online.includes(user))
+    this.#isWatchOwed = false
+    // Those who may no longer be watched must not seem online for ever.
+    const refused = ({ message }: Error): Answer =>
+      message === 'You may not watch this user' ? { online: [] } : {}
+    const { online } = (await this.#ask({ type: 'watch', users }).catch(refused)) as Answer
+    if (online) for (const user of users) this.#tellPresence(user, online.includes(user))
+    else this.#isWatchOwed = true
   }
 
   #tellPresence(user: string, isOnline: boolean): void {
@@ -208,6 +215,7 @@ export class Presence implements api.Presence {
 
   #mend(): void {
     if (!this.#line.isIn) return
+    if (this.#isWatchOwed) void this.#watchAgain()
     for (const link of this.#own)
       if (link.channels.size === 0) this.#ask({ type: 'link', query: link.query }).catch(() => undefined)
   }

@@ -10,6 +10,7 @@ import {
   tokenOf,
 } from '../../test/support/presence-service.ts'
 import { until } from '../../test/support/until.ts'
+import { AuthThrottle } from '../edge/auth-throttle.ts'
 import { Hooks } from './hooks.ts'
 
 // What one of them may cost.
@@ -177,4 +178,10 @@ test('signals have a limit of their own, and a user has ten calls to the applica
     for (let n = 0; n < 6; n++) tab.say({ type: 'action', method: 'GET', url: '/' })
   await until('all are answered', () => other.frames.length === 7)
   assert.deepEqual([tooFast(one), tooFast(other)], [3, 2])
+})
+
+test('a refused credential counts as a guess', async (t) => {
+  const refuse = t.mock.method(AuthThrottle.prototype, 'refuse')
+  const page = await Page.join(await fixture.open(t), 'ada', { token: 'x.y.z' })
+  assert.deepEqual([page.socket.endedBy, refuse.mock.callCount()], [4520, 1])
 })

@@ -159,3 +159,15 @@ test('a tab does not keep a withdrawn key good', async (t) => {
   now = 601_000
   await until('it is refused', async () => (await knock(service, { token })) === 'refused')
 })
+
+test('a connection keeps its session active', async (t) => {
+  t.mock.timers.enable({ apis: ['setInterval'] })
+  const service = await fixture.open(t)
+  const { sql } = fixture.database
+  const { token: session, domestic } = await createSession(sql, keyOf('jon'), false)
+  await sql`update plenum.presence_session set active_at = now() - interval '2 days'`
+  await knock(service, { domestic }, { session, stays: true })
+  t.mock.timers.tick(10_000)
+  const active = () => sql`select from plenum.presence_session where active_at > now() - interval '1 day'`
+  await until('that is written', async () => (await active()).length === 1)
+})

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { suite, test, type TestContext } from 'node:test'
 import { hasNats, startNats } from '../support/nats-server.ts'
 import { type NodesFixture, openNodes } from '../support/nodes.ts'
-import { callApi, presenceFlags, PresenceClient } from '../support/presence-client.ts'
+import { callApi, presenceFlags, PresenceClient, tokenOf } from '../support/presence-client.ts'
 import type { Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
@@ -80,6 +80,8 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
         here.lose()
         await until('it is lost', async () => (await send({ user: 'ada' }))['delivered'] === 0)
         const resume = { key: here.welcome['resume'], n: 1 }
+        const thief = await PresenceClient.join(other, 'eve', {}, { resume })
+        assert.deepEqual([thief.welcome['resumed'], thief.events], [false, []])
         const back = await PresenceClient.join(other, 'ada', {}, { resume })
         assert.deepEqual([back.welcome['resumed'], back.sid === here.sid], [true, false])
         await back.hears(1)
@@ -98,6 +100,14 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
         ])
         assert.deepEqual(await logOf(nodes, 'ada'), ['userOnline', 'userOffline left'])
         assert.ok(ben.of('peer').some(({ closed }) => closed === true))
+        assert.equal((await PresenceClient.join(other, 'ada', {}, { resume })).welcome['resumed'], false)
+        // A logout holds at once at a node whose tab has vouched for the token.
+        const hello = { type: 'hello', token: await tokenOf('fay', { iat: 5 }) }
+        await PresenceClient.join(other, 'fay', {}, hello)
+        assert.deepEqual((await callApi(one, 'logout', { user: 'fay' })).body, { kicked: 1, silent: 0 })
+        const late = new PresenceClient(other)
+        late.say(hello)
+        assert.equal(await late.ended(), 4520)
       },
     )
 

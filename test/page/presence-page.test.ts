@@ -245,7 +245,7 @@ suite('the page of presence', { skip }, async () => {
       const sidOf = async (page: Page): Promise<string> =>
         (await page.locator('dd').first().textContent()) ?? ''
       const nodeOf = async (page: Page): Promise<number> =>
-        Buffer.from(await sidOf(page), 'base64url').readUInt32BE()
+        Number(await page.locator('dd').nth(2).textContent())
       const isKnown = async (): Promise<boolean> =>
         (await channel.getAttribute('title')) === (await sidOf(ben))
       assert.ok(await isKnown())

@@ -161,11 +161,13 @@ test('who has no good credential is refused in one way', async () => {
     assert.deepEqual(client.frames, [{ type: 'bye', reason: 'refused', again: false }])
   }
   // What address was asked for is of no account.
-  const headers = { authorization: `Bearer ${good}`, host: 'shop.example', 'x-forwarded-host': 'shop' }
-  const program = new PresenceClient(plenum, { headers })
-  program.say({ type: 'hello' })
-  const { user, domain } = (await program.welcomed()) as unknown as { user: string; domain: string }
-  assert.deepEqual([user, domain], ['gus', 'default'])
+  for (const host of ['shop', 'shop.example', 'localhost:1']) {
+    const headers = { authorization: `Bearer ${good}`, host, 'x-forwarded-host': 'shop' }
+    const program = new PresenceClient(plenum, { headers })
+    program.say({ type: 'hello' })
+    const { user, domain } = (await program.welcomed()) as unknown as { user: string; domain: string }
+    assert.deepEqual([user, domain], ['gus', 'default'])
+  }
   const rude = new PresenceClient(plenum)
   rude.say({ type: 'watch', users: [] })
   assert.equal(await rude.ended(), 4521)

@@ -83,11 +83,18 @@ function App({ state, client }: { state: State; client: PresenceClient }): JSX.E
   )
 }
 
+/** The first four bytes of a sid are the number of its node, which is 0 where one process serves alone. */
+function nodeOf(sid: string): number {
+  const bytes = atob(sid.replaceAll('-', '+').replaceAll('_', '/')).slice(0, 4)
+  return Array.from(bytes).reduce((number, byte) => number * 256 + byte.charCodeAt(0), 0)
+}
+
 /** Shows how the server identifies this tab, and the tab's actions. */
 function TabView({ self, client }: { self: Self; client: PresenceClient }): JSX.Element {
   const facts = [
     [texts.sid, self.sid],
     [texts.device, self.client],
+    [texts.node, nodeOf(self.sid)],
     [texts.domain, self.domain],
     [texts.resumed, self.resumed ? texts.yes : texts.no],
   ] as const

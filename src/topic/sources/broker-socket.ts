@@ -2,6 +2,7 @@ import { connect, isIP, type Socket } from 'node:net'
 import { connect as connectSecurely } from 'node:tls'
 import type { SourceOptions } from '../source.ts'
 import type { Endpoint } from '../../edge/bus-url.ts'
+import { coalesceReads } from './coalesce-reads.ts'
 
 export type SocketHandlers = Readonly<{
   /** Throws on malformed data, which closes the connection. */
@@ -49,6 +50,7 @@ export async function openBrokerSocket(
       socket.destroy(error instanceof Error ? error : new Error('the message bus cannot be understood'))
     }
   })
+  coalesceReads(socket)
   socket.on('error', (error) => (reason = error.message))
   socket.on('end', () => socket.destroy())
   socket.on('close', () => {

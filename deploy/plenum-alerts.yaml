@@ -78,8 +78,8 @@ groups:
         annotations:
           summary: Plenum at {{ $labels.instance }} does not hear the other nodes
           description: >-
-            Its members hear nothing from meetings that other nodes own, and what they say waits; after ten seconds their
-            connections end and their pages come back. busLost in the journal has the reason. With -bus postgres look at the
+            In meetings that other nodes own its members can read along, but cannot speak, vote or enter.
+            busLost in the journal has the reason. With -bus postgres look at the
             database's connections; else at the server of NATS, its address, user and password. Nothing stored is lost.
 
       - alert: PlenumLogLost

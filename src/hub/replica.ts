@@ -128,6 +128,11 @@ export class Replica<
     return this.#subscribers
   }
 
+  /** The connections whose join is pending, by the ids of their sockets. */
+  get waiting(): ReadonlyMap<number, One> {
+    return this.#waiting
+  }
+
   /** Registers a pending join, so that the fact which grants it can refer to the socket's id. */
   expect(one: One): void {
     this.#waiting.set(one.socket.id, one)

@@ -16,7 +16,7 @@ import { batch, decideRun, decisionOf, prioritize, type Timing, factsOf } from '
 import { due, nextDue } from './rules/due.ts'
 import type { Fact, Write } from './rules/facts.ts'
 import { type Meeting, subscriberOf } from './rules/view.ts'
-import type { Committed } from './store/meeting-store.ts'
+import type { Committed, MeetingStore } from './store/meeting-store.ts'
 
 type MeetingReplica = Replica<Meeting, Fact, Audience, DisconnectWord, Client>
 
@@ -28,12 +28,13 @@ export const nameOf = (meeting: number): string => `meeting.${meeting}`
 
 type OwnerHalfOptions = Pick<
   RoomDeps<Meeting, Job, Write, Committed, Fact, Answer>,
-  'store' | 'hooks' | 'retry' | 'clock' | 'maxQueued'
+  'hooks' | 'retry' | 'clock' | 'maxQueued'
 > &
   Omit<SealerOptions, 'push'> & {
     meeting: number
     nodes: Nodes | null
     timing: Timing
+    store: MeetingStore
     replica: MeetingReplica
     /** Called when this node no longer needs a meeting that another node serves. */
     forget: () => void
@@ -66,7 +67,7 @@ export function openOwnerHalf(options: OwnerHalfOptions): OwnerHalf<Job> & { rea
     return room
   }
   if (!nodes) return open({}, false)
-  return new SharedRoom({
+  const shared: OwnerHalf<Job> = new SharedRoom({
     ...options,
     nodes,
     open,
@@ -75,7 +76,14 @@ export function openOwnerHalf(options: OwnerHalfOptions): OwnerHalf<Job> & { rea
     missing: (view) => missing(view, replica, nodes.number),
     lost: (view, node) => lost(view, node, () => true),
     isEmpty: () => replica.isEmpty,
+    stored: { newest: ({ lastLine }) => lastLine.id, read: (before) => options.store.read(before) },
+    unreachable() {
+      if (shared.draining || replica.subscribers.size === 0) return options.unreachable()
+      // Those who are in go on reading from the database, but only the owner can let somebody in.
+      for (const subscriber of replica.waiting.keys()) replica.forget(subscriber)?.close()
+    },
   })
+  return shared
 }
 
 /** The rules of the owner half, with the settings that they take. */

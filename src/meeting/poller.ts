@@ -12,6 +12,7 @@ import type { Log } from './events.ts'
 import type { MeetingRoom } from './room.ts'
 import { rememberedMs } from './rules/view.ts'
 import { findCredentials } from './store/credentials.ts'
+import { readRecordEnds } from './store/follow.ts'
 import { readSite, type SiteLook, type Watched, type Zone } from './store/site.ts'
 
 const maxBackoffMs = 5000
@@ -77,6 +78,7 @@ export class Poller {
   async #goOn(): Promise<void> {
     try {
       if (!this.#closed && !this.failing) {
+        await this.#followRecords()
         await this.#followScreens()
         await this.#forget()
       }
@@ -121,6 +123,18 @@ export class Poller {
     // Even without a result for any room, ask which other meetings are in progress.
     if (looks.length === 0) await look([])
     return { ...(looks.at(-1) as SiteLook), reports: looks.flatMap(({ reports }) => reports) }
+  }
+
+  /** Tells the meetings that other nodes own where their records end. */
+  async #followRecords(): Promise<void> {
+    const { sql, retry, rooms } = this.#deps
+    const followed = Array.from(rooms()).flatMap(([id, { isOwner }]) => (isOwner ? [] : [id]))
+    const look = async (part: readonly number[]): Promise<void> => {
+      const ends = await retry(() => readRecordEnds(sql, part))
+      // They catch up in turn, so that a lost bus does not take the pool from the meetings that are owned here.
+      for (const [id, end] of ends) await rooms().get(id)?.followRecord(end)
+    }
+    await runInBatches(followed, look, (id, error) => this.#notFollowed(id, error))
   }
 
   /**

@@ -146,7 +146,8 @@ export class MeetingRoom implements ClientRoom {
   }
 
   join(joining: readonly Joining[]): void {
-    if (this.#room.full) return joining.forEach(({ client }) => client.close())
+    if (this.#room.full || (!this.isOwner && this.#room.stalled))
+      return joining.forEach(({ client }) => client.close())
     const jobs = joining.map(({ client, credential, first }): JoinJob | ScreenJob => {
       const { id: subscriber, remote } = client.socket
       client.assign(this, { member: credential.id, first })
@@ -197,6 +198,11 @@ export class MeetingRoom implements ClientRoom {
     this.#room.push({ type: 'site', site, fingerprint, revision })
   }
 
+  /** Catches up if another node owns the meeting, whose record ends at line `end`. Rejects if the database fails. */
+  async followRecord(end: number): Promise<void> {
+    await this.#room.followRecord?.(end)
+  }
+
   /** The screens that show the meeting, each with its key. */
   get screens(): readonly (readonly [Client, string])[] {
     return this.#screens.keys
@@ -239,8 +245,7 @@ export class MeetingRoom implements ClientRoom {
     else client.close()
   }
 
-  #logEnd(client: Client, how: string): void {
-    const { member, socket } = client
+  #logEnd({ member, socket }: Client, how: string): void {
     const { remote: address, request } = socket
     this.#deps.log({ level: 'info', event: 'ended', meeting: this.id, member, address, request, how })
   }

@@ -13,8 +13,8 @@ export interface Broker {
   readonly port: number
   readonly pid: number
   readonly folder: string
-  /** Kills it, and starts it again with what it has on disk. */
-  restart(): Promise<void>
+  /** Kills it, and starts it again with what it has on disk, once `meanwhile` is over. */
+  restart(meanwhile?: () => Promise<void>): Promise<void>
   stop(): Promise<void>
 }
 
@@ -71,9 +71,13 @@ export async function startBroker({ command, prepare, startMs = 5000 }: BrokerPr
       return child.pid ?? -1
     },
     folder,
-    async restart() {
+    async restart(meanwhile) {
       await kill()
-      await start()
+      try {
+        await meanwhile?.()
+      } finally {
+        await start()
+      }
     },
     async stop() {
       await kill()

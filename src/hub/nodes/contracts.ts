@@ -1,6 +1,7 @@
 import type { RoomHooks } from '../room-rules.ts'
 import type { Millis, Origin } from '../telling.ts'
 import type { Nodes } from './nodes.ts'
+import type { StoredRoom } from './record-watch.ts'
 
 /** How a door's jobs, answers and views are serialized for other nodes: as plain data, without secrets. */
 export type RoomCodec<View, Job, Fact, Answer> = {
@@ -54,6 +55,11 @@ export type OwnerHalf<Job> = {
   readonly draining: boolean
   push: (...jobs: Job[]) => void
   wake: () => void
+  /**
+   * Tells a follower where the record ends in the database. One that stays behind attaches again, or reads the
+   * view from there if it cannot hear the owner. Rejects if the database fails.
+   */
+  followRecord?: (end: number) => Promise<void>
   drain: () => Promise<void>
   close: () => void
 }
@@ -76,6 +82,8 @@ export type SharedRoomDeps<View, Job, Fact, Answer> = {
     onFacts: (facts: readonly Fact[]) => void
     reload: (view: View | null, tellsSame?: boolean) => void
   }
+  /** Without it `followRecord` does nothing: a follower learns only what the bus brings. */
+  stored?: StoredRoom<View>
   /** What the door does for this node's clients, whichever node owns the room. */
   hooks: SharedHooks<View, Job, Fact, Answer>
   /** Creates the owner half. `isStale` means that a view exists and must be reloaded. */
@@ -88,6 +96,6 @@ export type SharedRoomDeps<View, Job, Fact, Answer> = {
   isEmpty: () => boolean
   /** Called when this node no longer needs the room. */
   forget: () => void
-  /** The room's owner has been silent too long: its clients should reconnect, here or elsewhere. */
+  /** Called at each tick once the bus has been away too long: clients that need the owner should reconnect. */
   unreachable: () => void
 }

@@ -8,8 +8,8 @@ export const wire = 3
 
 /** A direct message from one node to another about a room. */
 export type DirectMessage =
-  /** Subscribes the sender to the room, starting with a snapshot. */
-  | { type: 'attach' }
+  /** Subscribes the sender to the room, starting with a snapshot, which repeats `mark`. */
+  | { type: 'attach'; mark: number }
   | { type: 'detach' }
   /**
    * Numbered jobs from the sender's clients. `after` and `upTo` are the highest numbers sent before and
@@ -23,15 +23,19 @@ export type DirectMessage =
 export type Item =
   | { type: 'facts'; facts: readonly unknown[] }
   /**
-   * A snapshot for the nodes in `to`, or for all (null) after a reload. `view` is null if the room does not
-   * exist.
+   * A snapshot for the nodes in `to`, each with the mark of its request, or for all (null) after a reload.
+   * `view` is null if the room does not exist.
    */
-  | { type: 'view'; to: readonly number[] | null; view: unknown }
+  | { type: 'view'; to: Readonly<Record<number, number>> | null; view: unknown }
   | { type: 'answer'; to: number; n: number; answer: unknown }
   /** The job failed; `text` is the message for its client. */
   | { type: 'notDone'; to: number; n: number; how: JobFailure; text: string }
   /** These jobs of that node are done, or have been answered. */
   | { type: 'finished'; to: number; jobs: readonly number[] }
+
+/** Whether the item is a snapshot that `node` has requested with this mark or a later one. */
+export const isSnapshotFor = (item: Item, node: number, mark: number): boolean =>
+  item.type === 'view' && (item.to?.[node] ?? -1) >= mark
 
 export type JobFailure = 'refused' | 'unavailable' | 'absent'
 

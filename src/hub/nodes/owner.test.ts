@@ -65,15 +65,15 @@ function open() {
 
 test('nodes that ask how a room is are told together', async () => {
   const { owner, told, alone } = open()
-  for (const node of [2, 3, 2]) owner.receive(node, { type: 'attach' })
+  for (const node of [2, 3, 2]) owner.receive(node, { type: 'attach', mark: 0 })
   assert.equal(alone.length, 1)
   await alone[0]?.()
-  owner.receive(4, { type: 'attach' })
+  owner.receive(4, { type: 'attach', mark: 7 })
   await alone[1]?.()
   owner.flush()
   assert.deepEqual(told, [
-    { type: 'view', to: [2, 3], view: 'the view' },
-    { type: 'view', to: [4], view: 'the view' },
+    { type: 'view', to: { 2: 0, 3: 0 }, view: 'the view' },
+    { type: 'view', to: { 4: 7 }, view: 'the view' },
   ])
 })
 
@@ -81,7 +81,7 @@ test('what a node asks for is done in its order, once, and not before all that c
   const { owner, directMessages, pushed, say } = open()
   say(2, 0, [1, 'a'])
   assert.deepEqual(directMessages.splice(0), [[2, 'attachAgain']], 'who it is has to be known first')
-  owner.receive(2, { type: 'attach' })
+  owner.receive(2, { type: 'attach', mark: 0 })
   say(2, 0, [1, 'a'], [2, 'b'])
   say(2, 0, [1, 'a'], [2, 'b'])
   say(2, 5, [6, 'd'])
@@ -104,7 +104,7 @@ test('nothing is told where nobody listens; how far it is is said once more', ()
   publish('unheard')
   owner.flush()
   assert.deepEqual(told, [])
-  owner.receive(2, { type: 'attach' })
+  owner.receive(2, { type: 'attach', mark: 0 })
   publish('heard')
   owner.flush()
   assert.deepEqual(told, [{ type: 'facts', facts: ['heard'] }])

@@ -28,8 +28,8 @@ export class Owner<View, Job extends object, Fact, Answer> {
   readonly #listeners = new Map<number, number>()
   /** Unresponsive followers, which must attach again when they return. */
   readonly #silent = new Set<number>()
-  /** Followers waiting for a snapshot. */
-  readonly #shown = new Set<number>()
+  /** Followers waiting for a snapshot, each with the mark of its request. */
+  readonly #shown = new Map<number, number>()
   /** The origin of each job forwarded by another node, until the job is finished. */
   readonly #origins = new Map<Job, Origin>()
   #items: Item[] = []
@@ -59,7 +59,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
     switch (message.type) {
       case 'attach':
         this.#listeners.set(from, 0)
-        return this.#show(from)
+        return this.#show(from, message.mark)
       case 'detach':
         this.#listeners.delete(from)
         return this.room.wake()
@@ -156,14 +156,14 @@ export class Owner<View, Job extends object, Fact, Answer> {
    * Sends a node a snapshot after the queued jobs. Concurrent requests share one, since all nodes ask after a
    * takeover and all receive every message. On failure they ask again.
    */
-  #show(to: number): void {
-    this.#shown.add(to)
+  #show(to: number, mark: number): void {
+    this.#shown.set(to, mark)
     if (this.#shown.size > 1) return
     const { codec, clock, moved } = this.#deps
     this.room
       .alone(async () => {
         const view = await this.room.load()
-        const to = Array.from(this.#shown)
+        const to = Object.fromEntries(this.#shown)
         this.#shown.clear()
         this.#tell({ type: 'view', to, view: view && codec.view(view, clock()) })
       })

@@ -1,35 +1,17 @@
 import assert from 'node:assert/strict'
-import { mock, test, type TestContext } from 'node:test'
+import { test } from 'node:test'
 import { Random } from '../../../test/support/random.ts'
+import {
+  begin,
+  Database,
+  openNode,
+  ownerly,
+  pass,
+  time,
+  turns,
+} from '../../../test/support/simulated-nodes.ts'
 import { type Bus, type BusMessage, type BusSubscriber } from '../bus.ts'
 import { MemoryBus } from '../memory-bus.ts'
-import { Room } from '../room.ts'
-import type { RoomCodec } from './contracts.ts'
-import { Nodes } from './nodes.ts'
-import { SharedRoom } from './shared-room.ts'
-
-/** `from`: the node where it was said. */
-type Word = Readonly<{ name: string | null; text: string; from: number }>
-/** These markers are not chat: they mean that a node's connections are present, or considered lost. */
-const here = 'here'
-const lost = 'lost'
-/** Concerns owners alone. */
-const ownerly = 'of the site'
-type View = { words: string[] }
-
-/** The state shared by all nodes: a record and its current owner. */
-class Database {
-  readonly words: Word[] = []
-  readonly living = new Set<number>()
-  owner = { owner: 0, term: 0 }
-  generation = 0
-
-  claim(node: number, forced: boolean): { owner: number; term: number } {
-    const { owner, term } = this.owner
-    if (owner !== node && (forced || !this.living.has(owner))) this.owner = { owner: node, term: term + 1 }
-    return this.owner
-  }
-}
 
 /** A bus that loses some of what it carries without a word, and carries some of it twice. */
 class BadBus implements Bus {
@@ -53,181 +35,6 @@ class BadBus implements Bus {
   subscribe(topic: string, subscriber: BusSubscriber): () => void {
     return this.#bus.subscribe(topic, subscriber)
   }
-}
-
-const codec: RoomCodec<View, Word, string, Word> = {
-  isForOwner: ({ text }) => text === ownerly,
-  job: (word) => word,
-  jobFrom: (packed) => packed as Word,
-  withOrigin: (word, { node, n }) => ({ ...word, name: word.name ?? `${node}.${n}` }),
-  isForAll: () => true,
-  jobOf: (word) => word,
-  answer: (word) => word,
-  answerTo: (_, word) => word,
-  view: ({ words }) => ({ words }),
-  viewFrom: (packed) => ({ words: [...(packed as View).words] }),
-  explain: String,
-  refusal: (text) => new Error(text),
-}
-
-const key = Buffer.alloc(32, 1)
-let now = 0
-const turns = async (count = 20): Promise<void> => {
-  for (let n = 0; n < count; n++) await new Promise(setImmediate)
-}
-async function pass(milliseconds: number): Promise<void> {
-  for (let left = milliseconds; left > 0; left -= 100) {
-    now += 100
-    mock.timers.tick(100)
-    await turns(4)
-  }
-}
-
-const fault = (code: string): Error => Object.assign(new Error(code), { code })
-
-/** One node with the room open. */
-function openNode(database: Database, number: number, bus: Bus) {
-  database.living.add(number)
-  const nodes = new Nodes({
-    figures: () => ({ version: '1', connections: 0 }),
-    metrics: { counted: () => undefined },
-    bus,
-    key,
-    number,
-    name: `node ${number}`,
-    clock: () => now,
-    claims: {
-      claim: async (_, forced) => database.claim(number, forced),
-      release: async () => {
-        if (database.owner.owner === number) database.owner = { ...database.owner, owner: 0 }
-      },
-      gone: async (some) => some.filter((node) => !database.living.has(node)),
-      owned: async () => new Set(database.owner.owner === number ? ['room.1'] : []),
-    },
-    onBus: () => undefined,
-    onError: (error) => assert.fail(String(error)),
-  })
-  const replica = {
-    view: null as View | null,
-    onFacts: (facts: readonly string[]) => void replica.view?.words.push(...facts),
-    reload: (view: View | null) => void (replica.view = view),
-    flush: () => undefined,
-    finish: () => undefined,
-  }
-  const answered: string[] = []
-  const unreached: number[] = []
-  /** Whether somebody is connected here. */
-  const people = { areHere: true }
-  let forgotten = 0
-  let generation = 0
-  const check = (): void => {
-    if (database.owner.owner !== number) throw fault('PL004')
-  }
-  const hooks = {
-    answer: (words: readonly Word[]) =>
-      void answered.push(...words.flatMap(({ text }) => (text === here || text === lost ? [] : [text]))),
-    absent: () => undefined,
-    refused: () => undefined,
-    unavailable: () => undefined,
-    dropped: () => undefined,
-    committed: () => undefined,
-    published: () => undefined,
-    databaseFailed: () => undefined,
-    notStored: () => undefined,
-    invalidated: () => undefined,
-    reloaded: () => undefined,
-    fenced: () => undefined,
-    idle: () => undefined,
-    failed: (error: unknown) => assert.fail(String(error)),
-  }
-  const room = new SharedRoom<View, Word, string, Word>({
-    name: 'room.1',
-    nodes,
-    clock: () => now,
-    codec,
-    replica,
-    hooks,
-    open: (shared, isStale) => {
-      // Like a meeting, this room drops messages from members it considers lost.
-      const connected = new Set([number])
-      return new Room<View, Word, Word[], null, string, Word>({
-        rules: {
-          batch: ({ length }) => length,
-          decide(_, run) {
-            const known = new Set(database.words.map(({ name }) => name))
-            const heard = run.filter(({ text, from }) => {
-              if (text === here) connected.add(from)
-              if (text === lost) connected.delete(from)
-              return text !== here && text !== lost && connected.has(from)
-            })
-            const fresh = heard.filter(({ name }, n) => {
-              const isFirst = heard.findIndex((other) => other.name === name) === n
-              return name === null || (!known.has(name) && isFirst)
-            })
-            const facts = fresh.map(({ text }) => text)
-            return { taken: run.length, write: fresh, facts, answers: run, fallbackFacts: null }
-          },
-          facts: (_, { facts }) => facts,
-          due: () => null,
-          nextDue: () => null,
-        },
-        store: {
-          async load() {
-            await turns(1)
-            check()
-            generation = ++database.generation
-            return { words: database.words.map(({ text }) => text) }
-          },
-          async commit(write) {
-            await turns(1)
-            if (generation !== database.generation) throw fault('PL002')
-            database.words.push(...write)
-            return null
-          },
-        },
-        replica,
-        hooks: { ...hooks, ...shared },
-        retry: (work) => work(),
-        clock: () => now,
-        maxQueued: 1000,
-        onUnknown: 'reload',
-        isStale,
-      })
-    },
-    missing: () => [{ name: null, text: here, from: number }],
-    lost: (_, from) => [{ name: null, text: lost, from }],
-    isEmpty: () => !people.areHere,
-    forget: () => void forgotten++,
-    unreachable: () => void unreached.push(now),
-  })
-  return {
-    number,
-    room,
-    answered,
-    people,
-    get forgotten() {
-      return forgotten
-    },
-    /** When its clients were let go, as nobody can be heard. */
-    unreached,
-    get words() {
-      return replica.view?.words ?? []
-    },
-    say: (text: string) => room.push({ name: null, text, from: number }),
-    /** Simulates a killed process. */
-    kill() {
-      database.living.delete(number)
-      void nodes.close()
-      room.push = () => undefined
-    },
-  }
-}
-
-function begin(t: TestContext) {
-  now = 0
-  mock.timers.enable({ apis: ['setInterval', 'setTimeout'] })
-  t.after(() => mock.timers.reset())
-  return { database: new Database(), medium: new Set<MemoryBus>() }
 }
 
 test('what is said at any node is stored by the owner, and told at all; a lone one is told of nobody', async (t) => {
@@ -336,7 +143,7 @@ test('a node that has lost its rooms lets its clients go when it has heard nobod
   bus.lose('unplugged')
   await pass(5000)
   assert.equal(first.room.isOwner, true, 'its own clients are served')
-  const movedAt = now
+  const movedAt = time.now
   database.claim(2, true)
   first.room.moved()
   await pass(9000)
@@ -351,10 +158,10 @@ test('nodes that were halted neither take rooms from each other nor let their cl
   const nodes = [openNode(database, 1, new MemoryBus(medium)), openNode(database, 2, bus)]
   await pass(20_000)
   // No timer has run meanwhile.
-  now += 15_000
+  time.now += 15_000
   await pass(1000)
   bus.lose('it has not answered')
-  now += 15_000
+  time.now += 15_000
   await pass(1000)
   bus.restore()
   await pass(3000)

@@ -1,24 +1,11 @@
 import type { Millis } from '../telling.ts'
 import type { OwnedRoom, OwnerHalf, SharedRoomDeps } from './contracts.ts'
-import type { Item, DirectMessage, ItemBatch } from './messages.ts'
+import { type Item, type DirectMessage, type ItemBatch, isSnapshotFor } from './messages.ts'
 import type { NodeRoom } from './nodes.ts'
 import { Owner } from './owner.ts'
 import { Pending } from './pending.ts'
-
-/**
- * Another node has owned the room `since` then, as far as we know. `seq` is the last batch applied to the
- * view; it is null while we wait for the snapshot requested at `askedAt`.
- */
-type Following = {
-  type: 'following'
-  owner: number
-  term: number
-  since: Millis
-  seq: number | null
-  askedAt: Millis
-}
-type Role<View, Job extends object, Fact, Answer> =
-  { type: 'finding' } | { type: 'owning'; owner: Owner<View, Job, Fact, Answer> } | Following
+import { RecordWatch } from './record-watch.ts'
+import type { Following, Role } from './role.ts'
 
 const maxPending = 20_000
 const timeoutMs = 2000
@@ -41,6 +28,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
   #role: Role<View, Job, Fact, Answer> = { type: 'finding' }
   /** Empty where this node owns the room. */
   readonly #pending: Pending<Job>
+  readonly #record: RecordWatch<View>
   #sending: NodeJS.Immediate | null = null
   /** Nodes that asked to attach while the owner was unknown. */
   readonly #asking = new Set<number>()
@@ -63,6 +51,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     this.#deps = deps
     this.#reachedAt = deps.clock()
     this.#pending = new Pending(() => deps.nodes.nextNumber(), this.#reachedAt)
+    this.#record = new RecordWatch(deps)
     this.#leave = deps.nodes.register(deps.name, this)
     void this.#find(false)
   }
@@ -96,6 +85,20 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
 
   wake(): void {
     this.#room?.wake()
+  }
+
+  async followRecord(end: number): Promise<void> {
+    const role = this.#role
+    if (role.type !== 'following' || this.#closed) return
+    const { nodes, replica } = this.#deps
+    if (!this.#hears(role))
+      return await this.#record.read(end, role.term, (view) => {
+        if (this.#role !== role || this.#closed) return
+        role.mark = nodes.nextNumber()
+        this.#repairGap(role)
+        replica.reload(view, false)
+      })
+    if (role.seq !== null && this.#record.staysBehind(end)) this.#repairGap(role)
   }
 
   async drain(): Promise<void> {
@@ -177,15 +180,19 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     const now = clock()
     if (role.type === 'finding') return void this.#find(false)
     const silence = nodes.silence(role.owner)
-    const isHeard = nodes.isConnected && silence < timeoutMs
+    const isHeard = this.#hears(role)
     if (isHeard && role.seq !== null) this.#reachedAt = now
     this.#lonelyTicks = isHeard || this.#isFinding ? 0 : this.#lonelyTicks + 1
-    if (!nodes.isConnected && this.#lonelyTicks > lonelyTicks) return unreachable()
+    if (!nodes.isConnected && this.#lonelyTicks > lonelyTicks) unreachable()
     // Nodes that cannot hear each other must not take the room from each other all the time.
     if (!isHeard) return void this.#find(Math.min(silence, now - role.since) > forceAfterMs)
     const isWanted = this.#pending.size > 0 && silence > worriedMs
     if (isWanted || (role.seq === null && now - role.askedAt > timeoutMs)) void this.#find(false)
     if (role.seq !== null && this.#pending.isLate(now)) this.#attach(role)
+  }
+
+  #hears({ owner }: Following): boolean {
+    return this.#deps.nodes.isConnected && this.#deps.nodes.silence(owner) < timeoutMs
   }
 
   /**
@@ -268,7 +275,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
       ...this.#pending.takeAll().map(([n, job]) => codec.withOrigin(job, { node: nodes.number, n })),
     )
     owner.room.wake()
-    for (const node of this.#asking) owner.receive(node, { type: 'attach' })
+    for (const node of this.#asking) owner.receive(node, { type: 'attach', mark: 0 })
     this.#asking.clear()
   }
 
@@ -285,7 +292,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     const { clock, nodes, name } = this.#deps
     const isKnown = role.type === 'following' && role.owner === owner && role.term === term
     const now = { since: clock(), askedAt: clock() }
-    const next: Following = isKnown ? role : { type: 'following', owner, term, seq: null, ...now }
+    const next: Following = isKnown ? role : { type: 'following', owner, term, seq: null, mark: 0, ...now }
     this.#role = next
     this.#asking.clear()
     if (this.#unlisten) {
@@ -305,7 +312,12 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     const { nodes, name, clock } = this.#deps
     role.seq = null
     role.askedAt = clock()
-    nodes.send(role.owner, name, { type: 'attach' })
+    nodes.send(role.owner, name, { type: 'attach', mark: role.mark })
+  }
+
+  #repairGap(role: Following): void {
+    this.#deps.nodes.counted('room_gaps')
+    this.#attach(role)
   }
 
   #hear(seq: number, { from, term, items }: ItemBatch): void {
@@ -314,17 +326,14 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     if (term > role.term) return this.#follow(from, term)
     if (role.seq === null) {
       const { number } = this.#deps.nodes
-      const view = items.findIndex((item) => item.type === 'view' && item.to?.includes(number))
+      const view = items.findIndex((item) => isSnapshotFor(item, number, role.mark))
       if (view === -1) return
       role.seq = seq
       for (const item of items.slice(view)) this.#take(item)
       return
     }
     if (seq <= role.seq) return
-    if (seq > role.seq + 1 || items.length === 0) {
-      this.#deps.nodes.counted('room_gaps')
-      return this.#attach(role)
-    }
+    if (seq > role.seq + 1 || items.length === 0) return this.#repairGap(role)
     role.seq = seq
     for (const item of items) this.#take(item)
   }
@@ -336,7 +345,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
         replica.onFacts(item.facts as readonly Fact[])
         return hooks.published(item.facts as readonly Fact[])
       case 'view':
-        if (item.to === null || item.to.includes(nodes.number)) this.#see(item.view, item.to === null)
+        if (item.to === null || nodes.number in item.to) this.#see(item.view, item.to === null)
         return
       case 'finished':
         if (item.to !== nodes.number) return

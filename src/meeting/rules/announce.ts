@@ -134,10 +134,11 @@ export function announcer(server: Server): ReplicaRules<Meeting, Fact, Audience,
     ],
     sums: (meeting, now) => tellPoll(server, meeting, now),
     newest: ({ lastLine }) => lastLine.id,
-    dismissal({ attendees, banned }, { member, isScreen }) {
+    dismissal({ attendees, banned, departed }, { member, isScreen }) {
       if (attendees.has(member)) return undefined
       if (banned.has(member)) return kickedForGood
-      return isScreen ? undefined : null
+      if (isScreen) return undefined
+      return departed.get(member)?.wasKicked ? disconnects.kicked : null
     },
     gone: disconnects.deleted,
     looksSame: (before, meeting) => pictureOf(before).equals(pictureOf(meeting)),

@@ -44,8 +44,14 @@ export type Meeting = {
   state: MeetingState
   /** By member, in the order in which they came. */
   attendees: Map<MemberId, Attendee>
-  /** Former attendees. `lostAt`: when they were given up as lost; null if they left deliberately. */
-  departed: Map<MemberId, Person & { admin: boolean; remote: string; lostAt: Millis | null }>
+  /**
+   * Former attendees. `lostAt`: when they were given up as lost; null if they left deliberately. `wasKicked` is set
+   * where no fact has told of the kick.
+   */
+  departed: Map<
+    MemberId,
+    Person & { admin: boolean; remote: string; lostAt: Millis | null; wasKicked?: true }
+  >
   banned: Set<MemberId>
   crowd: Crowd
   poll: Poll | null

@@ -16,6 +16,7 @@ import type { MemberId } from '../rules/member.ts'
 import { buildView, type Meeting } from '../rules/view.ts'
 import { insertPapers, publishedKeys, readSigner, signPapers, sweepUrn } from './ballot.ts'
 import { allSettled, writeChanges } from './changes.ts'
+import { readKicked } from './follow.ts'
 import { type Fence, nextGeneration, type Owner, readMeeting, serverStart } from './load.ts'
 
 /** The values that a commit produces. `endsInMs` is relative to when it returned. */
@@ -72,6 +73,20 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
     const stored = await retry(() => readMeeting(sql, meeting))
     if (stored?.assembly) spareKeys.prepare()
     return stored && buildView(meeting, stored, before, this.#here(), { now: clock(), graceMs, crowd })
+  }
+
+  /** Reads a meeting that another node owns. It starts no generation, so nothing may be decided on the result. */
+  async read(before: Meeting): Promise<Meeting | null> {
+    const { sql, retry, meeting, clock, graceMs, crowd } = this.#deps
+    const stored = await retry(() => readMeeting(sql, meeting))
+    if (!stored) return null
+    // The result may be thrown away, so it must not count into the crowd of the view that is in use.
+    const copy = { ...before, crowd: { ...before.crowd } }
+    const view = buildView(meeting, stored, copy, this.#here(), { now: clock(), graceMs, crowd })
+    const gone = Array.from(view.departed.values()).filter(({ id }) => before.attendees.has(id))
+    for (const one of await retry(() => readKicked(sql, meeting, before.lastLine.id, gone)))
+      one.wasKicked = true
+    return view
   }
 
   async commit(write: Write, { lastLine, assembly }: Meeting, retry: Retry): Promise<Committed> {

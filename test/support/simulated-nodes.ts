@@ -97,6 +97,8 @@ export function openNode(database: Database, number: number, bus: Bus) {
     finish: () => undefined,
   }
   const answered: string[] = []
+  /** The nodes whose connections it has taken for lost. */
+  const lostNodes = new Set<number>()
   const unreached: number[] = []
   /** Whether somebody is connected here. */
   const people = { areHere: true }
@@ -181,7 +183,10 @@ export function openNode(database: Database, number: number, bus: Bus) {
       read: async () => ({ words: database.words.map(({ text }) => text) }),
     },
     missing: () => [{ name: null, text: here, from: number }],
-    lost: (_, from) => [{ name: null, text: lost, from }],
+    lost(_, from) {
+      lostNodes.add(from)
+      return [{ name: null, text: lost, from }]
+    },
     isEmpty: () => !people.areHere,
     forget: () => void forgotten++,
     unreachable: () => void unreached.push(time.now),
@@ -191,6 +196,7 @@ export function openNode(database: Database, number: number, bus: Bus) {
     room,
     answered,
     reloads,
+    lostNodes,
     people,
     get forgotten() {
       return forgotten

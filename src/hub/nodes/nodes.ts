@@ -82,8 +82,8 @@ export class Nodes {
   readonly #encryptedBus: EncryptedBus
   readonly #rooms = new Map<string, NodeRoom>()
   readonly #openers = new Map<string, (room: string) => void>()
-  /** The other nodes' last heartbeats, with their arrival times. */
-  readonly #heard = new Map<number, { at: Millis; beat: Heartbeat; isSilent: boolean }>()
+  /** The other nodes' last heartbeats, with their arrival times; null for one that has only sent a message so far. */
+  readonly #heard = new Map<number, { at: Millis; beat: Heartbeat | null; isSilent: boolean }>()
   readonly #ends: (() => void)[]
   readonly #timer: NodeJS.Timeout
   /** Room releases in progress. */
@@ -139,7 +139,9 @@ export class Nodes {
 
   /** All nodes that are not known to be gone, by their numbers. */
   list(): NodeReport[] {
-    const others = Array.from(this.#heard.values(), ({ beat, isSilent }) => ({ ...beat, isHeard: !isSilent }))
+    const others = Array.from(this.#heard.values()).flatMap(({ beat, isSilent }) =>
+      beat ? [{ ...beat, isHeard: !isSilent }] : [],
+    )
     return [{ ...this.#ownBeat(), isHeard: true }, ...others].sort((a, b) => a.number - b.number)
   }
 
@@ -273,6 +275,8 @@ export class Nodes {
     const envelope = parseEnvelope(body)
     if (!envelope) return
     const { from, room, letter: message } = envelope
+    // A node may die before its first heartbeat, and its connections must count as lost then too.
+    if (!this.#heard.has(from)) this.#heard.set(from, { at: this.#deps.clock(), beat: null, isSilent: false })
     if (!this.#rooms.has(room) && message.type === 'attach')
       this.#openers.get(room.slice(0, room.indexOf('.')))?.(room)
     this.#rooms.get(room)?.receive(from, message)

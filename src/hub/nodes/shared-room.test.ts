@@ -70,6 +70,15 @@ test('a node that is killed is followed by another, and what it was asked for is
   assert.equal(others.filter(({ room }) => room.isOwner).length, 1)
 })
 
+test('the connections of a node that dies before its first heartbeat are lost', async (t) => {
+  const { database, medium } = begin(t)
+  const [owner, other] = [1, 2].map((number) => openNode(database, number, new MemoryBus(medium)))
+  await turns()
+  other?.kill()
+  await pass(3000)
+  assert.deepEqual(owner?.lostNodes, new Set([2]))
+})
+
 test('a room is taken over within 1.5 s where somebody waits', async (t) => {
   const { database, medium } = begin(t)
   const [owner, other] = [1, 2].map((number) => openNode(database, number, new MemoryBus(medium)))

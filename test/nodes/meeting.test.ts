@@ -1,12 +1,10 @@
 import assert from 'node:assert/strict'
-import { readFile, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import { suite, test } from 'node:test'
 import type { StatusReport } from '../../src/page/client/status/report.ts'
-import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
+import { ChatClient, invite } from '../support/chat-client.ts'
+import { createMeetingFixture, type MeetingFixture, settle, shown } from '../support/meeting-fixture.ts'
 import type { Member } from '../support/meeting-client.ts'
-import { type Broker, startBroker } from '../support/broker.ts'
-import { hasNats, startNats } from '../support/nats-server.ts'
+import { hasNats, startNats, startOurNats } from '../support/nats-server.ts'
 import { openNodes } from '../support/nodes.ts'
 import { runPlenum } from '../support/server.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
@@ -22,20 +20,6 @@ async function haveRecord(meeting: MeetingFixture, members: readonly Member[]): 
       member.lines().map(({ id }) => id),
       record,
     )
-}
-
-/** Starts NATS with deploy/nats.conf, changing only the address and the password. */
-async function startOurNats(): Promise<Broker> {
-  const ours = await readFile(new URL('../../deploy/nats.conf', import.meta.url), 'utf8')
-  return await startBroker({
-    command: 'nats-server',
-    async prepare({ folder, port }) {
-      const file = join(folder, 'nats.conf')
-      const here = ours.replace('192.0.2.10:4222', `127.0.0.1:${port}`)
-      await writeFile(file, here.replace(/password: ".*"/, 'password: "secret"'))
-      return { args: ['-c', file] }
-    },
-  })
 }
 
 suite('several nodes', { concurrency: 2 }, () => {
@@ -72,6 +56,43 @@ suite('several nodes', { concurrency: 2 }, () => {
     },
   )
 
+  test('the chat is served by each of them', async (t) => {
+    const house = await openNodes(t, ['node', 'deno'], { flags: ['-chat'] })
+    const enter = async (name: string) =>
+      new ChatClient(house, await invite(house.fixture.db.sql, name, 1)).joined()
+    const [ada, bob] = [await enter('Ada'), await enter('Bob')]
+    ada.say('there')
+    await bob.hears('there')
+    bob.say('and back')
+    await ada.hears('and back')
+  })
+
+  test('a crowd is one at a follower too, and whoever was at a node that died leaves once', async (t) => {
+    const house = await openNodes(t, ['node', 'deno'], { grace: 1, flags: ['-crowd', '2'] })
+    const meeting = await createMeetingFixture(house.fixture.db.sql, house, 3, {
+      state: 1,
+      allowrejoin: true,
+    })
+    const [chair, member] = await meeting.joinAll(0, 1)
+    const voter = await meeting.join(2)
+    chair.send({ type: 'newpoll', question: 'Tea?', answers: ['Yes', 'No'], minutes: 5 })
+    await shown(voter)
+    voter.send({ type: 'vote', question: 'Tea?', vote: 0 })
+    await shown(member, ({ tally }) => tally[0] === 1)
+    await settle(chair, member)
+    const aboutVoter = (one: Member): number =>
+      one.texts().filter((text) => text.includes(meeting.name(2))).length
+    assert.deepEqual([chair, member].map(aboutVoter), [2, 0])
+    await house.nodes[1]?.kill()
+    const left = `Member ${meeting.name(1)} left the meeting`
+    await chair.line(left, 20_000)
+    await settle(chair)
+    assert.deepEqual(
+      (await meeting.texts()).filter((text) => text.endsWith(' left the meeting')),
+      [left],
+    )
+  })
+
   for (const bus of ['postgres', 'nats'])
     test(
       `a meeting goes on at all of them: lines, people, a poll, its end (${bus})`,
@@ -104,6 +125,13 @@ suite('several nodes', { concurrency: 2 }, () => {
             const each = nodes.map(({ rooms, connections, isHeard }) => `${rooms} ${connections} ${isHeard}`)
             return each.sort().join() === '0 2 true,1 2 true'
           })
+        for (const [n, node] of house.nodes.entries()) {
+          const figures = ['bus_connected 1', 'nodes 2', `rooms{role="${n === 0 ? 'owned' : 'followed'}"} 1`]
+          await until('its metrics say the same', async () => {
+            const { body } = await node.get('/metrics')
+            return figures.every((figure) => body.includes(`\nplenum_${figure}\n`))
+          })
+        }
         await fourth.close()
         for (const member of [chair, second, third]) await member.next('removeuser')
         await haveRecord(meeting, [chair, second, third])

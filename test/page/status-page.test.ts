@@ -5,6 +5,7 @@ import { newKey } from '../../src/meeting/rehearsal/association.ts'
 import type { StatusReport } from '../../src/page/client/status/report.ts'
 import { assertAccessible, desktop, launchChromium, noChromium, phone } from '../support/browser.ts'
 import { disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
+import { openNodes } from '../support/nodes.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { join } from '../support/meeting-client.ts'
 import { currentRuntime, fetchFrom, runPlenum } from '../support/server.ts'
@@ -125,6 +126,19 @@ suite('what the status page is told', { concurrency: 3 }, () => {
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
 
 suite('the status page in Chromium', { skip }, () => {
+  test('it lists the nodes, and says which of them is not heard', async (t) => {
+    const { nodes } = await openNodes(t, ['node', 'node'])
+    const browser = await launchChromium()
+    t.after(() => browser.close())
+    const page = await (await browser.newContext({ viewport: desktop })).newPage()
+    await page.goto(nodes[0]?.url('/status') ?? '')
+    const other = page.getByRole('region', { name: 'Nodes' }).getByRole('row', { name: `:${nodes[1]?.port}` })
+    await other.getByText('serving').waitFor()
+    await assertAccessible(page, 'the status page')
+    nodes[1]?.signal('SIGSTOP')
+    await other.getByText('not heard').waitFor()
+  })
+
   test('it shows what is, follows it, pauses unseen, and says when nobody answers', async (t) => {
     const fixture = await openServerFixture(t, { origin: 'https://www.example.org' })
     const plenum = await fixture.start()

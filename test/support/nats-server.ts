@@ -1,4 +1,4 @@
-import { writeFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Broker, hasProgram, startBroker } from './broker.ts'
 
@@ -21,6 +21,20 @@ export function startNats(): Promise<Broker> {
           ]
         }`,
       )
+      return { args: ['-c', file] }
+    },
+  })
+}
+
+/** Starts NATS with deploy/nats.conf at another address, with the password `secret`, and with what `change` makes of it. */
+export async function startOurNats(change = (conf: string): string => conf): Promise<Broker> {
+  const ours = await readFile(new URL('../../deploy/nats.conf', import.meta.url), 'utf8')
+  return await startBroker({
+    command: 'nats-server',
+    async prepare({ folder, port }) {
+      const file = join(folder, 'nats.conf')
+      const here = ours.replace('192.0.2.10:4222', `127.0.0.1:${port}`)
+      await writeFile(file, change(here.replace(/password: ".*"/, 'password: "secret"')))
       return { args: ['-c', file] }
     },
   })

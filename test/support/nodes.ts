@@ -1,7 +1,13 @@
 import type { TestContext } from 'node:test'
 import type { Database } from './database.ts'
 import type { Target } from './meeting-client.ts'
-import { openServerFixture, type ServerFixture, type ServerFixtureOptions } from './server-fixture.ts'
+import { createMeetingFixture, settle } from './meeting-fixture.ts'
+import {
+  assertShows,
+  openServerFixture,
+  type ServerFixture,
+  type ServerFixtureOptions,
+} from './server-fixture.ts'
 import type { Plenum, Runtime } from './server.ts'
 
 /** Several nodes on one database, with a simulated load balancer in front of them. */
@@ -40,4 +46,13 @@ export async function openNodes(
   const house = new NodesFixture(await openServerFixture(t, { ...options, flags }, db))
   for (const runtime of runtimes) house.nodes.push(await house.fixture.start({ runtime }))
   return house
+}
+
+/** Asserts that two members of a new meeting, each at the next node, hear each other and nobody else. */
+export async function talkAcross(house: NodesFixture): Promise<void> {
+  const meeting = await createMeetingFixture(house.fixture.db.sql, house, 2)
+  const [first, second] = await meeting.joinAll(0, 1)
+  await settle(first, second)
+  await settle(second, first)
+  for (const member of [first, second]) assertShows(member.lines(), await meeting.record())
 }

@@ -75,6 +75,7 @@ async function packageEntries(contents: PackageContents): Promise<Entry[]> {
     { ...settings, content: await readFile(new URL('plenum.default', deploy), 'utf8') },
     { path: 'usr/lib/systemd/system/plenum.service', content: await unit('plenum.service') },
     { path: 'usr/lib/systemd/system/plenum.socket', content: await unit('plenum.socket') },
+    { path: 'usr/lib/systemd/system/plenum@.service', content: await unit('plenum@.service') },
     { path: 'usr/share/man/man1/plenum.1.gz', content: await compress(manual, { level: 9 }) },
     { path: 'usr/share/doc/plenum/changelog.gz', content: await compress(changelog, { level: 9 }) },
     {

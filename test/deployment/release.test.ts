@@ -277,6 +277,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
         ['-rw-------', 'root/root', './etc/default/plenum'],
         ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum.service'],
         ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum.socket'],
+        ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum@.service'],
         ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/changelog.gz'],
         ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/copyright'],
         ['-rw-r--r--', 'root/root', './usr/share/lintian/overrides/plenum'],

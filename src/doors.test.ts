@@ -63,7 +63,6 @@ const mentions: Record<string, readonly string[]> = {
   'db/pooler.ts': ['who serves the meetings', 'heard of the chat'],
   'edge/metrics.ts': ['to all in a meeting'],
   'edge/notice.ts': ['the link that you got for the meeting'],
-  'hub/nodes/status-command.ts': ['nodes that serve meetings'],
 }
 
 test('the code of the core names no door, except in the listed texts', () => {

@@ -1,10 +1,11 @@
-import type { Sql } from 'postgres'
 import { type Cluster, type Membership, type NodeSelf, openCluster, type ServedDatabase } from './cluster.ts'
 import type { Config } from './config/config.ts'
 import { Lease, type LeaseHolder } from './db/lease.ts'
+import { mainDoor } from './doors.ts'
 import type { Log } from './edge/log.ts'
 import { allOrNone } from './hub/all-or-none.ts'
 import type { Door, DoorHub, Node } from './hub/door.ts'
+import { wire } from './hub/nodes/messages.ts'
 import type { Nodes } from './hub/nodes/nodes.ts'
 
 /** An enabled door, with its config and the node's services. */
@@ -18,10 +19,7 @@ type Deps = Readonly<{
   self: NodeSelf
   /** The hubs of all doors that are served here, by name. */
   hubs: Map<string, DoorHub>
-  /** The one connection that holds the lease. */
-  sql: Sql
-  holder: LeaseHolder
-  /** This process's cluster identity; null if these doors' rooms are not shared with other nodes. */
+  /** This process's cluster identity; null without -bus. */
   member: Membership | null
 }>
 
@@ -42,7 +40,12 @@ export class OwnedDoors {
       lost: () => this.#lost(),
       waits: (reason: string) => this.#waits(reason),
     }
-    this.#lease = new Lease(deps.sql, events, deps.holder)
+    const { member, database } = deps
+    const what = mainDoor.title
+    const holder: LeaseHolder = member
+      ? { type: 'node', what, number: member.number, wire }
+      : { type: 'alone', what }
+    this.#lease = new Lease(database.control, events, holder)
   }
 
   /** Why they are not served here; null while they are. */

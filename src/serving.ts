@@ -6,10 +6,8 @@ import { describeError } from './db/pool.ts'
 import { refuseSharedSessions } from './db/pooler.ts'
 import type { Log } from './edge/log.ts'
 import type { Door, DoorHub } from './hub/door.ts'
-import { wire } from './hub/nodes/messages.ts'
 import type { Nodes } from './hub/nodes/nodes.ts'
 import { joinNodes, type Membership, type NodeSelf, type ServedDatabase } from './cluster.ts'
-import { mainDoor } from './doors.ts'
 import { OwnedDoors, type ServedDoor } from './owned-doors.ts'
 import { checkDoors, checkTables, makeTables, migrateDoors } from './setup.ts'
 
@@ -33,8 +31,8 @@ export class Serving {
   readonly #deps: ServingDeps
   /** Keyed by door name. */
   readonly #hubs = new Map<string, DoorHub>()
-  /** One entry per lease, starting with the first door's; null until the database is prepared. */
-  #owned: readonly OwnedDoors[] | null = null
+  /** Null until the database is prepared. */
+  #owned: OwnedDoors | null = null
   /** This process's cluster identity; null without -bus. */
   #member: Membership | null = null
   #waitsFor = 'the database has not answered yet'
@@ -52,7 +50,7 @@ export class Serving {
 
   /** The nodes that serve with this one; null without -bus, and while this one does not serve. */
   get nodes(): Nodes | null {
-    return this.#owned?.find(({ nodes }) => nodes !== null)?.nodes ?? null
+    return this.#owned?.nodes ?? null
   }
 
   /** The hub of the door of this name; null while it is not served here. */
@@ -69,7 +67,7 @@ export class Serving {
   waiting(): string | null {
     if (this.#stopping) return 'draining'
     if (!this.#deps.database) return this.#waitingAlone()
-    return this.#owned ? (this.#owned[0]?.waitsFor ?? null) : this.#waitsFor
+    return this.#owned ? this.#owned.waitsFor : this.#waitsFor
   }
 
   /** Whether the first door is served here. */
@@ -104,7 +102,12 @@ export class Serving {
       try {
         await this.#setUp(database)
         for (const served of this.#doors) await this.#openShared(served)
-        this.#owned = this.#holdLeases(database)
+        this.#owned = new OwnedDoors(this.#doors.filter(hasOwners), {
+          ...this.#deps,
+          database,
+          hubs: this.#hubs,
+          member: this.#member,
+        })
         return
       } catch (error) {
         if (!isUnavailable(error)) throw withAdvice(error, database.options)
@@ -131,11 +134,11 @@ export class Serving {
     await Promise.all(Array.from(this.#hubs.values(), (hub) => hub.drain()))
   }
 
-  /** Releases the leases and the doors' resources, except their pools. */
+  /** Releases the lease and the doors' resources, except their pools. */
   async close(): Promise<void> {
     const others = this.#doors.filter((served) => !hasOwners(served))
     await Promise.all([
-      ...(this.#owned ?? []).map((owned) => owned.close()),
+      this.#owned?.close(),
       ...others.map(async ({ door }) => await this.#hubs.get(door.name)?.close()),
     ])
   }
@@ -164,36 +167,6 @@ export class Serving {
   #opened(door: Door, hub: DoorHub): void {
     hub.announce()
     this.#hubs.set(door.name, hub)
-  }
-
-  /** With several nodes, all serve the shared doors and one serves the rest. */
-  #holdLeases(database: ServedDatabase): OwnedDoors[] {
-    const deps = { ...this.#deps, database, hubs: this.#hubs }
-    const owned = this.#doors.filter(hasOwners)
-    const member = this.#member
-    if (!member)
-      return [
-        new OwnedDoors(owned, {
-          ...deps,
-          sql: database.control,
-          holder: { type: 'alone', what: mainDoor.title },
-          member,
-        }),
-      ]
-    const isShared = ({ door }: ServedDoor): boolean => 'isShared' in door && door.isShared
-    const holder = { type: 'node', what: mainDoor.title, number: member.number, wire } as const
-    const leases = [
-      new OwnedDoors(owned.filter(isShared), { ...deps, sql: database.control, holder, member }),
-    ]
-    const unshared = owned.filter((served) => !isShared(served))
-    if (unshared.length > 0) {
-      const what = unshared.map(({ door }) => door.title).join(' and ')
-      const sql = database.openOne()
-      leases.push(
-        new OwnedDoors(unshared, { ...deps, sql, holder: { type: 'one node', what }, member: null }),
-      )
-    }
-    return leases
   }
 
   #waitingAlone(): string | null {

@@ -32,13 +32,11 @@ export type LeaseEvents = {
 
 /**
  * `alone`: this process holds the lease exclusively. `node`: it shares the lease with nodes of the same
- * protocol version (`wire`). `one node`: it is the only node serving the unshared doors. `what` names
- * what the lease covers, for messages.
+ * protocol version (`wire`). `what` names what the lease covers, for messages.
  */
 export type LeaseHolder =
   | Readonly<{ type: 'alone'; what: string }>
   | Readonly<{ type: 'node'; what: string; number: number; wire: number }>
-  | Readonly<{ type: 'one node'; what: string }>
 
 /**
  * Holds the session-level advisory lock that lets one process at a time own the rooms, on a dedicated
@@ -49,7 +47,6 @@ export class Lease {
   readonly #sql: Sql
   readonly #on: LeaseEvents
   readonly #holder: LeaseHolder
-  readonly #lock: number
   /** What the lease covers, for messages. */
   readonly #what: string
   #holding: Holding = { type: 'waiting', reason: 'the database has not answered yet' }
@@ -61,7 +58,6 @@ export class Lease {
     this.#sql = sql
     this.#on = on
     this.#holder = holder
-    this.#lock = holder.type === 'one node' ? locks.unshared : locks.lease
     this.#what = holder.what
     this.#tick()
   }
@@ -119,7 +115,7 @@ export class Lease {
       // After a broken network the server may still keep our own old session, and with it the lock.
       const [own] = await sql`
         select pg_terminate_backend(pid) from pg_locks
-        where locktype = 'advisory' and classid = ${lockSpace} and objid = ${this.#lock} and objsubid = 2
+        where locktype = 'advisory' and classid = ${lockSpace} and objid = ${locks.lease} and objsubid = 2
           and database = (select oid from pg_database where datname = current_database())
           and granted and pid = ${holding.pid}`
       if (own) return
@@ -131,8 +127,7 @@ export class Lease {
     const holding = this.#holding
     if (holding.type === 'unsure') {
       const [lease] = await this.#sql<{ epoch: string }[]>`
-        select epoch::text from plenum.lease
-        where door = ${this.#holder.type === 'one node' ? 'unshared' : mainRow}`
+        select epoch::text from plenum.lease where door = ${mainRow}`
       if (lease?.epoch === holding.epoch && (await this.#isUnderstood())) {
         this.#holding = { type: 'held', pid, epoch: holding.epoch }
         return
@@ -151,9 +146,7 @@ export class Lease {
     const holder = this.#holder
     if (holder.type === 'alone') return sql`pg_try_advisory_lock(${lockSpace}, ${locks.lease})`
     const shared = sql`pg_try_advisory_lock_shared(${lockSpace}, ${locks.lease})`
-    return holder.type === 'node'
-      ? sql`${shared} and pg_try_advisory_lock(${nodeLockSpace}, ${holder.number})`
-      : sql`${shared} and pg_try_advisory_lock(${lockSpace}, ${locks.unshared})`
+    return sql`${shared} and pg_try_advisory_lock(${nodeLockSpace}, ${holder.number})`
   }
 
   /**
@@ -174,10 +167,7 @@ export class Lease {
     })
   }
 
-  /**
-   * Nodes share one epoch until a process serves alone. The node serving the unshared doors has a separate
-   * epoch.
-   */
+  /** Nodes share one epoch until a process serves alone. */
   async #beginEpoch(tx: TransactionSql): Promise<string> {
     const { type } = this.#holder
     await tx`select pg_advisory_xact_lock(${lockSpace}, ${locks.fence})`
@@ -196,12 +186,7 @@ export class Lease {
           insert into plenum.lease (door, epoch) values ('nodes', ${epoch}::bigint)
           on conflict (door) do update set epoch = excluded.epoch`
     }
-    if (type === 'node') return epoch
-    // A process that serves alone also fences off the node that served the unshared doors.
-    const [unshared] = await tx<{ epoch: string }[]>`
-      insert into plenum.lease (door, epoch) values ('unshared', -1)
-      on conflict (door) do update set epoch = plenum.lease.epoch - 1 returning epoch::text`
-    return type === 'one node' && unshared ? unshared.epoch : epoch
+    return epoch
   }
 
   /**

@@ -6,10 +6,9 @@ export const lockSpace = 0x506c656e
 
 /**
  * The second integer. `lease` is held by the process that owns the rooms, or by all nodes that share them; `fence` around
- * each write; `unshared` by the node that serves the rooms that nodes do not share; `stage` by a command that starts its
- * own servers.
+ * each write; `stage` by a command that starts its own servers.
  */
-export const locks = { migration: 0, lease: 1, fence: 2, unshared: 3, stage: 4 } as const
+export const locks = { migration: 0, lease: 1, fence: 2, stage: 4 } as const
 
 /** The namespace of the nodes' liveness locks. The second integer is the node's number. */
 export const nodeLockSpace = lockSpace + 3

@@ -14,6 +14,8 @@ export type Access = Readonly<{
   permissions: Permissions
   /** The remaining lifetime; null if it never expires. */
   leftMs: number | null
+  /** The time of the user's last change that `permissions` takes into account, if there was one. */
+  changedAt?: number
 }>
 
 /** The id is neither a stored token nor a valid JWT. */
@@ -55,7 +57,7 @@ export async function resolveAccess(
   ])
   return ids.map((id, index) => {
     const token = tokens.get(hashes[index] ?? '')
-    if (token) return accessOf(token.document, token.user, token.permissions, token.leftMs)
+    if (token) return accessOf(token.document, token.user, token.permissions, token.leftMs, token.changedAt)
     const claim = claims[index]
     if (claim) {
       const change = changed.get(claim.user) as { permissions: string; changedAt: number } | undefined
@@ -66,6 +68,7 @@ export async function resolveAccess(
         claim.user,
         isOutdated ? change.permissions : claim.letters,
         claim.leftMs,
+        change?.changedAt ?? null,
       )
     }
     if (jwtKey) return { type: 'unknown' }
@@ -75,10 +78,16 @@ export async function resolveAccess(
   })
 }
 
-function accessOf(document: string, user: string, letters: string, leftMs: number): Access | Fault {
+function accessOf(
+  document: string,
+  user: string,
+  letters: string,
+  leftMs: number,
+  changedAt: number | null,
+): Access | Fault {
   const permissions = permissionsOf(letters)
   if (leftMs <= 0 || !permissions.read) return faults.denied
-  return { type: 'access', document, user, permissions, leftMs }
+  return { type: 'access', document, user, permissions, leftMs, ...(changedAt !== null && { changedAt }) }
 }
 
 /** Returns the claims of a valid JWT, or null. */

@@ -189,10 +189,10 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
       this.#expiry = setTimeout(() => this.fail(faults.denied), leftMs)
   }
 
-  /** Updates the permissions. Losing read access ends the connection. */
-  permit(permissions: Permissions): void {
-    if (!this.#access) return
-    this.#access = { ...this.#access, permissions }
+  /** Applies a change of the user, unless it is applied already. Losing read access ends the connection. */
+  permit(permissions: Permissions, changedAt: number): void {
+    if (!this.#access || this.#access.changedAt === changedAt) return
+    this.#access = { ...this.#access, permissions, changedAt }
     if (!permissions.read) this.fail(faults.denied)
   }
 

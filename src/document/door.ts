@@ -29,7 +29,7 @@ export const documentDoor = {
   connections: { pool: 2, listening: 0 },
   serving: 'one owner a room',
 
-  async open(node, config, { epoch, onFenced }) {
+  async open(node, config, { epoch, onFenced, nodes }) {
     const { jwtKey, webhook, credentials } = config
     const log: Log = node.log
     const documents = new DocumentHub(epoch, {
@@ -39,6 +39,7 @@ export const documentDoor = {
       webhook: webhook === null ? null : { url: webhook, user: '', password: '', ...credentials },
       budget: heldByClients,
       onFenced,
+      nodes,
     })
     return {
       documents,

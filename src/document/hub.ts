@@ -10,15 +10,18 @@ import type { Metrics } from '../edge/metrics.ts'
 import { PageCache } from '../hub/page-cache.ts'
 import { Mailbox } from '../hub/mailbox.ts'
 import { BatchLimit } from '../hub/batch-limit.ts'
+import type { Nodes } from '../hub/nodes/nodes.ts'
 import type { Log, Secret } from './events.ts'
 import { type Access, permissionsOf, resolveAccess, type Unknown } from './access.ts'
 import type { Budget } from './budget.ts'
 import type { DocumentClient } from './client.ts'
+import { DocumentCluster } from './nodes/cluster.ts'
+import { OwnerLost } from './nodes/shared-half.ts'
 import { type Fault, faults } from './protocol.ts'
 import { Quota } from './quota.ts'
 import { Retention } from './retention.ts'
 import { DocumentRoom, refusedOpening } from './room.ts'
-import { addToken, type TokenDraft, updateUser } from './store/access.ts'
+import { addToken, findUsers, type TokenDraft, updateUser } from './store/access.ts'
 import { createDocument, findDocument, readBytes, type Store } from './store/documents.ts'
 import { Webhook, type WebhookOptions } from './webhook.ts'
 
@@ -42,17 +45,19 @@ export type DocumentHubDeps = {
   webhook: WebhookOptions | null
   /** A write was refused because another process serves the documents. */
   onFenced: () => void
+  nodes: Nodes | null
 }
 
 type QueuedJob =
   | { type: 'join'; client: DocumentClient }
+  | { type: 'checkUsers' }
   | { type: 'update'; user: string; letters: string; done: () => void; failed: (error: unknown) => void }
 
 const maxWaiting = 20_000
 const maxAtOnce = 500
 const dumpBytes = 1024 * 1024
 
-/** The documents of this process by id, while it is the one that serves them. */
+/** The documents of this process by id, while it serves them. */
 export class DocumentHub {
   readonly #deps: DocumentHubDeps
   readonly #store: Store
@@ -71,6 +76,8 @@ export class DocumentHub {
   readonly #retryReading: Retry
   readonly #quota: Quota
   readonly #retention: Retention
+  readonly #cluster: DocumentCluster | null
+  #isCheckQueued = false
   #closed = false
 
   /** `epoch` is the lease's (see `Lease`): writes name it, so that they fail once another process has taken over. */
@@ -81,8 +88,16 @@ export class DocumentHub {
     this.#retryReading = deps.retrier()
     this.#quota = new Quota(deps.maxTotal)
     const onFailed = (error: unknown): void => this.#failed(error)
+    const checkUsers = (): void => {
+      if (this.#isCheckQueued) return
+      this.#isCheckQueued = true
+      this.#queue.push({ type: 'checkUsers' })
+    }
+    const cluster = deps.nodes && new DocumentCluster(deps.nodes, { ...deps, quota: this.#quota, checkUsers })
+    this.#cluster = cluster
     this.#retention = new Retention({
       ...deps,
+      cluster,
       store: this.#store,
       retry: this.#retry,
       quota: this.#quota,
@@ -91,7 +106,7 @@ export class DocumentHub {
     })
     this.#webhook =
       deps.webhook &&
-      new Webhook(deps.webhook, { ...deps, store: this.#store, retry: deps.retrier(), onFailed })
+      new Webhook(deps.webhook, { ...deps, cluster, store: this.#store, retry: deps.retrier(), onFailed })
     this.#queue = new Mailbox<QueuedJob>({
       consume: (jobs) => this.#consume(jobs),
       onError: (error) =>
@@ -120,9 +135,7 @@ export class DocumentHub {
 
   /** Returns false if the document already exists. */
   async createDocument(id: string, contents: Buffer): Promise<boolean> {
-    return await this.#guarded(() =>
-      this.#room(id).make(() => createDocument(this.#store, id, contents, null)),
-    )
+    return await this.#guarded(() => this.#make(id, () => createDocument(this.#store, id, contents, null)))
   }
 
   async deleteDocument(id: string): Promise<void> {
@@ -155,7 +168,7 @@ export class DocumentHub {
   async addToken(draft: TokenDraft): Promise<boolean> {
     const add = (): Promise<boolean> => addToken(this.#store, draft)
     return await this.#guarded(
-      draft.contents === null ? () => this.#retry(add) : () => this.#room(draft.document).make(add),
+      draft.contents === null ? () => this.#retry(add) : () => this.#make(draft.document, add),
     )
   }
 
@@ -185,6 +198,7 @@ export class DocumentHub {
     this.#closed = true
     for (const job of this.#queue.close()) this.#drop(job)
     this.#retention.close()
+    this.#cluster?.close()
     this.#webhook?.close()
     for (const room of this.#rooms.values()) room.close()
     for (const client of this.#clients) client.close()
@@ -194,13 +208,13 @@ export class DocumentHub {
 
   #drop(job: QueuedJob): void {
     if (job.type === 'join') job.client.close()
-    else job.failed(new Error('the documents are not served here now'))
+    if (job.type === 'update') job.failed(new Error('the documents are not served here now'))
   }
 
   async #consume(jobs: readonly QueuedJob[]): Promise<number> {
     const [first] = jobs
-    if (first?.type === 'update') {
-      await this.#update(first)
+    if (first && first.type !== 'join') {
+      await (first.type === 'update' ? this.#update(first) : this.#checkUsers())
       return 1
     }
     const clients: DocumentClient[] = []
@@ -258,13 +272,35 @@ export class DocumentHub {
 
   async #update(job: Extract<QueuedJob, { type: 'update' }>): Promise<void> {
     try {
-      await this.#retry(() => updateUser(this.#store, job.user, job.letters))
+      const changedAt = await this.#retry(() => updateUser(this.#store, job.user, job.letters))
       for (const client of this.#clients)
-        if (client.user === job.user) client.permit(permissionsOf(job.letters))
+        if (client.user === job.user) client.permit(permissionsOf(job.letters), changedAt)
+      void this.#cluster?.tell({ type: 'users' })
       job.done()
     } catch (error) {
       job.failed(error)
     }
+  }
+
+  /** Applies what other nodes have changed of the users who are connected here. A failed check is repeated soon. */
+  async #checkUsers(): Promise<void> {
+    this.#isCheckQueued = false
+    const users = new Set(Array.from(this.#clients).flatMap(({ user }) => user ?? []))
+    if (users.size === 0) return
+    try {
+      const changes = await findUsers(this.#deps.sql, Array.from(users))
+      for (const client of this.#clients) {
+        const change = client.user === null ? undefined : changes.get(client.user)
+        if (change) client.permit(permissionsOf(change.permissions), change.changedAt)
+      }
+    } catch (error) {
+      this.#failed(error)
+    }
+  }
+
+  /** Runs `make`, which creates a document. Among several nodes the database alone decides who was first. */
+  #make(id: string, make: () => Promise<boolean>): Promise<boolean> {
+    return this.#cluster ? this.#retry(make) : this.#room(id).make(make)
   }
 
   #room(id: string): DocumentRoom {
@@ -277,6 +313,7 @@ export class DocumentHub {
       retryReading: this.#retryReading,
       quota: this.#quota,
       pages: this.#pages,
+      cluster: this.#cluster,
       onUse: (number, used) => this.#use(number, used),
       onFailed: (error) => this.#failed(error),
       onIdle: () => {
@@ -302,7 +339,7 @@ export class DocumentHub {
     try {
       return await work()
     } catch (error) {
-      this.#failed(error)
+      if (!(error instanceof OwnerLost)) this.#failed(error)
       throw error
     }
   }

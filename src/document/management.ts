@@ -13,6 +13,7 @@ import type { Log, Secret } from './events.ts'
 import { documentId } from './access.ts'
 import { readExpiration } from './expiration.ts'
 import type { DocumentHub } from './hub.ts'
+import { OwnerLost } from './nodes/shared-half.ts'
 
 export type ManagementDeps = {
   hub: () => DocumentHub | null
@@ -45,6 +46,7 @@ type Method = { required: readonly string[]; run: (call: Call, c: Context) => Pr
  */
 const otherBytes = 64 * 1024
 const maxNameLength = 1024
+const notServed = 'The documents are not served here now'
 
 const methods: Readonly<Record<string, Method>> = {
   createDocument: {
@@ -126,7 +128,7 @@ const methods: Readonly<Record<string, Method>> = {
 export async function manage(c: Context, deps: ManagementDeps): Promise<Response> {
   try {
     const hub = deps.hub()
-    if (!hub) throw new Refusal(503, 'The documents are not served here now')
+    if (!hub) throw new Refusal(503, notServed)
     const isKnown = authenticate(c, deps)
     const body = await readBody(c, isKnown, deps)
     if (body === null && !isKnown) throw unauthorized(c, deps)
@@ -147,6 +149,7 @@ export async function manage(c: Context, deps: ManagementDeps): Promise<Response
     if (error instanceof Refusal) return refuse(c, error)
     if (error instanceof TooManyFields) return refuse(c, new Refusal(400, 'Too many fields'))
     logFailed(c, deps, error)
+    if (error instanceof OwnerLost) return refuse(c, new Refusal(503, notServed))
     // The cause is the input (400) or the schema (500). Retrying helps with neither.
     if (isRefused(error))
       return refuse(c, new Refusal(isSchemaFault(error) ? 500 : 400, explainRefusal(error)))

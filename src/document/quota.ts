@@ -6,8 +6,8 @@ export const costOf = (length: number): number =>
   rowCosts.document + (length > 0 ? rowCosts.part + length : 0)
 
 /**
- * Limits the total size of anonymously created documents. The single process that serves documents keeps the
- * count. Bytes are reserved before writing, so that concurrent writes cannot exceed the limit together.
+ * Limits the total size of anonymously created documents. Bytes are reserved before writing, so that concurrent
+ * writes of one process cannot exceed the limit together. Several nodes each keep the count, and report their changes.
  */
 export class Quota {
   readonly #limit: number
@@ -16,6 +16,8 @@ export class Quota {
   #underWay = 0
   /** Changes since the last `recount` began. */
   #since = 0
+  /** This process's changes since `takeUnreported`. */
+  #unreported = 0
   #doubtful = false
 
   constructor(limit: number) {
@@ -70,7 +72,21 @@ export class Quota {
     this.#used = sum + before + Math.max(0, this.#since)
   }
 
+  /** Returns the sum of this node's changes since the last call, for the other nodes. */
+  takeUnreported(): number {
+    const bytes = this.#unreported
+    this.#unreported = 0
+    return bytes
+  }
+
+  /** Counts the change that another node reports. */
+  changedElsewhere(bytes: number): void {
+    this.#used += bytes
+    this.#since += bytes
+  }
+
   #change(bytes: number): void {
+    this.#unreported += bytes
     this.#used += bytes
     this.#since += bytes
   }

@@ -5,8 +5,10 @@ import { describeError } from '../db/pool.ts'
 import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
 import { runInBatches } from '../hub/batch-limit.ts'
 import type { Log } from './events.ts'
+import type { DocumentCluster } from './nodes/cluster.ts'
 import type { Quota } from './quota.ts'
 import { findExpiredTokens, purgeTokens } from './store/access.ts'
+import { purgeClaims } from './store/claims.ts'
 import {
   countQuota,
   findExpiredDocuments,
@@ -21,6 +23,7 @@ type Deps = {
   clock: () => number
   log: Log
   quota: Quota
+  cluster: DocumentCluster | null
   /** How long an unused document is kept, in milliseconds; null means forever. */
   expirationMs: number | null
   /** The documents that have a room here; `number` is null where nobody has it open. */
@@ -119,12 +122,18 @@ export class Retention {
   }
 
   async #purge(): Promise<void> {
-    const { quota, log, expirationMs, onFailed } = this.#deps
+    const { store, retry, quota, cluster, used, log, expirationMs, onFailed } = this.#deps
     try {
-      const tokens = await this.#purgeTokens()
-      const documents = expirationMs === null ? 0 : await this.#purgeDocuments(expirationMs)
-      if (documents + tokens > 0) log({ level: 'info', event: 'documentsPurged', documents, tokens })
-      if (quota.doubtful) await this.#recount()
+      if (expirationMs !== null) await this.#touch(used().flatMap(({ number }) => number ?? []))
+      await cluster?.releaseUnused()
+      if (!cluster || (await cluster.leads('purge'))) {
+        const tokens = await this.#purgeTokens()
+        const documents = expirationMs === null ? 0 : await this.#purgeDocuments(expirationMs)
+        if (documents + tokens > 0) log({ level: 'info', event: 'documentsPurged', documents, tokens })
+        if (cluster) await retry(() => purgeClaims(store.sql))
+      }
+      // The bus may have lost what other nodes reported.
+      if (quota.doubtful || cluster) await this.#recount()
     } catch (error) {
       // It is unknown how much the purge deleted.
       quota.gone(null)
@@ -150,7 +159,6 @@ export class Retention {
     // A document that is opened meanwhile has a room, or is marked as used.
     const expiry = () => ({ olderThanMs, used: used().map(({ id }) => id) })
     let documents = 0
-    await this.#touch(used().flatMap(({ number }) => number ?? []))
     await this.#purgeWith(
       () => findExpiredDocuments(store.sql, expiry(), Array.from(skipped).filter(isNumber), maxPurged),
       async (numbers) => {

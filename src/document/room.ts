@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto'
 import type { Retry } from '../db/contention.ts'
 import { explainRefusal, isRefused, whereRefused } from '../db/failure.ts'
 import { describeError } from '../db/pool.ts'
@@ -8,12 +7,14 @@ import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
 import type { Page, PageCache } from '../hub/page-cache.ts'
 import { Replica } from '../hub/replica.ts'
 import { Conflict, RoomClosed, type RoomHooks } from '../hub/room-rules.ts'
-import { Room } from '../hub/room.ts'
 import { announcer, type Audience, prepare } from './announce.ts'
 import { ByteTail } from './byte-tail.ts'
 import type { DocumentClient, DocumentClientRoom } from './client.ts'
 import type { Log } from './events.ts'
 import { Message } from './message.ts'
+import type { DocumentCluster } from './nodes/cluster.ts'
+import { SharedHalf } from './nodes/shared-half.ts'
+import { LocalHalf, type LocalHalfDeps, type OwnerHalf } from './owner-half.ts'
 import { type Command, type Fault, fault, faults, keysHead, type TooLong } from './protocol.ts'
 import type { Quota } from './quota.ts'
 import {
@@ -27,6 +28,7 @@ import {
   tooLargeFault,
   type Write,
 } from './rules.ts'
+import { hashOfId } from './store/claims.ts'
 import { BytesMissing, DocumentGone, DocumentStore } from './store/document-store.ts'
 import type { Store } from './store/documents.ts'
 import { type Fact, isAboutKeys, type View } from './view.ts'
@@ -45,6 +47,7 @@ export type DocumentRoomDeps = {
   maxTotal: number
   /** Shared by all documents. */
   pages: PageCache
+  cluster: DocumentCluster | null
   /** Called when the document gains its first client or loses its last. */
   onUse: (number: string, used: boolean) => void
   /** A write or a read failed, or was refused. */
@@ -69,7 +72,7 @@ export class DocumentRoom implements DocumentClientRoom {
   readonly #deps: DocumentRoomDeps
   readonly #store: DocumentStore
   readonly #replica: Replica<View, Fact, Audience, Fault, DocumentClient, Buffer>
-  readonly #room: Room<View, Job, Write, null, Fact, Answer>
+  readonly #room: OwnerHalf
   readonly #instance = ++lastInstance
   readonly #refusals: LogThrottle
   /** The message with all keys for joining clients, cached until a key changes. */
@@ -80,9 +83,9 @@ export class DocumentRoom implements DocumentClientRoom {
   constructor(id: string, deps: DocumentRoomDeps) {
     this.id = id
     this.#deps = deps
-    const { clock, metrics, retry } = deps
+    const { clock, metrics, retry, cluster } = deps
     this.#refusals = new LogThrottle(refusalEveryMs, clock)
-    this.#store = new DocumentStore({ ...deps, id })
+    this.#store = new DocumentStore({ ...deps, id, node: cluster?.nodes.number ?? null })
     this.#replica = new Replica<View, Fact, Audience, Fault, DocumentClient, Buffer>(announcer, {
       clock,
       tail: new ByteTail(),
@@ -94,7 +97,7 @@ export class DocumentRoom implements DocumentClientRoom {
       onFailedRead: (client, error) => this.#readFailed(client, error),
       onError: (error, client) => this.#cannotRead(client, error),
     })
-    this.#room = new Room({
+    const half = {
       rules: {
         batch,
         decide: (view, run) => decide(view, run, this.#limits(view)),
@@ -109,7 +112,9 @@ export class DocumentRoom implements DocumentClientRoom {
       clock,
       maxQueued,
       onUnknown: 'close',
-    })
+    } satisfies LocalHalfDeps
+    const ends = { close: () => this.close(), onFailedRead: (error: unknown) => this.#cannotFollow(error) }
+    this.#room = cluster ? new SharedHalf({ ...half, ...ends, id, cluster }) : new LocalHalf(half)
   }
 
   get queued(): number {
@@ -133,10 +138,7 @@ export class DocumentRoom implements DocumentClientRoom {
 
   /** Deletes the document; its clients are notified and disconnected. */
   async remove(): Promise<void> {
-    await this.#room.alone(async () => {
-      await this.#store.delete()
-      this.#room.publish([{ type: 'deleted' }])
-    })
+    await this.#room.remove()
   }
 
   command(client: DocumentClient, command: Command | TooLong, cost: number): void {
@@ -223,16 +225,15 @@ export class DocumentRoom implements DocumentClientRoom {
 
   async #join(client: DocumentClient): Promise<void> {
     try {
-      const { init } = client
       const opened = await this.#open(client)
       if (!client.open) return
       if ('fault' in opened) {
         this.#log('documentRefused', client, opened.fault.text)
         return client.fail(opened.fault)
       }
-      const { view, isNew } = opened
+      const { view, offset } = opened
+      if (this.#closed || view !== this.#replica.view) throw new RoomClosed()
       if (this.#replica.subscribers.size === 0) this.#deps.onUse(view.number, true)
-      const offset = isNew ? view.length : init.offset
       client.attach(this, offset)
       this.#log('documentEntered', client)
       this.#replica.subscribe(client, offset)
@@ -249,22 +250,25 @@ export class DocumentRoom implements DocumentClientRoom {
   }
 
   /** Reads the document or makes it, as the client's init message says. */
-  async #open(client: DocumentClient): Promise<{ view: View; isNew: boolean } | { fault: Fault }> {
+  async #open(client: DocumentClient): Promise<{ view: View; offset: number } | { fault: Fault }> {
     const { maxSize, maxTotal } = this.#deps
     const { init, user, permissions } = client
     const { mode, data, offset } = init
     if (mode === 'create' && !permissions.write) return { fault: faults.denied }
-    const known = await this.#room.load()
+    const known = await this.#room.load(offset)
     if (known && mode === 'create') return { fault: faults.exists }
-    if (known) return offset > known.length ? { fault: faults.offset } : { view: known, isNew: false }
+    if (known) return offset > known.length ? { fault: faults.offset } : { view: known, offset }
     if (mode === 'open') return { fault: faults.missing }
     if (!permissions.write) return { fault: faults.denied }
     if (data.length > maxSize) return { fault: tooLargeFault(maxSize) }
     const isNew = await this.#store.create(data, user === null)
     if (isNew === 'full') return { fault: fullFault(maxTotal) }
-    const view = await this.#room.load()
+    // With several nodes others may create the document first, or append to it before it is loaded here.
+    if (!isNew && mode === 'create') return { fault: faults.exists }
+    const has = isNew ? data.length : offset
+    const view = await this.#room.load(has)
     if (!view) return { fault: faults.missing }
-    return !isNew && offset > view.length ? { fault: faults.offset } : { view, isNew }
+    return has > view.length ? { fault: faults.offset } : { view, offset: has }
   }
 
   /**
@@ -303,6 +307,14 @@ export class DocumentRoom implements DocumentClientRoom {
     }
     this.#unexpected('document entry', error)
     client.socket.destroy()
+  }
+
+  /** Handles a long append of the owner that this node could not read. */
+  #cannotFollow(error: unknown): void {
+    if (error instanceof Conflict) return this.#invalidateView(error)
+    this.#deps.onFailed(error)
+    this.#logRead(error)
+    this.close()
   }
 
   /** Sends the rest of the document, then its keys. */
@@ -373,8 +385,8 @@ export class DocumentRoom implements DocumentClientRoom {
   }
 }
 
-/** A document's name in the log. It is a hash, because the id may be enough to open the document. */
-const shortName = (id: string): string => createHash('sha256').update(id).digest('base64url').slice(0, 12)
+/** A document's name in the log. */
+const shortName = (id: string): string => hashOfId(id).slice(0, 12)
 
 /** The error for a client when the database permanently refuses to open or create the document. */
 export const refusedOpening = (error: unknown): Fault => fault(explainRefusal(error, faults.unreadable.text))

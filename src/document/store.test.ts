@@ -165,6 +165,7 @@ test('an application is called once for a document of which the database takes n
   const options = { url: `http://127.0.0.1:${port}`, user: '', password: '' }
   const webhook = new Webhook(options, {
     store,
+    cluster: null,
     retry: (work) => work(),
     clock: () => now,
     log: ({ event }) => logged.push(event),

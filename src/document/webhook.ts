@@ -7,6 +7,7 @@ import type { Log } from './events.ts'
 import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
 import { Mailbox } from '../hub/mailbox.ts'
 import { runInBatches } from '../hub/batch-limit.ts'
+import type { DocumentCluster } from './nodes/cluster.ts'
 import type { Store } from './store/documents.ts'
 import {
   endSessions,
@@ -24,6 +25,7 @@ type WebhookDeps = {
   retry: Retry
   clock: () => number
   log: Log
+  cluster: DocumentCluster | null
   onFailed: (error: unknown) => void
 }
 
@@ -68,6 +70,8 @@ export class Webhook {
 
   /** Records that a document gained its first client or lost its last. */
   use(number: string, used: boolean): void {
+    // Other nodes may still have clients. The session ends when the document has no owner any more.
+    if (!used && this.#deps.cluster) return
     this.#unsettled.delete(number)
     this.#uses.push({ number, used })
   }
@@ -85,7 +89,7 @@ export class Webhook {
     const last = new Map(jobs.map(({ number, used }) => [number, used]))
     const { store, retry } = this.#deps
     try {
-      await this.#begin()
+      if (!this.#deps.cluster) await this.#begin()
       await runInBatches(
         Array.from(last),
         (part) => {
@@ -132,9 +136,10 @@ export class Webhook {
   }
 
   async #look(): Promise<void> {
-    const { store, retry } = this.#deps
+    const { store, retry, cluster } = this.#deps
     try {
-      await this.#begin()
+      if (cluster && !(await cluster.leads('webhook'))) return
+      await (cluster ? this.#endUsed() : this.#begin())
       const now = this.#deps.clock()
       const again = Array.from(this.#unsettled.values()).filter(({ at }) => at <= now)
       for (const unsettled of again.slice(0, maxAtOnce)) await this.#settle(unsettled)

@@ -181,10 +181,8 @@ type Routes<Edge, Config, Hub> = {
 
 type Serving<Config, Hub> =
   | ({
-      /** Each room is served by one process at a time, which has the lease. */
+      /** Each room has one owner: the process that has the lease, or one of the nodes (`Ownership.nodes`). */
       serving: 'one owner a room'
-      /** Whether several nodes may have its rooms open, each with its owner (`Ownership.nodes`). */
-      isShared?: boolean
       open(node: Node, config: Config, ownership: Ownership): Promise<Hub>
       listener?: DoorListener<Config, Hub, Edge>
     } & Routes<Edge, Config, Hub>)

@@ -35,7 +35,6 @@ export const meetingDoor = {
   connections: 'the rest',
   subprotocols: [subprotocol],
   serving: 'one owner a room',
-  isShared: true,
 
   async open(node, config, { epoch, onFenced, nodes }) {
     const log: Log = node.log

@@ -20,7 +20,6 @@ export const presenceDoor = {
   connections: { pool: 2, listening: 0 },
   serving: 'one owner a room',
   // Every node serves presence, and shares what it records with the others.
-  isShared: true,
   subprotocols: [subprotocol],
   maxFrames: () => ({ [presencePath]: maxFrame, [socketIoPath]: maxFrame }),
 

@@ -49,9 +49,9 @@ export async function addToken({ sql, epoch }: Store, draft: TokenDraft): Promis
 /** Thrown to roll back the transaction. */
 class NothingAdded extends Error {}
 
-/** Changes the permissions of all of a user's tokens, and of JWTs issued so far. */
-export async function updateUser({ sql, epoch }: Store, user: string, permissions: string): Promise<void> {
-  await sql`
+/** Changes the permissions of all of a user's tokens, and of JWTs issued so far. Returns the change's time. */
+export async function updateUser({ sql, epoch }: Store, user: string, permissions: string): Promise<number> {
+  const [row] = await sql<{ changedAt: number }[]>`
     with fenced as materialized (select plenum.fence(${epoch}::bigint) ok),
     tokens as (
       update plenum.document_token set permissions = ${permissions}
@@ -60,8 +60,10 @@ export async function updateUser({ sql, epoch }: Store, user: string, permission
       insert into plenum.document_user as known (id, permissions) select ${user}, ${permissions} from fenced where ok
       on conflict (id) do update set permissions = excluded.permissions, changed_at = now() returning id)
     select plenum.require_rows('plenum.document_user', (select count(*) from users), 1),
-      plenum.require_rows('plenum.document_token', (select count(*) from tokens), count(*))
+      plenum.require_rows('plenum.document_token', (select count(*) from tokens), count(*)),
+      extract(epoch from now())::float8 as "changedAt"
     from plenum.document_token where user_id = ${user}`
+  return row?.changedAt ?? 0
 }
 
 export type StoredToken = {
@@ -70,13 +72,16 @@ export type StoredToken = {
   user: string
   permissions: string
   leftMs: number
+  /** When its user was last changed, in Unix seconds. */
+  changedAt: number | null
 }
 
 /** Looks up tokens by hash, including expired ones. */
 export async function findTokens(sql: ISql, hashes: readonly string[]): Promise<Map<string, StoredToken>> {
   const rows = await sql<StoredToken[]>`
     select hash, document, user_id as user, permissions,
-      (extract(epoch from expires_at - now()) * 1000)::float8 as "leftMs"
+      (extract(epoch from expires_at - now()) * 1000)::float8 as "leftMs",
+      (select extract(epoch from changed_at)::float8 from plenum.document_user where id = user_id) as "changedAt"
     from plenum.document_token where hash = any(${hashes as string[]}::text[])`
   return new Map(rows.map((row) => [row.hash, row]))
 }

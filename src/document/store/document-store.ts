@@ -4,6 +4,7 @@ import { Conflict, type RoomStore } from '../../hub/room-rules.ts'
 import { costOf, type Quota } from '../quota.ts'
 import type { Write } from '../rules.ts'
 import { type View, viewOf } from '../view.ts'
+import { checkFence, ownedBy } from './claims.ts'
 import {
   createDocument,
   deleteDocument,
@@ -17,6 +18,8 @@ import {
 type Deps = {
   store: Store
   id: string
+  /** This node's number; null if the process serves alone. */
+  node: number | null
   /** Retries loading, creating and deleting. `retryReading` is shared by all documents. */
   retry: Retry
   retryReading: Retry
@@ -35,22 +38,31 @@ export class BytesMissing extends Error {}
  */
 export class DocumentStore implements RoomStore<View, Write, null> {
   readonly #deps: Deps
+  /** For what only the document's owner may do. Any node may create and read. */
+  readonly #owned: Store
 
   constructor(deps: Deps) {
     this.#deps = deps
+    const { store, id, node } = deps
+    this.#owned = node === null ? store : ownedBy(store, id, node)
+  }
+
+  /** Rejects as a write would if another process has taken over. */
+  async checkFence(): Promise<void> {
+    await this.#deps.retry(() => checkFence(this.#owned))
   }
 
   async load(): Promise<View | null> {
-    const { store, id, retry } = this.#deps
-    const stored = await retry(() => openDocument(store, id))
+    const { id, retry } = this.#deps
+    const stored = await retry(() => openDocument(this.#owned, id))
     return stored && viewOf(stored)
   }
 
   async commit({ data, keys, quotaBytes }: Write, view: View, retry: Retry): Promise<null> {
-    const { store, quota } = this.#deps
+    const { quota } = this.#deps
     const { number, length, counted } = view
     const write = (): Promise<boolean> =>
-      retry(() => writeDocument(store, number, { length, data, keys, quotaBytes }))
+      retry(() => writeDocument(this.#owned, number, { length, data, keys, quotaBytes }))
     // This cannot fail: nothing else has run since the decision checked the quota.
     if (counted) quota.take(quotaBytes)
     const isDone = await (counted ? this.#settled(quotaBytes, write) : write())
@@ -70,9 +82,9 @@ export class DocumentStore implements RoomStore<View, Write, null> {
 
   /** Deletes the document if it exists. */
   async delete(): Promise<void> {
-    const { store, id, retry, quota } = this.#deps
+    const { id, retry, quota } = this.#deps
     try {
-      quota.gone(await retry(() => deleteDocument(store, id)))
+      quota.gone(await retry(() => deleteDocument(this.#owned, id)))
     } catch (error) {
       quota.gone(null)
       throw error

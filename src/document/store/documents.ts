@@ -1,8 +1,12 @@
-import type { ISql, Sql } from 'postgres'
+import type { Fragment, ISql, Sql } from 'postgres'
 import type { Key } from '../protocol.ts'
+import { hasOwner } from './claims.ts'
+
+/** The lease's epoch, or an expression that yields it (`ownedBy`). */
+type Epoch = string | Fragment
 
 /** The documents' tables; writes name the lease's epoch, so that they fail once another process has taken over. */
-export type Store = Readonly<{ sql: Sql; epoch: string }>
+export type Store = Readonly<{ sql: Sql; epoch: Epoch }>
 
 /** A stored document without its bytes. `counted` says whether it counts toward the quota. */
 export type StoredDocument = { number: string; length: number; counted: boolean; keys: Key[] }
@@ -26,7 +30,7 @@ export async function createDocument(
 /** Like `createDocument`, but the caller provides the transaction that long data needs. */
 export async function createWithin(
   sql: ISql,
-  epoch: string,
+  epoch: Epoch,
   id: string,
   data: Buffer,
   quotaBytes: number | null,
@@ -107,7 +111,7 @@ export async function writeDocument({ sql, epoch }: Store, number: string, chang
   return await sql.begin((tx) => writeWithin(tx, epoch, number, change))
 }
 
-async function writeWithin(sql: ISql, epoch: string, number: string, change: Change): Promise<boolean> {
+async function writeWithin(sql: ISql, epoch: Epoch, number: string, change: Change): Promise<boolean> {
   const { length, data, keys } = change
   // An append may be empty. It must leave no part, which would take the place of the next one.
   const isStored = await (keys.length === 0 && data.length > 0 ? writeBytes : writeBoth)(
@@ -132,7 +136,7 @@ async function writeWithin(sql: ISql, epoch: string, number: string, change: Cha
  */
 async function writeBytes(
   sql: ISql,
-  epoch: string,
+  epoch: Epoch,
   number: string,
   { length, data, quotaBytes }: Change,
 ): Promise<boolean> {
@@ -151,7 +155,7 @@ async function writeBytes(
 /** Writes keys, and bytes if there are any. */
 async function writeBoth(
   sql: ISql,
-  epoch: string,
+  epoch: Epoch,
   number: string,
   { length, data, keys, quotaBytes }: Change,
 ): Promise<boolean> {
@@ -221,11 +225,12 @@ export async function touchDocuments({ sql, epoch }: Store, numbers: readonly st
     from plenum.document where number = any(${numbers as string[]}::bigint[])`
 }
 
-/** The idle time after which documents expire, and the ids of those in use, which are exempt. */
+/** The idle time after which documents expire, and the ids of those in use here. No document in use expires. */
 type Expiry = Readonly<{ olderThanMs: number; used: readonly string[] }>
 
 const isExpired = (sql: ISql, { olderThanMs, used }: Expiry) => sql`
-  accessed_at < now() - ${olderThanMs} * interval '1 ms' and id <> all(${used as string[]}::text[])`
+  accessed_at < now() - ${olderThanMs} * interval '1 ms' and id <> all(${used as string[]}::text[])
+  and not ${hasOwner(sql)}`
 
 /** The numbers of expired documents, oldest first, except those in `skipped`. */
 export async function findExpiredDocuments(

@@ -1,4 +1,5 @@
 import type { ISql } from 'postgres'
+import { hasOwner } from './claims.ts'
 import type { Store } from './documents.ts'
 
 /** An idle document with a pending webhook call. */
@@ -23,14 +24,15 @@ export async function writeSessions(
     from plenum.document where number = any(${[...used, ...idle]}::bigint[])`
 }
 
-/** The numbers of the documents stored as in use. */
+/** The numbers of the documents stored as in use, except those that a live node owns. */
 export async function findUsedSessions(sql: ISql): Promise<string[]> {
   const rows = await sql<{ number: string }[]>`
-    select document::text as number from plenum.document_session where due_at is null`
+    select document::text as number from plenum.document_session s
+    where due_at is null and not (select ${hasOwner(sql)} from plenum.document d where d.number = s.document)`
   return rows.map(({ number }) => number)
 }
 
-/** Marks as idle the documents that were in use when the previous process ended. */
+/** Marks as idle those of these documents that are stored as in use. */
 export async function endSessions({ sql, epoch }: Store, numbers: readonly string[]): Promise<void> {
   await sql`
     with fenced as materialized (select plenum.fence(${epoch}::bigint) ok),
@@ -51,7 +53,9 @@ export async function findIdleSessions(
   return await sql<IdleSession[]>`
     select d.number::text, d.id, s.failures, s.due_at::text as "dueAt"
     from plenum.document_session s join plenum.document d on d.number = s.document
-    where s.due_at <= now() and d.number <> all(${skipped as string[]}::bigint[]) order by s.due_at limit ${limit}`
+    where s.due_at <= now() and d.number <> all(${skipped as string[]}::bigint[])
+      and not (select ${hasOwner(sql)} from plenum.document where number = s.document)
+    order by s.due_at limit ${limit}`
 }
 
 /**

@@ -84,6 +84,11 @@ export type SharedRoomDeps<View, Job, Fact, Answer> = {
   missing: (view: View) => readonly Job[]
   /** Returns the jobs that clean up a lost node's connections. */
   lost: (view: View, node: number) => readonly Job[]
+  /**
+   * Called before the room starts or resumes with an owner or a snapshot. A door whose jobs must never be sent twice
+   * closes a room that has begun, and returns true.
+   */
+  interrupt?: () => boolean
   /** Whether the room has no connected or waiting clients on this node. */
   isEmpty: () => boolean
   /** Called when this node no longer needs the room. */

@@ -81,7 +81,7 @@ export class Nodes {
   readonly #deps: NodesDeps
   readonly #encryptedBus: EncryptedBus
   readonly #rooms = new Map<string, NodeRoom>()
-  readonly #openers = new Map<string, (room: string) => void>()
+  readonly #openers = new Map<string, (room: string, from: number) => void>()
   /** The other nodes' last heartbeats, with their arrival times. */
   readonly #heard = new Map<number, { at: Millis; beat: Heartbeat; isSilent: boolean }>()
   readonly #ends: (() => void)[]
@@ -149,7 +149,7 @@ export class Nodes {
   }
 
   /** Rooms whose names begin with `kind` and a dot are opened by `open`, once another node asks for one. */
-  serve(kind: string, open: (room: string) => void): void {
+  serve(kind: string, open: (room: string, from: number) => void): void {
     this.#openers.set(kind, open)
   }
 
@@ -183,6 +183,14 @@ export class Nodes {
       .catch(() => undefined)
       .finally(() => this.#releasing.delete(released))
     this.#releasing.add(released)
+  }
+
+  /** Releases a room that is not open here, if this node still has its claim. `listeners` look up the owner again. */
+  async disown(room: string, listeners: readonly number[]): Promise<void> {
+    if (this.#rooms.has(room)) return
+    const { term } = await this.claim(room, false)
+    if (!this.#rooms.has(room)) return this.release(room, term, listeners)
+    for (const node of listeners) this.send(node, room, { type: 'attachAgain' })
   }
 
   /** Whether the other node is responsive. Rooms are notified when that changes. */
@@ -274,7 +282,7 @@ export class Nodes {
     if (!envelope) return
     const { from, room, letter: message } = envelope
     if (!this.#rooms.has(room) && message.type === 'attach')
-      this.#openers.get(room.slice(0, room.indexOf('.')))?.(room)
+      this.#openers.get(room.slice(0, room.indexOf('.')))?.(room, from)
     this.#rooms.get(room)?.receive(from, message)
   }
 

@@ -25,7 +25,8 @@ const timeoutMs = 2000
 /** After this long without the owner's heartbeat the database is consulted, if somebody is waiting. */
 const worriedMs = 700
 const stalledMs = 5000
-const forceAfterMs = 10_000
+/** After this long without its heartbeat a node loses what it owns. */
+export const forceAfterMs = 10_000
 /** The same duration as `forceAfterMs`, in ticks. */
 const lonelyTicks = 20
 /** After this many ticks with clients only on other nodes, the room is handed over. */
@@ -69,6 +70,10 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
 
   get isOwner(): boolean {
     return this.#role.type === 'owning'
+  }
+
+  get followers(): number[] {
+    return this.#role.type === 'owning' ? this.#role.owner.listeners : []
   }
 
   get queued(): number {
@@ -209,7 +214,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
   /** Another node has taken the room over. */
   #giveWay(): void {
     const role = this.#role
-    if (role.type !== 'owning' || this.#closed) return
+    if (role.type !== 'owning' || this.#closed || this.#deps.interrupt?.()) return
     this.#role = { type: 'finding' }
     this.#reachedAt = this.#deps.clock()
     this.#lonelyTicks = 0
@@ -253,6 +258,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
   #own(term: number): void {
     if (this.#role.type === 'owning') return
     if (this.#role.type === 'following') this.#deps.nodes.counted('room_takeovers')
+    if (this.#deps.interrupt?.()) return this.#deps.nodes.release(this.#deps.name, term, [...this.#asking])
     this.#unlisten?.()
     this.#unlisten = null
     const { replica, open, hooks, codec, nodes } = this.#deps
@@ -302,6 +308,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
 
   /** Requests a snapshot. It will include everything published before it. */
   #attach(role: Following): void {
+    if (this.#deps.interrupt?.()) return
     const { nodes, name, clock } = this.#deps
     role.seq = null
     role.askedAt = clock()
@@ -359,6 +366,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
 
   /** Applies the owner's snapshot, and sends jobs for whatever it lacks about our connections. */
   #see(packed: unknown, wasReloaded: boolean): void {
+    if (!wasReloaded && this.#deps.interrupt?.()) return
     const { replica, codec, clock, missing } = this.#deps
     const view = packed === null ? null : codec.viewFrom(packed, clock())
     replica.reload(view, wasReloaded)

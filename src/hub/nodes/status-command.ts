@@ -12,7 +12,7 @@ export const statusCommand: DoorCommand = {
   args: '',
   help: 'list the nodes of -bus, with their rooms',
   manual:
-    'Lists the nodes that serve meetings together (-bus): number, name, since when, and the rooms that each owns. Nothing is listed of a process without -bus.',
+    'Lists the nodes that serve together (-bus): number, name, since when, and the rooms that each owns. Nothing is listed of a process without -bus.',
   async run(sql: Sql) {
     const nodes = await sql<NodeRow[]>`
       select n.number, n.name, to_char(n.started_at, 'YYYY-MM-DD HH24:MI') since,

@@ -1,0 +1,84 @@
+import type { Sql } from 'postgres'
+import type { Nodes } from '../../hub/nodes/nodes.ts'
+import { forceAfterMs } from '../../hub/nodes/shared-room.ts'
+import { TokenBucket } from '../../hub/rate.ts'
+import type { Quota } from '../quota.ts'
+import { findClaims } from '../store/claims.ts'
+
+type Deps = {
+  sql: Sql
+  clock: () => number
+  quota: Quota
+  /** Called when another node may have changed a user's permissions. */
+  checkUsers: () => void
+}
+
+/** Both only make a node know sooner what it also reads from the database. */
+type Notice = { type: 'users' } | { type: 'quota'; bytes: number }
+
+/** Background work that one node does for all. */
+type Task = 'purge' | 'webhook'
+
+const topic = 'documents'
+const reportQuotaMs = 100
+const checkUsersMs = 2000
+const busBytesPerSecond = 8 * 1024 * 1024
+const busBurst = 1024 * 1024
+
+/** What the nodes share beyond single documents: permissions, the quota, and who does the background work. */
+export class DocumentCluster {
+  readonly nodes: Nodes
+  /** Limits the bytes that this node's documents tell their followers. */
+  readonly pace = new TokenBucket(busBurst, busBytesPerSecond)
+  readonly #deps: Deps
+  readonly #timers: readonly NodeJS.Timeout[]
+  readonly #unsubscribe: () => void
+  /** The node that has each task, and since when that is known here. */
+  readonly #leaders = new Map<Task, { node: number; since: number }>()
+
+  constructor(nodes: Nodes, deps: Deps) {
+    this.nodes = nodes
+    this.#deps = deps
+    const { quota, checkUsers } = deps
+    // A room's name does not tell its document's id, so the node that asks has to own it. It asks again on failure.
+    nodes.serve('document', (room, from) => void nodes.disown(room, [from]).catch(() => undefined))
+    this.#unsubscribe = nodes.subscribe(topic, (from, value) => {
+      if (from === nodes.number) return
+      const notice = value as Notice
+      if (notice.type === 'users') checkUsers()
+      else quota.changedElsewhere(notice.bytes)
+    })
+    const reportQuota = (): void => {
+      const bytes = quota.takeUnreported()
+      if (bytes !== 0) void this.tell({ type: 'quota', bytes })
+    }
+    this.#timers = [setInterval(reportQuota, reportQuotaMs), setInterval(checkUsers, checkUsersMs)]
+  }
+
+  /** Tells the other nodes. It never rejects, because they read the database in any case. */
+  async tell(notice: Notice): Promise<void> {
+    await this.nodes.publish(topic, notice).catch(() => undefined)
+  }
+
+  /** Whether this node does the task now. It takes the task from a dead or silent node. Rejects as the database does. */
+  async leads(task: Task): Promise<boolean> {
+    const { nodes } = this
+    const known = this.#leaders.get(task)
+    const now = this.#deps.clock()
+    const silence = known ? Math.min(nodes.silence(known.node), now - known.since) : 0
+    const isForced = known?.node !== nodes.number && silence > forceAfterMs
+    const { owner } = await nodes.claim(`documents.${task}`, isForced)
+    if (owner !== known?.node) this.#leaders.set(task, { node: owner, since: now })
+    return owner === nodes.number
+  }
+
+  /** Gives up the claims whose release has failed: their documents would count as open for good. */
+  async releaseUnused(): Promise<void> {
+    for (const room of await findClaims(this.#deps.sql, this.nodes.number)) await this.nodes.disown(room, [])
+  }
+
+  close(): void {
+    this.#unsubscribe()
+    for (const timer of this.#timers) clearInterval(timer)
+  }
+}

@@ -1,0 +1,189 @@
+import { setTimeout as wait } from 'node:timers/promises'
+import { isRefused } from '../../db/failure.ts'
+import { codeOf } from '../../db/pool.ts'
+import { movedState } from '../../db/schema.ts'
+import { nodeOf } from '../../edge/connection-id.ts'
+import type { OwnedRoom, SharedHooks } from '../../hub/nodes/contracts.ts'
+import type { TokenBucket } from '../../hub/rate.ts'
+import { RoomClosed } from '../../hub/room-rules.ts'
+import { LocalHalf, type LocalHalfDeps } from '../owner-half.ts'
+import type { Fact, View } from '../view.ts'
+import {
+  carriedBytes,
+  type CommandPart,
+  joinCommand,
+  type PackedFact,
+  packFact,
+  type Request,
+} from './codec.ts'
+
+type Deps = LocalHalfDeps & {
+  /** Takes what the followers are told. */
+  stream: SharedHooks<View, Request, PackedFact, Request>
+  followers: () => readonly number[]
+  /** Limits the bytes that all documents of this node put on the bus. */
+  pace: TokenBucket
+}
+
+/** A commit with fewer bytes never waits for the bus, so that a flooded document does not slow the others. */
+const unpacedBytes = 16 * 1024
+const maxMissedPings = 5
+
+/** A document that this node owns: it does the requests of all nodes, and streams its facts to the followers. */
+export class DocumentOwner implements OwnedRoom<View, Request> {
+  /** This node's own clients push their jobs here. */
+  readonly room: LocalHalf
+  readonly #deps: Deps
+  /** The clients of other nodes that have sent commands, each with the bytes of an incomplete one. */
+  readonly #senders = new Map<number, Buffer | null>()
+  #missedPings = new Map<number, number>()
+
+  constructor(deps: Deps) {
+    this.#deps = deps
+    const { hooks, stream, followers } = deps
+    this.room = new LocalHalf({
+      ...deps,
+      hooks: {
+        ...hooks,
+        prepare: (facts) => this.#prepare(facts),
+        published(facts) {
+          hooks.published(facts)
+          if (followers().length > 0) stream.published(facts.map(packFact))
+        },
+        moved: () => stream.moved?.(),
+        idle: stream.idle,
+      },
+    })
+  }
+
+  get queued(): number {
+    return this.room.queued
+  }
+
+  get full(): boolean {
+    return this.room.full
+  }
+
+  get stalled(): boolean {
+    return this.room.stalled
+  }
+
+  get draining(): boolean {
+    return this.room.draining
+  }
+
+  push(...requests: Request[]): void {
+    for (const request of requests) this.#take(request)
+  }
+
+  /** Lets the room find out whether it is idle. A closed room need not. */
+  wake(): void {
+    this.room.alone(() => Promise.resolve()).catch(() => undefined)
+  }
+
+  /** Returns the view for a snapshot. Only a request reads the database, because it can be told of a failure. */
+  load(): Promise<View | null> {
+    return Promise.resolve(this.#deps.replica.view)
+  }
+
+  alone<Result>(work: () => Promise<Result>): Promise<Result> {
+    return this.room.alone(work)
+  }
+
+  drain(): Promise<void> {
+    return this.room.drain()
+  }
+
+  close(): void {
+    this.room.close()
+  }
+
+  /** The clients of other nodes that may have keys, also by commands that are still queued. */
+  get senders(): Iterable<number> {
+    return this.#senders.keys()
+  }
+
+  /** Counts an interval between pings, and returns the followers that have sent none for too long. */
+  overdue(): number[] {
+    const followers = this.#deps.followers()
+    this.#missedPings = new Map(followers.map((node) => [node, (this.#missedPings.get(node) ?? 0) + 1]))
+    return followers.filter((node) => (this.#missedPings.get(node) ?? 0) > maxMissedPings)
+  }
+
+  #take(request: Request): void {
+    switch (request.type) {
+      case 'command':
+        return this.#command(request)
+      case 'load':
+        return this.#answerAfter(
+          request,
+          this.room.alone(() => this.#load(request.offset)),
+        )
+      case 'delete':
+        return this.#answerAfter(request, this.room.remove())
+      case 'leave':
+        this.#senders.delete(request.subscriber)
+        this.room.push(request)
+        return this.#answer(request)
+      case 'ping':
+        this.#missedPings.delete(request.node)
+        return this.#answer(request)
+    }
+  }
+
+  #command(part: CommandPart): void {
+    const { subscriber, permissions, head, length, at, bytes } = part
+    const data = at === 0 ? Buffer.alloc(length) : this.#senders.get(subscriber)
+    // The client was taken for lost amid its command, and its node is about to disconnect it.
+    if (!data) return this.#answer(part)
+    const isWhole = at + data.write(bytes, at, 'base64') === length
+    this.#senders.set(subscriber, isWhole ? null : data)
+    if (!isWhole) return this.#answer(part)
+    const sender = { permissions, answered: () => this.#answer(part) }
+    this.room.push({ type: 'command', subscriber, sender, command: joinCommand(head, data), cost: length })
+  }
+
+  async #load(offset: number): Promise<void> {
+    const { replica, store, stream } = this.#deps
+    const before = replica.view
+    const view = await this.room.load()
+    if (view && !before) stream.reloaded(view)
+    // A client that knows more than this node may have it from a newer owner, and must not be refused for good.
+    if (view && offset > view.length) await store.checkFence()
+  }
+
+  #prepare(facts: readonly Fact[]): Promise<void> | null {
+    const { hooks, followers, pace, clock } = this.#deps
+    const prepare = (): Promise<void> | null => hooks.prepare?.(facts) ?? null
+    const bytes = followers().length === 0 ? 0 : facts.reduce((sum, fact) => sum + carriedBytes(fact), 0)
+    const ms = bytes < unpacedBytes ? 0 : pace.spend(bytes, clock())
+    return ms === 0 ? prepare() : wait(ms).then(() => prepare() ?? undefined)
+  }
+
+  #answer(request: Request): void {
+    const { stream } = this.#deps
+    stream.answer([request])
+    stream.finished?.([request])
+  }
+
+  #answerAfter(request: Request, work: Promise<void>): void {
+    const { stream } = this.#deps
+    work.then(
+      () => this.#answer(request),
+      (error: unknown) => {
+        // In both cases the room ends on all nodes, which fails their requests.
+        if (error instanceof RoomClosed) return
+        if (codeOf(error) === movedState) return stream.moved?.()
+        if (isRefused(error)) stream.refused([request], error)
+        else stream.unavailable([request], error)
+        stream.finished?.([request])
+      },
+    )
+  }
+}
+
+/** The requests that end the keys of those of `subscribers` that are on `node`. */
+export const leavesOf = (subscribers: Iterable<number>, node: number): Request[] =>
+  Array.from(subscribers)
+    .filter((subscriber) => nodeOf(subscriber) === node)
+    .map((subscriber) => ({ type: 'leave', subscriber }))

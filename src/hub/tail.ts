@@ -17,7 +17,11 @@ export type Recent<Item extends Sized> = Pick<Tail<Item>, keyof Tail<Item>>
  * alive that it was cut from.
  */
 export class Tail<Item extends Sized> {
-  #items: { upTo: number; item: Item; at: number }[] = []
+  // With an object for each item V8 moves all items to its old generation, where those of a busy room pile up.
+  #items: Item[] = []
+  /** For each item, the position at which it ends and the time at which it came. */
+  #ends: number[] = []
+  #times: number[] = []
   readonly #clock: () => number
   #length = 0
   /** The tail holds every item after this position. */
@@ -31,19 +35,23 @@ export class Tail<Item extends Sized> {
 
   /** The last known end position of the record. */
   get newest(): number {
-    return this.#items.at(-1)?.upTo ?? this.#from
+    return this.#ends.at(-1) ?? this.#from
   }
 
   /** Empties the tail, which continues after position `newest`. */
   restart(newest: number): void {
     this.#items = []
+    this.#ends = []
+    this.#times = []
     this.#length = 0
     this.#from = newest
   }
 
   /** Appends the newest item, which ends at position `upTo`. */
   append(upTo: number, item: Item): void {
-    this.#items.push({ upTo, item, at: this.#clock() })
+    this.#items.push(item)
+    this.#ends.push(upTo)
+    this.#times.push(this.#clock())
     this.#length += item.length
     // Drop half at a time, so that this happens rarely.
     if (this.#length > maxLength) this.#drop(() => this.#length > maxLength / 2)
@@ -56,7 +64,7 @@ export class Tail<Item extends Sized> {
   /** Whether `since(after)` is complete. The answer holds for this turn of the event loop. */
   covers(after: number): boolean {
     const oldest = this.#clock() - servedMs
-    this.#drop(({ at }) => at <= oldest)
+    this.#drop((at) => at <= oldest)
     return after >= this.#from
   }
 
@@ -66,21 +74,20 @@ export class Tail<Item extends Sized> {
     let high = this.#items.length
     while (low < high) {
       const middle = (low + high) >> 1
-      if ((this.#items[middle] as { upTo: number }).upTo > after) high = middle
+      if ((this.#ends[middle] as number) > after) high = middle
       else low = middle + 1
     }
-    return this.#items.slice(low).map(({ item }) => item)
+    return this.#items.slice(low)
   }
 
   /** Drops items from the oldest on for as long as `isNext` says so. */
-  #drop(isNext: (kept: { at: number }) => boolean): void {
+  #drop(isNext: (at: number) => boolean): void {
     let dropped = 0
-    for (const kept of this.#items) {
-      if (!isNext(kept)) break
-      this.#length -= kept.item.length
-      this.#from = kept.upTo
-      dropped++
+    for (const item of this.#items) {
+      if (!isNext(this.#times[dropped] as number)) break
+      this.#length -= item.length
+      this.#from = this.#ends[dropped++] as number
     }
-    if (dropped > 0) this.#items = this.#items.slice(dropped)
+    if (dropped > 0) for (const list of [this.#items, this.#ends, this.#times]) list.splice(0, dropped)
   }
 }

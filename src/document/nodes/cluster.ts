@@ -1,6 +1,6 @@
 import type { Sql } from 'postgres'
 import type { Nodes } from '../../hub/nodes/nodes.ts'
-import { forceAfterMs } from '../../hub/nodes/shared-room.ts'
+import { forceAfterMs } from '../../hub/nodes/timing.ts'
 import { TokenBucket } from '../../hub/rate.ts'
 import type { Quota } from '../quota.ts'
 import { findClaims } from '../store/claims.ts'

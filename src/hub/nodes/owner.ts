@@ -6,6 +6,11 @@ import type { RoomCodec, OwnedRoom, SharedHooks } from './contracts.ts'
 import type { Item, DirectMessage, JobFailure } from './messages.ts'
 import type { Nodes } from './nodes.ts'
 
+/** A job that another node has forwarded carries its origin under this key. A WeakMap costs the garbage collector too much. */
+const originKey = Symbol('origin')
+type Marked = { [originKey]?: Origin }
+const originOf = (job: Marked): Origin | undefined => job[originKey]
+
 export type OwnerDeps<View, Job, Fact, Answer> = {
   name: string
   term: number
@@ -31,8 +36,6 @@ export class Owner<View, Job extends object, Fact, Answer> {
   readonly #silent = new Set<number>()
   /** Followers waiting for a snapshot, each with the mark of its request. */
   readonly #shown = new Map<number, number>()
-  /** The origin of each job forwarded by another node, until the job is finished. */
-  readonly #origins = new Map<Job, Origin>()
   #items: Item[] = []
   #seq = 0
   /** Whether anything was published since the last tick. */
@@ -51,7 +54,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
 
   /** Whether a job is another node's, which asks for it again if it is not done here. */
   isForeign(job: Job): boolean {
-    return this.#origins.has(job)
+    return originOf(job) !== undefined
   }
 
   receive(from: number, message: DirectMessage): void {
@@ -75,8 +78,8 @@ export class Owner<View, Job extends object, Fact, Answer> {
         this.#listeners.set(from, message.upTo)
         const jobs = message.jobs.map(([n, packed]) => {
           const origin = { node: from, n }
-          const job = codec.withOrigin(codec.jobFrom(packed), origin)
-          this.#origins.set(job, origin)
+          const job: Job & Marked = codec.withOrigin(codec.jobFrom(packed), origin)
+          job[originKey] = origin
           return job
         })
         return this.room.push(...jobs)
@@ -131,18 +134,17 @@ export class Owner<View, Job extends object, Fact, Answer> {
   #tellOrigins(jobs: readonly Job[], item: (to: number, n: number) => Item): void {
     if (this.#listeners.size === 0) return
     for (const job of jobs) {
-      const origin = this.#origins.get(job)
+      const origin = originOf(job)
       if (origin) this.#tell(item(origin.node, origin.n))
     }
   }
 
   #finished(jobs: readonly Job[]): void {
-    if (this.#origins.size === 0) return
+    if (this.#listeners.size === 0) return
     const byNode = new Map<number, number[]>()
     for (const job of jobs) {
-      const origin = this.#origins.get(job)
+      const origin = originOf(job)
       if (!origin) continue
-      this.#origins.delete(job)
       const others = byNode.get(origin.node)
       if (others) others.push(origin.n)
       else byNode.set(origin.node, [origin.n])

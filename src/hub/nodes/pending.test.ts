@@ -63,3 +63,17 @@ test('its end is heard of when all is finished, or taken back', async () => {
     assert.equal(pending.size, 0)
   }
 })
+
+test('jobs may be answered and finished in any order, and the unsent ones stay unsent', () => {
+  const pending = open('a', 'b', 'c')
+  pending.takeUnsent()
+  pending.push(['d', 'e'])
+  assert.deepEqual(
+    [3, 1, 9].map((n) => pending.get(n)),
+    ['c', 'a', undefined],
+  )
+  pending.finished([2, 4, 9], 0)
+  pending.finished([1], 0)
+  assert.deepEqual(pending.takeUnsent().jobs, [[5, 'e']])
+  assert.equal(pending.size, 2)
+})

@@ -6,11 +6,19 @@ import type { Millis } from '../telling.ts'
  */
 const againMs = 4000
 
+type Numbered<Job> = readonly [n: number, job: Job]
+
 /** Jobs for a room's owner, kept by number until they are confirmed as finished. */
 export class Pending<Job> {
-  readonly #jobs = new Map<number, Job>()
-  /** The jobs not yet sent to the room's current owner. */
-  #unsent: (readonly [n: number, job: Job])[] = []
+  /**
+   * In the order in which they are sent, which is nearly always that of their answers. A busy Map would keep all its
+   * former entries alive until a full garbage collection: each table that V8 replaces points to the next.
+   */
+  #jobs: Numbered<Job>[] = []
+  /** How many jobs at the front have been sent to the room's current owner. */
+  #sentCount = 0
+  /** Where the last search ended, and the next one begins. */
+  #found = 0
   readonly #nextNumber: () => number
   /** The highest job number sent to the room's current owner. */
   #sent = 0
@@ -26,46 +34,60 @@ export class Pending<Job> {
   }
 
   get size(): number {
-    return this.#jobs.size
+    return this.#jobs.length
   }
 
   get(n: number): Job | undefined {
-    return this.#jobs.get(n)
+    const { length } = this.#jobs
+    for (let step = 0; step < length; step++) {
+      const at = (this.#found + step) % length
+      if (this.#jobs[at]?.[0] !== n) continue
+      this.#found = at
+      return this.#jobs[at][1]
+    }
+    return undefined
   }
 
   push(jobs: readonly Job[]): void {
-    for (const job of jobs) this.#add(this.#nextNumber(), job)
+    for (const job of jobs) this.#jobs.push([this.#nextNumber(), job])
   }
 
   /** Starts over for a new owner: all jobs count as unsent, and `first` goes before them. */
   restart(first: readonly Job[]): void {
-    const waiting = Array.from(this.#jobs)
-    this.#jobs.clear()
-    this.#unsent = []
+    const waiting = this.#jobs.splice(0)
     this.push(first)
-    for (const [n, job] of waiting) this.#add(n, job)
-    this.#sent = 0
+    this.#jobs = this.#jobs.concat(waiting)
+    this.#sent = this.#sentCount = 0
   }
 
   /** Returns the unsent jobs and marks them as sent. `after` and `upTo` are as in `DirectMessage`. */
-  takeUnsent(): { after: number; upTo: number; jobs: (readonly [n: number, job: Job])[] } {
+  takeUnsent(): { after: number; upTo: number; jobs: Numbered<Job>[] } {
     const after = this.#sent
-    // The former owner may have said meanwhile that it has done some of them.
-    const jobs = this.#unsent.filter(([n]) => this.#jobs.has(n))
-    this.#unsent = []
+    const jobs = this.#jobs.slice(this.#sentCount)
+    this.#sentCount = this.#jobs.length
     this.#sent = jobs.reduce((highest, [n]) => Math.max(highest, n), after)
     return { after, upTo: this.#sent, jobs }
   }
 
+  /** Removes jobs. A former owner may have finished some that count as unsent. */
   finished(numbers: readonly number[], now: Millis): void {
-    for (const n of numbers) this.#jobs.delete(n)
+    if (numbers.every((n, at) => this.#jobs[at]?.[0] === n)) {
+      this.#jobs.splice(0, numbers.length)
+      this.#sentCount = Math.max(0, this.#sentCount - numbers.length)
+    } else {
+      const finished = new Set(numbers)
+      const waits = ([n]: Numbered<Job>): boolean => !finished.has(n)
+      this.#sentCount = this.#jobs.slice(0, this.#sentCount).filter(waits).length
+      this.#jobs = this.#jobs.filter(waits)
+    }
+    this.#found = 0
     this.#again = { at: now + againMs, delay: againMs }
-    if (this.#jobs.size === 0) this.#emptied?.()
+    if (this.#jobs.length === 0) this.#emptied?.()
   }
 
   /** Whether the pending jobs are overdue and should be resent. The delay doubles each time. */
   isLate(now: Millis): boolean {
-    if (this.#jobs.size === 0) this.#again = { at: now + againMs, delay: againMs }
+    if (this.#jobs.length === 0) this.#again = { at: now + againMs, delay: againMs }
     if (now < this.#again.at) return false
     const delay = this.#again.delay * 2
     this.#again = { at: now + delay, delay }
@@ -73,21 +95,15 @@ export class Pending<Job> {
   }
 
   /** Removes and returns all pending jobs. */
-  takeAll(): (readonly [n: number, job: Job])[] {
-    const jobs = Array.from(this.#jobs)
-    this.#jobs.clear()
-    this.#unsent = []
+  takeAll(): Numbered<Job>[] {
+    const jobs = this.#jobs.splice(0)
+    this.#sentCount = 0
     this.#emptied?.()
     return jobs
   }
 
   /** Resolves when nothing waits. */
   async empty(): Promise<void> {
-    while (this.#jobs.size > 0) await new Promise<void>((resolve) => (this.#emptied = resolve))
-  }
-
-  #add(n: number, job: Job): void {
-    this.#jobs.set(n, job)
-    this.#unsent.push([n, job])
+    while (this.#jobs.length > 0) await new Promise<void>((resolve) => (this.#emptied = resolve))
   }
 }

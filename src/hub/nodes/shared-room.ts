@@ -6,19 +6,17 @@ import { Owner } from './owner.ts'
 import { Pending } from './pending.ts'
 import { RecordWatch } from './record-watch.ts'
 import type { Following, Role } from './role.ts'
+import {
+  elsewhereTicks,
+  forceAfterMs,
+  gatherMs,
+  lonelyTicks,
+  stalledMs,
+  timeoutMs,
+  worriedMs,
+} from './timing.ts'
 
 const maxPending = 20_000
-const gatherMs = 2
-const timeoutMs = 2000
-/** After this long without the owner's heartbeat the database is consulted, if somebody is waiting. */
-const worriedMs = 700
-const stalledMs = 5000
-/** After this long without its heartbeat a node loses what it owns. */
-export const forceAfterMs = 10_000
-/** The same duration as `forceAfterMs`, in ticks. */
-const lonelyTicks = 20
-/** After this many ticks with clients only on other nodes, the room is handed over. */
-const elsewhereTicks = 4
 
 /**
  * The owner half of a room that several nodes may have open. The database decides which node owns it. The

@@ -68,6 +68,10 @@ export class Crowd {
     })
   }
 
+  get pid(): number {
+    return this.#child.pid ?? -1
+  }
+
   /**
    * Connects all clients, `atOnce` at a time, and waits for their history. Returns the total seconds, and each client's
    * milliseconds to the first frame and to completion.

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
 
@@ -13,6 +14,12 @@ export function cpuSeconds(pid: number): number {
 /** Milliseconds for which this thread has waited for a core so far (Linux). */
 export const waitedForCoreMs = (): number =>
   Number(readFileSync('/proc/thread-self/schedstat', 'latin1').split(' ')[1]) / 1e6
+
+/** Confines all threads of these processes to one core (Linux). */
+export function pin(pids: readonly number[], core: number): void {
+  for (const pid of pids)
+    execFileSync('taskset', ['--all-tasks', '--cpu-list', '--pid', String(core), String(pid)])
+}
 
 /** Resident memory of a process in bytes (Linux). */
 export function residentBytes(pid: number): number {

@@ -10,7 +10,7 @@ import type { Stage } from '../stage.ts'
 const faults = {
   drained: { happen: (owner: Plenum) => owner.stop(), atMost: 100 },
   killed: { happen: (owner: Plenum) => owner.kill(), atMost: 1000 },
-  halted: { happen: (owner: Plenum) => Promise.resolve(owner.signal('SIGSTOP')), atMost: 12_000 },
+  halted: { happen: (owner: Plenum) => Promise.resolve(owner.signal('SIGSTOP')), atMost: 11_000 },
 }
 
 /** Returns the worst line latency at another node while the owner suffers this fault, in milliseconds. */

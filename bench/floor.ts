@@ -5,7 +5,8 @@ import { WebSocketServer } from 'ws'
 import { tarpitDelayMs } from '../src/topic/tarpit.ts'
 
 // A minimal websocket server, which accepts everybody and broadcasts every message. It prints its port, or listens on
-// the given Unix socket. Requests for /refused are delayed as at the topic door, and then refused.
+// the given Unix socket. Requests for /refused are delayed as at the topic door, and then refused. At /ws/presence it
+// answers any message with a welcome.
 
 let refused = 0
 
@@ -38,8 +39,9 @@ const sockets = new WebSocketServer({
 })
 let lastId = 100_000
 
-sockets.on('connection', (socket) => {
+sockets.on('connection', (socket, { url }) => {
   socket.on('error', () => undefined)
+  if (url === '/ws/presence') return void socket.on('message', () => socket.send('{"type":"welcome"}'))
   socket.on('message', (data: Buffer) => {
     const { message } = JSON.parse(data.toString()) as { message: string }
     const bytes = Buffer.from(frame(++lastId, message))

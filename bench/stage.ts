@@ -335,6 +335,8 @@ export async function commitLine(sql: Sql, meeting: Meeting, line: number, lengt
     values (now(), ${'x'.repeat(length)}, ${meeting.id}, ${sender?.id ?? null}) returning id, t`
 }
 
+export const portOf = ({ target }: Floor): number => ('port' in target ? target.port : 0)
+
 export const targetOf = ({ listen, port }: Plenum): Target =>
   listen.startsWith('/') ? { socketPath: listen } : { port }
 

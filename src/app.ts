@@ -109,22 +109,17 @@ function answerInOrder(app: Hono, callerOf: CallerOf, { log, clock, proxy, brand
       generator: () => randomUUID().slice(0, 13),
     }),
   )
-  app.use(async function branded(c, next) {
-    setBrand(c, brand())
-    await next()
-  })
-  app.use(async function logged(c, next) {
+  // One middleware does three things, because each costs every upgrade several promises.
+  app.use(async function common(c, next) {
     const begun = clock()
-    await next()
+    setBrand(c, brand())
+    if (isLiteralPath((c.env as HttpBindings).incoming.url ?? '')) await next()
+    else c.res = await c.notFound()
     if ((isUpgrade(c) && c.res.ok) || isLoggingSuppressed(c)) return
     const ms = Math.round(clock() - begun)
     const { method, path } = c.req
     const { status } = c.res
     log({ level: 'debug', event: 'request', method, path: shortPath(path), status, ms, ...callerOf(c) })
-  })
-  app.use(async function literalPath(c, next) {
-    if (!isLiteralPath((c.env as HttpBindings).incoming.url ?? '')) return c.notFound()
-    return await next()
   })
   app.notFound((c) => refuseRequest(c, 404, 'not found'))
   app.onError((error, c) => {

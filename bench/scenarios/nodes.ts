@@ -258,7 +258,7 @@ const size = 4
 
 const manyRooms: Scenario = {
   name: 'nodes-many-rooms',
-  about: `${rooms} meetings of ${size}, a line a second in each: at one node, each at one of two, and each at both`,
+  about: `${rooms} meetings of ${size}, a line a second in each, then as fast as they come back: at one node, each at one of two, and each at both`,
   async play(stage) {
     const wrong: Pick<Outcome, 'lost' | 'repeated'>[] = []
     const placements = [
@@ -266,7 +266,7 @@ const manyRooms: Scenario = {
       { count: 2, nodeOf: (room: number) => room % 2 },
       { count: 2, nodeOf: (_room: number, member: number) => member % 2 },
     ]
-    const costs = await stage.compare(placements, async (stage, { count, nodeOf }) => {
+    const [one, hashed, mixed] = await stage.compare(placements, async (stage, { count, nodeOf }) => {
       const meetings = await stage.meetings(rooms, size)
       const house = await openNodeGroup(stage, count)
       const after = await stage.lastIds(meetings)
@@ -299,19 +299,33 @@ const manyRooms: Scenario = {
         lines += total(said)
         used += usedBy(house) - before
       })
+      // No line may be under way when the closed loop begins.
       await wait(1000)
+      const pumped = await stage.inSlices(4 * stage.rounds, 2, async (seconds) =>
+        total(await Promise.all(crowds.map(({ crowd }) => crowd.pump(1, length, seconds)))),
+      )
+      await stage.passTurn()
       const expected = await stage.expectedIn(meetings, begun, 0)
       wrong.push(...(await Promise.all(crowds.map(({ crowd }) => crowd.report(expected)))))
-      return (used / lines) * 1e6
+      return { cpu: (used / lines) * 1e6, perSecond: total(pumped) / (4 * stage.rounds) }
     })
-    const [one = NaN, hashed = NaN, mixed = NaN] = costs
+    if (!one || !hashed || !mixed) throw new Error('nothing was measured')
     return {
       figures: {
-        'cpu µs a line, one node': one,
-        'cpu µs a line, each meeting at one of two': hashed,
-        'cpu µs a line, each meeting at both': mixed,
+        'cpu µs a line, one node': one.cpu,
+        'cpu µs a line, each meeting at one of two': hashed.cpu,
+        'cpu µs a line, each meeting at both': mixed.cpu,
+        'lines a second, one node': one.perSecond,
+        'lines a second, each meeting at one of two': hashed.perSecond,
+        'lines a second, each meeting at both': mixed.perSecond,
       },
-      goals: [{ name: 'lines for the same cpu, of those at one node', value: one / hashed, atLeast: 0.95 }],
+      goals: [
+        {
+          name: 'lines a second, of those at one node',
+          value: hashed.perSecond / one.perSecond,
+          atLeast: 0.95,
+        },
+      ],
       ...wrongIn(wrong),
     }
   },

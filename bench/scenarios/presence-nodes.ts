@@ -11,7 +11,7 @@ import { BenchPage, kinds, openAll, percentile, post } from '../presence/page.ts
 import type { Order } from '../presence/returning-worker.ts'
 import { clearPresence } from '../presence/tables.ts'
 import type { Scenario } from '../scenario.ts'
-import type { Stage } from '../stage.ts'
+import { portOf, type Stage } from '../stage.ts'
 
 const v1 = kinds['plenum.v1']
 const clock = (): number => performance.now()
@@ -148,6 +148,13 @@ export const presenceKill: Scenario = {
     times.length = 0
     await wait(4000)
     const quiet = percentile(times.splice(0), 0.99)
+    // The control shows what the same crowd does to the others by taking the machine's cores alone.
+    const floors = [await stage.floor(), await stage.floor()]
+    const connectControl = openCrowd(stage)
+    await connectControl({ count: onKilled - away, ports: floors.map(portOf) })
+    const control = percentile(times.splice(0), 0.99)
+    await wait(1000)
+    times.length = 0
     const begun = clock()
     await killed.kill()
     const back = await connectCrowd({ count: onKilled - away, ports: [second.port, third.port] })
@@ -162,6 +169,7 @@ export const presenceKill: Scenario = {
         'seconds until they are back': back,
         'seconds until the others are offline': seconds,
         'p99 ms to one of the other nodes before': quiet,
+        'p99 ms to one of the other nodes while as many come to bare servers': control,
         'p99 ms to one of the other nodes then': percentile(times, 0.99),
       },
       goals: [

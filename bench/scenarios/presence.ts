@@ -6,7 +6,7 @@ import { cpuSeconds, heldBytes } from '../process.ts'
 import { BenchPage, type Kind, kinds, openAll, percentile, post } from '../presence/page.ts'
 import { clearPresence } from '../presence/tables.ts'
 import type { Goal, Scenario } from '../scenario.ts'
-import type { Stage } from '../stage.ts'
+import { portOf, type Stage } from '../stage.ts'
 
 const connections = 10_000
 const people = 8000
@@ -104,8 +104,6 @@ export const presenceCrowd: Scenario = {
     }
   },
 }
-
-const portOf = ({ target }: { target: object }): number => ('port' in target ? Number(target.port) : 0)
 
 async function lastSeq(stage: Stage): Promise<number> {
   const [row] = await stage.sql<{ seq: number }[]>`
@@ -243,7 +241,9 @@ export const presenceLoss: Scenario = {
     const known = await tokens(returning)
     const floor = await stage.floor()
     const openBare = (): Promise<BenchPage> => BenchPage.open(portOf(floor), kinds.bare)
-    await openAll(returning, 500, async () => void (await openBare()))
+    const greetBare = (n: number): Promise<BenchPage> =>
+      BenchPage.open(portOf(floor), kinds['plenum.v1'], known[n])
+    await openAll(returning, 500, async (n) => void (await greetBare(n)))
     const plenum = await stage.plenum({ flags: await presenceFlags(['-presence-grace', '30']) })
     let pages: BenchPage[] = []
     const open = async (n: number, resume: object | null = null): Promise<BenchPage> =>
@@ -256,9 +256,10 @@ export const presenceLoss: Scenario = {
     }
     const [before, seq] = [await rows(), await lastSeq(stage)]
     const tabs: BenchPage[] = []
-    let [second, bare] = [0, 0]
+    let [second, bare, greeted] = [0, 0, 0]
     for (let from = 0; from < returning; from += 1000) {
       bare += (await openAll(1000, 500, async () => void tabs.push(await openBare()))).seconds
+      greeted += (await openAll(1000, 500, async (n) => void tabs.push(await greetBare(n)))).seconds
       second += (await openAll(1000, 500, async (n) => void tabs.push(await open(from + n)))).seconds
       await leave(tabs.splice(0))
     }
@@ -284,6 +285,7 @@ export const presenceLoss: Scenario = {
         'seconds until all have come': first.seconds,
         'seconds until all have a second tab': second,
         'seconds until all have a second tab, bare': bare,
+        'seconds until all have a second tab, bare with hello and welcome': greeted,
         'seconds until all are back': Math.max(...times),
       },
       goals: [

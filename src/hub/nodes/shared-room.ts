@@ -6,15 +6,7 @@ import { Owner } from './owner.ts'
 import { Pending } from './pending.ts'
 import { RecordWatch } from './record-watch.ts'
 import type { Following, Role } from './role.ts'
-import {
-  elsewhereTicks,
-  forceAfterMs,
-  gatherMs,
-  lonelyTicks,
-  stalledMs,
-  timeoutMs,
-  worriedMs,
-} from './timing.ts'
+import * as timing from './timing.ts'
 
 const maxPending = 20_000
 
@@ -73,7 +65,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
   }
 
   get stalled(): boolean {
-    return this.#room?.stalled ?? this.#deps.clock() - this.#reachedAt > stalledMs
+    return this.#room?.stalled ?? this.#deps.clock() - this.#reachedAt > timing.stalledMs
   }
 
   get draining(): boolean {
@@ -87,7 +79,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     if (this.#isSendDue) return
     this.#isSendDue = true
     // While the owner is busy with earlier jobs these would wait anyway, and each message costs three processes time.
-    if (this.#pending.size > jobs.length) setTimeout(() => this.#send(), gatherMs)
+    if (this.#pending.size > jobs.length) setTimeout(() => this.#send(), timing.gatherMs)
     else setImmediate(() => this.#send())
   }
 
@@ -190,16 +182,16 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     const isHeard = this.#hears(role)
     if (isHeard && role.seq !== null) this.#reachedAt = now
     this.#lonelyTicks = isHeard || this.#isFinding ? 0 : this.#lonelyTicks + 1
-    if (!nodes.isConnected && this.#lonelyTicks > lonelyTicks) unreachable()
+    if (!nodes.isConnected && this.#lonelyTicks > timing.lonelyTicks) unreachable()
     // Nodes that cannot hear each other must not take the room from each other all the time.
-    if (!isHeard) return void this.#find(Math.min(silence, now - role.since) > forceAfterMs)
-    const isWanted = this.#pending.size > 0 && silence > worriedMs
-    if (isWanted || (role.seq === null && now - role.askedAt > timeoutMs)) void this.#find(false)
+    if (!isHeard) return void this.#find(Math.min(silence, now - role.since) > timing.forceAfterMs)
+    const isWanted = this.#pending.size > 0 && silence > timing.worriedMs
+    if (isWanted || (role.seq === null && now - role.askedAt > timing.timeoutMs)) void this.#find(false)
     if (role.seq !== null && this.#pending.isLate(now)) this.#attach(role)
   }
 
   #hears({ owner }: Following): boolean {
-    return this.#deps.nodes.isConnected && this.#deps.nodes.silence(owner) < timeoutMs
+    return this.#deps.nodes.isConnected && this.#deps.nodes.silence(owner) < timing.timeoutMs
   }
 
   /**
@@ -209,7 +201,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
   #leaveToOthers({ listeners, room }: Owner<View, Job, Fact, Answer>): void {
     const { isEmpty, forget } = this.#deps
     if (!isEmpty() || listeners.length === 0) this.#elsewhereTicks = 0
-    else if (++this.#elsewhereTicks % elsewhereTicks === 0)
+    else if (++this.#elsewhereTicks % timing.elsewhereTicks === 0)
       room
         .alone(async () => {
           if (this.#closed || !isEmpty()) return

@@ -5,10 +5,11 @@ import { Claims, readCluster, registerNode } from './db/claims.ts'
 import type { DatabaseOptions } from './db/conninfo.ts'
 import { NotifyBus } from './db/notify-bus.ts'
 import { describeError } from './db/pool.ts'
+import { mainDoor } from './doors.ts'
 import type { Log } from './edge/log.ts'
 import { numberConnections } from './edge/socket.ts'
 import type { Bus } from './hub/bus.ts'
-import { Nodes, type NodesDeps } from './hub/nodes/nodes.ts'
+import { type NodeClaims, Nodes, type NodesDeps } from './hub/nodes/nodes.ts'
 
 const pingMs = 5000
 
@@ -78,20 +79,35 @@ async function openBus(
   return new NotifyBus({ ...database, parameters }, { timezone })
 }
 
+/**
+ * Keeps the main door's claims on a connection of their own (a bulkhead): strangers may open the rooms of other doors
+ * at will. Each is a single connection, so that a room's claim never overtakes its release.
+ */
+function separateClaims(main: Claims, others: Claims): NodeClaims {
+  const of = (room: string): Claims => (room.startsWith(`${mainDoor.name}.`) ? main : others)
+  return {
+    claim: (room, forced) => of(room).claim(room, forced),
+    release: (room, term) => of(room).release(room, term),
+    gone: (nodes) => main.gone(nodes),
+    owned: () => main.owned(),
+  }
+}
+
 /** Connects this node to the bus, over which nodes exchange room events. */
 export async function openCluster(
   { number, name, id, key }: Membership,
   { config, clock, log, database, self }: ClusterDeps,
 ): Promise<Cluster> {
   const bus = await openBus(id, config, database.options)
-  const sql = database.openOne()
+  // Each connects at its first use.
+  const [main, others] = [database.openOne(), database.openOne()]
   const nodes = new Nodes({
     bus,
     key,
     number,
     name,
     ...self,
-    claims: new Claims(sql, number),
+    claims: separateClaims(new Claims(main, number), new Claims(others, number)),
     clock,
     onBus(lost) {
       if (lost === null) log({ level: 'info', event: 'busJoined', node: number })
@@ -103,7 +119,7 @@ export async function openCluster(
     nodes,
     async close() {
       await nodes.close()
-      await Promise.all([bus.close(), sql.end({ timeout: 1 })])
+      await Promise.all([bus.close(), main.end({ timeout: 1 }), others.end({ timeout: 1 })])
     },
   }
 }

@@ -8,4 +8,4 @@ import { topicDoor } from './topic/door.ts'
 /** The doors of this server. The core learns of them only here; doors.test.ts lists the texts that mention one. */
 export const doors = [meetingDoor, chatDoor, documentDoor, topicDoor, presenceDoor] as const
 
-export const mainDoor: MainDoor = meetingDoor
+export const mainDoor: MainDoor & { readonly name: string } = meetingDoor

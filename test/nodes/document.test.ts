@@ -14,11 +14,12 @@ import {
   type InitOptions,
   setKeyMessage,
 } from '../support/document-client.ts'
+import { holdTransaction } from '../support/held-transaction.ts'
 import { type Fields, manage } from '../support/manage.ts'
 import { hasNats, startNats } from '../support/nats-server.ts'
-import { openNodes } from '../support/nodes.ts'
+import { openNodes, talkAcross } from '../support/nodes.ts'
 import { refuseWrites } from '../support/refused-writes.ts'
-import type { Plenum } from '../support/server.ts'
+import { type Plenum, runPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
 const credentials = { user: 'application', password: 'a password that is long enough' }
@@ -160,6 +161,28 @@ suite('documents on several nodes', { concurrency: 2 }, () => {
     await ann.ended()
     assert.deepEqual(ann.all('answer'), [])
     assert.equal(String((await (await open(b, 'plans')).hears('append')).data), '')
+  })
+
+  test('documents neither hold up the claims of meetings nor hide them in the list of rooms', async (t) => {
+    const house = await openNodes(t, [], { flags: ['-document'] })
+    const { url } = house.fixture.db
+    // Otherwise the timeout of the blocked claim would let the meeting through.
+    const node = await house.fixture.start({ database: `${url}&statement_timeout=600000` })
+    house.nodes.push(node)
+    for (let n = 0; n < 10; n++) await open(node, `sheet ${n}`)
+    const held = await holdTransaction(
+      url,
+      (tx) => tx`insert into plenum.room (name, node) values (${roomOf('slow')}, 0)`,
+    )
+    try {
+      const client = await new DocumentClient(node).opened()
+      client.send(initMessage('slow'))
+      await held.waitedFor()
+      await talkAcross(house)
+    } finally {
+      await held.rollback()
+    }
+    assert.match((await runPlenum(['status', '-dburl', url])).stdout, / meeting\.\d+, document/)
   })
 
   test('a lost bus ends the connections of a follower, so that no append is sent twice', async (t) => {

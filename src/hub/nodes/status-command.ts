@@ -1,7 +1,7 @@
 import type { Sql } from 'postgres'
 import type { DoorCommand } from '../door.ts'
 
-/** Maximum number of rooms listed for a node. */
+/** Maximum number of rooms listed for a node. Short names go first, so that hashes do not crowd out numbers. */
 const maxNamed = 10
 
 type NodeRow = { number: number; name: string; since: string; rooms: string[]; count: number }
@@ -16,7 +16,7 @@ export const statusCommand: DoorCommand = {
   async run(sql: Sql) {
     const nodes = await sql<NodeRow[]>`
       select n.number, n.name, to_char(n.started_at, 'YYYY-MM-DD HH24:MI') since,
-        coalesce((array_agg(r.name order by r.name) filter (where r.name is not null))[:${maxNamed}::int], '{}') rooms,
+        coalesce((array_agg(r.name order by length(r.name), r.name) filter (where r.name is not null))[:${maxNamed}::int], '{}') rooms,
         count(r.name)::int count
       from plenum.node n left join plenum.room r on r.node = n.number
       where plenum.node_lives(n.number) group by n.number order by n.number`

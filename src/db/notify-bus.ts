@@ -107,15 +107,11 @@ export class NotifyBus implements Bus {
 
   async #listen(): Promise<void> {
     const wanted = new Set(this.#subscriptions.topics)
-    const left = Array.from(this.#channels ?? []).filter((channel) => !wanted.has(channel))
-    const statements = [
-      ...Array.from(wanted, (channel) => `listen ${quoteName(channel)}`),
-      ...left.map((channel) => `unlisten ${quoteName(channel)}`),
-    ]
     try {
       let ended: number
       do {
         ended = this.#ended
+        const statements = listenStatements(this.#channels ?? new Set(), wanted)
         if (statements.length > 0) await this.#sql.unsafe(statements.join(';'))
         // Repeat if the connection ended meanwhile: its replacement is not listening.
       } while (ended !== this.#ended)
@@ -137,6 +133,19 @@ export class NotifyBus implements Bus {
     this.#channels = null
     this.#subscriptions.lost(reason)
   }
+}
+
+/**
+ * The statements that change a connection's channels. PostgreSQL searches all channels for each LISTEN, and messages
+ * wait meanwhile, so only the first one is repeated, as the probe.
+ */
+function listenStatements(channels: ReadonlySet<string>, wanted: ReadonlySet<string>): string[] {
+  const added = Array.from(wanted).filter((channel, at) => at === 0 || !channels.has(channel))
+  const left = Array.from(channels).filter((channel) => !wanted.has(channel))
+  return [
+    ...added.map((channel) => `listen ${quoteName(channel)}`),
+    ...left.map((channel) => `unlisten ${quoteName(channel)}`),
+  ]
 }
 
 const payloadOf = ({ seq, body }: BusMessage): string => (body === '' ? String(seq) : `${seq} ${body}`)

@@ -88,6 +88,9 @@ export function carriedBytes(fact: Fact): number {
   return 'data' in fact && fact.data.length <= partBytes ? fact.data.length : 0
 }
 
+/** About how many bytes the packed view carries: its keys, and the JSON around each. */
+export const snapshotBytes = ({ keyBytes, keys }: View): number => keyBytes + 48 * keys.size
+
 /** Serializes a fact. Of a long append only its place is told. */
 export function packFact(fact: Fact): PackedFact {
   switch (fact.type) {

@@ -15,6 +15,7 @@ import {
   type PackedFact,
   packFact,
   type Request,
+  snapshotBytes,
 } from './codec.ts'
 
 type Deps = LocalHalfDeps & {
@@ -25,7 +26,7 @@ type Deps = LocalHalfDeps & {
   pace: TokenBucket
 }
 
-/** A commit with fewer bytes never waits for the bus, so that a flooded document does not slow the others. */
+/** A message with fewer bytes never waits for the bus, so that a flooded document does not slow the others. */
 const unpacedBytes = 16 * 1024
 const maxMissedPings = 5
 
@@ -82,8 +83,10 @@ export class DocumentOwner implements OwnedRoom<View, Request> {
   }
 
   /** Returns the view for a snapshot. Only a request reads the database, because it can be told of a failure. */
-  load(): Promise<View | null> {
-    return Promise.resolve(this.#deps.replica.view)
+  async load(): Promise<View | null> {
+    const { replica } = this.#deps
+    if (replica.view) await this.#pace(snapshotBytes(replica.view))
+    return replica.view
   }
 
   alone<Result>(work: () => Promise<Result>): Promise<Result> {
@@ -147,17 +150,26 @@ export class DocumentOwner implements OwnedRoom<View, Request> {
     const { replica, store, stream } = this.#deps
     const before = replica.view
     const view = await this.room.load()
-    if (view && !before) stream.reloaded(view)
+    if (view && !before) {
+      await this.#pace(snapshotBytes(view))
+      stream.reloaded(view)
+    }
     // A client that knows more than this node may have it from a newer owner, and must not be refused for good.
     if (view && offset > view.length) await store.checkFence()
   }
 
   #prepare(facts: readonly Fact[]): Promise<void> | null {
-    const { hooks, followers, pace, clock } = this.#deps
+    const { hooks } = this.#deps
     const prepare = (): Promise<void> | null => hooks.prepare?.(facts) ?? null
-    const bytes = followers().length === 0 ? 0 : facts.reduce((sum, fact) => sum + carriedBytes(fact), 0)
-    const ms = bytes < unpacedBytes ? 0 : pace.spend(bytes, clock())
-    return ms === 0 ? prepare() : wait(ms).then(() => prepare() ?? undefined)
+    const paced = this.#pace(facts.reduce((sum, fact) => sum + carriedBytes(fact), 0))
+    return paced ? paced.then(() => prepare() ?? undefined) : prepare()
+  }
+
+  /** Waits until the followers may be told so many bytes; null if they may at once. */
+  #pace(bytes: number): Promise<void> | null {
+    const { followers, pace, clock } = this.#deps
+    const ms = bytes < unpacedBytes || followers().length === 0 ? 0 : pace.spend(bytes, clock())
+    return ms === 0 ? null : wait(ms)
   }
 
   #answer(request: Request): void {

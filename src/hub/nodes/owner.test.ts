@@ -65,7 +65,7 @@ function open() {
 
 test('nodes that ask how a room is are told together', async () => {
   const { owner, told, alone } = open()
-  for (const node of [2, 3, 2]) owner.receive(node, { type: 'attach', mark: 0 })
+  for (const node of [2, 2, 3, 2]) owner.receive(node, { type: 'attach', mark: 0 })
   assert.equal(alone.length, 1)
   await alone[0]?.()
   owner.receive(4, { type: 'attach', mark: 7 })

@@ -157,8 +157,9 @@ export class Owner<View, Job extends object, Fact, Answer> {
    * takeover and all receive every message. On failure they ask again.
    */
   #show(to: number, mark: number): void {
+    const isQueued = this.#shown.size > 0
     this.#shown.set(to, mark)
-    if (this.#shown.size > 1) return
+    if (isQueued) return
     const { codec, clock, moved } = this.#deps
     this.room
       .alone(async () => {

@@ -99,10 +99,14 @@ const all: Scenario[] = [
 ]
 const onlyNamed = [...attacks, growth]
 const quickNames = ['start', 'fan-out', 'hot-room', 'join-storm-1000', 'burst-300', 'document-rate']
+const known = [...all, ...onlyNamed]
+/** An argument names one scenario, or else all whose names begin with it. */
+const isNamed = ({ name }: Scenario, argument: string): boolean =>
+  known.some((other) => other.name === argument) ? name === argument : name.startsWith(argument)
 const chosen =
   positionals.length === 0
     ? all.filter(({ name }) => !values.quick || quickNames.includes(name))
-    : [...all, ...onlyNamed].filter(({ name }) => positionals.some((part) => name.startsWith(part)))
+    : known.filter((scenario) => positionals.some((argument) => isNamed(scenario, argument)))
 const isStress = stress.teachers >= 1 && stress.students >= 0 && stress.seconds > 0
 if (!isStress) {
   console.error('--teachers takes a number from 1 on, --students from 0 on, --seconds one above 0')
@@ -110,9 +114,7 @@ if (!isStress) {
 }
 const { runtime, against, profile = null } = values
 if (chosen.length === 0 || (runtime !== 'node' && runtime !== 'deno')) {
-  console.error(
-    `scenarios: ${[...all, ...onlyNamed].map(({ name }) => name).join(', ')}; --runtime takes node or deno`,
-  )
+  console.error(`scenarios: ${known.map(({ name }) => name).join(', ')}; --runtime takes node or deno`)
   process.exit(2)
 }
 

@@ -9,7 +9,7 @@ import type { Job } from '../rules.ts'
 import { roomOf } from '../store/claims.ts'
 import type { Fact, View } from '../view.ts'
 import { documentCodec, type PackedFact, type Request, unpackFact } from './codec.ts'
-import { Outbox } from './outbox.ts'
+import { RequestQueue } from './request-queue.ts'
 import { DocumentOwner, leavesOf } from './owner.ts'
 
 type Deps = LocalHalfDeps & {
@@ -42,7 +42,7 @@ const readBytes = 1024 * 1024
 export class SharedHalf implements OwnerHalf {
   readonly #deps: Deps
   readonly #shared: SharedRoom<View, Request, PackedFact, Request>
-  readonly #outbox = new Outbox((request) => this.#shared.push(request))
+  readonly #requests = new RequestQueue((request) => this.#shared.push(request))
   /** Keeps the owner's stream in order while a long append is read. */
   readonly #steps: Mailbox<Step>
   readonly #timer = setInterval(() => this.#tick(), pingMs)
@@ -97,7 +97,7 @@ export class SharedHalf implements OwnerHalf {
   }
 
   get queued(): number {
-    return this.#owner?.queued ?? this.#outbox.size
+    return this.#owner?.queued ?? this.#requests.size
   }
 
   get full(): boolean {
@@ -110,9 +110,9 @@ export class SharedHalf implements OwnerHalf {
 
   push(job: Job): void {
     if (this.#owner) this.#owner.room.push(job)
-    else if (job.type === 'command') this.#outbox.command(job)
+    else if (job.type === 'command') this.#requests.command(job)
     // If this fails the node is no follower any more, and the owner ends all of its keys.
-    else this.#outbox.request(job, () => undefined)
+    else this.#requests.request(job, () => undefined)
   }
 
   /** Keeps the room open during `work`. Other nodes cannot be excluded: the owner orders the single requests. */
@@ -148,7 +148,7 @@ export class SharedHalf implements OwnerHalf {
     this.#draining = true
     if (this.#owner) return await this.#owner.drain()
     // This is answered after all earlier commands. If it fails, their senders find out when they reconnect.
-    if (this.#isFollowing && this.#outbox.size > 0) await this.load(0).catch(() => null)
+    if (this.#isFollowing && this.#requests.size > 0) await this.load(0).catch(() => null)
     this.#deps.replica.finish()
   }
 
@@ -156,7 +156,7 @@ export class SharedHalf implements OwnerHalf {
     this.#closed = true
     clearInterval(this.#timer)
     this.#steps.close()
-    this.#outbox.close(new OwnerLost("the document's owner has changed, or does not answer"))
+    this.#requests.close(new OwnerLost("the document's owner has changed, or does not answer"))
     this.#shared.close()
   }
 
@@ -166,13 +166,13 @@ export class SharedHalf implements OwnerHalf {
 
   #ask(request: Request): Promise<void> {
     return new Promise((resolve, reject: (error: unknown) => void) =>
-      this.#outbox.request(request, (error) => (error === null ? resolve() : reject(error))),
+      this.#requests.request(request, (error) => (error === null ? resolve() : reject(error))),
     )
   }
 
   #hooks(): SharedHooks<View, Request, PackedFact, Request> {
     const answer = (requests: readonly Request[], error: unknown = null): void => {
-      const step = (): void => requests.forEach((request) => this.#outbox.answered(request, error))
+      const step = (): void => requests.forEach((request) => this.#requests.answered(request, error))
       if (this.#owner) step()
       else this.#queue(step)
     }

@@ -12,7 +12,7 @@ const windowBytes = 3 * partBytes
 const costOf = (request: Request): number => 256 + (request.type === 'command' ? request.bytes.length : 0)
 
 /** Sends one node's requests to a document's owner, in order and with flow control by a sliding window. */
-export class Outbox {
+export class RequestQueue {
   readonly #send: (request: Request) => void
   readonly #waiting = new Set<Entry>()
   /** Only the last part of a command has a callback. */

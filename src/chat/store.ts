@@ -101,19 +101,28 @@ export async function readNews(
 ): Promise<{ lines: Line[]; top: number; gaps: number[]; full: boolean }> {
   const log = sql(`${schema}.log`)
   const { seen, missing, rooms, window } = from
+  // The planner must not see the values, or it would plan anew for each line, which takes longer than the query. Both
+  // ranges of ids have two ends, so that it takes them for short.
   const rows = await sql<{ id: number; room: number | null; json: string }[]>`
-    with fresh as materialized (
-      select * from ${log} where message_id > ${seen} and room = any(${rooms as number[]}::int[])
-      order by message_id limit ${maxNews + 1}),
-    late as materialized (select * from ${log} where message_id = any(${missing as number[]}::bigint[])),
-    top as materialized (select coalesce(max(message_id), 0)::bigint id from ${log})
+    with top as materialized (
+      select id, greatest(${seen}::bigint, id - ${window}::int) scanned, ${seen}::bigint seen, ${maxNews}::int max_news,
+        ${rooms as number[]}::int[] rooms, ${missing as number[]}::bigint[] missing
+      from (select coalesce(max(message_id), 0)::bigint id from ${log}) newest),
+    fresh as materialized (
+      select line.* from top, lateral (
+        select * from ${log} where message_id > top.seen and message_id <= top.id and room = any(top.rooms)
+        order by message_id limit top.max_news + 1) line)
     select message_id::bigint id, room, ${toJson(sql)} json
-    from (select * from fresh where (select count(*) from fresh) <= ${maxNews} union all select * from late) line
+    from (select * from fresh where (select count(*) from fresh) <= (select max_news from top)
+      union all
+      select * from ${log}
+      where (select missing <> '{}' from top) and message_id = any((select missing from top)::bigint[])) line
     union all
     select top.id, null, array_to_string(array(
-        select id from generate_series(greatest(${seen}::bigint, top.id - ${window}::int) + 1, top.id) id
-        where not exists (select from ${log} where message_id = id)), ',')
-      || case when (select count(*) from fresh) > ${maxNews} then ' full' else '' end
+        select generate_series(top.scanned + 1, top.id)
+        except select message_id from ${log} where message_id > top.scanned and message_id <= top.id
+        order by 1), ',')
+      || case when (select count(*) from fresh) > top.max_news then ' full' else '' end
     from top
     order by room nulls first, id`
   const [end, ...lines] = rows

@@ -50,7 +50,10 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
   /** The current view's fence, which every write decided on that view must present. */
   #fence: Fence | null = null
 
-  /** Set after a failed commit: the next one is not batched, so that it cannot fail other meetings again. */
+  /**
+   * Whether the next commit is not batched: after a failed one, so that it cannot fail other meetings again, and after a
+   * long one, because a busy meeting is faster with its own statement.
+   */
   #goesAlone = false
 
   /** The signer of the running vote's papers, loaded on first use. */
@@ -106,7 +109,7 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
       }
       this.#goesAlone = true
       const { poll, ...others } = await commit(sql, this.#fence, whole, lastLine.time, clock, parts)
-      this.#goesAlone = false
+      this.#goesAlone = write.lines.length > maxShared
       if (write.endPoll?.isSecret) {
         this.#signer = null
         void sweepUrn(sql)
@@ -309,8 +312,8 @@ export async function insertTogether(
 type MeetingLine = LineRow & { meeting: number | null }
 
 /**
- * Writes the lines of the writes whose fences hold; there is at most one write per meeting. The fence is spelled out
- * twice, because each embedded fragment costs postgres.js another query object.
+ * Writes the lines of the writes whose fences hold; there is at most one write per meeting. Without idempotency
+ * keys, as from the stock page, their part is left out: PostgreSQL would prepare it for each commit all the same.
  */
 async function insertAll(
   sql: Sql,
@@ -320,7 +323,23 @@ async function insertAll(
   const lines = writes.flatMap(({ fence, lines, lastTime }) =>
     lines.map(({ sender, text }) => ({ sender, text, fence, lastTime })),
   )
-  const done = writes.flatMap(({ fence, done }) => done.map(({ member, id }) => ({ member, id, fence })))
+  const done = writes.flatMap(({ fence, done }) =>
+    done.map(({ member, id }) => ({ member, id, meeting: fence.meeting })),
+  )
+  const remembered =
+    done.length === 0
+      ? sql`known as (select)`
+      : sql`
+    command as materialized (
+      select * from unnest(${done.map(({ meeting }) => meeting)}::bigint[], ${done.map(({ member }) => member)}::bigint[],
+        ${done.map(({ id }) => id)}::text[]) named(meeting, member, id)
+      where meeting in (select meeting from line) is true),
+    remembered as (
+      insert into plenum.command (meeting_id, member_id, id) select meeting, member, id from command
+      on conflict (meeting_id, member_id, id) do update set done_at = excluded.done_at
+      returning id),
+    known as materialized (
+      select plenum.require_rows('plenum.command', (select count(*) from remembered), (select count(*) from command)))`
   return await sql<MeetingLine[]>`
     with fence as materialized (
       select set_config('lock_timeout', ${String(lockTimeoutMs)}, true), ${serverStart(sql)} server,
@@ -337,27 +356,14 @@ async function insertAll(
         join plenum.lease on door = 'meeting ' || meeting and epoch = generation
       where held and named.server = fence.server
       for share of lease),
-    command as materialized (
-      select meeting, member, id
-      from fence cross join unnest(${done.map(({ fence }) => fence.meeting)}::bigint[],
-          ${done.map(({ fence }) => fence.generation)}::bigint[], ${done.map(({ fence }) => fence.server)}::text[],
-          ${done.map(({ member }) => member)}::bigint[], ${done.map(({ id }) => id)}::text[])
-          named(meeting, generation, server, member, id)
-        join plenum.lease on door = 'meeting ' || meeting and epoch = generation
-      where held and named.server = fence.server
-      for share of lease),
-    remembered as (
-      insert into plenum.command (meeting_id, member_id, id) select meeting, member, id from command
-      on conflict (meeting_id, member_id, id) do update set done_at = excluded.done_at
-      returning id),
+    ${remembered},
     stored as (
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
       select t, message, meeting, sender from line order by n
       returning id, t, message, meeting_id),
     whole as materialized (
-      select plenum.require_rows('plenum.command', (select count(*) from remembered), (select count(*) from command)),
-        plenum.require_rows('membership_meetingmessagelog',
+      select plenum.require_rows('membership_meetingmessagelog',
           (select count(*) from stored), (select count(*) from line)))
     select meeting_id::bigint meeting, id, t::text, message
-    from whole left join stored on true order by id`
+    from whole cross join known left join stored on true order by id`
 }

@@ -1,6 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { hasNats, startNats } from '../../test/support/nats-server.ts'
 import type { Plenum } from '../../test/support/server.ts'
+import { until } from '../../test/support/until.ts'
 import type { Crowd } from '../crowd.ts'
 import { cpuSeconds, median, pin, total } from '../process.ts'
 import type { Goal, Outcome, Scenario } from '../scenario.ts'
@@ -256,6 +257,13 @@ const latency: Scenario = {
 const rooms = 500
 const size = 4
 
+/** Waits until the database has this many lines of members. */
+async function untilStored({ sql }: Stage, count: number): Promise<void> {
+  const isStored = async (): Promise<boolean> =>
+    (await sql`select from membership_meetingmessagelog where message like 'xxx%'`).count === count
+  await until('all lines are stored', isStored, 30_000)
+}
+
 const manyRooms: Scenario = {
   name: 'nodes-many-rooms',
   about: `${rooms} meetings of ${size}, a line a second in each, then as fast as they come back: at one node, each at one of two, and each at both`,
@@ -286,8 +294,11 @@ const manyRooms: Scenario = {
       if (house.nodes.length > 1) await wait(5000)
       const speaking = crowds.filter(({ speakers }) => speakers.length > 0)
       // Each node compiles its code first.
-      await Promise.all(speaking.map(({ crowd, speakers }) => crowd.speak(speakers, 4, length, 6)))
-      await wait(1000)
+      const warm = total(
+        await Promise.all(speaking.map(({ crowd, speakers }) => crowd.speak(speakers, 4, length, 6))),
+      )
+      // A line that came between reading the last ids and starting to count would pass for lost.
+      await untilStored(stage, warm)
       const begun = await stage.lastIds(meetings)
       for (const { crowd } of crowds) await crowd.measure(begun)
       let [lines, used] = [0, 0]
@@ -300,6 +311,7 @@ const manyRooms: Scenario = {
         used += usedBy(house) - before
       })
       // No line may be under way when the closed loop begins.
+      await untilStored(stage, warm + lines)
       await wait(1000)
       const pumped = await stage.inSlices(4 * stage.rounds, 2, async (seconds) =>
         total(await Promise.all(crowds.map(({ crowd }) => crowd.pump(1, length, seconds)))),

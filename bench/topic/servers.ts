@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { Agent, request } from 'node:http'
@@ -25,7 +26,7 @@ export const anchors: Readonly<Record<string, () => Promise<TopicServer>>> = {
   ...(hasProgram('nats-server') && { 'nats-server': startNats }),
   ...(hasProgram('mosquitto') && { mosquitto: startMosquitto }),
   ...(hasRabbit && { 'Web-STOMP': startWebStomp }),
-  ...(hasProgram('ls /usr/lib/nginx/modules/ngx_nchan_module.so') && { nchan: startNchan }),
+  ...(existsSync('/usr/lib/nginx/modules/ngx_nchan_module.so') && { nchan: startNchan }),
   ...(hasProgram('pushpin') && { pushpin: startPushpin }),
 }
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
+import { announced } from '../support/announcements.ts'
 import { enroll } from '../support/assembly.ts'
 import {
   assertAccessible,
@@ -118,10 +119,7 @@ test('no quorum, then one; carried, not carried, tied, and secret over a restart
     await chair.getByRole('button', { name: 'Record the proxy' }).click()
     await chair.getByText(`${name(1)} votes for ${name(index)}`).waitFor()
   }
-  await keys
-    .getByRole('status')
-    .getByText('There is a quorum now: 5 of 10 are here or represented.')
-    .waitFor()
+  await announced(keys, 'There is a quorum now: 5 of 10 are here or represented.')
   await chair.getByText('Change the roll').click()
   await assertAccessible(chair, 'the desk of an assembly')
 

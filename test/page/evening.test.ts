@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
-import { launchChromium, noChromium, phone, picture, visit } from '../support/browser.ts'
+import { clickAndConfirm, launchChromium, noChromium, phone, picture, visit } from '../support/browser.ts'
 import { KeyboardUser } from '../support/keyboard.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { secretRules } from '../support/secret-vote.ts'
@@ -25,21 +25,13 @@ const invitation = `# Election of chair and secretary
 # Election of the board
 `
 
-/** Presses a button that asks first, and says yes. */
-async function clickAndConfirm(page: Page, button: string, yes: string): Promise<void> {
-  await page.getByRole('button', { name: button }).click()
-  const dialog = page.getByRole('dialog')
-  await dialog.getByRole('button', { name: yes, exact: true, disabled: false }).click()
-  await dialog.waitFor({ state: 'detached' })
-}
-
 async function vote(page: Page, answer: string): Promise<void> {
   await page.getByRole('radio', { name: new RegExp(`^${answer}`) }).check()
   await page.getByRole('button', { name: `Vote “${answer}”` }).click()
 }
 
 async function voteByKeys(member: KeyboardUser, question: string, answer: string): Promise<void> {
-  await member.finds('alert', question)
+  await member.isAlerted(question)
   await member.finds('heading', question)
   await member.choose(answer)
   await member.use('button', `Vote “${answer}”`)
@@ -237,7 +229,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await chair.locator('#item-5-mode').selectOption('hidden')
   await chair.getByRole('button', { name: 'Put it to the vote: “Election of the board”' }).click()
   const favourites = ['Ada Lovelace', 'Ben Adler', name(5)]
-  await typist.finds('alert', 'Election of the board')
+  await typist.isAlerted('Election of the board')
   for (const favourite of favourites) await typist.use('checkbox', favourite)
   await typist.use('button', 'Review your vote …')
   await typist.use('button', /^Vote$/)

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import type { TestContext } from 'node:test'
 import type { Locator, Page, WebSocketRoute } from 'playwright-core'
+import { announced } from '../support/announcements.ts'
 import { noChromium, openPage, phone, picture, servePages, setClock, visit } from '../support/browser.ts'
 import { invite } from '../support/chat-client.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
@@ -270,7 +271,7 @@ suite('people and their devices', { skip }, async () => {
       await page.clock.fastForward(1000)
       return await sees.isVisible()
     })
-    await page.locator('[aria-live=polite]').getByText('Not sent yet: an unstorable line').waitFor()
+    await announced(page, 'Not sent yet: an unstorable line')
     await picture(page, 'stuck-phone-dark')
     await voteFor('Yes')
     await stuck.getByRole('button', { name: 'Edit it again' }).click()

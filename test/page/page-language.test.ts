@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, before, suite, test } from 'node:test'
 import type { Browser } from 'playwright-core'
+import { announced } from '../support/announcements.ts'
 import { assertAccessible, launchChromium, noChromium, visit } from '../support/browser.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
@@ -42,7 +43,7 @@ suite('the language of the meeting page', { skip }, () => {
     assert.equal(await came.getAttribute('lang'), null)
     assert.equal(await came.locator('bdi').innerText(), 'Ada <b>')
     // A screen reader is told the same.
-    await page.locator('[aria-live]', { hasText: 'Ada <b> ist eingetreten' }).waitFor({ state: 'attached' })
+    await announced(page, 'Ada <b> ist eingetreten')
     chair.say('Member Eve left the meeting')
     chair.send({ type: 'open' })
     await page.getByText('Die Versammlung ist eröffnet', { exact: true }).first().waitFor()

@@ -3,6 +3,7 @@ import { after, before, suite, test } from 'node:test'
 import type { TestContext } from 'node:test'
 import type { Browser, Page } from 'playwright-core'
 import { freePort } from '../../demo/port.ts'
+import { announced } from '../support/announcements.ts'
 import { assertAccessible, launchChromium, noChromium, phone, picture, visit } from '../support/browser.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
@@ -398,8 +399,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await keyboard.type('everyone')
     await keyboard.press('Enter')
     await ben.getByText('Good evening\neveryone').waitFor()
-    const polite = ben.locator('[aria-live=polite]').getByText(`${meeting.name(0)}: Good evening`)
-    await polite.waitFor({ state: 'attached' })
+    await announced(ben, `${meeting.name(0)}: Good evening`)
 
     await tabTo(chair, 'Chair’s desk')
     await keyboard.press('ArrowRight')
@@ -426,10 +426,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await ben.getByRole('heading', { name: 'By keyboard?' }).waitFor()
     await ben.keyboard.type('ing')
     assert.equal(await ben.getByLabel('Your message').inputValue(), 'I am writing')
-    const told = ben
-      .locator('[role=alert]')
-      .getByText('A poll begins: By keyboard? Answers: Yes, No, and Abstain.')
-    await told.waitFor({ state: 'attached' })
+    await announced(ben, 'A poll begins: By keyboard? Answers: Yes, No, and Abstain.', 'assertive')
     await tabTo(ben, /^Abstain/, 'Shift+Tab')
     await ben.keyboard.press('ArrowUp')
     await tabTo(ben, 'Vote “No”')

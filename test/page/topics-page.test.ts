@@ -7,6 +7,7 @@ import type { TestContext } from 'node:test'
 import { sign } from 'hono/jwt'
 import type { Page } from 'playwright-core'
 import { freePort } from '../../demo/port.ts'
+import { announced } from '../support/announcements.ts'
 import {
   assertAccessible,
   launchChromium,
@@ -119,9 +120,8 @@ suite('the page of topics', { skip }, async () => {
     await page.getByText('Connected').waitFor()
     for (const text of ['first', 'second', 'third']) await publish('keys', text)
     await shows(page, 'first', 'second', 'third')
-    await page.locator('.hidden[role=status]', { hasText: 'keys: first keys: second keys: third' }).waitFor({
-      state: 'attached',
-    })
+    // The page gathers messages for three seconds, which may end between these.
+    await announced(page, /^((keys: first\n)?keys: second\n)?keys: third$/)
     await page.getByRole('button', { name: 'Read out new messages' }).focus()
     await page.keyboard.press('Tab')
     assert.equal(await page.evaluate('document.activeElement.getAttribute("role")'), 'log')

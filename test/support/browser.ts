@@ -11,6 +11,7 @@ import { chromium } from 'playwright-core'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import type { Sql } from 'postgres'
 import { freePort } from '../../demo/port.ts'
+import { recordAnnouncements } from './announcements.ts'
 import { createDatabase } from './database.ts'
 import type { MeetingFixture } from './meeting-fixture.ts'
 import { type Plenum, startPlenum } from './server.ts'
@@ -97,6 +98,7 @@ export async function openPage(
 ): Promise<Page> {
   const context = await browser.newContext({ locale: 'en-GB', viewport: desktop, ...options })
   const page = await context.newPage()
+  await page.addInitScript(recordAnnouncements)
   if (clockError !== undefined) await page.addInitScript(wrongClock(clockError))
   await beforehand?.(page)
   const complaints: string[] = []

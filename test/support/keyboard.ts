@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import type { Locator, Page } from 'playwright-core'
+import { announced } from './announcements.ts'
 
 type Role = Parameters<Page['getByRole']>[0]
 
@@ -22,14 +23,14 @@ export class KeyboardUser {
     await this.#page.getByRole(role).filter({ hasText: text }).first().waitFor()
   }
 
-  /** Waits until a live region has this text, which a screen reader says without moving the focus. */
+  /** Waits until a live region has said this text, which a screen reader does without moving the focus. */
   async isTold(text: string | RegExp): Promise<void> {
-    await this.#page
-      .locator('[aria-live=polite]')
-      .getByRole('paragraph')
-      .filter({ hasText: text })
-      .last()
-      .waitFor()
+    await announced(this.#page, text)
+  }
+
+  /** The same for an alert, which interrupts the screen reader. */
+  async isAlerted(text: string): Promise<void> {
+    await announced(this.#page, text, 'assertive')
   }
 
   /** Tabs to a control and activates it. */

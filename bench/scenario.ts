@@ -3,7 +3,8 @@ import type { Stage } from './stage.ts'
 
 /** A figure that is to be reached: at most or at least `limit`. */
 export type Goal =
-  { name: string; value: number; atMost: number } | { name: string; value: number; atLeast: number }
+  | { name: string; value: number; atMost: number }
+  | { name: string; value: number; atLeast: number }
 
 export type Outcome = {
   /** Everything that was measured, by names with units. */

@@ -42,7 +42,7 @@ const lengthy = (
   'page polls soak haproxy evening large-meeting nginx process presence restart adversary release ballot plenum-v1 amqp ' +
   'assembly-evening assembly-page document-cost container secrecy document-access lifecycle nats redis mqtt zmq document-page topics-page ' +
   'presence-page election-page page-polls database page-browsers page-habits status-page nodes kill assembly commands ' +
-  'document-life fuzz tls model chat checker acknowledged faults cost conformance bundle'
+  'document-life fuzz tls model chat checker acknowledged faults cost conformance bundle service'
 ).split(' ')
 
 /** Unit tests are spread over this many processes, because a single one would leave a core idle. */

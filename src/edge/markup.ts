@@ -11,7 +11,7 @@ type Part = Markup | string | number | null | readonly Part[]
 
 /**
  * Template tag that escapes every value except `Markup`; null renders as nothing. (If it were named `html`,
- * prettier would insert unwanted whitespace.)
+ * the formatter would insert unwanted whitespace.)
  */
 export function markup(strings: TemplateStringsArray, ...parts: Part[]): Markup {
   return new Markup(

@@ -188,7 +188,9 @@ export class Plenum {
   // A test that fails before it stops its server must not keep the test's process alive.
   #keepAlive(on: boolean): void {
     for (const handle of [this.#child, this.#child.stdout, this.#child.stderr] as (
-      ChildProcess | Socket | null
+      | ChildProcess
+      | Socket
+      | null
     )[])
       if (on) handle?.ref()
       else handle?.unref()

@@ -18,4 +18,6 @@ export type Following = {
 
 /** What a node is to a shared room. */
 export type Role<View, Job extends object, Fact, Answer> =
-  { type: 'finding' } | { type: 'owning'; owner: Owner<View, Job, Fact, Answer> } | Following
+  | { type: 'finding' }
+  | { type: 'owning'; owner: Owner<View, Job, Fact, Answer> }
+  | Following

@@ -168,7 +168,7 @@ test('however many come and go, chairs are told all mandates only now and then',
 
 /** Counts how often somebody goes through all of it. */
 class Walked<Key, Value> extends Map<Key, Value> {
-  walks = 0;
+  walks = 0
   override [Symbol.iterator](): MapIterator<[Key, Value]> {
     this.walks++
     return super[Symbol.iterator]()

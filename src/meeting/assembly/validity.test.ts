@@ -134,7 +134,7 @@ test('mandates that the rules or the roll do not allow neither count nor vote, a
   assert.equal(meeting.assembly?.mandates.size, 0)
   // The newest mandates over the limit, and those held by a guest.
   const one = { ...houseRules.mandates, perHolder: 1 }
-  const many = assemblyOf([ada, bob], [[4, 2], [3, 2]], { rules: { mandates: one }, recorded: null }) // prettier-ignore
+  const many = assemblyOf([ada, bob], [[4, 2], [3, 2]], { rules: { mandates: one }, recorded: null }) // oxfmt-ignore
   assert.match(settle(many, 0)[0] ?? '', /: Bob \(for Eve\)$/)
   const guest = assemblyOf([ada, attendeeOf(7)], [[4, 7]])
   assert.equal(guest.assembly?.census?.represented, 0)
@@ -142,7 +142,7 @@ test('mandates that the rules or the roll do not allow neither count nor vote, a
 })
 
 test('the permanent record begins with the proxies that were given before it', () => {
-  const meeting = assemblyOf([ada, bob], [[3, 2], [4, 2]], { recorded: null }) // prettier-ignore
+  const meeting = assemblyOf([ada, bob], [[3, 2], [4, 2]], { recorded: null }) // oxfmt-ignore
   assert.deepEqual(settle(meeting, 0).slice(0, 2), [
     'Members on the roll: 4',
     'Proxies: Bob (for Eve), Bob (for Dan)',
@@ -193,13 +193,13 @@ test('a second call needs no quorum, and the record says why', () => {
 })
 
 test('the record says who holds votes that the page of the site cannot cast', () => {
-  const meeting = assemblyOf([ada, bob], [[3, 2], [4, 2]]) // prettier-ignore
+  const meeting = assemblyOf([ada, bob], [[3, 2], [4, 2]]) // oxfmt-ignore
   assert.ok(put(meeting).includes("Votes held for others, to be cast on Plenum's page: Bob 2"))
 })
 
 test('a mandate ends when its principal enters, not when they come back or take over', () => {
   const mandates = { ...houseRules.mandates, presence: 'revokes' as const }
-  const meeting = assemblyOf([ada, bob, away(dan, 10)], [[4, 2], [3, 2]], { rules: { mandates } }) // prettier-ignore
+  const meeting = assemblyOf([ada, bob, away(dan, 10)], [[4, 2], [3, 2]], { rules: { mandates } }) // oxfmt-ignore
   assert.equal(revokeOnJoin(meeting, [4]), null)
   assert.deepEqual(
     revokeOnJoin(meeting, [3, 4])?.write.assembly?.mandates?.map(({ principal }) => principal),

@@ -26,7 +26,13 @@ const maxKnown = 100
 
 /** The response to a ballot: its stamp, or the reason why it is not in the urn. */
 export type Receipt =
-  { stamp: string } | 'unknown' | 'closed' | 'used' | 'foreign' | 'invalid' | 'unavailable'
+  | { stamp: string }
+  | 'unknown'
+  | 'closed'
+  | 'used'
+  | 'foreign'
+  | 'invalid'
+  | 'unavailable'
 
 type One = { ballot: Ballot; checked: Checked }
 /** A batch of waiting ballots, and their receipts in the same order. */

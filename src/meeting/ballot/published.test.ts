@@ -36,8 +36,8 @@ test('both verifiers say the same of 200 lists that are right, and of 200 that a
     const random = new Random(seed)
     const list = someOf(seed % 2 === 0 ? all : election, random)
     const good = JSON.stringify(list)
-    assert.equal((await verify(good)).status, 0, `${seed}: ${(await verify(good)).text}`)
-    assert.equal(checkList(good).status, 0, `${seed}: ${checkList(good).lines.join()}`)
+    const [first, second] = [await verify(good), checkList(good)]
+    assert.deepEqual([first.status, second.status], [0, 0], `${seed}: ${first.text}; ${second.lines.join()}`)
     const { how, text } = damage(list, foreign, random)
     const [ours, theirs] = [await verify(text), checkList(text)]
     assert.ok(ours.status > 0, `${seed}, ${how}: ${ours.text}`)

@@ -5,7 +5,9 @@ import type { FloorFact, StoredFloor } from './facts.ts'
 
 /** A speaker's remaining time. They may go on speaking past `until`. */
 export type SpeakingTime =
-  { type: 'unlimited' } | { type: 'running'; until: Millis } | { type: 'paused'; leftMs: number }
+  | { type: 'unlimited' }
+  | { type: 'running'; until: Millis }
+  | { type: 'paused'; leftMs: number }
 
 /** The speaker, the requests to speak, and the current show of hands. */
 export type Floor = {

@@ -2,7 +2,9 @@ import type * as api from './api.ts'
 
 /** A WebRTC signaling message, relayed by the server. */
 export type Signal =
-  { sdp: { type: 'offer' | 'answer'; sdp: string } } | { ice: RTCIceCandidateInit } | { bye: true }
+  | { sdp: { type: 'offer' | 'answer'; sdp: string } }
+  | { ice: RTCIceCandidateInit }
+  | { bye: true }
 
 /** A word that was lost may leave it waiting for ever. */
 const openWithinMs = 30_000

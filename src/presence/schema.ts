@@ -269,6 +269,79 @@ const migrations: Migrations = {
       update plenum.presence p set expires_at = now() + grace where p.node = me;
     end if;
   end $$`,
+  // A plan is kept until its table is analyzed, and a crowd comes faster than that. With joins that were planned for an
+  // empty table, 1,000 departures took 6 s. Here the planner has no choice: each device is found by its key.
+  23: `
+  create or replace function plenum.presence_apply(
+    me integer, of_domain text, arrived_users text[], arrived_clients text[],
+    gone_users text[], gone_clients text[], gone_nodes integer[], gone_why text[]
+  ) returns table (domain text, seq bigint, at timestamptz, kind text, user_id text, client text, why text, link text)
+  language plpgsql volatile set enable_seqscan = off set jit = off set plan_cache_mode = force_generic_plan as $$
+  #variable_conflict use_column
+  declare
+    now_timeline integer := plenum.presence_timeline();
+    last_seq bigint;
+    gone record;
+    were_deleted boolean[] := '{}';
+  begin
+    perform pg_advisory_xact_lock(${domainLockSpace}, hashtext(of_domain));
+    perform from plenum.presence_node n where n.number = me and n.timeline = now_timeline for key share;
+    if not found then
+      raise exception 'this process was taken for dead' using errcode = '${fencedState}';
+    end if;
+    select e.seq + case e.timeline when now_timeline then 0 else ${lostNumbers} end into last_seq
+    from plenum.presence_event e where e.domain = of_domain order by e.seq desc limit 1;
+    for gone in select * from unnest(gone_users, gone_clients, gone_nodes) g (user_id, client, node) loop
+      delete from plenum.presence p
+      where p.domain = of_domain and p.user_id = gone.user_id and p.client = gone.client
+        and p.node = gone.node
+        -- What a process has that lives is its own.
+        and (gone.node = me or not exists (
+          select from plenum.presence_node n where n.number = gone.node and n.timeline = now_timeline));
+      were_deleted := array_append(were_deleted, found);
+    end loop;
+    return query
+      with inserted as (
+        insert into plenum.presence as known (domain, user_id, client, node)
+        select of_domain, a.user_id, a.client, me from unnest(arrived_users, arrived_clients) a (user_id, client)
+        on conflict do nothing returning known.user_id, known.client),
+      -- All rows of these people: those that stay, that come, and that have gone. OFFSET keeps a lookup from becoming a join.
+      known (user_id, client, was_there, is_there, why) as (
+        select p.user_id, p.client, true, true, null
+        from (select distinct unnest(arrived_users || gone_users) id) u, lateral (
+          select * from plenum.presence p where p.domain = of_domain and p.user_id = u.id offset 0) p
+        union all
+        select i.user_id, i.client, false, true, null from inserted i
+        union all
+        select g.user_id, g.client, true, false, g.why
+        from unnest(gone_users, gone_clients, gone_why, were_deleted) g (user_id, client, why, was_deleted)
+        where g.was_deleted),
+      changes as (
+        select k.user_id, k.client, bool_or(k.is_there) is_online, min(k.why) why from known k
+        group by k.user_id, rollup (k.client) having bool_or(k.was_there) <> bool_or(k.is_there)),
+      stored as (
+        insert into plenum.presence_event (domain, seq, at, kind, user_id, client, why, timeline)
+        -- userOnline, clientOnline, clientOffline, userOffline: so nobody is seen with a device while they are offline.
+        select of_domain, coalesce(last_seq, 0) + row_number() over (
+            order by c.is_online desc, (c.client is null) <> c.is_online, c.user_id, c.client),
+          clock_timestamp(),
+          case when c.client is null then 'user' else 'client' end || case when c.is_online then 'Online' else 'Offline' end,
+          c.user_id, c.client, c.why, now_timeline
+        from changes c returning *)
+      select s.domain, s.seq, s.at, s.kind, s.user_id, s.client, s.why, null::text from stored s
+      where plenum.require_rows('plenum.presence_event', (select count(*) from stored), (select count(*) from changes))
+      order by s.seq;
+    if cardinality(gone_users) > 0 then
+      return query
+        delete from plenum.presence_link l
+        where l.domain = of_domain and (l.a_user = any(gone_users) or l.b_user = any(gone_users)) and (
+          not exists (select from plenum.presence p where p.domain = of_domain and p.user_id = l.a_user
+            and l.a_client in ('', p.client) offset 0)
+          or not exists (select from plenum.presence p where p.domain = of_domain and p.user_id = l.b_user
+            and l.b_client in ('', p.client) offset 0))
+        returning of_domain, 0::bigint, now(), null::text, null::text, null::text, null::text, l.token;
+    end if;
+  end $$`,
 }
 
 /** The tables of the presence door. */

@@ -29,6 +29,11 @@ export type Changes = Readonly<{ events: readonly PresenceEvent[]; closed: reado
 
 /** How long a dead node's clients have to reconnect, in seconds. */
 const deathGraceSeconds = 10
+/**
+ * The sweep counts the grace from 2 s after the last heartbeat, which came 1 s before the death at most. This much of the
+ * difference goes into writing the departures, which are due within 13 s (presence spec, "A node dies").
+ */
+const sweepAheadSeconds = 0.75
 
 /**
  * Registers this process for presence and returns its registration number. `member` is its node number, or
@@ -76,7 +81,7 @@ export const eventColumns = (sql: ISql) => sql`
 export async function sweep(sql: ISql, me: number): Promise<Departure[]> {
   const rows = await sql<(Key & { node: number })[]>`
     select domain, user_id "user", client, node
-    from plenum.presence_sweep(${me}::integer, ${deathGraceSeconds} * interval '1 second')`
+    from plenum.presence_sweep(${me}::integer, ${deathGraceSeconds - sweepAheadSeconds}::float8 * interval '1 second')`
   return rows.map((row) => ({ ...row, why: 'node' }))
 }
 

@@ -35,14 +35,14 @@ test('each job reaches another node as it is, or does not go there', () => {
   )
 })
 
-test('a command without an id keeps its first origin, also when it is forwarded again', () => {
+test('a command keeps its first origin, also when it is forwarded again', () => {
   const { command } = jobs
   const origin = { node: 2, n: 17 }
   const marked = codec.withOrigin(command, origin)
   assert.deepEqual(marked, { ...command, origin })
   assert.deepEqual(codec.withOrigin(codec.jobFrom(onTheWay(codec.job(marked))), { node: 3, n: 1 }), marked)
   const own = { ...command, id: 'mine' }
-  assert.deepEqual(codec.withOrigin(codec.jobFrom(onTheWay(codec.job(own))), origin), own)
+  assert.deepEqual(codec.withOrigin(codec.jobFrom(onTheWay(codec.job(own))), origin), { ...own, origin })
   assert.deepEqual(codec.withOrigin(jobs.ended, origin), jobs.ended)
 })
 

@@ -115,7 +115,7 @@ export const meetingCodec: RoomCodec<Meeting, Job, Fact, Answer> = {
     return { type: 'command', subscriber, member, command: { type: 'say', text }, id }
   },
   withOrigin(job, origin) {
-    if (job.type !== 'command' || job.id !== null || job.origin) return job
+    if (job.type !== 'command' || job.origin) return job
     const { type, subscriber, member, command, id } = job
     return { type, subscriber, member, command, id, origin }
   },

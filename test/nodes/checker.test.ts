@@ -167,7 +167,7 @@ async function haltOwner(t: TestContext, options: Options): Promise<History> {
   return await script.history()
 }
 
-/** The node that owns the meeting stores a line, cannot say so, and is killed. */
+/** The node that owns the meeting fails to store a line and stores the next, cannot say so, and is killed. */
 async function silenceOwner(t: TestContext, options: Options): Promise<History> {
   const nats = await startNats()
   const network = await openTcpProxy(nats.port)
@@ -186,12 +186,16 @@ async function silenceOwner(t: TestContext, options: Options): Promise<History> 
   house.out.add(owner)
   // A page of the site, whose lines have no ids of their own.
   const page = await meeting.join(1)
-  const texts = ['before', 'once', 'after']
+  const texts = ['before', 'overtaken', 'once', 'after']
   page.say('before')
   await page.line('before')
   network.isolate('questions')
+  const { sql } = house.fixture.db
+  await sql`alter table membership_meetingmessagelog add constraint for_now check (message <> 'overtaken')`
+  page.say('overtaken')
   page.say('once')
   await until('it is stored', async () => (await meeting.texts()).includes('once'))
+  await sql`alter table membership_meetingmessagelog drop constraint for_now`
   await owner.kill()
   page.say('after')
   await page.line('after', 20_000)

@@ -359,16 +359,17 @@ export class ScriptedMeeting {
     return counted.sums.at(-1) !== null
   }
 
-  /** Checks that no stored line is duplicated, invented, or known to be lost. */
+  /** Checks that no stored line is duplicated, invented, or known to be lost. Waiting would mend none of these. */
   #compareWords({ record }: Tables): void {
     const stored = new Set<string>()
     for (const { from, text } of record) {
       if (from === null) continue
-      if (stored.has(text)) throw new Difference(`stored twice: ${text}`)
+      if (stored.has(text)) throw new Error(`stored twice: ${text}`)
       stored.add(text)
     }
     for (const { lost } of this.speakers)
-      for (const text of lost) if (stored.has(text)) throw new Difference(`stored, but never shown: ${text}`)
+      for (const text of lost)
+        if (stored.has(text)) throw new Error(`stored out of order, or never shown: ${text}`)
   }
 
   /** Checks that each poll keeps its deadline and ends once, soon after the deadline if a server is running. */

@@ -14,6 +14,7 @@ import {
   system,
   teaPoll,
 } from '../../../test/support/view.ts'
+import { unavailable } from '../rejections.ts'
 import type { Credential } from './attendance.ts'
 import { batch, decideRun, type MeetingDecision, prioritize } from './batch.ts'
 import type { CommandJob, Job, JoinJob, ScreenJob } from './jobs.ts'
@@ -162,7 +163,7 @@ const forwarded = (node: number, n: number): CommandJob => ({
   origin: { node, n },
 })
 
-test('forwarded commands are stored as ranges; sent again, exactly those that were not done are done', () => {
+test('forwarded commands are stored as ranges; sent again, none is done twice or after a later one', () => {
   const meeting = meetingOf()
   const first = decideAbout(meeting, forwarded(2, 7), forwarded(2, 8), forwarded(2, 10), forwarded(3, 11))
   assert.deepEqual(
@@ -174,14 +175,31 @@ test('forwarded commands are stored as ranges; sent again, exactly those that we
   const again = decideAbout(meeting, ...[6, 7, 8, 9, 10, 11].map((n) => forwarded(2, n)))
   assert.deepEqual(
     again.write?.lines.map(({ text }) => text),
-    ['2.6', '2.9', '2.11'],
+    ['2.11'],
+  )
+  assert.deepEqual(
+    again.answers,
+    [6, 9].map((n) => ({ type: 'rejected', job: forwarded(2, n), rejection: unavailable })),
   )
 
   for (const fact of again.facts) apply(meeting, fact, now + 2 * rememberedMs)
   assert.deepEqual(
     Array.from(meeting.forwarded, ([node, { ranges }]) => [node, ranges.length]),
-    [[2, 3]],
+    [[2, 1]],
   )
+})
+
+test('a forwarded vote that has failed does not replace a later one when both are sent again', () => {
+  const meeting = meetingOf({ poll: teaPoll() })
+  const [earlier, later] = [0, 1].map((n) => ({ ...vote(1, n, `id-${n}`), origin: { node: 2, n: n + 1 } }))
+  assert.ok(earlier && later)
+  for (const fact of decideAbout(meeting, later).facts) apply(meeting, fact, now)
+  const again = decideAbout(meeting, earlier, later)
+  assert.equal(again.write, null)
+  assert.deepEqual(again.answers, [
+    { type: 'rejected', job: earlier, rejection: unavailable },
+    { type: 'done', job: later, id: 'id-1' },
+  ])
 })
 
 test('a forwarded command does not share a commit with its own repetition', () => {

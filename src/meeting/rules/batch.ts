@@ -17,13 +17,13 @@ import {
   type LineDraft,
   type MessageData,
 } from './facts.ts'
-import { keysOfOrigins, wasForwarded } from './forwarded.ts'
+import { isOvertaken, keysOfOrigins, wasForwarded } from './forwarded.ts'
 import { tellSeal } from '../minutes/minutes.ts'
 import { followSite } from './site.ts'
 import { type Attendee, attendeeBy, isDone, type Meeting } from './view.ts'
 import type { PackedRoll } from '../assembly/roll.ts'
 import { newSecret, type PublishedKeys } from '../ballot/state.ts'
-import { meetingClosed } from '../rejections.ts'
+import { meetingClosed, unavailable } from '../rejections.ts'
 import type { CommandJob, JoinJob, ScreenJob, Job, Answer } from './jobs.ts'
 
 export type MeetingDecision = Decision<Write, Fact, Answer>
@@ -188,18 +188,30 @@ function decideJoins(
 
 type AttendeeCommand = { job: CommandJob; attendee: Attendee }
 
+const wasDone = (meeting: Meeting, { id, origin, member }: CommandJob): boolean =>
+  id === null
+    ? origin !== undefined && wasForwarded(meeting.forwarded, origin)
+    : isDone(meeting, { member, id })
+
+/** Lines are meant to overtake ballot papers: see `prioritize`. */
+const comesTooLate = (meeting: Meeting, job: CommandJob): boolean =>
+  job.origin !== undefined && isOvertaken(meeting.forwarded, job.origin) && kind(job) !== 'drawPaper'
+
 /** Decides on commands, dropping those whose sender has been removed. */
 function decideCommands(meeting: Meeting, run: readonly CommandJob[], now: Millis): MeetingDecision {
   // Every line passes here, and flatMap takes several times as long.
   const attendeeCommands = run
     .map((job) => ({ job, attendee: attendeeBy(meeting, job.member, job.subscriber) }))
     .filter((one): one is AttendeeCommand => one.attendee !== undefined)
-  const asked = attendeeCommands.filter(({ job: { id, origin, member } }) =>
-    origin ? !wasForwarded(meeting.forwarded, origin) : id === null || !isDone(meeting, { member, id }),
-  )
+  const rejections = new Map<CommandJob, Rejection>()
+  const asked: AttendeeCommand[] = []
+  for (const one of attendeeCommands) {
+    if (wasDone(meeting, one.job)) continue
+    if (comesTooLate(meeting, one.job)) rejections.set(one.job, unavailable)
+    else asked.push(one)
+  }
   const { outcomes, made } = carryOut(meeting, asked, now)
   const next = asked[outcomes.length]?.job
-  const rejections = new Map<CommandJob, Rejection>()
   asked.forEach(({ job }, n) => {
     const rejection = outcomes[n]
     if (rejection) rejections.set(job, rejection)
@@ -277,9 +289,10 @@ function carryOut(
 function keysOf(commands: readonly AttendeeCommand[]): IdempotencyKey[] {
   const keys: IdempotencyKey[] = []
   const origins: Origin[] = []
-  for (const { job } of commands)
+  for (const { job } of commands) {
     if (job.id !== null) keys.push({ member: job.member, id: job.id })
-    else if (job.origin) origins.push(job.origin)
+    if (job.origin) origins.push(job.origin)
+  }
   return origins.length === 0 ? keys : keys.concat(keysOfOrigins(origins))
 }
 

@@ -56,3 +56,10 @@ export function wasForwarded(forwarded: Forwarded, { node, n }: Origin): boolean
   if (!known || n > known.highest) return false
   return known.ranges.findLastIndex(({ first, last }) => first <= n && n <= last) !== -1
 }
+
+/**
+ * Whether a later command of the same node was done. If this one was not, it has failed and its answer was lost. It must
+ * not be done now: an earlier vote would replace a later one.
+ */
+export const isOvertaken = (forwarded: Forwarded, { node, n }: Origin): boolean =>
+  n < (forwarded.get(node)?.highest ?? 0)

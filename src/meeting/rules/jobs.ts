@@ -15,7 +15,7 @@ export type CommandJob = {
   member: MemberId
   command: Command | V1Command
   id: string | null
-  /** Set if it has no id and was forwarded by a node, which may send it again. */
+  /** Set if it was forwarded by a node, which may send it again. */
   origin?: Origin
 }
 

@@ -275,8 +275,16 @@ test('an application lists who is online page by page, and asks about many at on
   assert.deepEqual(await list('limit=2&after=a'), ['b', 'ä'])
   assert.deepEqual(await list('after=ä'), [])
   const { body } = await api('active', { domain: 'list', users: ['ä', 'a', 'a', 'outsider', 'nobody'] })
-  assert.deepEqual((body['online'] as string[]).toSorted(), ['a', 'ä'])
-  assert.deepEqual((await api('active', { users: [] })).body, { online: [] })
+  const each = ['ä', 'a', 'outsider', 'nobody'].map(async (user) => ({
+    user,
+    ...(await api(`active?domain=list&user=${user}`)).body,
+  }))
+  assert.deepEqual(body, { users: await Promise.all(each) })
+  assert.deepEqual(
+    (body['users'] as Record<string, unknown>[]).map(({ connections }) => connections),
+    [1, 2, 0, 0],
+  )
+  assert.deepEqual((await api('active', { users: [] })).body, { users: [] })
   assert.equal((await api('active?domain=list&user=b&client=phone')).body['active'], false)
   assert.equal((await api('users?domain=list', null, shopSecret)).status, 403)
 })

@@ -1,7 +1,7 @@
 import { Hono } from 'hono'
 import * as v from 'valibot'
 import { isName, nameLimits } from '../protocol.ts'
-import { findDevices, findOnline, findUsers } from '../store/people.ts'
+import { type Device, findDevices, findUsers } from '../store/people.ts'
 import { type ApiDeps, type ApiEnv, bodyOf, Domain, Name, Refusal } from './request.ts'
 
 const maxListed = 1000
@@ -15,25 +15,29 @@ const Active = v.object({
   ),
 })
 
+/** `devices` are those of one user, oldest first. */
+const activityOf = (devices: readonly Device[]) => ({
+  active: devices.length > 0,
+  connections: devices.reduce((sum, { nodes }) => sum + nodes, 0),
+  clients: devices.map(({ client }) => client),
+  since: devices[0]?.since ?? null,
+})
+
 /** Routes that report who is online. */
 export function peopleRoutes({ sql }: ApiDeps): Hono<ApiEnv> {
   const app = new Hono<ApiEnv>()
   app.get('/active', async function active(c) {
     const { domain, user, client } = c.req.query()
     if (!isName(user, nameLimits.user)) throw new Refusal(400, 'Invalid or no user')
-    const devices = await findDevices(sql, c.var.domainOf(domain), user)
-    const found = devices.filter((device) => device.client === (client ?? device.client))
-    const [first] = found
-    return c.json({
-      active: found.length > 0,
-      connections: found.reduce((sum, { nodes }) => sum + nodes, 0),
-      clients: found.map(({ client }) => client),
-      since: first?.since ?? null,
-    })
+    const devices = await findDevices(sql, c.var.domainOf(domain), [user])
+    return c.json(activityOf(devices.filter((device) => device.client === (client ?? device.client))))
   })
   app.post('/active', async function activeOfMany(c) {
     const { domain, users } = await bodyOf(c, Active)
-    return c.json({ online: await findOnline(sql, c.var.domainOf(domain), users) })
+    const found = new Map(users.map((user): [string, Device[]] => [user, []]))
+    for (const device of await findDevices(sql, c.var.domainOf(domain), users))
+      found.get(device.user)?.push(device)
+    return c.json({ users: Array.from(found, ([user, devices]) => ({ user, ...activityOf(devices) })) })
   })
   app.get('/users', async function users(c) {
     const { domain, after = '', limit = '100' } = c.req.query()

@@ -23,7 +23,7 @@ export type ApiEnv = {
 
 /** A refused request, with its response's status and message. */
 export class Refusal extends Error {
-  readonly status: 400 | 401 | 403 | 404 | 409 | 413 | 503
+  readonly status: 400 | 401 | 403 | 404 | 409 | 413 | 429 | 503
 
   constructor(status: Refusal['status'], message: string) {
     super(message)
@@ -90,7 +90,10 @@ export function authenticate(deps: ApiDeps): MiddlewareHandler<ApiEnv> {
       const caller = callerOf(c)
       if (secret !== '') {
         log({ level: 'warn', event: 'presenceUnauthorized', ...caller })
-        await authThrottle.refused(caller.address)
+        if (!(await authThrottle.refused(caller.address))) {
+          c.header('retry-after', '60')
+          throw new Refusal(429, 'Too many wrong keys come from this address')
+        }
       }
       c.header('www-authenticate', 'Bearer')
       throw new Refusal(401, secret === '' ? 'A key is missing (-presence-keys)' : 'This key is not good')

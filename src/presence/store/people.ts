@@ -1,14 +1,6 @@
 import type { ISql } from 'postgres'
 import type { Target } from '../endpoint.ts'
 
-/** Finds which of these people are online. */
-export async function findOnline(sql: ISql, domain: string, users: readonly string[]): Promise<string[]> {
-  const rows = await sql<{ user: string }[]>`
-    select distinct user_id "user" from plenum.presence
-    where domain = ${domain} and user_id = any(${users as string[]}::text[])`
-  return rows.map(({ user }) => user)
-}
-
 /** A page of online users after `after`, in bytewise order of their names. */
 export async function findUsers(sql: ISql, domain: string, after: string, limit: number): Promise<string[]> {
   const rows = await sql<{ user: string }[]>`
@@ -18,14 +10,15 @@ export async function findUsers(sql: ISql, domain: string, after: string, limit:
 }
 
 /** `nodes` counts the nodes at which the device is connected. A dead node counts only if there is no other. */
-type Device = { client: string; since: string; nodes: number }
+export type Device = { user: string; client: string; since: string; nodes: number }
 
-/** A user's online devices, oldest first. */
-export async function findDevices(sql: ISql, domain: string, user: string): Promise<Device[]> {
+/** These users' online devices, oldest first. */
+export async function findDevices(sql: ISql, domain: string, users: readonly string[]): Promise<Device[]> {
   return await sql<Device[]>`
-    select client, to_char(min(since) at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') since,
+    select user_id "user", client, to_char(min(since) at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') since,
       greatest(1, count(*) filter (where expires_at is null))::int nodes
-    from plenum.presence where domain = ${domain} and user_id = ${user} group by client order by min(since), client`
+    from plenum.presence where domain = ${domain} and user_id = any(${users as string[]}::text[])
+    group by user_id, client order by min(since), client`
 }
 
 /** The recipients of one event. */

@@ -1,11 +1,11 @@
 import { networkInterfaces } from 'node:os'
 import type { SampleMeeting } from '../src/meeting/rehearsal/association.ts'
-import type { SamplePresence } from './presence.ts'
+import type { PresencePage } from './presence.ts'
 
 export type Samples = {
   meeting: SampleMeeting
   chat: readonly { user: string; key: string }[]
-  presence: SamplePresence
+  presence: readonly PresencePage[]
 }
 
 type Link = { path: string; words: string }
@@ -31,7 +31,7 @@ export function linksOf({ meeting, chat, presence }: Samples): [first: Link, ...
         { path: `${seatPath(anybody)}/record`, words: 'The record of the meeting' },
         ...chat.map(({ user, key }) => ({ path: `/chat?session_key=${key}`, words: `Chat, as ${user}` })),
         { path: '/document/demo#sketch', words: 'A sheet to draw on together' },
-        ...presence.pages.map(({ user, path }) => ({ path, words: `Who is online, as ${user}` })),
+        ...presence.map(({ user, path }) => ({ path, words: `Who is online, as ${user}` })),
         { path: '/topics', words: 'What happens in the association, live' },
         { path: '/status', words: 'What the operator sees' },
       ],

@@ -81,16 +81,20 @@ async function start(): Promise<void> {
   const meeting = await ensureAssociation(sql)
 
   const serverPort = await freePort(8199)
-  const presence = await preparePresence(folder)
+  const address = `http://${host}:${serverPort}`
+  const presence = await preparePresence(folder, address, async () => {
+    const [, ...groups] = linksOf({ meeting, chat, presence: await presence.pages() })
+    await writeFile(home, homeFile(groups))
+  })
   const child = launchServer(database.url('plenum'), host, serverPort, presence.flags)
   server = child
   await untilReady(child)
   await ensureRules(sql, meeting)
   child.once('exit', (code, signal) => void reportEnd(code ?? signal))
   const chat = await ensureChat(sql)
-  const address = `http://${host}:${serverPort}`
   void tellBus(sql, { server: address, key: busKey }, telling.signal)
-  if (!isStopping) await showLinks({ meeting, chat, presence }, address, database.folder)
+  if (!isStopping)
+    await showLinks({ meeting, chat, presence: await presence.pages() }, address, database.folder)
 }
 
 async function ensureDatabase(cluster: Postgres, name: string): Promise<void> {

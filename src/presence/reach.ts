@@ -18,6 +18,8 @@ export type ConnectionReport = Readonly<{
   since: string
   address: string
   node: number
+  /** Whether its websocket is lost, and it may still come back within the grace. */
+  lost: boolean
 }>
 
 export type Sending = Readonly<{
@@ -158,12 +160,16 @@ export class Reach {
   }
 
   #connections(domain: string, user: string): ConnectionReport[] {
-    return Array.from(this.#endpoints.ofUser({ domain, user }), ({ sid, identity, since, address }) => ({
-      sid,
-      client: identity.client,
-      since: new Date(since).toISOString(),
-      address,
-      node: this.#network.number,
-    }))
+    return Array.from(
+      this.#endpoints.ofUser({ domain, user }),
+      ({ sid, identity, since, address, grace }) => ({
+        sid,
+        client: identity.client,
+        since: new Date(since).toISOString(),
+        address,
+        node: this.#network.number,
+        lost: grace !== null,
+      }),
+    )
   }
 }

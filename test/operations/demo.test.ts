@@ -26,6 +26,16 @@ async function meetBen(ada: Page, ben: Page, home: string): Promise<void> {
   await ben.getByText('Online as Ben').waitFor()
   await ada.getByRole('button', { name: 'Link with Ben' }).click()
   await ben.getByLabel('Say something to Ada').waitFor()
+  // Who has logged out finds a new link on the home page.
+  const readHome = async (): Promise<string> =>
+    await (await fetch(home, { headers: { accept: 'text/html' } })).text()
+  const before = await readHome()
+  await ben.getByRole('button', { name: 'Log out' }).click()
+  await ben.getByText('You have been logged out.').waitFor()
+  await until('the links are new', async () => (await readHome()) !== before)
+  await ben.goto(home)
+  await ben.getByRole('link', { name: 'Who is online, as Ben' }).click()
+  await ben.getByText('Online as Ben').waitFor()
 }
 
 suite('the demo', { skip }, () => {

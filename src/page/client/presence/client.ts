@@ -3,8 +3,8 @@ import { isRefusedHere } from '../kit/origin.ts'
 import type { Channel, Link, Options, State as PresenceState } from './module/api.ts'
 import { Presence, Refusal } from './module/presence.ts'
 
-/** `isOnline` is null while it is unknown. */
-export type Person = { user: string; isOnline: boolean | null }
+/** `isOnline` is null while it is unknown. `tabs` counts those that are connected, if the application tells. */
+export type Person = { user: string; isOnline: boolean | null; tabs?: number | undefined }
 
 /** One tab of the other side of a link. Times in milliseconds; null before they are known. */
 export type ChannelView = { sid: string; isOpen: boolean; roundTripMs: number | null; bytes: number }
@@ -22,6 +22,7 @@ export type LinkView = {
 
 export type News = { number: number; at: number } & (
   | { type: 'came' | 'gone'; user: string }
+  | { type: 'sent'; user: string; tabs: number }
   | { type: 'linked' | 'unlinked'; name: string }
   | { type: 'event'; name: string; values: readonly unknown[] }
 )
@@ -30,6 +31,8 @@ export type State = {
   connection: PresenceState
   /** Whether the server refuses pages of this origin. */
   isOriginRefused: boolean
+  /** Whether an application answers this page's actions (docs/presence.md). */
+  hasApplication: boolean
   people: readonly Person[]
   links: readonly LinkView[]
   news: readonly News[]
@@ -39,6 +42,11 @@ export type State = {
 
 const maxNews = 200
 const measureMs = 2000
+const countMs = 1000
+/** A connection that is lost on purpose stays away until others have counted, which is half of the default grace. */
+const awayMs = 2500
+/** A path of its own, so that the page never sets off what an application means by `/send` or `/logout`. */
+const actions = '/presence-page'
 
 /** The page's side of the presence door: the people online, past events, and this tab's links. */
 export class PresenceClient {
@@ -57,6 +65,7 @@ export class PresenceClient {
     this.state = {
       connection: { phase: 'connecting' },
       isOriginRefused: false,
+      hasApplication: false,
       people: [],
       links: [],
       news: [],
@@ -71,7 +80,7 @@ export class PresenceClient {
 
   start(people: readonly string[]): void {
     setInterval(() => void this.#measure(), measureMs)
-    void this.watch(people)
+    void this.watch(people).then(() => this.#countTabs())
   }
 
   /** Watches these people and nobody else. */
@@ -111,16 +120,54 @@ export class PresenceClient {
     this.#addLine(link, true, text)
   }
 
+  /** Has the application send an event to all tabs of `user`. */
+  async send(user: string): Promise<void> {
+    await this.#try(async () => {
+      const sent = (await this.#act('send', { user })) as { delivered?: number } | null
+      this.#report({ type: 'sent', user, tabs: sent?.delivered ?? 0 })
+    })
+  }
+
+  /** Has the application log this device out. */
+  async logOut(): Promise<void> {
+    await this.#try(async () => void (await this.#act('logout', {})))
+  }
+
   retryNow(): void {
     this.#presence.retryNow()
   }
 
   reconnect(): void {
-    this.#presence.reconnect()
+    this.#presence.reconnect(this.state.hasApplication ? awayMs : undefined)
   }
 
   leave(): void {
     this.#presence.leave()
+  }
+
+  async #act(name: string, body: object): Promise<unknown> {
+    const reply = await this.#presence.action('POST', `${actions}/${name}`, { body }).catch(() => null)
+    if (reply?.status !== 200) throw new Refusal(reply?.status === 403 ? 'FORBIDDEN' : 'UNAVAILABLE')
+    return reply.content
+  }
+
+  /** Polls the application, because a second tab or a short loss is no transition that anybody is told of. */
+  async #countTabs(): Promise<void> {
+    if (this.state.connection.phase === 'ended') return
+    const asked = this.state.people.filter(({ isOnline }) => isOnline)
+    const body = { users: asked.map(({ user }) => user) }
+    const reply = await this.#presence.action('POST', `${actions}/tabs`, { body }).catch(() => null)
+    const isAnswered = reply?.status === 200 && Array.isArray(reply.content)
+    const hasApplication = isAnswered || this.state.hasApplication
+    if (!hasApplication && reply && reply.status < 500) return
+    const counts = isAnswered ? (reply.content as (number | null)[]) : []
+    // Whoever has come or gone meanwhile is another object, and gets no stale count.
+    const people = this.state.people.map((person) => ({
+      ...person,
+      tabs: counts[asked.indexOf(person)] ?? undefined,
+    }))
+    this.#update({ hasApplication, people })
+    setTimeout(() => void this.#countTabs(), countMs)
   }
 
   #connection(connection: PresenceState): void {

@@ -36,7 +36,7 @@ function device(): string {
 }
 
 function App({ state, client }: { state: State; client: PresenceClient }): JSX.Element {
-  const { connection, people, links, news, refusal } = state
+  const { connection, people, links, news, refusal, hasApplication } = state
   const { phase } = connection
   const isOnline = phase === 'online'
   return (
@@ -69,6 +69,7 @@ function App({ state, client }: { state: State; client: PresenceClient }): JSX.E
             showPeople(wanted)
             void client.watch(wanted)
           }}
+          onSend={isOnline && hasApplication ? (user) => void client.send(user) : null}
           onLink={isOnline ? (user) => void client.link(user) : null}
         />
         <LinksView
@@ -116,6 +117,11 @@ function TabView({ self, client }: { self: Self; client: PresenceClient }): JSX.
         <button type="button" onClick={() => client.leave()}>
           {texts.leave}
         </button>
+        {client.state.hasApplication && (
+          <button type="button" onClick={() => void client.logOut()}>
+            {texts.logOut}
+          </button>
+        )}
       </div>
     </section>
   )

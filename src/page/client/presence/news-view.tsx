@@ -43,6 +43,8 @@ function wordsFor(news: News): string {
       return texts.came(news.user)
     case 'gone':
       return texts.gone(news.user)
+    case 'sent':
+      return texts.sent(news.user, texts.tabs(news.tabs, news.tabs))
     case 'linked':
       return texts.linked(news.name)
     case 'unlinked':

@@ -13,10 +13,17 @@ type Props = {
   onWatch: (people: readonly string[]) => void
   /** Null while there is no connection. */
   onLink: ((user: string) => void) | null
+  /** Null without a connection or an application. */
+  onSend: ((user: string) => void) | null
+}
+
+function onlineWith(tabs: number | undefined): string {
+  if (tabs === undefined) return texts.isOnline
+  return tabs === 0 ? texts.isLost : `${texts.isOnline}, ${texts.tabs(tabs, tabs)}`
 }
 
 /** Shows the watched people, and whether they are online. */
-export function PeopleView({ people, linked, fault, onWatch, onLink }: Props): JSX.Element {
+export function PeopleView({ people, linked, fault, onWatch, onLink, onSend }: Props): JSX.Element {
   const [text, write] = useFieldText(people.map(({ user }) => user).join(', '))
   return (
     <section class="watched" aria-labelledby="people">
@@ -49,13 +56,18 @@ export function PeopleView({ people, linked, fault, onWatch, onLink }: Props): J
       </p>
       {people.length === 0 && <p class="hint">{texts.nobody}</p>}
       <ul class="people">
-        {people.map(({ user, isOnline }) => (
+        {people.map(({ user, isOnline, tabs }) => (
           <li key={user}>
-            <span class={isOnline ? 'dot on' : 'dot'} />
+            <span class={isOnline ? (tabs === 0 ? 'dot lost' : 'dot on') : 'dot'} />
             <span class="who">
               <bdi>{user}</bdi>
-              {isOnline !== null && <span class="hint">{isOnline ? texts.isOnline : texts.isOffline}</span>}
+              {isOnline !== null && <span class="hint">{isOnline ? onlineWith(tabs) : texts.isOffline}</span>}
             </span>
+            {isOnline && onSend && (
+              <button type="button" aria-label={texts.sendTo(user)} onClick={() => onSend(user)}>
+                {texts.send}
+              </button>
+            )}
             {isOnline && onLink && !linked.includes(user) && (
               <button type="button" aria-label={texts.linkWith(user)} onClick={() => onLink(user)}>
                 {texts.link}

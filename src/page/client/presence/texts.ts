@@ -45,6 +45,7 @@ const en = {
     'en',
     {
       DENIED: 'You may not link with this person.',
+      FORBIDDEN: 'The application does not allow this.',
       OFFLINE: 'Nobody is there.',
       LIMIT: 'These are too many links. End one first.',
       UNAVAILABLE: 'The application does not answer. Please try again later.',
@@ -61,6 +62,10 @@ const en = {
   show: 'Show',
   isOnline: 'online',
   isOffline: 'offline',
+  isLost: 'connection lost',
+  send: 'Send',
+  sendTo: (user: string) => `Send a greeting to ${user}`,
+  sent: (user: string, tabs: string) => `Greeting sent to ${user}: ${tabs}`,
   link: 'Link',
   linkWith: (user: string) => `Link with ${user}`,
   nobody: 'Nobody is watched yet. Write names above.',
@@ -95,6 +100,7 @@ const en = {
   no: 'no',
   lose: 'Lose the connection',
   leave: 'Go offline',
+  logOut: 'Log out',
 }
 
 export type Texts = typeof en
@@ -120,6 +126,7 @@ const de: Texts = {
     'de',
     {
       DENIED: 'Mit dieser Person dürfen Sie sich nicht verbinden.',
+      FORBIDDEN: 'Die Anwendung erlaubt das nicht.',
       OFFLINE: 'Dort ist niemand.',
       LIMIT: 'Das sind zu viele Verbindungen. Beenden Sie erst eine.',
       UNAVAILABLE: 'Die Anwendung antwortet nicht. Versuchen Sie es später noch einmal.',
@@ -137,6 +144,10 @@ const de: Texts = {
   show: 'Zeigen',
   isOnline: 'online',
   isOffline: 'offline',
+  isLost: 'Verbindung verloren',
+  send: 'Senden',
+  sendTo: (user) => `Einen Gruß an ${user} senden`,
+  sent: (user, tabs) => `Gruß an ${user} gesendet: ${tabs}`,
   link: 'Verbinden',
   linkWith: (user) => `Mit ${user} verbinden`,
   nobody: 'Noch wird niemand beobachtet. Schreiben Sie oben Namen hinein.',
@@ -171,6 +182,7 @@ const de: Texts = {
   no: 'nein',
   lose: 'Verbindung verlieren',
   leave: 'Offline gehen',
+  logOut: 'Abmelden',
 }
 
 const fr: Texts = {
@@ -194,6 +206,7 @@ const fr: Texts = {
     'fr',
     {
       DENIED: 'Vous ne pouvez pas vous relier à cette personne.',
+      FORBIDDEN: 'L’application ne le permet pas.',
       OFFLINE: 'Il n’y a personne.',
       LIMIT: 'Cela fait trop de liaisons. Mettez d’abord fin à l’une d’elles.',
       UNAVAILABLE: 'L’application ne répond pas. Réessayez plus tard.',
@@ -211,6 +224,10 @@ const fr: Texts = {
   show: 'Afficher',
   isOnline: 'en ligne',
   isOffline: 'hors ligne',
+  isLost: 'connexion perdue',
+  send: 'Envoyer',
+  sendTo: (user) => `Envoyer un bonjour à ${user}`,
+  sent: (user, tabs) => `Bonjour envoyé à ${user} (${tabs})`,
   link: 'Relier',
   linkWith: (user) => `Se relier à ${user}`,
   nobody: 'Personne n’est encore observé. Écrivez des noms ci-dessus.',
@@ -245,6 +262,7 @@ const fr: Texts = {
   no: 'non',
   lose: 'Perdre la connexion',
   leave: 'Passer hors ligne',
+  logOut: 'Se déconnecter',
 }
 
 const sv: Texts = {
@@ -267,6 +285,7 @@ const sv: Texts = {
     'sv',
     {
       DENIED: 'Du får inte länka med den här personen.',
+      FORBIDDEN: 'Programmet tillåter inte det.',
       OFFLINE: 'Ingen är där.',
       LIMIT: 'Det är för många länkar. Avsluta en först.',
       UNAVAILABLE: 'Programmet svarar inte. Försök igen senare.',
@@ -284,6 +303,10 @@ const sv: Texts = {
   show: 'Visa',
   isOnline: 'online',
   isOffline: 'offline',
+  isLost: 'anslutningen bröts',
+  send: 'Skicka',
+  sendTo: (user) => `Skicka en hälsning till ${user}`,
+  sent: (user, tabs) => `Hälsning skickad till ${user}: ${tabs}`,
   link: 'Länka',
   linkWith: (user) => `Länka med ${user}`,
   nobody: 'Ingen visas ännu. Skriv namn ovanför.',
@@ -318,6 +341,7 @@ const sv: Texts = {
   no: 'nej',
   lose: 'Tappa anslutningen',
   leave: 'Gå offline',
+  logOut: 'Logga ut',
 }
 
 /** Chooses the page's texts for the reader's preferred languages. */

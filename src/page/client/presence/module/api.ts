@@ -71,8 +71,8 @@ export interface Presence {
   ): Promise<Reply>
   /** Skips the current reconnect delay. */
   retryNow(): void
-  /** Replaces the connection without others noticing. */
-  reconnect(): void
+  /** Replaces the connection, after `waitMs` if that is given. Watchers notice nothing within the grace. */
+  reconnect(waitMs?: number): void
   /** Goes offline at once, and for good. */
   leave(): void
 }

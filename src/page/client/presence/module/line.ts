@@ -65,11 +65,11 @@ export class Line {
     if (this.#socket?.readyState === WebSocket.OPEN) this.#socket.send(JSON.stringify(frame))
   }
 
-  /** Drops this connection and reconnects. */
-  lose(): void {
+  /** Drops this connection and reconnects, after `waitMs` or the usual backoff. */
+  lose(waitMs?: number): void {
     const socket = this.#socket
     if (!socket) return
-    this.#lost()
+    this.#lost(waitMs)
     socket.close(lostCode)
   }
 
@@ -110,12 +110,12 @@ export class Line {
     })
   }
 
-  #lost(): void {
+  #lost(waitMs?: number): void {
     this.#socket = null
     this.#isIn = false
     this.#heartbeat.ended()
     const wait = Math.min(maxWaitMs, firstWaitMs * 2 ** this.#failures++) * (0.5 + Math.random() / 2)
-    this.#retry = setTimeout(() => this.#connect(), wait)
+    this.#retry = setTimeout(() => this.#connect(), waitMs ?? wait)
     this.#deps.changed('waiting')
   }
 }

@@ -95,8 +95,8 @@ export class Presence implements api.Presence {
     this.#line.retryNow()
   }
 
-  reconnect(): void {
-    this.#line.lose()
+  reconnect(waitMs?: number): void {
+    this.#line.lose(waitMs)
   }
 
   leave(): void {

@@ -8,7 +8,7 @@ import { SocketIoClient } from './client.ts'
 import type { Revision } from './engine.ts'
 import { Polls } from './polls.ts'
 import { Tickets } from './ticket.ts'
-import { socketIoWire } from './wire.ts'
+import { SocketIoWire } from './wire.ts'
 
 /** A client of Socket.IO at a door that writes down what it is asked for. */
 function join(revision: Revision, ticket: string | null = null) {
@@ -176,15 +176,32 @@ test('old clients hear what they have an event for', () => {
   ]
   const socket = new RecordingSocket()
   for (const [telling, texts] of told) {
-    socket.write(socketIoWire(3).encode(telling))
+    socket.write(new SocketIoWire(4).encode(telling))
     assert.deepEqual(socket.heard(), texts)
+  }
+})
+
+test('after a reconnect an old client knows its peers by new names, which lead to the same connections', () => {
+  const [token, from] = ['t'.repeat(28), 's'.repeat(28)]
+  const signal = { sdp: { type: 'offer', sdp: 'o' } } as const
+  const names = ['a', 'b'].map((letter) => {
+    const [wire, socket] = [new SocketIoWire(3), new RecordingSocket()]
+    wire.encode({ type: 'welcome', sid: letter.repeat(28) } as Telling)
+    socket.write(wire.encode({ type: 'peer', token, query: 'bob', from, signal }))
+    return /"from":"(.*?)"/.exec(socket.heard().join())?.[1]
+  })
+  assert.notEqual(names[0], names[1])
+  for (const to of names) {
+    const { say, commands } = join(3)
+    say(`42${JSON.stringify(['peer', { token, to, ...signal }])}`)
+    assert.deepEqual(commands().at(-1), [null, { type: 'peer', token, to: from, signal }])
   }
 })
 
 test('a client that may come back sees its connection break, and one that may not is told', () => {
   const ended = (revision: Revision, reason: 'stopping' | 'refused' | 'kicked'): [string[], unknown] => {
     const socket = new RecordingSocket()
-    socketIoWire(revision).end(socket, reason)
+    new SocketIoWire(revision).end(socket, reason)
     return [socket.heard(), socket.endedBy]
   }
   assert.deepEqual(ended(3, 'stopping'), [[], null])

@@ -7,7 +7,7 @@ import { heartbeat, openPacket, packetText, readPacket, type Revision } from './
 import { frames, readSocketPacket, type SocketPacket } from './packet.ts'
 import type { Polls } from './polls.ts'
 import type { Tickets } from './ticket.ts'
-import { socketIoWire } from './wire.ts'
+import { sidOfPeer, SocketIoWire } from './wire.ts'
 
 /** The parameters of the upgrade request. */
 export type UpgradeRequest = Readonly<{
@@ -42,7 +42,7 @@ export class SocketIoClient implements SocketHandlers {
     this.#request = request
     this.#deps = deps
     const { revision, ticket, visit } = request
-    this.#client = deps.accept(socket, socketIoWire(revision), visit)
+    this.#client = deps.accept(socket, new SocketIoWire(revision), visit)
     this.#phase = 'polling'
     if (ticket !== null) return
     this.#write(openPacket(deps.tickets.issue(Date.now()), [], revision, maxFrame))
@@ -150,7 +150,7 @@ function fieldsOf(name: string, value: unknown): Readonly<Record<string, unknown
   return {
     type: name,
     token,
-    to,
+    to: sidOfPeer(to),
     ...(sdp !== undefined && { sdp }),
     ...(ICE !== undefined && { ice: readIce(ICE) }),
   }

@@ -1,37 +1,45 @@
 import { textFrame } from '../../edge/frame.ts'
 import type { Socket } from '../../edge/socket.ts'
-import type { PeerNews, Telling, Wire } from '../commands.ts'
+import type { ByeReason, PeerNews, Telling, Wire } from '../commands.ts'
 import type { Revision } from './engine.ts'
 import { frames } from './packet.ts'
 
 /** Legacy clients show a refusal's reason only if the connection stays open briefly. */
 const partingMs = 2000
 
-/** The Socket.IO wire formats, which keep submergence's event names and fields. */
-const wires: Record<Revision, Wire> = { 3: wireOf(3), 4: wireOf(4) }
+/** The sid in a peer's name, as a client repeats it in `to`. */
+export const sidOfPeer = (name: unknown): unknown => (typeof name === 'string' ? name.split('.', 1)[0] : name)
 
-export const socketIoWire = (revision: Revision): Wire => wires[revision]
+/** The Socket.IO wire format of one connection, which keeps submergence's event names and fields. */
+export class SocketIoWire implements Wire {
+  readonly name = 'old'
+  readonly #revision: Revision
+  #sid = ''
 
-function wireOf(revision: Revision): Wire {
-  return {
-    name: 'old',
-    encode: (telling) => textsOf(telling, revision).map(textFrame),
-    end(socket, reason) {
-      switch (reason) {
-        case 'refused':
-        case 'crowded':
-        case 'unreadable':
-          return part(socket, [frames.refused('not authorized', revision === 4), frames.disconnected])
-        case 'logout':
-        case 'kicked':
-          return part(socket, [frames.disconnected])
-        // These clients reconnect only after what looks like a network failure.
-        case 'stopping':
-        case 'expired':
-        case 'elsewhere':
-          return socket.end(null)
-      }
-    },
+  constructor(revision: Revision) {
+    this.#revision = revision
+  }
+
+  encode(telling: Telling): Buffer[] {
+    if (telling.type === 'welcome') this.#sid = telling.sid
+    return textsOf(telling, this.#revision, this.#sid).map(textFrame)
+  }
+
+  end(socket: Socket, reason: ByeReason): void {
+    switch (reason) {
+      case 'refused':
+      case 'crowded':
+      case 'unreadable':
+        return part(socket, [frames.refused('not authorized', this.#revision === 4), frames.disconnected])
+      case 'logout':
+      case 'kicked':
+        return part(socket, [frames.disconnected])
+      // These clients reconnect only after what looks like a network failure.
+      case 'stopping':
+      case 'expired':
+      case 'elsewhere':
+        return socket.end(null)
+    }
   }
 }
 
@@ -40,14 +48,14 @@ function part(socket: Socket, texts: readonly string[]): void {
   setTimeout(() => socket.end(null), partingMs).unref()
 }
 
-function textsOf(telling: Telling, revision: Revision): string[] {
+function textsOf(telling: Telling, revision: Revision, sid: string): string[] {
   switch (telling.type) {
     case 'welcome':
       return [frames.connected(revision === 4 ? telling.sid : null)]
     case 'event':
       return [frames.event('event', telling.event)]
     case 'peer':
-      return peerTexts(telling)
+      return peerTexts(telling, revision === 3 ? `.${sid.slice(-6)}` : '')
     case 'notLinked':
       return [event('peer', { error: telling.error, query: telling.query })]
     case 'reply':
@@ -77,12 +85,18 @@ function refusedAction(id: string, { text, again }: { text: string; again: boole
   return event('reply', { _id: Number(id), status: again ? '429' : '400', content: { error: text } })
 }
 
-/** These clients learn of departures from WebRTC; any message about a departed peer would make them connect to it. */
-function peerTexts(news: PeerNews): string[] {
+/**
+ * These clients learn of departures from WebRTC; any message about a departed peer would make them connect to it.
+ *
+ * `suffix` gives peers other names on each connection. After a reconnect they make new offers, and the submergence
+ * client would apply one from a known name to the channel that it still has, which breaks that channel for good.
+ */
+function peerTexts(news: PeerNews, suffix: string): string[] {
+  if (!('init' in news || 'signal' in news)) return []
   const { token, query } = news
-  if ('init' in news) return [event('peer', { token, query, from: news.from, init: true })]
-  if (!('signal' in news)) return []
-  const { from, signal } = news
+  const from = news.from + suffix
+  if ('init' in news) return [event('peer', { token, query, from, init: true })]
+  const { signal } = news
   if ('sdp' in signal) return [event('peer', { token, query, from, sdp: signal.sdp })]
   return 'ice' in signal ? [event('peer', { token, query, from, ICE: signal.ice })] : []
 }

@@ -4,7 +4,7 @@ const waiting: (() => void)[] = []
 
 /**
  * Paces heavy work by resolving for only `perTurn` callers per millisecond. This caps history pages at 256 MB
- * per second, and upgrades at 4,000 per second.
+ * per second.
  */
 export function turn(): Promise<void> {
   return new Promise((resolve) => {

@@ -8,7 +8,7 @@ import { WebSocket, type WebSocketServer } from 'ws'
 import { type Log, stackOf } from './log.ts'
 import { plainReader, wantsWebSocket } from './reread.ts'
 import { Connection } from './socket.ts'
-import { turn } from './turns.ts'
+import { UpgradePacer } from './upgrade-pacer.ts'
 
 const defaultMaxFrame = 64 * 1024
 /** Limit of chunks buffered for an incomplete frame: each costs an object. TCP's smallest usual segment has 536 bytes. */
@@ -57,6 +57,7 @@ export function createWebSockets(
     upgradeWebSocket: adapter.upgradeWebSocket,
     attach(server) {
       const rereadPlain = plainReader(server as Server)
+      const pacer = new UpgradePacer()
       let upgrade: Upgrade | null = null
       const catcher = {
         on: (_event: 'upgrade', listener: Upgrade) => {
@@ -73,8 +74,8 @@ export function createWebSockets(
           refused(status === 400 ? 'malformed' : 'no websocket', request.socket.remoteAddress ?? 'unix')
           return refuse(socket, status)
         }
-        // Pace upgrades, so that a burst does not delay connected clients.
-        turn()
+        pacer
+          .wait()
           .then(() => upgrade?.(request, socket, head))
           .catch((error: unknown) => {
             log({ level: 'error', event: 'unexpected', where: 'upgrade', error: stackOf(error) })
@@ -125,8 +126,8 @@ function limitFrames(wss: WebSocketServer, maxFrames: ReadonlyMap<string, number
   if (maxFrames.size === 0) return
   const handleUpgrade = wss.handleUpgrade.bind(wss)
   wss.handleUpgrade = (request, socket, head, done) => {
-    const { pathname } = new URL(request.url ?? '/', 'http://localhost')
-    wss.options.maxPayload = maxFrames.get(pathname) ?? defaultMaxFrame
+    const [path = ''] = request.url?.split('?', 1) ?? []
+    wss.options.maxPayload = maxFrames.get(path) ?? defaultMaxFrame
     handleUpgrade(request, socket, head, done)
   }
 }

@@ -152,7 +152,7 @@ export function parseCommand(json: Readonly<Record<string, unknown>>): Command |
 const withType = <Type extends string, Parsed extends object>(
   type: Type,
   parsed: Parsed | Rejection,
-): (Parsed & { type: Type }) | Rejection => (isRejection(parsed) ? parsed : { ...parsed, type })
+): (Parsed & { type: Type }) | Rejection => (isRejection(parsed) ? parsed : { type, ...parsed })
 
 /** Parses a signal, which must have exactly one of `sdp`, `ice` and `bye`. */
 function parseSignal({ sdp, ice, bye }: Readonly<Record<string, unknown>>): Signal | Rejection {

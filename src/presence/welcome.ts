@@ -30,7 +30,7 @@ export function welcomeOf(
     resumed: resumed && missed !== null,
     graceSeconds: graceMs / 1000,
     limits: { burst, perSecond: ratePerSecond(), watched: maxWatched, queryBytes: maxQueryBytes },
-    links: Array.from(endpoint.links.values(), (link) => ({
+    links: [...endpoint.links.values()].map((link) => ({
       token: link.token,
       query: queryOf(endpoint, link),
       ...(endpoint.crowds.has(link.token) && { crowd: true }),

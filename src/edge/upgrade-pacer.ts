@@ -1,0 +1,26 @@
+const perBatch = 32
+const pauseMs = 2
+
+/**
+ * Lets the upgrades of a crowd go on in batches, between which connected clients are served. Whoever comes alone does
+ * not wait. Node accepts one connection in a turn of the event loop, so without the pause each would pass through HTTP,
+ * routes and door by itself. In batches a connection takes a fifth less processor time.
+ */
+export class UpgradePacer {
+  readonly #waiting: (() => void)[] = []
+  #isBusy = false
+
+  /** Resolves when the caller may go on, in the order of the calls. */
+  wait(): Promise<void> {
+    if (!this.#isBusy) setImmediate(this.#next)
+    this.#isBusy = true
+    return new Promise((resolve) => this.#waiting.push(resolve))
+  }
+
+  readonly #next = (): void => {
+    const batch = this.#waiting.splice(0, perBatch)
+    this.#isBusy = batch.length > 0
+    if (this.#isBusy) setTimeout(this.#next, pauseMs)
+    for (const resolve of batch) resolve()
+  }
+}

@@ -1,3 +1,4 @@
+import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as wait } from 'node:timers/promises'
 import { WebSocket } from 'ws'
@@ -98,9 +99,36 @@ async function rush(server: TopicServer, publishMany: Bus['publishMany'], messag
   })
 }
 
+/** Measures the broker's client library where it only counts: messages a second, and CPU microseconds for each. */
+async function onlyCount(
+  { url, publishMany }: Bus,
+  messages: number,
+): Promise<{ perSecond: number; cpu: number }> {
+  const child = fork('bench/topic/counter-worker.ts', [url, String(messages)], {
+    execArgv: ['--import', 'tsx'],
+  })
+  const told = (): Promise<unknown> => once(child, 'message', { signal: AbortSignal.timeout(60_000) })
+  const rates: number[] = []
+  const costs: number[] = []
+  try {
+    await told()
+    while (rates.length < rounds) {
+      const [begun, used, counted] = [performance.now(), cpuSeconds(child.pid ?? 0), told()]
+      for (let said = 0; said < messages; said += atOnce) await publishMany(say(atOnce))
+      await counted
+      rates.push((messages * 1000) / (performance.now() - begun))
+      costs.push(((cpuSeconds(child.pid ?? 0) - used) * 1e6) / messages)
+    }
+  } finally {
+    child.kill()
+  }
+  return { perSecond: median(rates), cpu: median(costs) }
+}
+
 const one: Scenario = {
   name: 'topic-one',
-  about: 'one reader of everything, who is told as fast as it goes',
+  about:
+    'one reader of everything, who is told as fast as it goes; floor: a client of the broker that only counts',
   async play(stage) {
     const figures: Record<string, number> = {}
     const goals: Goal[] = []
@@ -108,6 +136,11 @@ const one: Scenario = {
     // A reader that fell behind the retained history would be disconnected.
     const messages = 40_000
     await withEach(async (bus, name) => {
+      if (name !== 'ZeroMQ') {
+        const floor = await onlyCount(bus, messages)
+        figures[`messages a second, ${name}, floor`] = floor.perSecond
+        figures[`cpu µs a message, ${name}, floor`] = floor.cpu
+      }
       const server = await serve(stage, { bus })
       const result = await rush(server, bus.publishMany, messages)
       await server.stop()

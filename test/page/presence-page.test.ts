@@ -337,6 +337,8 @@ const oldPage = `
   const domestic = /domestic=([^;]*)/.exec(document.cookie)[1]
   const socket = io(location.hash.slice(1), { query: '_domestic=' + domestic })
   const peers = {}
+  // The greeting is repeated, so that it does not matter which end of a channel opens first.
+  const greet = (channel) => setInterval(() => channel.readyState === 'open' && channel.send('hello'), 200)
   socket.on('connect', () => say('connected'))
   socket.on('error', (error) => say('error ' + error))
   socket.on('peer', async ({ token, from, query, init, sdp, ICE }) => {
@@ -344,12 +346,12 @@ const oldPage = `
     const tell = (news) => socket.emit('peer', { token, to: from, ...news })
     peer.onicecandidate = ({ candidate }) => candidate && tell({ ICE: JSON.stringify(candidate) })
     peer.ondatachannel = ({ channel }) => {
-      channel.onopen = () => channel.send('hello')
+      greet(channel)
       channel.onmessage = ({ data }) => say(JSON.stringify(query) + ' says ' + data)
     }
     if (init) {
       const channel = peer.createDataChannel('transmit')
-      channel.onopen = () => channel.send('hello')
+      greet(channel)
       channel.onmessage = ({ data }) => say(query + ' says ' + data)
       await peer.setLocalDescription()
       tell({ sdp: peer.localDescription })

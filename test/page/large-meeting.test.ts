@@ -18,10 +18,18 @@ suite('the page of a large meeting', { skip }, async () => {
     await sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
       select now(), 'Line ' || n, ${meeting.id}, ${meeting.user(0)} from generate_series(1, 1250) n order by n`
-    const page = await visit(t, browser, plenum, meeting, 1, { viewport: phone })
+    const countFirstDrawn = `new MutationObserver(() => { window.firstDrawn ||= document.querySelectorAll('.line').length })
+      .observe(document, { subtree: true, childList: true })`
+    const page = await visit(t, browser, plenum, meeting, 1, {
+      viewport: phone,
+      beforehand: async (page) => void (await page.addInitScript(countFirstDrawn)),
+    })
     const earlier = page.getByRole('button', { name: 'Show earlier lines' })
     const oldest = () => page.locator('.line .text').first().textContent()
     await line(page, 'Line 1250').waitFor()
+    // While history comes, only a screenful of it is drawn.
+    assert.equal(await page.evaluate('firstDrawn'), 40)
+    await earlier.waitFor()
     assert.equal(await oldest(), 'Line 801')
     assert.equal(await page.locator('.chunk:first-of-type > .day:first-child').count(), 1)
     await earlier.focus()
@@ -46,6 +54,7 @@ suite('the page of a large meeting', { skip }, async () => {
     for (const askForAll of [() => page.keyboard.press('Control+f'), () => page.pdf()]) {
       await page.reload()
       await line(page, 'live 99').waitFor()
+      await earlier.waitFor()
       await page.evaluate(
         `addEventListener('afterprint', () => { window.printed = document.querySelector('.line .text').textContent })`,
       )
@@ -72,6 +81,7 @@ suite('the page of a large meeting', { skip }, async () => {
     await line(page, `Member ${meeting.name(1)} joined the meeting`)
       .last()
       .waitFor()
+    await page.getByRole('button', { name: 'Show earlier lines' }).waitFor()
     const figures = (await page.evaluate(`({
       firstPaint: performance.getEntriesByName('first-contentful-paint')[0].startTime,
       all: performance.now(),

@@ -1,9 +1,11 @@
 import type { RefObject } from 'preact'
-import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Chunk, Log } from './log.ts'
 
 /** The number of chunks rendered initially, and added each time the reader asks for more. */
 const chunksAtOnce = 5
+/** So many new lines at once are history. More of it may follow for `settleMs`, so until then a screenful is drawn. */
+const history = { minLines: 200, settleMs: 2000, drawnLines: 40 }
 
 /**
  * Chooses the chunks of a log that are in the document: a phone needs half a minute to draw 20,000 lines. Old chunks leave only
@@ -11,7 +13,7 @@ const chunksAtOnce = 5
  * `showEarlier` is null where all are drawn. `content` is the element that holds the chunks.
  */
 export function useDrawn(
-  { chunks }: Log,
+  { chunks, count }: Log,
   isAtEnd: boolean,
   content: RefObject<HTMLElement | null>,
 ): { chunks: readonly Chunk[]; showEarlier: (() => void) | null } {
@@ -20,6 +22,7 @@ export function useDrawn(
   const formerFirst = useRef<HTMLElement | null>(null)
   if (isAtEnd) newestFrom.current = chunks.at(-chunksAtOnce)?.key ?? 0
   const drawn = chunks.filter(({ key }) => key >= Math.min(newestFrom.current, askedFrom))
+  const isPreview = useHistoryComing(count, isAtEnd) && askedFrom === Infinity
   useLayoutEffect(() => {
     const listening = new AbortController()
     const { signal } = listening
@@ -40,7 +43,32 @@ export function useDrawn(
     formerFirst.current = content.current?.querySelector('.chunk') ?? null
     ask(chunks.at(-drawn.length - chunksAtOnce)?.key ?? 0)
   }
+  if (isPreview) return { chunks: lastLines(drawn, history.drawnLines), showEarlier: null }
   return { chunks: drawn, showEarlier: drawn.length < chunks.length ? showEarlier : null }
+}
+
+/** Whether history has just come to a log of `count` lines. Scrolling away from the end ends that at once. */
+function useHistoryComing(count: number, isAtEnd: boolean): boolean {
+  const known = useRef({ count: 0, jump: 0 }).current
+  const [settled, settle] = useState(0)
+  if (count - known.count >= history.minLines) known.jump++
+  if (!isAtEnd) known.jump = settled
+  known.count = count
+  useEffect(() => {
+    const timer = setTimeout(() => settle(known.jump), history.settleMs)
+    return () => clearTimeout(timer)
+  }, [known.jump])
+  return known.jump !== settled
+}
+
+/** The last `count` lines under the keys of their chunks, so that their elements stay when the others are drawn. */
+function lastLines(chunks: readonly Chunk[], count: number): Chunk[] {
+  const last = chunks.at(-1)
+  if (!last || count <= 0) return []
+  return [
+    ...lastLines(chunks.slice(0, -1), count - last.lines.length),
+    { key: last.key, lines: last.lines.slice(-count) },
+  ]
 }
 
 const opensSearch = ({ key, code, ctrlKey, metaKey }: KeyboardEvent): boolean =>

@@ -35,6 +35,24 @@ test('each job reaches another node as it is, or does not go there', () => {
   )
 })
 
+test('lines reach another node as they are, also across midnight, and what only the owner needs does not go', () => {
+  const stamps = [
+    ['2026-01-01', '23:59:58'],
+    ['2026-01-01', '23:59:59'],
+    ['2026-01-02', '23:59:59'],
+  ] as const
+  const lines = stamps.flatMap(([date, time], second) =>
+    [1, -1, 1, 2].map((from, n) => {
+      const id = 10 * second + n
+      return { id, time, date, from, fromname: `Zoë ${from}`, color: `${from}`, message: `"line" ${id}` }
+    }),
+  )
+  // Members get the same bytes at every node, so the order of the fields counts too.
+  for (const fact of [{ type: 'said', lines, time: 't' }, { type: 'vanished' }] as const)
+    assert.equal(JSON.stringify(codec.factFrom(onTheWay(codec.fact(fact)))), JSON.stringify(fact))
+  assert.equal(codec.fact({ type: 'commandsDone', commands: [] }), null)
+})
+
 test('a command keeps its first origin, also when it is forwarded again', () => {
   const { command } = jobs
   const origin = { node: 2, n: 17 }

@@ -9,7 +9,7 @@ import { type PackedQuestion, packQuestion, unpackQuestion } from './assembly/qu
 import { countAssembly, type PackedAssembly, packAssembly, unpackAssembly } from './assembly/state.ts'
 import type { Answer, Job, JoinJob } from './rules/jobs.ts'
 import type { Crowd } from './rules/crowd.ts'
-import type { Fact } from './rules/facts.ts'
+import type { Fact, MessageData } from './rules/facts.ts'
 import type { Attendee, Meeting } from './rules/view.ts'
 
 /** A database refusal on the meeting's owner node. The message is meant for members. */
@@ -102,7 +102,33 @@ function unpack({ attendees, banned, crowd, poll, assembly, ...rest }: Packed, n
 /** Nearly all forwarded jobs are lines. In this form they take half the bytes, and less time to encode and parse. */
 type PackedLine = [subscriber: number, member: number, id: string | null, text: string]
 
-/** Serializes a meeting's jobs, answers and view for other nodes. */
+type Said = Extract<Fact, { type: 'said' }>
+/** What the lines of one sender in one second have in common. */
+type Header = Omit<MessageData, 'id' | 'message'>
+/** The lines of a commit as columns, for the same reason. `headerOf` has an index of `headers` for each line. */
+type PackedSaid = [time: string, headers: Header[], headerOf: number[], ids: number[], messages: string[]]
+
+function packSaid({ time, lines }: Said): PackedSaid {
+  const headers: Header[] = []
+  const latest = new Map<number, number>()
+  const headerOf = lines.map(({ time, date, from, fromname, color }) => {
+    const at = latest.get(from)
+    if (at !== undefined && headers[at]?.time === time && headers[at].date === date) return at
+    latest.set(from, headers.length)
+    return headers.push({ time, date, from, fromname, color }) - 1
+  })
+  return [time, headers, headerOf, lines.map(({ id }) => id), lines.map(({ message }) => message)]
+}
+
+function unpackSaid([time, headers, headerOf, ids, messages]: PackedSaid): Said {
+  const lines = headerOf.map((at, n): MessageData => {
+    const { time, date, from, fromname, color } = headers[at] as Header
+    return { id: ids[n] as number, time, date, from, fromname, color, message: messages[n] as string }
+  })
+  return { type: 'said', lines, time }
+}
+
+/** Serializes a meeting's jobs, facts, answers and view for other nodes. */
 export const meetingCodec: RoomCodec<Meeting, Job, Fact, Answer> = {
   isForOwner: ({ type }) => type === 'site',
   job: (job): Job | PackedLine =>
@@ -119,7 +145,11 @@ export const meetingCodec: RoomCodec<Meeting, Job, Fact, Answer> = {
     const { type, subscriber, member, command, id } = job
     return { type, subscriber, member, command, id, origin }
   },
-  isForAll: ({ type }) => type !== 'commandsDone' && type !== 'followed',
+  fact(fact): Fact | PackedSaid | null {
+    if (fact.type === 'commandsDone' || fact.type === 'followed') return null
+    return fact.type === 'said' ? packSaid(fact) : fact
+  },
+  factFrom: (packed) => (Array.isArray(packed) ? unpackSaid(packed as PackedSaid) : (packed as Fact)),
   jobOf: ({ job }) => job,
   answer(given) {
     const { job: _, ...answer } = given

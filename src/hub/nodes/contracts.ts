@@ -14,8 +14,9 @@ export type RoomCodec<View, Job, Fact, Answer> = {
   jobFrom: (packed: unknown) => Job
   /** Marks the job, unless it is marked already, so that it is done once however often it is sent. */
   withOrigin: (job: Job, origin: Origin) => Job
-  /** Whether followers need the fact, not just the owner. */
-  isForAll: (fact: Fact) => boolean
+  /** Serializes a fact; null if only the owner needs it. */
+  fact: (fact: Fact) => unknown
+  factFrom: (packed: unknown) => Fact
   jobOf: (answer: Answer) => Job
   /**
    * Serializes an answer for the originating node, which already has the job; null if nobody waits for it.

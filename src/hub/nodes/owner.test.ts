@@ -26,7 +26,8 @@ function open() {
     jobFrom: (packed: Word) => packed,
     withOrigin: (word: Word) => word,
     view: (view: string) => view,
-    isForAll: () => true,
+    fact: (fact: string) => fact,
+    factFrom: (packed: unknown) => packed as string,
   } as unknown as RoomCodec<string, Word, string, Word>
   let hooks = {} as SharedHooks<string, Word, string, Word>
   const room = {

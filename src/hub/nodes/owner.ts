@@ -181,7 +181,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
     return {
       ...hooks,
       published: (facts) => {
-        const told = this.#listeners.size === 0 ? [] : facts.filter(codec.isForAll)
+        const told = this.#listeners.size === 0 ? [] : facts.map(codec.fact).filter((one) => one !== null)
         if (told.length > 0) this.#tell({ type: 'facts', facts: told })
         hooks.published(facts)
       },

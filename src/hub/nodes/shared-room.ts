@@ -340,11 +340,13 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
   }
 
   #take(item: Item): void {
-    const { replica, hooks, nodes } = this.#deps
+    const { replica, hooks, nodes, codec } = this.#deps
     switch (item.type) {
-      case 'facts':
-        replica.onFacts(item.facts as readonly Fact[])
-        return hooks.published(item.facts as readonly Fact[])
+      case 'facts': {
+        const facts = item.facts.map(codec.factFrom)
+        replica.onFacts(facts)
+        return hooks.published(facts)
+      }
       case 'view':
         if (item.to === null || nodes.number in item.to) this.#see(item.view, item.to === null)
         return

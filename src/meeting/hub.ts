@@ -202,9 +202,9 @@ export class MeetingHub {
       if (this.#rooms.get(id) === room) this.#rooms.delete(id)
     }
     const room = new MeetingRoom(id, {
+      retryReading: this.#retryReading,
       ...this.#deps,
       retry: this.#deps.retrier(),
-      retryReading: this.#retryReading,
       epoch: this.#epoch,
       zone: () => this.#zone,
       pages: this.#pages,

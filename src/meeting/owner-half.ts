@@ -48,8 +48,8 @@ export function openOwnerHalf(options: OwnerHalfOptions): OwnerHalf<Job> & { rea
     const hooks = { ...options.hooks, ...others }
     const sealer = openSealer({ ...options, push: (job) => room.push(job) })
     const room = new Room<Meeting, Job, Write, Committed, Fact, Answer>({
-      ...options,
       rules: ownerRules(timing),
+      ...options,
       hooks: {
         ...hooks,
         published(facts) {

@@ -105,8 +105,8 @@ export class MeetingRoom implements ClientRoom {
     const tables = { sql, retry, epoch, meeting: id, clock, graceMs, crowd: deps.crowd, owner, together }
     this.#store = new MeetingStore(tables, () => connected(this.#replica, this.view, nodes))
     this.#room = openOwnerHalf({
-      ...deps,
       meeting: id,
+      ...deps,
       timing: deps,
       store: this.#store,
       replica: this.#replica,

@@ -189,8 +189,8 @@ export function buildView(
     }
     const subscriber = here.get(person.id)
     view.attendees.set(person.id, {
-      ...person,
       proxyName,
+      ...person,
       key: known?.key ?? null,
       remote,
       // The grace time starts now: nobody could reconnect while the database was down.
@@ -288,7 +288,8 @@ type FactOf<Type extends Fact['type']> = Extract<Fact, { type: Type }>
 function join(meeting: Meeting, people: FactOf<'joined'>['people']): void {
   for (const { subscriber, previous: _, arrival: __, ...attendee } of people) {
     const presence = { type: 'here', subscriber } as const
-    meeting.attendees.set(attendee.id, { ...attendee, presence, revision: ++meeting.revision })
+    // A literal that begins with a spread would give each attendee a hidden class of their own, on Node 20.
+    meeting.attendees.set(attendee.id, { presence, ...attendee, revision: ++meeting.revision })
     meeting.departed.delete(attendee.id)
   }
   lookAt(

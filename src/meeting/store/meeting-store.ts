@@ -115,10 +115,10 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
         void sweepUrn(sql)
       }
       return {
+        poll: poll && { id: poll.id, endsInMs: poll.endsAt - clock() },
         ...others,
         ...(published && { keys: published }),
         ...(signed && { signed: signed.map(toBase64url) }),
-        poll: poll && { id: poll.id, endsInMs: poll.endsAt - clock() },
       }
     })
   }

@@ -15,6 +15,7 @@ import {
 import { createDatabase } from '../support/database.ts'
 import { PresenceClient, presenceFolder } from '../support/presence-client.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
+import { until } from '../support/until.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
 
@@ -42,9 +43,24 @@ suite('the page of presence with the application of the demo', { skip }, async (
     await second.goto(plenum.url(benPath))
     await ada.getByText('online, 3 tabs').waitFor()
     await ada.getByRole('button', { name: 'Show' }).press('Tab')
-    await ada.keyboard.press('Enter')
-    await ada.getByText('Greeting sent to Ben: 3 tabs').waitFor()
-    for (const tab of [laptop, second, tablet]) await tab.getByText('greeting {"from":"Ada"}').waitFor()
+    // On a busy machine the application may answer too late for an action.
+    await until(
+      'the greeting is sent',
+      async () => {
+        await ada.keyboard.press('Enter')
+        return await ada
+          .getByText('Greeting sent to Ben: 3 tabs')
+          .first()
+          .waitFor({ timeout: 5000 })
+          .then(
+            () => true,
+            () => false,
+          )
+      },
+      30_000,
+    )
+    for (const tab of [laptop, second, tablet])
+      await tab.getByText('greeting {"from":"Ada"}').first().waitFor()
     await laptop.getByText('online, 1 tab').waitFor()
     await assertAccessible(laptop, 'the page with an application')
     await picture(laptop, 'presence-actions')

@@ -4,7 +4,7 @@ import * as v from 'valibot'
  * The version of the inter-node protocol: the messages below and the doors' serialized data. Increment it on
  * every incompatible change. New nodes then wait until the last old one has stopped (`Lease`).
  */
-export const wire = 3
+export const wire = 4
 
 /** A direct message from one node to another about a room. */
 export type DirectMessage =

@@ -445,7 +445,7 @@ test('after ballot papers the lines of others go first, but not past any other c
   })
   const [one, two, three] = [say(1, 'one'), say(2, 'two'), say(3, 'three')]
   assert.deepEqual(prioritize(paper(9), [paper(8), one, paper(7), two]), [one, two])
-  assert.deepEqual(prioritize(paper(9), [paper(2), one, two, three]), [one, three])
+  assert.deepEqual(prioritize(paper(9), [paper(2), one, two, three]), [one], 'no line overtakes another')
   assert.deepEqual(prioritize(paper(9), [paper(8), one, command(1, kick), three]), [one])
   assert.deepEqual(prioritize(three, [paper(8), one]), [], 'papers have their turn too')
 })

@@ -69,7 +69,7 @@ function kind(job: Job): string {
 
 /**
  * The lines that go before the waiting ballot papers after each run of papers. Everybody asks for a paper at the same time, and on a
- * slow machine the talk would stop until all were signed. The commands of one connection keep their order.
+ * slow machine the talk would stop until all were signed. The commands of one connection keep their order, and so do all lines.
  */
 export function prioritize(done: Job, waiting: readonly Job[]): Job[] {
   if (kind(done) !== 'drawPaper') return []
@@ -78,8 +78,8 @@ export function prioritize(done: Job, waiting: readonly Job[]): Job[] {
   for (const job of waiting) {
     if (job.type !== 'command') break
     if (kind(job) === 'drawPaper') drawing.add(job.subscriber)
-    else if (kind(job) !== 'say') break
-    else if (!drawing.has(job.subscriber)) lines.push(job)
+    else if (kind(job) !== 'say' || drawing.has(job.subscriber)) break
+    else lines.push(job)
   }
   return lines
 }

@@ -29,7 +29,7 @@ async function rowsRead(sql: Sql): Promise<number> {
 }
 
 for (const isAnalyzed of [false, true])
-  test(`a change that was planned for ${isAnalyzed ? 'nearly empty' : 'new'} tables does not read a whole crowd`, async (t) => {
+  test(`a change that was planned for ${isAnalyzed ? 'nearly empty' : 'new'} tables does not read all devices of a crowd`, async (t) => {
     const db = await createDatabase()
     t.after(() => db.drop())
     await db.sql.begin(async (transaction) => {

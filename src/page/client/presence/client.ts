@@ -152,14 +152,14 @@ export class PresenceClient {
   }
 
   /** Polls the application, because a second tab or a short loss is no transition that anybody is told of. */
-  async #countTabs(): Promise<void> {
+  async #countTabs(waitedMs = countMs): Promise<void> {
     if (this.state.connection.phase === 'ended') return
     const asked = this.state.people.filter(({ isOnline }) => isOnline)
     const body = { users: asked.map(({ user }) => user) }
     const reply = await this.#presence.action('POST', `${actions}/tabs`, { body }).catch(() => null)
     const isAnswered = reply?.status === 200 && Array.isArray(reply.content)
     const hasApplication = isAnswered || this.state.hasApplication
-    if (!hasApplication && reply && reply.status < 500) return
+    if (!hasApplication && reply && reply.status < 500 && reply.status !== 429) return
     const counts = isAnswered ? (reply.content as (number | null)[]) : []
     // Whoever has come or gone meanwhile is another object, and gets no stale count.
     const people = this.state.people.map((person) => ({
@@ -167,7 +167,8 @@ export class PresenceClient {
       tabs: counts[asked.indexOf(person)] ?? undefined,
     }))
     this.#update({ hasApplication, people })
-    setTimeout(() => void this.#countTabs(), countMs)
+    const waitMs = reply && !isAnswered ? Math.min(2 * waitedMs, 30 * countMs) : countMs
+    setTimeout(() => void this.#countTabs(waitMs), waitMs)
   }
 
   #connection(connection: PresenceState): void {

@@ -39,6 +39,14 @@ export function useDrawn(
     chunk.focus({ preventScroll: true })
     chunk.firstElementChild?.scrollIntoView({ block: 'center' })
   }, [askedFrom])
+  // Not every browser keeps the place of a reader above whom lines appear.
+  const box = content.current?.parentElement
+  const wasPreview = useRef(false)
+  const fromEnd = box && wasPreview.current && !isPreview ? box.scrollHeight - box.scrollTop : null
+  useLayoutEffect(() => {
+    wasPreview.current = isPreview
+    if (box && fromEnd !== null) box.scrollTop = box.scrollHeight - fromEnd
+  }, [isPreview])
   const showEarlier = (): void => {
     formerFirst.current = content.current?.querySelector('.chunk') ?? null
     ask(chunks.at(-drawn.length - chunksAtOnce)?.key ?? 0)
@@ -51,7 +59,9 @@ export function useDrawn(
 function useHistoryComing(count: number, isAtEnd: boolean): boolean {
   const known = useRef({ count: 0, jump: 0 }).current
   const [settled, settle] = useState(0)
-  if (count - known.count >= history.minLines) known.jump++
+  // A burst of live lines must not take away what is drawn already.
+  const isLoading = known.count < history.drawnLines || known.jump !== settled
+  if (isLoading && count - known.count >= history.minLines) known.jump++
   if (!isAtEnd) known.jump = settled
   known.count = count
   useEffect(() => {

@@ -7,6 +7,8 @@ import { after, before, suite, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { WebSocket } from 'ws'
+import { doors } from '../../src/doors.ts'
+import { inOrder, ownMigrations } from '../../src/db/schema.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
 import { currentRuntime, type Plenum, runPlenum, startPlenum } from '../support/server.ts'
@@ -33,12 +35,14 @@ async function buildWithDoor(folder: string): Promise<string> {
   const [, door = ''] = /## How to add a door\n.*?\n```ts\n(.*?)^```$/ms.exec(guide) ?? []
   assert.ok(door.split('\n').length <= maxLines)
   await mkdir(join(folder, 'src/echo'))
-  await writeFile(join(folder, 'src/echo/door.ts'), door)
+  // The guide tells its reader to take the next free version, so its own number may fall behind.
+  const version = inOrder([ownMigrations, ...doors.map(({ schema }) => schema.migrations)]).length + 1
+  await writeFile(join(folder, 'src/echo/door.ts'), door.replace(/\d+(?=: 'create table)/, String(version)))
   const list = join(folder, 'src/doors.ts')
-  const doors = await readFile(list, 'utf8')
+  const listed = await readFile(list, 'utf8')
   await writeFile(
     list,
-    `import { echoDoor } from './echo/door.ts'\n${doors.replace('] as const', ', echoDoor] as const')}`,
+    `import { echoDoor } from './echo/door.ts'\n${listed.replace('] as const', ', echoDoor] as const')}`,
   )
   const options = JSON.parse(await readFile(join(root, 'tsconfig.json'), 'utf8')) as object
   await writeFile(

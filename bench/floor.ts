@@ -1,11 +1,11 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { WebSocketServer } from 'ws'
+import { type WebSocket, WebSocketServer } from 'ws'
 import { tarpitDelayMs } from '../src/topic/tarpit.ts'
 
-// A minimal websocket server, which accepts everybody and broadcasts every message. It prints its port, or listens on
-// the given Unix socket. Requests for /refused are delayed as at the topic door, and then refused. At /ws/presence it
+// A minimal websocket server, which accepts everybody and broadcasts every message to those at the same path. It prints its port, or
+// listens on the given Unix socket. Requests for /refused are delayed as at the topic door, and then refused. At /ws/presence it
 // answers any message with a welcome.
 
 let refused = 0
@@ -27,7 +27,7 @@ const frame = (id: number, text: string): string =>
 const server = createServer()
 const sockets = new WebSocketServer({
   server,
-  clientTracking: true,
+  clientTracking: false,
   perMessageDeflate: false,
   verifyClient({ req }, decide) {
     if (req.url !== '/refused') return decide(true)
@@ -37,15 +37,19 @@ const sockets = new WebSocketServer({
     }, tarpitDelayMs(refused++))
   },
 })
-let lastId = 100_000
+const rooms = new Map<string | undefined, { lastId: number; members: Set<WebSocket> }>()
 
 sockets.on('connection', (socket, { url }) => {
   socket.on('error', () => undefined)
   if (url === '/ws/presence') return void socket.on('message', () => socket.send('{"type":"welcome"}'))
+  const room = rooms.get(url) ?? { lastId: 100_000, members: new Set() }
+  rooms.set(url, room)
+  room.members.add(socket)
+  socket.on('close', () => room.members.delete(socket))
   socket.on('message', (data: Buffer) => {
     const { message } = JSON.parse(data.toString()) as { message: string }
-    const bytes = Buffer.from(frame(++lastId, message))
-    for (const one of sockets.clients) one.send(bytes, { binary: false })
+    const bytes = Buffer.from(frame(++room.lastId, message))
+    for (const one of room.members) one.send(bytes, { binary: false })
   })
 })
 

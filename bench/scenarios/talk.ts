@@ -55,13 +55,12 @@ export async function sideBySide(
 
   const ours: Round[] = []
   const floors: Round[] = []
-  // The floor's ids are its own count.
-  let told = 100_000
+  let told = floorStartId
   for (let round = 0; round < stage.rounds; round++) {
     const from = told
     const expected = async (said: number): Promise<Expected> => {
       told += said
-      return { count: said, sum: sumOf(from + 1, said), last: told }
+      return linesOfFloor(from, said)
     }
     floors.push(await talk(stage, { pid: floor.pid, crowd: bare, expected, from }, given))
     const after = await stage.lastId(meeting.id)
@@ -76,4 +75,12 @@ export async function sideBySide(
   return { ours, floors }
 }
 
-const sumOf = (first: number, count: number): number => count * first + (count * (count - 1)) / 2
+/** The floor numbers the lines of each room itself, from here on. */
+export const floorStartId = 100_000
+
+/** What the floor has sent when `count` lines have followed the id `after`. */
+export const linesOfFloor = (after: number, count: number): Expected => ({
+  count,
+  sum: count * after + (count * (count + 1)) / 2,
+  last: after + count,
+})

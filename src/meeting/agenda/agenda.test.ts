@@ -183,6 +183,12 @@ test('members cannot fill the agenda, and what a chair is sent at entry has its 
   assert.equal(meeting.assembly.parts.agenda.length, 11)
 })
 
+test('an agenda has at most 200 items', () => {
+  const { ask } = agendaOf('pending')
+  for (let n = 0; n < 200; n++) assert.deepEqual(ask(add(`Item ${n}`)), [])
+  assert.equal(ask(add('One more')), 'Too many items, at most 200')
+})
+
 test('a prepared question is no deeper than questions are, and has no characters that cannot be stored', () => {
   const { meeting, ask } = agendaOf('pending')
   const majority = { base: 'cast', need: [1, 2], minimum: { need: [1, 4], atLeast: true } }

@@ -5,7 +5,9 @@ import { assemblyWith, ada, attendeeOf, bob, eve, meetingOf, teaPoll } from '../
 import { isRejection } from '../../hub/rejection.ts'
 import { authorise, decide, type V1Command } from '../rules/commands.ts'
 import type { Attendee, Meeting, MeetingState } from '../rules/view.ts'
+import { parseDraft } from './protocol.ts'
 import { packQuestion } from './question.ts'
+import { voteRefusal } from './questions.ts'
 import { countAssembly } from './state.ts'
 
 /** Ada, Bob, Eve and Dan are on the roll, Dan is absent; Gil is a guest. */
@@ -130,6 +132,30 @@ test('a vote is given to one who can use it', () => {
   const represented = { ...bob, proxyName: 'Ivan' }
   const meeting = assemblyIn('open', { attendees: [ada, represented, eve] })
   assert.equal(refusal(meeting, give(represented, 3)), "You have a proxy through the association's site")
+  const mandates = { ...houseRules.mandates, allowed: false }
+  for (const [changes, text] of [
+    [{ rules: { ...houseRules, mandates } }, 'Proxies are not allowed in this meeting'],
+    [{ roll: null }, 'The roll has not been read yet, please try again'],
+  ] as const) {
+    const changed = assemblyIn('open')
+    Object.assign(changed.assembly ?? {}, changes)
+    assert.equal(refusal(changed, give(bob, 3)), text)
+  }
+})
+
+test('a plain poll takes no vote by proxy', () => {
+  const meeting = assemblyIn('open', { poll: teaPoll() })
+  assert.equal(voteRefusal(meeting, 2, 2), null)
+  assert.equal(voteRefusal(meeting, 2, 4)?.text, 'You do not hold the vote of this member')
+})
+
+test('an election needs as many names as it has seats', () => {
+  const answerTo = (seats: number): string => {
+    const json = { kind: 'election', election: { method: 'limited', seats } }
+    const draft = parseDraft(json, () => ({ question: 'Board', answers: ['Ada', 'Bob'], minutes: 3 }))
+    return isRejection(draft) ? draft.text : 'read'
+  }
+  assert.deepEqual([2, 3].map(answerTo), ['read', 'There are fewer names than seats'])
 })
 
 test('a question is put to those who may vote on it, and fixed as plain data', () => {
@@ -172,6 +198,7 @@ test('a question is put to those who may vote on it, and fixed as plain data', (
   const refusals = [
     [{ majority: 'of the moon' }, 'Invalid majority'],
     [{ repeats: 99 }, 'Invalid repeats'],
+    [{ mode: 'secret' }, 'The rules of this meeting have no secret votes'],
     [{ barred: [1, 2, 3] }, 'Nobody here may vote on this question'],
   ] as const
   for (const [changes, text] of refusals) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { houseRules } from '../../../test/support/assembly.ts'
-import { isRejection } from '../../hub/rejection.ts'
+import { isRejection, reject } from '../../hub/rejection.ts'
 import { percent } from './lines.ts'
 import { presets } from './presets.ts'
 import { parseRules } from './rules.ts'
@@ -33,6 +33,7 @@ test('what is wrong with rules is said by its place', () => {
     assert.equal(parsed.text, `Invalid rules: ${place}`)
   }
   for (const none of [null, 'pgeu', []]) assert.ok(isRejection(parseRules(none)))
+  assert.deepEqual(parseRules('pgeu'), reject('Invalid rules: an object is expected'))
 })
 
 test('parts in per cent are cut, not rounded', () => {

@@ -1,20 +1,32 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { houseRules } from '../../../test/support/assembly.ts'
-import { ada, assemblyWith, bob, meetingOf, outcomeOf, teaPoll } from '../../../test/support/view.ts'
+import {
+  ada,
+  assemblyWith,
+  attendeeOf,
+  bob,
+  meetingOf,
+  outcomeOf,
+  teaPoll,
+} from '../../../test/support/view.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
 import type { AssemblyFact } from '../assembly/facts.ts'
-import { unpackQuestion } from '../assembly/question.ts'
+import { type QuestionDraft, unpackQuestion } from '../assembly/question.ts'
 import { countAssembly } from '../assembly/state.ts'
 import { batch, decideRun, type MeetingDecision, factsOf } from '../rules/batch.ts'
 import type { CommandJob } from '../rules/jobs.ts'
-import { authorise, countUrn, decide, endPoll, type V1Command } from '../rules/commands.ts'
+import { authorise, countUrn, decide, endPoll, type V1Command, vote } from '../rules/commands.ts'
 import { due } from '../rules/due.ts'
 import type { Fact } from '../rules/facts.ts'
 import { apply, type Meeting } from '../rules/view.ts'
-import { urnDue, urnDueAt } from './rules.ts'
-import { newSecret, papersMinutes, unsignedIn } from './state.ts'
+import { putSecretly } from './put.ts'
+import { type BallotCommand, decideBallot, urnDue, urnDueAt } from './rules.ts'
+import { newSecret, papersMinutes, type SecretVote, unsignedIn } from './state.ts'
 import { toBase64url } from './texts.ts'
+
+const tenOthers = Array.from({ length: 10 }, (_, n) => 10 + n)
+const tooManyTellers = 'An urn is sealed by at most 10 tellers'
 
 /** Ada, Bob and Eve may vote, and papers are given out; Bob is teller. */
 function secretVote(terms: Pick<QuestionTerms, 'seal' | 'signers'> = {}): Meeting {
@@ -100,6 +112,78 @@ test('who may draw a paper and open the urn in which phase', () => {
       ],
       phase,
     )
+  }
+})
+
+test('a key, a paper, a signature and the opening of the urn are refused with their reasons', () => {
+  const sealed = { seal: 'tellers' } as const
+  const signed = { ...sealed, signers: [{ member: 2, name: 'Bob' }] }
+  const teller = (member: number) => ({ member, name: 'Gil', key: `key ${member}` })
+  const signer = { ...teller(2), signs: 'M' }
+  const paper = {
+    member: 2,
+    by: 2,
+    blinded: 'A',
+    signed: '',
+    countersigned: [{ blinded: 'A', signed: null }],
+  }
+  const papers = new Map([[2, paper]])
+  const seal = (keys: object = {}): BallotCommand => ({
+    type: 'sealUrn',
+    seal: { poll: 5, key: 'B', ...keys },
+  })
+  const draw: BallotCommand = { type: 'drawPaper', paper: { poll: 5, member: 2, blinded: 'Q'.repeat(342) } }
+  const sign: BallotCommand = {
+    type: 'countersign',
+    signed: { poll: 5, papers: [{ member: 2, signed: 'S' }] },
+  }
+  const twice = 'A ballot paper was issued already, to another page or device; it cannot be issued twice'
+  const refusals: [Parameters<typeof secretVote>[0], Partial<SecretVote>, BallotCommand, string][] = [
+    [{}, {}, seal(), 'This urn is not sealed'],
+    [sealed, { tellers: [teller(3)] }, seal({ key: 'key 3' }), 'Invalid key'],
+    [sealed, {}, seal({ signs: 'M' }), 'Invalid key'],
+    [signed, {}, seal(), 'Invalid key'],
+    [signed, { tellers: [signer] }, seal({ signs: 'N' }), 'Invalid key'],
+    [sealed, { phase: 'urn' }, seal(), 'The urn is open'],
+    [sealed, { tellers: tenOthers.map(teller) }, seal(), tooManyTellers],
+    [{}, { papers }, draw, twice],
+    [signed, {}, draw, 'Not every teller has given a key yet'],
+    [signed, { papers }, sign, 'Permission denied'],
+    [signed, { tellers: [signer] }, sign, 'Invalid signature'],
+    [signed, { tellers: [signer], papers }, sign, 'Invalid signature'],
+    [sealed, {}, { type: 'openUrn' }, 'No teller has sealed the urn yet'],
+    [signed, { tellers: [signer], papers }, { type: 'openUrn' }, 'Gil has not signed all ballot papers yet'],
+  ]
+  for (const [row, [terms, changes, command, text]] of refusals.entries()) {
+    const meeting = secretVote(terms)
+    Object.assign(meeting.poll?.assembly?.secret ?? {}, changes)
+    const made = decideBallot(meeting, bob, command)
+    assert.equal('text' in made && made.text, text, `row ${row}`)
+  }
+})
+
+test('an open vote is refused in a secret ballot', () => {
+  const { answers } = vote(secretVote(), [{ by: 2, question: 'Tea or coffee?', poll: 5, answer: 0 }], 0)
+  assert.equal(answers[0]?.text, 'This is a secret ballot: open this meeting on the page of Plenum to vote')
+})
+
+test('a secret question needs five voters, two minutes and, if it is sealed, one to ten tellers who are here', () => {
+  const draft: QuestionDraft = {
+    ...{ kind: 'choice', mode: 'secret', roles: null, majority: null, barred: [], repeats: null },
+    ...{ anyway: false, seal: 'tellers', signers: true },
+  }
+  const office = [2, ...tenOthers].map((user) => ({ user, name: 'Gil', role: 'teller' as const }))
+  const assembly = assemblyWith({ rules: houseRules, parts: { office } })
+  for (const [here, electors, minutes, text] of [
+    [tenOthers, 5, 2, 'put'],
+    [[2], 4, 2, 'A secret ballot needs at least 5 voters'],
+    [[2], 5, 1, 'A secret ballot lasts at least 2 minutes'],
+    [[1], 5, 2, 'A sealed urn needs a teller who is here'],
+    [[2, ...tenOthers], 5, 2, tooManyTellers],
+  ] as const) {
+    const meeting = meetingOf({ assembly, attendees: here.map((id) => attendeeOf(id)) })
+    const made = putSecretly(meeting, draft, { electors, minutes })
+    assert.equal('text' in made ? made.text : 'put', text)
   }
 })
 

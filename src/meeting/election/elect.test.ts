@@ -5,6 +5,7 @@ import type { Election, Marks } from '../assembly/data.ts'
 import type { Majority } from '../assembly/rules.ts'
 import { draw, elect } from './elect.ts'
 import { areMarks, choiceText, countMarks, methods, maxMarks } from './marks.ts'
+import { marksRefusal } from './vote.ts'
 
 const half: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' }
 const basis = { electors: 20, entitled: 30 }
@@ -191,4 +192,17 @@ test('a paper has a mark for each name, of the kinds that its method has', () =>
   assert.equal(choiceText(names, [1, 0, 1], limited), 'Ada, Cy')
   assert.equal(choiceText(names, [1, -1, 0], each), 'Ada (yes), Ben (no)')
   assert.equal(choiceText(names, [0, 0, 0], limited), 'blank')
+})
+
+test('a vote in an election has a valid mark for each name, and no more marks than seats', () => {
+  const refusals: [Marks | number | null, string | undefined][] = [
+    [[1, 0, 1], undefined],
+    [[1, 1, 1], 'Too many names are marked, at most 2'],
+    [[1, 0], 'Invalid vote'],
+    [[-1, 0, 0], 'Invalid vote'],
+    [null, 'Invalid vote'],
+    [0, 'This is an election: open this meeting on the page of Plenum to vote'],
+  ]
+  for (const [choice, text] of refusals)
+    assert.equal(marksRefusal({ method: 'limited', seats: 2 }, 3, choice)?.text, text)
 })

@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { attendeeOf, bob, eve } from '../../../test/support/view.ts'
+import { houseRules } from '../../../test/support/assembly.ts'
+import { assemblyWith, attendeeOf, bob, eve } from '../../../test/support/view.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import type { Attendee } from '../rules/view.ts'
 import { decideFloor, type FloorCommand, type InFloor, waitingIn } from './commands.ts'
 import { floorDataIn } from './frames.ts'
-import type { FloorRules } from './rules.ts'
+import { defaultFloor, type FloorRules } from './rules.ts'
+import { silenceOf } from './silence.ts'
 import { applyToFloor, buildFloor, packFloor } from './state.ts'
 
 const ada = attendeeOf(1, { admin: false })
@@ -181,4 +183,22 @@ test('nothing can be asked for outside of an open meeting, and nothing of it is 
   evening.meeting.state = 'finished'
   assert.equal(evening.raise(bob), 'Meeting is not open')
   assert.equal(floorDataIn(evening.meeting, 0)(null).speaker, null)
+})
+
+test('where speakers are called, only the speaker, chairs and secretaries write in an open meeting', () => {
+  const evening = new Evening()
+  evening.raise(ada)
+  evening.call()
+  const assembly = assemblyWith({
+    rules: { ...houseRules, floor: { ...defaultFloor, mode: 'called' } },
+    parts: { office: [{ user: bob.id, name: bob.name, role: 'secretary' }] },
+  })
+  assembly.parts.floor = evening.meeting.floor
+  const silent = 'Raise your hand: only who has the floor may write now'
+  assert.deepEqual(
+    people.map((one) => silenceOf({ assembly, state: 'open' }, one, 'Hear, hear')?.text),
+    [undefined, undefined, silent, undefined],
+  )
+  assert.equal(silenceOf({ assembly, state: 'open' }, eve, 'Hand!'), null)
+  assert.equal(silenceOf({ assembly, state: 'pending' }, eve, 'Hello'), null)
 })

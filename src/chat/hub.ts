@@ -9,6 +9,7 @@ import type { Metrics } from '../edge/metrics.ts'
 import type { Bus } from '../hub/bus.ts'
 import { forgetCommands } from '../hub/forget.ts'
 import { PageCache } from '../hub/page-cache.ts'
+import { Registry } from '../hub/registry.ts'
 import { Mailbox } from '../hub/mailbox.ts'
 import { BatchLimit } from '../hub/batch-limit.ts'
 import type { Log, Secret } from './events.ts'
@@ -44,7 +45,7 @@ const channel = 'nodejschat'
 export class ChatHub {
   readonly #deps: ChatHubDeps
   readonly #store: Store
-  readonly #rooms = new Map<number, ChatRoom>()
+  readonly #rooms = new Registry<number, ChatRoom>((id, forget) => this.#newRoom(id, forget))
   readonly #pages: PageCache
   readonly #feed: Feed
   /** One `Retry` is shared by all key lookups, and one by all log reads. */
@@ -74,7 +75,7 @@ export class ChatHub {
       ...deps,
       store: this.#store,
       retry: this.#retryReading,
-      rooms: () => this.#rooms,
+      rooms: () => this.#rooms.all,
     })
     this.#joining = new Mailbox<ChatClient>({
       consume: (clients) => this.#lookUp([...this.#batchLimit.of(clients)]),
@@ -100,22 +101,19 @@ export class ChatHub {
   }
 
   stats(): { rooms: number; queued: number } {
-    let queued = 0
-    for (const room of this.#rooms.values()) queued += room.queued
-    return { rooms: this.#rooms.size, queued }
+    return { rooms: this.#rooms.all.size, queued: this.#rooms.queued }
   }
 
   /** Stores and sends what is under way, then ends all connections. */
   async drain(): Promise<void> {
     this.#closed = true
     for (const client of this.#joining.close()) client.end(closeCodes.stopping)
-    await Promise.all(Array.from(this.#rooms.values(), (room) => room.drain()))
+    await this.#rooms.drain()
     await this.#feed.look().catch(() => undefined)
     this.#feed.close()
     this.#unsubscribe()
     if (this.#timer) clearTimeout(this.#timer)
-    for (const room of this.#rooms.values()) room.close()
-    this.#rooms.clear()
+    this.#rooms.close((room) => room.close())
   }
 
   async #lookUp(clients: readonly ChatClient[]): Promise<number> {
@@ -149,7 +147,7 @@ export class ChatHub {
       return client.end(closeCodes.unavailable)
     if (identity) {
       if (short) authThrottle.proven('sessionKey', address)
-      return this.#room(identity.room).join(client, identity)
+      return this.#rooms.open(identity.room).join(client, identity)
     }
     log({ level: 'info', event: 'chatRefused', address, request })
     const tell = (): void => client.end(closeCodes.unknownKey)
@@ -158,22 +156,16 @@ export class ChatHub {
     tell()
   }
 
-  #room(id: number): ChatRoom {
-    const known = this.#rooms.get(id)
-    if (known) return known
-    const room = new ChatRoom(id, {
+  #newRoom(id: number, forget: () => void): ChatRoom {
+    return new ChatRoom(id, {
       ...this.#deps,
       store: this.#store,
       retry: this.#deps.retrier(),
       retryReading: this.#retryReading,
       feed: this.#feed,
       pages: this.#pages,
-      onIdle: () => {
-        if (this.#rooms.get(id) === room) this.#rooms.delete(id)
-      },
+      onIdle: forget,
     })
-    this.#rooms.set(id, room)
-    return room
   }
 
   #schedule(): void {
@@ -183,13 +175,13 @@ export class ChatHub {
 
   /** Polls for lost notifications and deleted sessions. */
   async #poll(): Promise<void> {
-    if (this.#rooms.size === 0) return await this.#forget()
+    if (this.#rooms.all.size === 0) return await this.#forget()
     this.#feed.lookSoon(true)
-    const identities = Array.from(this.#rooms.values()).flatMap((room) => room.identities())
+    const identities = Array.from(this.#rooms.all.values()).flatMap((room) => room.identities())
     const keys = new Set(identities.map(({ key }: Identity) => key))
     try {
       const valid = await this.#retryKeys(() => readSessions(this.#store, Array.from(keys)))
-      for (const room of this.#rooms.values()) room.endInvalid(valid, keys)
+      for (const room of this.#rooms.all.values()) room.endInvalid(valid, keys)
     } catch {
       // The feed hits the same error and logs it.
     }

@@ -8,6 +8,7 @@ import type { JwtKey } from '../edge/jwt.ts'
 import { stackOf } from '../edge/log.ts'
 import type { Metrics } from '../edge/metrics.ts'
 import { PageCache } from '../hub/page-cache.ts'
+import { Registry } from '../hub/registry.ts'
 import { Mailbox } from '../hub/mailbox.ts'
 import { BatchLimit } from '../hub/batch-limit.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
@@ -61,7 +62,7 @@ const dumpBytes = 1024 * 1024
 export class DocumentHub {
   readonly #deps: DocumentHubDeps
   readonly #store: Store
-  readonly #rooms = new Map<string, DocumentRoom>()
+  readonly #rooms = new Registry<string, DocumentRoom>((id, forget) => this.#newRoom(id, forget))
   readonly #pages = new PageCache(null)
   /** All connected clients that have sent an init message. */
   readonly #clients = new Set<DocumentClient>()
@@ -101,7 +102,7 @@ export class DocumentHub {
       store: this.#store,
       retry: this.#retry,
       quota: this.#quota,
-      used: () => Array.from(this.#rooms.values()),
+      used: () => Array.from(this.#rooms.all.values()),
       onFailed,
     })
     this.#webhook =
@@ -128,9 +129,7 @@ export class DocumentHub {
   }
 
   stats(): { rooms: number; queued: number } {
-    let queued = this.#queue.size
-    for (const room of this.#rooms.values()) queued += room.queued
-    return { rooms: this.#rooms.size, queued }
+    return { rooms: this.#rooms.all.size, queued: this.#queue.size + this.#rooms.queued }
   }
 
   /** Returns false if the document already exists. */
@@ -139,7 +138,7 @@ export class DocumentHub {
   }
 
   async deleteDocument(id: string): Promise<void> {
-    await this.#guarded(() => this.#room(id).remove())
+    await this.#guarded(() => this.#rooms.open(id).remove())
   }
 
   async hasDocument(id: string): Promise<boolean> {
@@ -186,8 +185,8 @@ export class DocumentHub {
   /** Stores and sends what is under way, then ends all connections. */
   async drain(): Promise<void> {
     for (const job of this.#queue.close()) this.#drop(job)
-    await Promise.all(Array.from(this.#rooms.values(), (room) => room.drain()))
-    const numbers = Array.from(this.#rooms.values()).flatMap(({ number }) => number ?? [])
+    await this.#rooms.drain()
+    const numbers = Array.from(this.#rooms.all.values()).flatMap(({ number }) => number ?? [])
     this.close()
     await this.#retention.touch(numbers)
     await this.#webhook?.flushed()
@@ -200,9 +199,8 @@ export class DocumentHub {
     this.#retention.close()
     this.#cluster?.close()
     this.#webhook?.close()
-    for (const room of this.#rooms.values()) room.close()
+    this.#rooms.close((room) => room.close())
     for (const client of this.#clients) client.close()
-    this.#rooms.clear()
     this.#clients.clear()
   }
 
@@ -258,7 +256,7 @@ export class DocumentHub {
     if (short && authThrottle.lockedMs('token', address) !== null) return client.close()
     if (access.type === 'access') {
       if (short && access.user !== null) authThrottle.proven('token', address)
-      return client.grant(access, () => this.#room(access.document).join(client))
+      return client.grant(access, () => this.#rooms.open(access.document).join(client))
     }
     const fault = access.type === 'fault' ? access : faults.denied
     log({ level: 'info', event: 'documentRefused', document: '', address, request, reason: fault.text })
@@ -300,12 +298,10 @@ export class DocumentHub {
 
   /** Runs `make`, which creates a document. Among several nodes the database alone decides who was first. */
   #make(id: string, make: () => Promise<boolean>): Promise<boolean> {
-    return this.#cluster ? this.#retry(make) : this.#room(id).make(make)
+    return this.#cluster ? this.#retry(make) : this.#rooms.open(id).make(make)
   }
 
-  #room(id: string): DocumentRoom {
-    const known = this.#rooms.get(id)
-    if (known) return known
+  #newRoom(id: string, forget: () => void): DocumentRoom {
     const room = new DocumentRoom(id, {
       ...this.#deps,
       store: this.#store,
@@ -316,12 +312,9 @@ export class DocumentHub {
       cluster: this.#cluster,
       onUse: (number, used) => this.#use(number, used),
       onFailed: (error) => this.#failed(error),
-      onIdle: () => {
-        if (this.#rooms.get(id) === room) this.#rooms.delete(id)
-      },
+      onIdle: forget,
     })
     if (this.#closed) room.close()
-    else this.#rooms.set(id, room)
     return room
   }
 

@@ -2,6 +2,7 @@ import type { MemberId } from './rules/member.ts'
 import { textOf } from '../edge/frame.ts'
 import type { Metrics } from '../edge/metrics.ts'
 import type { Ending, Socket, SocketHandlers } from '../edge/socket.ts'
+import { EarlyQueue } from '../hub/early-queue.ts'
 import { burst, RateLimit } from '../hub/rate.ts'
 import { isRejection, reject, type Rejection } from '../hub/rejection.ts'
 import { withPage } from './ballot/state.ts'
@@ -31,7 +32,6 @@ export type ClientRoom = {
   dismissed: (client: Client, word: DisconnectWord | null) => void
 }
 
-const maxEarly = 16
 const maxEarlyLength = 64 * 1024
 const tooFast = reject('You are sending too fast', { again: true })
 const notText = reject('Only text frames of UTF-8 are understood')
@@ -56,9 +56,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   /** Created with the first command: most people only listen. */
   #rate: RateLimit | null = null
   /** Unparsed frames received before joining; null afterwards. */
-  #early: (string | null)[] | null = []
-  #earlyLength = 0
-  #earlyDropped = false
+  #early: EarlyQueue<string | null> | null = new EarlyQueue(maxEarlyLength)
   #room: ClientRoom | null = null
   #who: { member: MemberId; first: number } = { member: -1, first: 0 }
   #onDecided: (() => void) | null = null
@@ -126,11 +124,11 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
 
   /** Starts forwarding commands to the room, beginning with the queued ones. */
   joined(arrival: string): void {
-    const early = this.#early ?? []
+    const early = this.#early
     this.#room?.joined(this, arrival)
     this.#decided()
-    for (const text of early) this.#receive(text)
-    if (this.#earlyDropped) this.reply(tooFast, null)
+    for (const text of early?.items ?? []) this.#receive(text)
+    if (early?.overflowed) this.reply(tooFast, null)
   }
 
   /** Ends the connection for good, with a disconnect message. `utcOffset` (seconds) is that of the record's times. */
@@ -162,12 +160,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
 
   #receive(text: string | null): void {
     if (!this.#open) return
-    if (this.#early !== null) {
-      this.#earlyLength += text?.length ?? 0
-      if (this.#early.length < maxEarly && this.#earlyLength <= maxEarlyLength) this.#early.push(text)
-      else this.#earlyDropped = true
-      return
-    }
+    if (this.#early !== null) return this.#early.push(text, text?.length ?? 0)
     this.#rate ??= new RateLimit(burst, this.#deps.ratePerSecond)
     const isInTime = this.#rate.pass(this.#deps.clock())
     const isV1 = this.format === 'v1'

@@ -4,6 +4,7 @@ import type { AuthThrottle } from '../edge/auth-throttle.ts'
 import type { Metrics } from '../edge/metrics.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
 import { PageCache } from '../hub/page-cache.ts'
+import { Registry } from '../hub/registry.ts'
 import type { Log } from './events.ts'
 import { JoinQueue, type JoinRequest } from './join-queue.ts'
 import type { CastJob, OpenJob } from './rules/jobs.ts'
@@ -62,7 +63,7 @@ export type MeetingOverview = {
 /** The meetings of this process by id, while it is the one that serves them. */
 export class MeetingHub {
   readonly #deps: HubDeps
-  readonly #rooms = new Map<number, MeetingRoom>()
+  readonly #rooms = new Registry<number, MeetingRoom>((id, forget) => this.#newRoom(id, forget))
   readonly #joins: JoinQueue
   readonly #poller: Poller
   readonly #epoch: string
@@ -83,18 +84,18 @@ export class MeetingHub {
       ...deps,
       retry: deps.retrier(),
       utcOffset: () => this.#zone.utcOffset,
-      viewOf: (meeting) => this.#rooms.get(meeting)?.view ?? null,
-      join: (meeting, joining) => this.#room(meeting).join(joining),
+      viewOf: (meeting) => this.#rooms.all.get(meeting)?.view ?? null,
+      join: (meeting, joining) => this.#rooms.open(meeting).join(joining),
     })
     deps.nodes?.serve('meeting', (name) => {
-      if (!this.#closed) this.#room(Number(name.slice(name.indexOf('.') + 1)))
+      if (!this.#closed) this.#rooms.open(Number(name.slice(name.indexOf('.') + 1)))
     })
     // The first poll reopens the meetings that were in progress when the previous process ended.
     this.#poller = new Poller({
       ...deps,
       retry: deps.retrier(),
-      rooms: () => this.#rooms,
-      open: (meeting) => this.#room(meeting),
+      rooms: () => this.#rooms.all,
+      open: (meeting) => this.#rooms.open(meeting),
       onZone: (zone) => {
         this.#zone = zone
       },
@@ -118,16 +119,16 @@ export class MeetingHub {
 
   /** Casts ballots into a meeting's ballot box (the urn), or opens it. */
   cast(meeting: number, job: CastJob | OpenJob): void {
-    if (!this.#closed) this.#room(meeting).cast(job)
+    if (!this.#closed) this.#rooms.open(meeting).cast(job)
   }
 
   /** How many meetings have a room here. */
   get size(): number {
-    return this.#rooms.size
+    return this.#rooms.all.size
   }
 
   status(): MeetingStatus[] {
-    return Array.from(this.#rooms.values()).flatMap(({ view }) => {
+    return Array.from(this.#rooms.all.values()).flatMap(({ view }) => {
       if (!view) return []
       const members: StatusPerson[] = []
       const disconnectedmembers: StatusPerson[] = []
@@ -141,7 +142,7 @@ export class MeetingHub {
 
   /** What an operator sees of each meeting, without naming anybody. */
   overview(): MeetingOverview[] {
-    return Array.from(this.#rooms.values()).flatMap(({ view, queued }) => {
+    return Array.from(this.#rooms.all.values()).flatMap(({ view, queued }) => {
       if (!view) return []
       const { id, name, state, poll, attendees, banned } = view
       const people = { here: 0, away: 0 }
@@ -168,21 +169,19 @@ export class MeetingHub {
   } {
     const meetings = { pending: 0, open: 0, finished: 0, closed: 0 }
     const people = { here: 0, away: 0 }
-    let queuedCommands = 0
-    for (const { view, queued, isOwner } of this.#rooms.values()) {
-      queuedCommands += queued
+    for (const { view, isOwner } of this.#rooms.all.values()) {
       // With several nodes only the owner counts a meeting.
       if (!view || !isOwner) continue
       meetings[view.state]++
       for (const { presence } of view.attendees.values()) people[presence.type]++
     }
-    return { meetings, people, queuedCommands }
+    return { meetings, people, queuedCommands: this.#rooms.queued }
   }
 
   /** Finishes in-flight work, then closes. */
   async drain(): Promise<void> {
     this.#joins.close()
-    await Promise.all(Array.from(this.#rooms.values(), (room) => room.drain()))
+    await this.#rooms.drain()
     this.close(closeCodes.stopping)
   }
 
@@ -191,17 +190,11 @@ export class MeetingHub {
     this.#closed = true
     this.#joins.close()
     this.#poller.close()
-    for (const room of this.#rooms.values()) room.close(code)
-    this.#rooms.clear()
+    this.#rooms.close((room) => room.close(code))
   }
 
-  #room(id: number): MeetingRoom {
-    const known = this.#rooms.get(id)
-    if (known) return known
-    const forget = (): void => {
-      if (this.#rooms.get(id) === room) this.#rooms.delete(id)
-    }
-    const room = new MeetingRoom(id, {
+  #newRoom(id: number, forget: () => void): MeetingRoom {
+    return new MeetingRoom(id, {
       retryReading: this.#retryReading,
       ...this.#deps,
       retry: this.#deps.retrier(),
@@ -212,7 +205,5 @@ export class MeetingHub {
       onIdle: forget,
       onFailed: forget,
     })
-    if (!this.#closed) this.#rooms.set(id, room)
-    return room
   }
 }

@@ -1,6 +1,7 @@
 import { atExpiry } from '../edge/jwt.ts'
 import type { Metrics } from '../edge/metrics.ts'
 import type { Ending, Socket } from '../edge/socket.ts'
+import { EarlyQueue } from '../hub/early-queue.ts'
 import { RateLimit, burst } from '../hub/rate.ts'
 import { isRejection, reject, type Rejection } from '../hub/rejection.ts'
 import type { ByeReason, Command, Hello, PresenceClient, Request, Telling, Visit, Wire } from './commands.ts'
@@ -27,8 +28,7 @@ export type ClientDeps = Readonly<{
 }>
 
 const helloWithinMs = 10_000
-/** Limits of commands queued during authentication: their number, and their total characters. */
-const maxEarly = 16
+/** Limit of the commands queued during authentication, in characters. */
 const maxEarlyLength = 256 * 1024
 /** A separate, higher rate limit for WebRTC signals, which come in bursts, and for event acknowledgements. */
 const signals = { burst: 200, perSecond: 50 }
@@ -46,8 +46,7 @@ export class Client implements PresenceClient, Watcher {
   #signalRate: RateLimit | null = null
   #endpoint: Endpoint | null = null
   /** Requests received before joining; null afterwards. */
-  #early: Request[] | null = []
-  #earlyLength = 0
+  #early: EarlyQueue<Request> | null = new EarlyQueue(maxEarlyLength)
   #greeted = false
   #timer: NodeJS.Timeout | null
   #open = true
@@ -88,8 +87,8 @@ export class Client implements PresenceClient, Watcher {
       return this.#deps.hub.join(this, command)
     }
     if (this.#early) {
-      this.#earlyLength += JSON.stringify(command).length
-      if (this.#early.push(request) > maxEarly || this.#earlyLength > maxEarlyLength) this.end('unreadable')
+      this.#early.push(request, JSON.stringify(command).length)
+      if (this.#early.overflowed) this.end('unreadable')
       return
     }
     if (!this.#isInTime(command)) this.refuse(id, tooFast)
@@ -107,7 +106,7 @@ export class Client implements PresenceClient, Watcher {
     endpoint.client = this
     this.expireAt(endpoint.identity.expiresAt)
     for (const telling of first) this.tell(telling)
-    const early = this.#early ?? []
+    const early = this.#early?.items ?? []
     this.#early = null
     for (const request of early) this.receive(request)
   }

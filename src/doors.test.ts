@@ -87,3 +87,14 @@ test('the code of the core names no door, except in the listed texts', () => {
   const listed = Object.entries(mentions).flatMap(([file, parts]) => parts.map((part) => `${file}: ${part}`))
   assert.deepEqual(new Set(found), new Set(listed))
 })
+
+test('only the replica calls the `apply` of a door', () => {
+  const sources = readdirSync(new URL('.', import.meta.url), { recursive: true, encoding: 'utf8' })
+    .filter((file) => /(?<!\.test)\.ts$/.test(file) && !file.startsWith('page/client/'))
+    .sort()
+  // A definition is not a call, and neither is a private method of this name.
+  const call = /(?<!#|function )\bapply\((?!.*\) \{$)|\bapply as \w+(?:,| \})/m
+  const callers = sources.filter((file) => call.test(readFileSync(new URL(file, import.meta.url), 'utf8')))
+  // The meeting's own `apply` hands each fact on to the parts of an assembly.
+  assert.deepEqual(callers, ['hub/replica.ts', 'meeting/assembly/parts.ts'])
+})

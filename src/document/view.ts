@@ -63,16 +63,24 @@ export function viewOf({
   return view
 }
 
+/** Builds a view from another node's snapshot, in which keys may be tied to connections. */
+export function restoreView({
+  keys,
+  ...rest
+}: Pick<View, 'number' | 'counted' | 'length'> & { keys: readonly [Key, owner: number | null][] }): View {
+  const view = viewOf({ ...rest, keys: [] })
+  for (const [key, owner] of keys) setKey(view, key, owner)
+  return view
+}
+
 /** The only way in which a view changes. */
 export function apply(view: View, fact: Fact): void {
   switch (fact.type) {
     case 'appended':
       view.length = fact.at + fact.data.length
       return
-    case 'keySet': {
-      const { key, stored, by } = fact
-      return change(view, keyId(key.name), heldKey(encodeKeys([key]), key, stored ? null : by))
-    }
+    case 'keySet':
+      return setKey(view, fact.key, fact.stored ? null : fact.by)
     case 'keysRemoved':
       for (const { name } of fact.keys) change(view, keyId(name), null)
       return
@@ -81,6 +89,10 @@ export function apply(view: View, fact: Fact): void {
     case 'deleted':
       return
   }
+}
+
+function setKey(view: View, key: Key, owner: number | null): void {
+  change(view, keyId(key.name), heldKey(encodeKeys([key]), key, owner))
 }
 
 function change(view: View, id: string, key: HeldKey | null): void {

@@ -5,7 +5,7 @@ import type { RoomCodec } from '../../hub/nodes/contracts.ts'
 import type { Permissions } from '../draft.ts'
 import type { Append, Broadcast, Command, Key, SetKey, TooLong } from '../protocol.ts'
 import type { LeaveJob } from '../rules.ts'
-import { apply, type Fact, type View, viewOf } from '../view.ts'
+import { type Fact, restoreView, type View } from '../view.ts'
 
 /** A longer command goes to the owner in parts, and followers read a longer append from the database. */
 export const partBytes = 64 * 1024
@@ -132,16 +132,7 @@ function packView({ number, counted, length, keys }: View): PackedView {
 }
 
 function unpackView(packed: PackedView): View {
-  const view = viewOf({ ...packed, keys: [] })
-  for (const [key, owner] of packed.keys)
-    apply(view, {
-      type: 'keySet',
-      by: owner ?? 0,
-      request: null,
-      key: unpackKey(key),
-      stored: owner === null,
-    })
-  return view
+  return restoreView({ ...packed, keys: packed.keys.map(([key, owner]) => [unpackKey(key), owner]) })
 }
 
 /** Requests and packed facts are plain data already. No request is sent twice, so none needs its origin. */

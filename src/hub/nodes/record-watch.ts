@@ -47,16 +47,16 @@ export class RecordWatch<View> {
   }
 
   /**
-   * Reads the room if the view is behind `end`, and calls `apply` if the result is still newer than the view.
+   * Reads the room if the view is behind `end`, and calls `onNewer` if the result is still newer than the view.
    * Rejects if the database fails.
    */
-  async read(end: number, term: number, apply: (view: View) => void): Promise<void> {
+  async read(end: number, term: number, onNewer: (view: View) => void): Promise<void> {
     const { stored, replica, nodes, name } = this.#deps
     if (!stored || !replica.view || !this.#isBehind(end)) return
     const view = await stored.read(replica.view)
     // After a takeover the owner of `term` could answer with a snapshot that is older than what was read.
     const claim = await nodes.claim(name, false)
-    if (view && claim.term === term && this.#isBehind(stored.newest(view))) apply(view)
+    if (view && claim.term === term && this.#isBehind(stored.newest(view))) onNewer(view)
   }
 
   #isBehind(end: number): boolean {

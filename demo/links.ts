@@ -13,10 +13,10 @@ type Group = { words: string; links: Link[] }
 
 /** Returns the demo's links, the main one first. */
 export function linksOf({ meeting, chat, presence }: Samples): [first: Link, ...Group[]] {
-  const seatPath = (key: string): string => `/meeting/${meeting.id}/${key}`
+  const memberPath = (key: string): string => `/meeting/${meeting.id}/${key}`
   const seats = meeting.seats.map(({ name, key, isChair, proxyName }) => ({
     isChair,
-    path: seatPath(key),
+    path: memberPath(key),
     words: isChair ? `${name}, who chairs` : proxyName ? `${name}, for whom ${proxyName} comes` : name,
   }))
   const [first = { path: '/', words: '' }] = seats.filter(({ isChair }) => isChair)
@@ -27,8 +27,8 @@ export function linksOf({ meeting, chat, presence }: Samples): [first: Link, ...
     {
       words: 'Beside it:',
       links: [
-        { path: `${seatPath(anybody)}/hall`, words: 'The meeting on a big screen' },
-        { path: `${seatPath(anybody)}/record`, words: 'The record of the meeting' },
+        { path: `${memberPath(anybody)}/hall`, words: 'The meeting on a big screen' },
+        { path: `${memberPath(anybody)}/record`, words: 'The record of the meeting' },
         ...chat.map(({ user, key }) => ({ path: `/chat?session_key=${key}`, words: `Chat, as ${user}` })),
         { path: '/document/demo#sketch', words: 'A sheet to draw on together' },
         ...presence.map(({ user, path }) => ({ path, words: `Who is online, as ${user}` })),

@@ -43,14 +43,14 @@ export const quorum: Scenario = {
   play() {
     const meeting = assembly()
     const times = new Map<string, number[]>()
-    let longestOwn = 0
+    let maxOwnMs = 0
     const take = (what: string, facts: readonly Fact[]): void => {
       const waited = waitedForCoreMs()
       const begun = performance.now()
       for (const fact of facts) apply(meeting, fact, 0)
       const took = performance.now() - begun
       // Among so many counts some are interrupted by another thread, for 4 ms or a multiple of it.
-      longestOwn = Math.max(longestOwn, took - (waitedForCoreMs() - waited))
+      maxOwnMs = Math.max(maxOwnMs, took - (waitedForCoreMs() - waited))
       const all = times.get(what)
       if (all) all.push(took)
       else times.set(what, [took])
@@ -77,7 +77,7 @@ export const quorum: Scenario = {
     const longest = Math.max(...Array.from(times.values()).flat())
     return Promise.resolve({
       figures: { ...Object.fromEntries(figures), 'the longest by the clock, ms': longest },
-      goals: [{ name: 'the longest without waiting for a core, ms', value: longestOwn, atMost: 5 }],
+      goals: [{ name: 'the longest without waiting for a core, ms', value: maxOwnMs, atMost: 5 }],
       lost: 0,
       repeated: 0,
     })

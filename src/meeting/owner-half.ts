@@ -79,7 +79,7 @@ export function openOwnerHalf(options: OwnerHalfOptions): OwnerHalf<Job> & { rea
     stored: { newest: ({ lastLine }) => lastLine.id, read: (before) => options.store.read(before) },
     unreachable() {
       if (shared.draining || replica.subscribers.size === 0) return options.unreachable()
-      // Those who are in go on reading from the database, but only the owner can let somebody in.
+      // Subscribers keep reading from the database, but pending joins need the owner.
       for (const subscriber of replica.waiting.keys()) replica.forget(subscriber)?.close()
     },
   })

@@ -14,7 +14,7 @@ import { openServerFixture } from '../support/server-fixture.ts'
 const second = (await import(new URL('../../release/verify-minutes.mjs', import.meta.url).href)) as {
   checkMinutes: (text: string) => { status: number }
 }
-const newer = { protocols: ['plenum.v1'] }
+const v1 = { protocols: ['plenum.v1'] }
 const elections = { method: 'approval', order: 'name', showAll: { need: [2, 5], atLeast: true } }
 const board = {
   ...{ type: 'newpoll', kind: 'election', question: 'The board?', answers: ['Ann', 'Ben', 'Cy'], minutes: 5 },
@@ -42,7 +42,7 @@ test('no result has the votes of who is not elected and under the limit, and the
   const target = { socketUrl: (path: string) => plenum.socketUrl(path) }
   const meeting = await createMeetingFixture(fixture.db.sql, target, 6, { allowrejoin: true })
   await enroll(fixture.db.sql, meeting, [0, 1, 2, 3, 4])
-  const members = await Promise.all(papers.map((_, index) => meeting.join(index, newer)))
+  const members = await Promise.all(papers.map((_, index) => meeting.join(index, v1)))
   const stock = await meeting.join(5)
   const by = (index: number): Member => members[index] ?? assert.fail()
   const give = async (command: Parameters<typeof ask>[1], index = 0): Promise<void> =>
@@ -75,7 +75,7 @@ test('no result has the votes of who is not elected and under the limit, and the
 
   await plenum.kill()
   plenum = await fixture.restart(plenum)
-  members[0] = await meeting.join(0, newer)
+  members[0] = await meeting.join(0, v1)
   assertWithheld((await by(0).next('welcome')).data.result)
   await give({ type: 'finish' })
   const read = async (name: string, language = 'en'): Promise<string> => {

@@ -55,13 +55,13 @@ suite('while NATS is dead', { concurrency: 2, skip: !hasNats && 'there is no nat
     assert.equal(member.frames.findLast((frame) => frame.type === 'poll')?.data, null)
   })
 
-  test('a follower lets entrants go, keeps its members, and takes over from an owner that dies', async (t) => {
+  test('a follower disconnects joining clients, keeps its members, and takes over from an owner that dies', async (t) => {
     const { nats, owner, follower, meeting, chair } = await open(t)
     const member = await meeting.join(1)
     await nats.restart(async () => {
-      const entrant = await meeting.connect(2)
-      await until('the entrant is let go', () => entrant.isClosed, 60_000)
-      assert.deepEqual(entrant.frames, [])
+      const joining = await meeting.connect(2)
+      await until('the joining client is disconnected', () => joining.isClosed, 60_000)
+      assert.deepEqual(joining.frames, [])
       member.say('this is refused')
       await member.next('error')
       await settle(chair, member)

@@ -58,9 +58,9 @@ suite('several nodes', { concurrency: 2 }, () => {
 
   test('the chat is served by each of them', async (t) => {
     const house = await openNodes(t, ['node', 'deno'], { flags: ['-chat'] })
-    const enter = async (name: string) =>
+    const joinChat = async (name: string) =>
       new ChatClient(house, await invite(house.fixture.db.sql, name, 1)).joined()
-    const [ada, bob] = [await enter('Ada'), await enter('Bob')]
+    const [ada, bob] = [await joinChat('Ada'), await joinChat('Bob')]
     ada.say('there')
     await bob.hears('there')
     bob.say('and back')

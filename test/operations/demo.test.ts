@@ -26,7 +26,7 @@ async function meetBen(ada: Page, ben: Page, home: string): Promise<void> {
   await ben.getByText('Online as Ben').waitFor()
   await ada.getByRole('button', { name: 'Link with Ben' }).click()
   await ben.getByLabel('Say something to Ada').waitFor()
-  // Who has logged out finds a new link on the home page.
+  // After a logout the home page has a new link for that person.
   const readHome = async (): Promise<string> =>
     await (await fetch(home, { headers: { accept: 'text/html' } })).text()
   const before = await readHome()

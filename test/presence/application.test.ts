@@ -93,7 +93,7 @@ test('the application is told of all who come and go, in order, also what it did
   await until('all is told', () => seqs().length >= 6)
   assert.deepEqual(seqs(), [1, 2, 3, 4, 5, 6])
   assert.equal(told[0]?.domain, 'default')
-  // Whoever reads the log has the same, from any place on.
+  // A reader of the log gets the same events, starting at any position.
   const url = endpoint.url('/presence/events?after=4')
   const reader = new EventReader(url, { authorization: `Bearer ${apiSecret}` })
   await until('both are read', () => reader.events.length >= 2)

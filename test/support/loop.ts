@@ -11,7 +11,7 @@ import type { Plenum, PlenumOptions } from './server.ts'
 /** The main thread's activity since the last report. */
 export interface LoopReport {
   /** Processor time of the longest turn of its event loop, in milliseconds. */
-  longestMs: number
+  maxTurnMs: number
   turns: number
   /** Processor time in all, in milliseconds. */
   cpuMs: number
@@ -66,10 +66,10 @@ export function turnLimit(
     while (!isShort && longest.length < attempts) {
       await loop()
       await attack()
-      const { longestMs } = await loop()
-      longest.push(longestMs)
+      const { maxTurnMs } = await loop()
+      longest.push(maxTurnMs)
       // On a busy machine the same work takes longer, as its caches are shared.
-      isShort = longestMs < max * Math.min(2, slowness())
+      isShort = maxTurnMs < max * Math.min(2, slowness())
     }
     const figures = longest.map((ms) => ms.toFixed(1)).join(', ')
     if (process.env['LOOP_FIGURES']) console.error(`# ${what}: ${figures}`)

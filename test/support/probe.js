@@ -16,14 +16,14 @@ function used() {
 }
 
 let at = used()
-let longestMs = 0
+let maxTurnMs = 0
 let turns = 0
 let askedAt = at
 
 // Runs once in each turn, behind what came from sockets, and does not itself make the loop turn.
 function turn() {
   const now = used()
-  longestMs = Math.max(longestMs, now - at)
+  maxTurnMs = Math.max(maxTurnMs, now - at)
   at = now
   turns++
   setImmediate(turn).unref()
@@ -33,8 +33,8 @@ turn()
 createServer((socket) => {
   socket.on('error', () => {})
   const now = used()
-  socket.end(JSON.stringify({ longestMs, turns, cpuMs: now - askedAt }))
-  longestMs = 0
+  socket.end(JSON.stringify({ maxTurnMs, turns, cpuMs: now - askedAt }))
+  maxTurnMs = 0
   turns = 0
   askedAt = now
 })

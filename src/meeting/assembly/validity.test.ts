@@ -156,11 +156,11 @@ test('who may not vote on a question does not do so for others either', () => {
   assert.deepEqual(meeting.poll?.assembly?.electors, new Set([1, 3]))
   assert.equal(cast(meeting, 2, 0, 4), 'You may not vote on this question')
   // A principal who joins then votes for themselves.
-  admitDan(meeting)
+  joinDan(meeting)
   assert.equal(cast(meeting, 4, 0), 'done')
 })
 
-function admitDan(meeting: Meeting): void {
+function joinDan(meeting: Meeting): void {
   const { presence: _, revision: __, ...person } = dan
   const joined = { ...person, subscriber: 104, previous: null, arrival: 'joined' as const }
   apply(meeting, { type: 'joined', people: [joined] }, 0)
@@ -171,7 +171,7 @@ test('a latecomer votes on the question under way only where the rules say so', 
   const answers = [true, false].map((latecomersVote) => {
     const meeting = assemblyOf([ada, bob], [], { rules: { latecomersVote } })
     put(meeting)
-    admitDan(meeting)
+    joinDan(meeting)
     return cast(meeting, 4, 0)
   })
   assert.deepEqual(answers, ['done', 'You may not vote on this question'])
@@ -181,7 +181,7 @@ test('a principal who comes after their vote was cast is told by whom', () => {
   const meeting = assemblyOf([ada, bob], [[4, 2]])
   put(meeting)
   assert.equal(cast(meeting, 2, 0, 4), 'done')
-  admitDan(meeting)
+  joinDan(meeting)
   assert.equal(cast(meeting, 4, 1), 'The vote of Dan was cast already by Bob')
   assert.equal(meeting.poll?.votes.get(4), 0)
 })

@@ -97,12 +97,12 @@ export function isPaperKey(key: string): boolean {
 /** The modulus in an SPKI of such a key, in base64url. */
 export const modulusOf = (key: string): Buffer => Buffer.from(key, 'base64url').subarray(33, 289)
 
-const largestTried = 1000n
+const maxTrialDivisor = 1000n
 
 /** Voters' pages cannot blind what has a factor in common with the modulus: nobody would get a paper, nor know whose fault that is. */
 function hasSmallFactor(key: string): boolean {
   const modulus = BigInt(`0x${modulusOf(key).toString('hex')}`)
-  for (let factor = 2n; factor < largestTried; factor++) if (modulus % factor === 0n) return true
+  for (let factor = 2n; factor < maxTrialDivisor; factor++) if (modulus % factor === 0n) return true
   return false
 }
 

@@ -62,7 +62,7 @@ export type Meeting = {
   result: PollResult | null
   /** When each command with an id was done, by `doneKey`, oldest first; kept for `rememberedMs`. */
   done: Map<string, Millis>
-  /** The same for commands that other nodes have forwarded. */
+  /** The commands forwarded by other nodes that were done, so that none is done twice. */
   forwarded: Forwarded
   /** The newest line of the record: its id (0 for none) and its time as the database writes it (null for none). */
   lastLine: { id: number; time: string | null }

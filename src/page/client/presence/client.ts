@@ -161,7 +161,7 @@ export class PresenceClient {
     const hasApplication = isAnswered || this.state.hasApplication
     if (!hasApplication && reply && reply.status < 500 && reply.status !== 429) return
     const counts = isAnswered ? (reply.content as (number | null)[]) : []
-    // Whoever has come or gone meanwhile is another object, and gets no stale count.
+    // A person who came or left during the request is a new object, and so gets no stale count.
     const people = this.state.people.map((person) => ({
       ...person,
       tabs: counts[asked.indexOf(person)] ?? undefined,

@@ -21,7 +21,7 @@ test('whatever readers ask for, and however they read, they get all of it, once'
     const isStream = random.chance(0.5)
     // Some rings are too small for slow ones.
     const maxBytes = random.pick([20_000, 1_000_000])
-    const { hub, source } = open(isStream ? { tag: 's' } : null, { keep: 5, maxBytes })
+    const { hub, source } = open(isStream ? { tag: 's', end: 0 } : null, { keep: 5, maxBytes })
     const said: Said[] = []
     const patterns = ['#', 'a.#', 'a.*', '*.x', 'a.x', 'prefix:a.', 'b.>', 'b']
     type Session = {
@@ -176,7 +176,7 @@ test('who comes from another node gets what it lacks there, and perhaps the last
 })
 
 test('positions of a stream hold on every node and after a restart, ahead of it too', async () => {
-  const first = open({ tag: 'orders' })
+  const first = open({ tag: 'orders', end: 0 })
   const client = new Client(first.hub)
   await client.subscribe(['#'])
   for (let body = 1; body <= 5; body++) first.source.say('a', String(body))
@@ -184,7 +184,7 @@ test('positions of a stream hold on every node and after a restart, ahead of it 
   const [, second, , , last] = client.heard()
   assert.equal(last?.cursor, 's.orders.5')
   // It has read the last ones only, and not all of them yet.
-  const after = open({ tag: 'orders' })
+  const after = open({ tag: 'orders', end: 0 })
   const bring = (sequence: number): void =>
     after.source.bring([{ topic: 'a', body: Buffer.from(String(sequence)), id: null, sequence }])
   bring(3)
@@ -202,8 +202,22 @@ test('positions of a stream hold on every node and after a restart, ahead of it 
   assert.deepEqual(bodies(ahead), [6])
   assert.deepEqual(bodies(lost), [3, 4, 5, 6])
   // The stream was recreated, so old cursors are invalid.
-  after.source.heard?.up({ tag: 'other' })
+  after.source.heard?.up({ tag: 'other', end: 0 })
   assert.equal((await new Client(after.hub).subscribe(['#'], 's.orders.6')).replay, 'gap')
+})
+
+test('a backfill reaches only readers whose cursor lies before it', async () => {
+  const { hub, source } = open({ tag: 'orders', end: 3 })
+  source.say('a', '1')
+  const [fresh, back] = [new Client(hub), new Client(hub)]
+  await fresh.subscribe(['#'])
+  assert.equal((await back.subscribe(['#'], 's.orders.1')).replay, 'exact')
+  for (const body of ['2', '3', '4']) source.say('a', body)
+  await settled()
+  assert.deepEqual(
+    [fresh, back].map((client) => client.heard().map(({ body }) => body)),
+    [[4], [2, 3, 4]],
+  )
 })
 
 test('a lost connection to the bus is told before what comes after it, and to who was away', async () => {

@@ -97,6 +97,9 @@ export class TopicHub implements Topics {
       clock,
       log,
       received: (message) => this.#received(message),
+      skipped: (position) => {
+        for (const reader of this.#readers) reader.upTo = position
+      },
     })
     this.#timer = setInterval(() => this.#sweep(), sweepMs)
     deps.source.start(this.#intake)
@@ -119,9 +122,13 @@ export class TopicHub implements Topics {
     return this.#intake.downMs
   }
 
+  get isBackfilling(): boolean {
+    return this.#intake.isBackfilling
+  }
+
   join(reader: Reader): void {
     reader.sourceChange = this.#intake.change
-    reader.upTo = this.#timeline.position
+    reader.upTo = this.#intake.liveAfter
     reader.writtenAt = this.#deps.clock()
     this.#readers.add(reader)
   }
@@ -300,10 +307,13 @@ export class TopicHub implements Topics {
     const freshOf = (grants: readonly Grant[]): readonly Pattern[] =>
       patternsOf(grants.filter(({ requested }) => asked.has(requested)))
     const wanted = matcherOf(freshOf(this.#grant(reader, requests, reader.upTo).grants))
-    const { from, replay } = yield* this.#timeline.place(after, wanted)
+    const placed = yield* this.#timeline.place(after, wanted)
     // The reader may have left or changed its token meanwhile.
     if (!reader.open) return
     const { upTo, grants: old } = reader
+    const { from } = placed
+    // A reader that has other subscriptions is already past the part of a backfill that has yet to come.
+    const replay = old.length > 0 && this.isBackfilling ? 'gap' : placed.replay
     const { grants, refused } = this.#grant(reader, requests, from ?? upTo)
     const fresh = freshOf(grants)
     this.#replays[replay]++

@@ -11,12 +11,16 @@ export type IntakeDeps = {
   log: Log
   /** Called for each new message. Returns whether its body is valid, or null if nobody subscribes to it. */
   received: (message: Message) => boolean | null
+  /** Called before a backfill: the messages up to this position are no news to the present readers. */
+  skipped: (position: number) => void
 }
 
 /** Why a bus message is dropped. */
 type Fault = SourceFault | 'topic' | 'body' | 'signature'
 
 const logEveryMs = 60_000
+/** A backfill counts as finished after this long without a message, because its last one may never come. */
+const backfillIdleMs = 2000
 
 /** Validates and counts incoming bus messages, and appends them to the timeline. */
 export class Intake implements SourceHandlers {
@@ -27,6 +31,8 @@ export class Intake implements SourceHandlers {
   #lastGap = 0
   #change = 1
   #downSince: number | null
+  /** Null until the source is up for the first time. */
+  #backfill: { end: number; movedAt: number } | null = null
 
   constructor(deps: IntakeDeps) {
     this.#deps = deps
@@ -58,7 +64,22 @@ export class Intake implements SourceHandlers {
     return this.#downSince === null ? 0 : this.#deps.clock() - this.#downSince
   }
 
+  /** The position after which messages are news. It is ahead of the timeline during a backfill. */
+  get liveAfter(): number {
+    return Math.max(this.#deps.timeline.position, this.#backfill?.end ?? 0)
+  }
+
+  /** Whether the source is still reading what its stream retained at the start. */
+  get isBackfilling(): boolean {
+    const { timeline, clock } = this.#deps
+    const backfill = this.#backfill
+    return (
+      backfill !== null && timeline.position < backfill.end && clock() - backfill.movedAt < backfillIdleMs
+    )
+  }
+
   messages(batch: readonly SourceMessage[]): void {
+    if (this.#backfill) this.#backfill.movedAt = this.#deps.clock()
     const { copy, chunk } = keepTogether(batch)
     let at = 0
     for (const message of batch) {
@@ -81,6 +102,7 @@ export class Intake implements SourceHandlers {
     this.#downSince = null
     this.#change++
     if (this.#deps.timeline.begin(stream)) this.#missing()
+    if (!this.#backfill) this.#beginBackfill(stream?.end ?? 0)
     this.#deps.log({ level: 'info', event: 'topicSourceUp' })
   }
 
@@ -97,6 +119,16 @@ export class Intake implements SourceHandlers {
 
   trouble(endpoint: string, reason: string): void {
     this.#deps.log({ level: 'warn', event: 'topicSourceTrouble', endpoint, reason })
+  }
+
+  #beginBackfill(sequence: number): void {
+    const { timeline, clock, skipped } = this.#deps
+    // The timeline stands where the stream's sequence numbers begin.
+    this.#backfill = { end: timeline.position + sequence, movedAt: clock() }
+    if (sequence === 0) return
+    // Readers who came before the source do not get what was published while they waited.
+    this.#lastGap = this.#change
+    skipped(this.#backfill.end)
   }
 
   #missing(): void {

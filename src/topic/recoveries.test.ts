@@ -28,7 +28,7 @@ test('who comes back to where somebody else has missed nothing gets what has com
 })
 
 test('who reads a stream reads on in one that was made anew, and gets nothing of the old one there', async () => {
-  const { hub, source } = open({ tag: 'old' })
+  const { hub, source } = open({ tag: 'old', end: 0 })
   const bring = (...numbers: number[]): void =>
     source.bring(
       numbers.map((number, at) => ({
@@ -42,7 +42,7 @@ test('who reads a stream reads on in one that was made anew, and gets nothing of
   const before = new Client(hub)
   await before.subscribe(['#'], 's.old.0')
   await settled()
-  source.heard?.up({ tag: 'new' })
+  source.heard?.up({ tag: 'new', end: 0 })
   bring(3, 4)
   const after = new Client(hub)
   await after.subscribe(['#'], 's.new.0')

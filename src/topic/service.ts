@@ -14,7 +14,7 @@ const forewarnMs = 2000
 const spreadMs = 3500
 /** How long the bus may be down before the health check fails. */
 const maxDownMs = 30_000
-/** How long after the start clients are held off if they may need messages that the bus has yet to deliver. */
+/** How long after the start clients are held off while the bus has not answered yet. */
 const startMs = 5000
 /** Maximum tick interval for server-sent events. -ping can lower it for proxies with shorter timeouts. */
 const maxEventTickMs = 20_000
@@ -73,12 +73,13 @@ export class TopicService implements DoorHub<TopicStats> {
 
   /** Whether the bus may still deliver messages from before this process started. */
   get isStarting(): boolean {
-    return this.#wasNeverUp && this.#node.clock() - this.#begun < startMs
+    return this.topics.isBackfilling || (this.#wasNeverUp && this.#node.clock() - this.#begun < startMs)
   }
 
   /** Whether load balancers should send clients here. */
   get isWell(): boolean {
-    return !this.#isLeaving && !this.#wasNeverUp && this.topics.downMs <= maxDownMs
+    const { isBackfilling, downMs } = this.topics
+    return !this.#isLeaving && !this.#wasNeverUp && !isBackfilling && downMs <= maxDownMs
   }
 
   get #wasNeverUp(): boolean {
@@ -91,7 +92,8 @@ export class TopicService implements DoorHub<TopicStats> {
   }
 
   trouble(): string | null {
-    return this.topics.downMs > 0 ? 'the message bus does not answer' : null
+    if (this.topics.downMs > 0) return 'the message bus does not answer'
+    return this.topics.isBackfilling ? 'the messages that the bus retains are being read' : null
   }
 
   announce(): void {

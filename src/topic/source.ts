@@ -15,8 +15,16 @@ export type SourceMessage = Readonly<{
  */
 export type SourceFault = 'large' | 'parts'
 
-/** A broker's stream. Its tag is the same on every node, and changes if the stream is recreated. */
-export type SourceStream = Readonly<{ tag: string }>
+/** A broker's stream. */
+export type SourceStream = Readonly<{
+  /** It is the same on every node, and changes if the stream is recreated. */
+  tag: string
+  /**
+   * The sequence number at which the backfill ends: what the stream held when the source first found it. It is 0
+   * if there is nothing to read. That message may never come, because it can be filtered out, deleted or unusable.
+   */
+  end: number
+}>
 
 /** The hub's callbacks for a source. None of them throws. */
 export type SourceHandlers = Readonly<{

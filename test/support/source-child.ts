@@ -51,7 +51,13 @@ async function open(n: number, { url, options }: Extract<SourceRequest, { type: 
     },
     dropped: (fault, count) => say({ source: n, type: 'dropped', fault, count }),
     up: (stream) =>
-      say({ source: n, type: 'up', tag: stream?.tag ?? null, connections: source.connections() }),
+      say({
+        source: n,
+        type: 'up',
+        tag: stream?.tag ?? null,
+        end: stream?.end ?? 0,
+        connections: source.connections(),
+      }),
     down: (reason) => say({ source: n, type: 'down', reason, connections: source.connections() }),
     gap: () => say({ source: n, type: 'gap' }),
     trouble: (endpoint, reason) => say({ source: n, type: 'trouble', endpoint, reason }),

@@ -227,6 +227,8 @@ function playOne(kind: SourceKind, place: () => Place<Broker>): void {
       assert.deepEqual(next.bodies(topic), numbers(200))
       assert.deepEqual(places(next), places(first))
       assert.deepEqual(places(killed)[0], places(first)[0])
+      const newest = next.of('message').findLast((one) => one.topic === topic)?.sequence ?? Infinity
+      assert.ok((next.of('up')[0]?.end ?? 0) >= newest, 'all that was retained counts as backfill')
     })
 }
 

@@ -26,7 +26,7 @@ export type SourceRequest = { source: number } & (
 export type Told = { source: number } & (
   | { type: 'message'; topic: string; body: string; id: string | null; sequence: number | null }
   | { type: 'dropped'; fault: SourceFault; count: number }
-  | { type: 'up'; tag: string | null; connections: Connections }
+  | { type: 'up'; tag: string | null; end: number; connections: Connections }
   | { type: 'down'; reason: string; connections: Connections }
   | { type: 'trouble'; endpoint: string; reason: string }
   | { type: 'gap' | 'stopped' }

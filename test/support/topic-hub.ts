@@ -73,7 +73,7 @@ export class SlowSocket extends RecordingSocket {
   }
 }
 
-const silent: Metrics = {
+export const silent: Metrics = {
   committed: () => undefined,
   databaseFailed: () => undefined,
   fannedOut: () => undefined,

@@ -1,8 +1,16 @@
 import { createHash } from 'node:crypto'
+import { setTimeout as wait } from 'node:timers/promises'
 import type { Channel, ChannelModel } from 'amqplib'
 import type { SourceStream } from '../source.ts'
 import type { Reading, Take } from './amqp-queue.ts'
 import type { LinkHandlers } from './reconnecting-source.ts'
+
+/** RabbitMQ does not say that a stream is empty. It counts as empty if no message comes within this time. */
+const emptyMs = 1000
+/** The most messages that one chunk of a stream can hold. */
+const maxChunk = 65_535
+
+type Offsets = Readonly<{ first: number; last: number }>
 
 /** Reads a RabbitMQ stream, resuming at the last offset after each reconnect. */
 export class StreamReader {
@@ -29,43 +37,58 @@ export class StreamReader {
   ): Promise<Reading> {
     // An abandoned attempt must not overwrite the state of its successor.
     handlers.over.throwIfAborted()
-    const stream = identify(connection, this.#virtualHost, this.#name, this.#renewals)
-    if (stream.tag !== this.#stream?.tag) this.#last = null
-    this.#stream = stream
-    const continues = this.#last !== null
+    const tag = identify(connection, this.#virtualHost, this.#name, this.#renewals)
     const consume = (from: number) => this.#consume(channel, from, handlers, take)
-    // Request the last message again: if it arrives, nothing after it was evicted.
-    if (this.#last !== null) await consume(this.#last)
-    else
-      await this.#findEnd(connection, handlers, (end) => {
-        consume(Math.max(0, end - this.#retained)).catch((error: Error) => handlers.lost(error.message))
-      })
-    return { stream, continues }
+    if (tag === this.#stream?.tag && this.#last !== null) {
+      // Request the last message again: if it arrives, nothing after it was evicted.
+      await consume(this.#last)
+      return { stream: this.#stream, continues: true }
+    }
+    this.#last = null
+    const { begun, found } = await this.#findEnd(connection, handlers)
+    const isEmpty = await Promise.race([begun, wait(emptyMs, true, { ref: false })])
+    const end = isEmpty ? 0 : (await found).last + 1
+    handlers.over.throwIfAborted()
+    this.#stream = { tag, end }
+    found
+      // Of a stream that was empty, every message is news.
+      .then(({ first, last }) => consume(Math.max(0, (isEmpty ? first : last) - this.#retained)))
+      .catch((error: Error) => handlers.lost(error.message))
+    return { stream: this.#stream, continues: false }
   }
 
   /**
-   * Calls `found` with an offset near the stream's end once it has a message. RabbitMQ does not report the
-   * length.
+   * RabbitMQ does not report where a stream ends, so this reads its newest chunk. `begun` resolves with its
+   * first message, and `found` with its last.
    */
   async #findEnd(
     connection: ChannelModel,
     handlers: LinkHandlers,
-    found: (offset: number) => void,
-  ): Promise<void> {
+  ): Promise<{ begun: Promise<void>; found: Promise<Offsets> }> {
     const channel = await connection.createChannel()
-    await channel.prefetch(1)
-    let isFound = false
-    await channel.consume(
+    await channel.prefetch(maxChunk)
+    const offsets = { first: Infinity, last: 0 }
+    let came = (): void => undefined
+    const begun = new Promise<void>((resolve) => (came = resolve))
+    const { consumerTag } = await channel.consume(
       this.#name,
       (message) => {
-        if (isFound) return
         if (!message) return this.#renewed(handlers)
-        isFound = true
-        found(offsetOf(message))
-        channel.close().catch(() => undefined)
+        offsets.last = offsetOf(message)
+        offsets.first = Math.min(offsets.first, offsets.last)
+        came()
       },
       { arguments: { 'x-stream-offset': 'last' } },
     )
+    const found = begun.then(async () => {
+      // A chunk is sent as a whole, so all of it comes before this answer.
+      await channel.cancel(consumerTag)
+      channel.close().catch(() => undefined)
+      return offsets
+    })
+    // The caller may have given up by then.
+    found.catch(() => undefined)
+    return { begun, found }
   }
 
   async #consume(channel: Channel, from: number, handlers: LinkHandlers, take: Take): Promise<void> {
@@ -107,13 +130,8 @@ function offsetOf({ properties }: { properties: { headers?: Record<string, unkno
  * RabbitMQ does not say when a stream was created. A recreated stream should get a new name, or nodes that were absent
  * at the time take it for the old one.
  */
-function identify(
-  { connection }: ChannelModel,
-  virtualHost: string,
-  name: string,
-  renewals: number,
-): SourceStream {
+function identify({ connection }: ChannelModel, virtualHost: string, name: string, renewals: number): string {
   const cluster = connection.serverProperties['cluster_name'] ?? ''
   const whole = [cluster, virtualHost, name, ...(renewals > 0 ? [renewals] : [])]
-  return { tag: createHash('sha256').update(whole.join('\n')).digest('hex').slice(0, 12) }
+  return createHash('sha256').update(whole.join('\n')).digest('hex').slice(0, 12)
 }

@@ -50,12 +50,11 @@ export class StreamReader {
     const manager = await jetstreamManager(connection)
     const info = await manager.streams.info(this.#name)
     const tag = createHash('sha256').update(`${this.#name}\n${info.created}`).digest('hex').slice(0, 12)
-    const isSame = tag === this.#stream?.tag
-    const continues = isSame && !(await this.#isLacking(manager, info))
+    const known = tag === this.#stream?.tag ? this.#stream : null
+    const continues = known !== null && !(await this.#isLacking(manager, info))
     // An abandoned attempt must not overwrite the state of its successor.
     handlers.over.throwIfAborted()
-    if (!isSame) this.#last = Math.max(0, info.state.last_seq - this.#retained)
-    this.#stream = { tag }
+    this.#stream = known ?? this.#beginAt(tag, info)
     const client = jetstream(connection)
     /** A generation counter, used to ignore late messages from a stopped consumer. */
     let turn = 0
@@ -96,6 +95,12 @@ export class StreamReader {
       resume: () => void begin().catch((error: unknown) => handlers.lost(describeError(error))),
       publish: (topic, body) => publish(client, topic, body),
     }
+  }
+
+  /** Chooses where a stream is read from that is new to this process. */
+  #beginAt(tag: string, { state }: StreamInfo): SourceStream {
+    this.#last = Math.max(0, state.first_seq - 1, state.last_seq - this.#retained)
+    return { tag, end: this.#last < state.last_seq ? state.last_seq : 0 }
   }
 
   /** Whether the stream may have deleted messages that we have not read. */

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { SourceOptions, SourceStream } from '../source.ts'
+import type { SourceOptions } from '../source.ts'
 import type { Link, LinkHandlers } from './reconnecting-source.ts'
 import type { RedisClient, Reply } from './redis-client.ts'
 
@@ -17,12 +17,14 @@ type Entry = Readonly<{ id: string; fields: ReadonlyMap<string, Buffer> }>
  */
 export class StreamReader {
   readonly #key: string
-  readonly #stream: SourceStream
+  readonly #tag: string
   readonly #retained: number
   readonly #retainedBytes: number
   readonly #pingMs: number
   /** The last entry that came, or after which to begin; null before the first connection. */
   #last: string | null = null
+  /** The position of the newest entry at the first connection. */
+  #end = 0
   #position = 0
   #isPaused = false
   #resume: () => void = () => undefined
@@ -33,15 +35,17 @@ export class StreamReader {
     this.#retainedBytes = retainedBytes
     this.#pingMs = pingMs
     // Ids are based on time, so a recreated stream continues the old one and keeps its tag.
-    this.#stream = { tag: createHash('sha256').update(`${database}\n${key}`).digest('hex').slice(0, 12) }
+    this.#tag = createHash('sha256').update(`${database}\n${key}`).digest('hex').slice(0, 12)
   }
 
   async read(client: RedisClient, handlers: LinkHandlers): Promise<Omit<Link, 'publish' | 'close'>> {
     const continues = this.#last !== null && (await this.#isThere(client, this.#last))
-    const last = this.#last ?? (await this.#findBeginning(client))
+    const { last, end } =
+      this.#last === null ? await this.#findBackfill(client) : { last: this.#last, end: this.#end }
     // An abandoned attempt must not overwrite the state of its successor.
     handlers.over.throwIfAborted()
     this.#last = last
+    this.#end = end
     this.#isPaused = false
     // Wake a read loop that paused on the lost connection, so that it notices the loss.
     this.#resume()
@@ -50,7 +54,7 @@ export class StreamReader {
       client.close()
     })
     return {
-      stream: this.#stream,
+      stream: { tag: this.#tag, end },
       continues,
       pause: () => void (this.#isPaused = true),
       resume: () => {
@@ -80,21 +84,23 @@ export class StreamReader {
     return id === beginning || listOf(await client.ask('XRANGE', this.#key, id, id)).length > 0
   }
 
-  /** Finds the id after which the initial read starts. */
-  async #findBeginning(client: RedisClient): Promise<string> {
-    let end = '+'
+  /** Finds the id after which the backfill starts, and the position at which it ends. */
+  async #findBackfill(client: RedisClient): Promise<{ last: string; end: number }> {
+    let end = 0
+    let from = '+'
     let [count, bytes] = [0, 0]
     for (;;) {
-      const page = entriesOf(await client.ask('XREVRANGE', this.#key, end, '-', 'COUNT', String(ahead)))
+      const page = entriesOf(await client.ask('XREVRANGE', this.#key, from, '-', 'COUNT', String(ahead)))
       // Each page begins with the last entry of the one before it.
-      const entries = page[0]?.id === end ? page.slice(1) : page
+      const entries = page[0]?.id === from ? page.slice(1) : page
       for (const { id, fields } of entries) {
-        if (count++ === this.#retained || bytes > this.#retainedBytes) return id
+        if (count++ === this.#retained || bytes > this.#retainedBytes) return { last: id, end }
+        end ||= positionOf(id)
         for (const { length } of fields.values()) bytes += length
       }
       const oldest = entries.at(-1)
-      if (!oldest) return beginning
-      end = oldest.id
+      if (!oldest) return { last: beginning, end }
+      from = oldest.id
     }
   }
 
@@ -103,10 +109,14 @@ export class StreamReader {
    * counting within one millisecond and may overflow its range, so positions are forced to increase.
    */
   #place(id: string): number {
-    const [milliseconds = 0, count = 0] = id.split('-').map(Number)
-    this.#position = Math.max(this.#position + 1, milliseconds * perMillisecond + count)
+    this.#position = Math.max(this.#position + 1, positionOf(id))
     return this.#position
   }
+}
+
+function positionOf(id: string): number {
+  const [milliseconds = 0, count = 0] = id.split('-').map(Number)
+  return milliseconds * perMillisecond + count
 }
 
 function listOf(reply: Reply | undefined): readonly Reply[] {

@@ -114,7 +114,9 @@ export class Intake implements SourceHandlers {
 
   gap(): void {
     this.#deps.timeline.gap()
-    this.#missing()
+    // A backfill may have thousands of holes, which are no loss of this node and no cause for an alert.
+    if (this.isBackfilling) this.#lastGap = ++this.#change
+    else this.#missing()
   }
 
   trouble(endpoint: string, reason: string): void {

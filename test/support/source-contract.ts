@@ -31,6 +31,16 @@ export type SourceKind = {
   retains: boolean
   /** Whether the broker holds messages for a paused source. If not, the source reports a gap. */
   waits: boolean
+  /** Makes a stream that keeps about 200 messages. */
+  shortStream?: (port: number) => Promise<ShortStream>
+}
+
+export type ShortStream = {
+  topic: string
+  /** The ways to read it. The first one also publishes. */
+  urls: readonly [string, ...string[]]
+  /** Resolves when the broker has removed the older messages, if it does not do so at once. */
+  trimmed?: () => Promise<void>
 }
 
 /** The tests' shared fixture: a broker, and sources in another process. */
@@ -230,6 +240,45 @@ function playOne(kind: SourceKind, place: () => Place<Broker>): void {
       const newest = next.of('message').findLast((one) => one.topic === topic)?.sequence ?? Infinity
       assert.ok((next.of('up')[0]?.end ?? 0) >= newest, 'all that was retained counts as backfill')
     })
+
+  const { shortStream } = kind
+  if (shortStream)
+    test('what a stream drops while a source pauses or lags is told as a gap, in its place', async (t) =>
+      playTrimming(await shortStream(place().broker.port), place(), t))
+}
+
+async function playTrimming(
+  { topic, urls, trimmed }: ShortStream,
+  place: Place<Broker>,
+  t: TestContext,
+): Promise<void> {
+  const other = await SourceProcess.start()
+  t.after(() => other.kill())
+  const lagging = urls.map((url) => other.open(url))
+  const [publisher, paused] = await Promise.all([
+    place.open(urls[0]),
+    place.open(urls[0]),
+    ...lagging.map(isUp),
+  ])
+  const sources = [paused, ...lagging]
+  await publishAll(publisher, topic, ['0'])
+  for (const source of sources) await hears(source, topic, '0')
+  paused.pause()
+  const thaw = other.freeze()
+  await publishAll(publisher, topic, numbers(1000).slice(1))
+  await trimmed?.()
+  paused.resume()
+  thaw()
+  for (const source of sources) {
+    await hears(source, topic, '999')
+    const heard = source.bodies(topic).map(Number)
+    assert.ok(heard.length < 1000, 'the broker has dropped some')
+    const told = heard.flatMap((n, at) =>
+      at === 0 || n === (heard[at - 1] ?? 0) + 1 ? [`${n}`] : ['gap', `${n}`],
+    )
+    assert.deepEqual(story(source, topic), ['up', ...told])
+  }
+  await Promise.all([publisher.stop(), paused.stop()])
 }
 
 type Tools = {
@@ -243,16 +292,14 @@ async function toolsOf({ url }: SourceKind, place: Place<Broker>): Promise<Tools
   const topic = place.newTopic()
   const open: Tools['open'] = (port = place.broker.port, options) => place.open(url(port, topic), options)
   const publisher = await open()
-  return {
-    topic,
-    open,
-    async publish(...bodies) {
-      // Publish in batches, because slow confirmations time out.
-      for (let from = 0; from < bodies.length; from += 100) {
-        const some = bodies.slice(from, from + 100)
-        assert.equal(await publisher.publish(...some.map((body): [string, string] => [topic, body])), null)
-      }
-    },
+  return { topic, open, publish: (...bodies) => publishAll(publisher, topic, bodies) }
+}
+
+/** Publishes in batches, because slow confirmations time out. */
+async function publishAll(publisher: RemoteSource, topic: string, bodies: readonly string[]): Promise<void> {
+  for (let from = 0; from < bodies.length; from += 100) {
+    const some = bodies.slice(from, from + 100)
+    assert.equal(await publisher.publish(...some.map((body): [string, string] => [topic, body])), null)
   }
 }
 

@@ -140,6 +140,12 @@ export class SourceProcess {
     return source
   }
 
+  /** Halts it until the returned function is called: its connections stay, and it reads nothing. */
+  freeze(): () => void {
+    this.#child.kill('SIGSTOP')
+    return () => void this.#child.kill('SIGCONT')
+  }
+
   /** Ends it at once. Fails if it has ended by itself, or complained. */
   async kill(): Promise<void> {
     const hadEnded = this.#child.exitCode !== null

@@ -3,11 +3,36 @@ import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { connect } from 'amqplib'
 import { hasRabbit, startRabbit } from '../support/rabbitmq.ts'
-import { sourceContract } from '../support/source-contract.ts'
+import { type ShortStream, sourceContract } from '../support/source-contract.ts'
 import { until } from '../support/until.ts'
 
 const url = (port: number, password = 'secret word'): string =>
   `amqp://plenum:${encodeURIComponent(password)}@127.0.0.1:${port}`
+
+async function shortStream(port: number): Promise<ShortStream> {
+  const connection = await connect(url(port))
+  const channel = await connection.createChannel()
+  const limits = { 'x-max-length-bytes': 20_000, 'x-stream-max-segment-size-bytes': 5000 }
+  await channel.assertQueue('short', { durable: true, arguments: { 'x-queue-type': 'stream', ...limits } })
+  await channel.bindQueue('short', 'amq.topic', 'short')
+  await connection.close()
+  const oldest = async (): Promise<number> => {
+    const connection = await connect(url(port))
+    const channel = await connection.createChannel()
+    await channel.prefetch(1)
+    const body = await new Promise((resolve) => {
+      const from = { arguments: { 'x-stream-offset': 'first' } }
+      void channel.consume('short', (message) => resolve(message?.content.toString()), from)
+    })
+    await connection.close()
+    return Number(body)
+  }
+  return {
+    topic: 'short',
+    urls: [`${url(port)}?stream=short`],
+    trimmed: () => until('the stream is trimmed', async () => (await oldest()) > 600, 20_000),
+  }
+}
 
 sourceContract(
   'AMQP',
@@ -26,6 +51,7 @@ sourceContract(
         url: (port, _topic, password) => `${url(port, password)}?stream=log`,
         retains: true,
         waits: true,
+        shortStream,
       },
     ],
   },

@@ -35,6 +35,14 @@ sourceContract(
         url: (port, _topic, password) => `${url(port, password)}?stream=log`,
         retains: true,
         waits: true,
+        async shortStream(port) {
+          const connection = await connect({ port, user: 'plenum', pass: 'secret word' })
+          const { streams } = await jetstreamManager(connection)
+          await streams.add({ name: 'short', subjects: ['short.>'], max_msgs: 200 })
+          await connection.close()
+          const whole = `${url(port)}?stream=short`
+          return { topic: 'short.a', urls: [whole, `${whole}&subject=short.a`] }
+        },
       },
     ],
   },
@@ -55,6 +63,25 @@ sourceContract(
         text: 'NATS has no such topics',
         again: false,
       })
+    })
+
+    test('what a filter leaves out is no gap', async () => {
+      const { broker } = place()
+      const source = await place().open(`${url(broker.port)}?stream=log&subject=plenum.odd`)
+      const all = Array.from({ length: 40 }, (_, n): [string, string] => [
+        `plenum.${n % 2 ? 'odd' : 'even'}`,
+        `${n}`,
+      ])
+      source.pause()
+      assert.equal(await source.publish(...all), null)
+      source.resume()
+      await until('the last is heard', () => source.bodies().includes('39'), 20_000)
+      assert.deepEqual(
+        source.bodies(),
+        all.filter((_, n) => n % 2).map(([, body]) => body),
+      )
+      assert.deepEqual(source.of('gap'), [])
+      await source.stop()
     })
 
     test('nobody publishes to subjects by which the server is managed', async () => {

@@ -41,6 +41,11 @@ sourceContract(
         url: (port, _topic, password) => url(port, 'stream=log', password),
         retains: true,
         waits: true,
+        shortStream: async (port) => ({
+          topic: 'a',
+          urls: [url(port, 'stream=short')],
+          trimmed: () => order(port, [['XTRIM', 'short', 'MAXLEN', '200']]),
+        }),
       },
     ],
   },

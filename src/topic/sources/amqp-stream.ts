@@ -3,6 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Channel, ChannelModel } from 'amqplib'
 import type { SourceStream } from '../source.ts'
 import type { Reading, Take } from './amqp-queue.ts'
+import { JumpCheck } from './jump-check.ts'
 import type { LinkHandlers } from './reconnecting-source.ts'
 
 /** RabbitMQ does not say that a stream is empty. It counts as empty if no message comes within this time. */
@@ -38,7 +39,7 @@ export class StreamReader {
     // An abandoned attempt must not overwrite the state of its successor.
     handlers.over.throwIfAborted()
     const tag = identify(connection, this.#virtualHost, this.#name, this.#renewals)
-    const consume = (from: number) => this.#consume(channel, from, handlers, take)
+    const consume = (from: number) => this.#consume(connection, channel, from, handlers, take)
     if (tag === this.#stream?.tag && this.#last !== null) {
       // Request the last message again: if it arrives, nothing after it was evicted.
       await consume(this.#last)
@@ -91,21 +92,48 @@ export class StreamReader {
     return { begun, found }
   }
 
-  async #consume(channel: Channel, from: number, handlers: LinkHandlers, take: Take): Promise<void> {
-    let isFirst = true
+  /** The offset of the oldest message of a stream that is not empty. */
+  async #findOldest(connection: ChannelModel): Promise<number> {
+    const channel = await connection.createChannel()
+    await channel.prefetch(1)
+    const offset = await new Promise<number>((resolve, reject) => {
+      const from = { arguments: { 'x-stream-offset': 'first' } }
+      channel.consume(this.#name, (message) => message && resolve(offsetOf(message)), from).catch(reject)
+    })
+    channel.close().catch(() => undefined)
+    return offset
+  }
+
+  async #consume(
+    connection: ChannelModel,
+    channel: Channel,
+    from: number,
+    handlers: LinkHandlers,
+    take: Take,
+  ): Promise<void> {
+    // Offsets also jump where other consumers have stored their own in the stream.
+    const jumps = new JumpCheck(handlers, () => this.#findOldest(connection))
+    let previous = this.#last
+    /** How many offsets may be skipped without a question to the broker. */
+    let slack = 0
     await channel.consume(
       this.#name,
       (message) => {
         if (handlers.over.aborted) return
-        if (!message || offsetOf(message) < (this.#last ?? 0)) return this.#renewed(handlers)
+        if (!message || offsetOf(message) < (previous ?? 0)) return this.#renewed(handlers)
         const offset = offsetOf(message)
-        const isRepeated = isFirst && offset === this.#last
-        if (isFirst && this.#last !== null && offset !== this.#last && offset !== this.#last + 1)
-          handlers.gap()
-        isFirst = false
-        this.#last = offset
-        // Offsets start at 0, and sequence numbers at 1.
-        if (!isRepeated) take(message, offset + 1)
+        const isJump = previous !== null && offset > previous + 1 + slack
+        // RabbitMQ may use the first offset of a segment itself. An open reader loses only whole segments.
+        slack = 1
+        if (offset === previous) return
+        const next = (previous ?? 0) + 1
+        previous = offset
+        jumps.take(isJump ? next : null, () => {
+          if (handlers.over.aborted) return
+          this.#last = offset
+          // Offsets start at 0, and sequence numbers at 1.
+          take(message, offset + 1)
+        })
       },
       { arguments: { 'x-stream-offset': from } },
     )

@@ -10,6 +10,7 @@ import {
 import { errors, type NatsConnection } from '@nats-io/transport-node'
 import { describeError } from '../../db/pool.ts'
 import { NotPublished, type SourceStream } from '../source.ts'
+import { JumpCheck } from './jump-check.ts'
 import type { LinkHandlers } from './reconnecting-source.ts'
 import { type Reading, refuseOwn, toMessage } from './nats-subject.ts'
 
@@ -17,6 +18,8 @@ import { type Reading, refuseOwn, toMessage } from './nats-subject.ts'
 const ahead = 250
 /** With more deleted messages than this, assume a gap instead of listing them. */
 const maxDeleted = 10_000
+/** After a silence this long, the reader has been waiting for messages and not lagging. */
+const laggingMs = 5000
 
 async function publish(client: JetStreamClient, topic: string, body: Buffer): Promise<void> {
   refuseOwn(topic)
@@ -59,8 +62,10 @@ export class StreamReader {
     /** A generation counter, used to ignore late messages from a stopped consumer. */
     let turn = 0
     let stop = (): void => undefined
-    const begin = async (): Promise<void> => {
+    const begin = async (isResuming: boolean): Promise<void> => {
       const own = (turn += 1)
+      const isCurrent = (): boolean => own === turn && !handlers.over.aborted
+      if (isResuming) await this.#checkPause(manager, handlers, isCurrent)
       const consumer = await client.consumers.get(this.#name, {
         opt_start_seq: this.#last + 1,
         ...(this.#subject !== undefined && { filter_subjects: this.#subject }),
@@ -68,11 +73,7 @@ export class StreamReader {
       const messages = await consumer.consume({
         max_messages: ahead,
         abort_on_missing_resource: true,
-        callback: (message: JsMsg) => {
-          if (own !== turn || handlers.over.aborted) return
-          this.#last = message.seq
-          handlers.message(toMessage(message, message.seq))
-        },
+        callback: this.#receiver(manager, handlers, isCurrent),
       })
       void messages.closed().then((error) => {
         if (own === turn) handlers.lost(error ? describeError(error) : 'the stream has ended')
@@ -84,7 +85,7 @@ export class StreamReader {
       if (own === turn) stop = end
       else end()
     }
-    await begin()
+    await begin(false)
     return {
       stream: this.#stream,
       continues,
@@ -92,9 +93,50 @@ export class StreamReader {
         turn += 1
         stop()
       },
-      resume: () => void begin().catch((error: unknown) => handlers.lost(describeError(error))),
+      resume: () => void begin(true).catch((error: unknown) => handlers.lost(describeError(error))),
       publish: (topic, body) => publish(client, topic, body),
     }
+  }
+
+  /** Returns a consumer's callback. JetStream skips in silence what it has removed meanwhile. */
+  #receiver(
+    { streams }: JetStreamManager,
+    handlers: LinkHandlers,
+    isCurrent: () => boolean,
+  ): (message: JsMsg) => void {
+    const jumps = new JumpCheck(handlers, async () => (await streams.info(this.#name)).state.first_seq)
+    let next = this.#last + 1
+    let heardAt = performance.now()
+    return (message) => {
+      if (!isCurrent()) return
+      const { seq } = message
+      const skipped = seq > next ? next : null
+      const now = performance.now()
+      // With a filter, numbers jump all the time, and a rare subject outlives what the stream keeps of the
+      // others. Only a reader that works through a backlog can have been overtaken.
+      const isLagging = this.#subject !== undefined && message.info.pending > 0 && now - heardAt < laggingMs
+      next = seq + 1
+      heardAt = now
+      if (skipped !== null && this.#subject === undefined) handlers.gap()
+      jumps.take(isLagging ? skipped : null, () => {
+        if (!isCurrent()) return
+        this.#last = seq
+        handlers.message(toMessage(message, seq))
+      })
+    }
+  }
+
+  /** Tells of what the stream has lost during a pause, because no later message may come to show it. */
+  async #checkPause(
+    manager: JetStreamManager,
+    handlers: LinkHandlers,
+    isCurrent: () => boolean,
+  ): Promise<void> {
+    const info = await manager.streams.info(this.#name)
+    if (!(await this.#isLacking(manager, info)) || !isCurrent()) return
+    handlers.gap()
+    // The next message must not tell the same loss again.
+    this.#last = Math.max(this.#last, info.state.first_seq - 1)
   }
 
   /** Chooses where a stream is read from that is new to this process. */

@@ -102,8 +102,9 @@ export class ReconnectingSource implements Source {
     if (!this.#pause) return
     this.#pause = null
     this.#resumed?.()
-    this.#flush()
+    // The flush comes last, because it may pause the link again.
     this.#link?.resume?.()
+    this.#flush()
   }
 
   async publish(topic: string, body: Buffer): Promise<void> {

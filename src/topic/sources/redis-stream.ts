@@ -49,7 +49,7 @@ export class StreamReader {
     this.#isPaused = false
     // Wake a read loop that paused on the lost connection, so that it notices the loss.
     this.#resume()
-    this.#keepReading(client, handlers).catch((error: Error) => {
+    this.#keepReading(client, handlers, continues).catch((error: Error) => {
       handlers.lost(error.message)
       client.close()
     })
@@ -64,13 +64,27 @@ export class StreamReader {
     }
   }
 
-  async #keepReading(client: RedisClient, handlers: LinkHandlers): Promise<void> {
+  async #keepReading(client: RedisClient, handlers: LinkHandlers, continues: boolean): Promise<void> {
+    /** The entry after which a gap has been told. */
+    let told = continues ? null : this.#last
+    const check = async (id: string): Promise<void> => {
+      if (id === told || (await this.#isThere(client, id))) return
+      told = id
+      handlers.gap()
+    }
     for (;;) {
-      if (this.#isPaused) await new Promise<void>((resolve) => (this.#resume = resolve))
+      const last = this.#last ?? beginning
+      if (this.#isPaused) {
+        await new Promise<void>((resolve) => (this.#resume = resolve))
+        await check(last)
+      }
       const how = ['COUNT', String(ahead), 'BLOCK', String(this.#pingMs)]
-      const reply = await client.ask('XREAD', ...how, 'STREAMS', this.#key, this.#last ?? beginning)
+      const reply = await client.ask('XREAD', ...how, 'STREAMS', this.#key, last)
+      const entries = entriesOf(listOf(listOf(reply)[0])[1])
+      // A full page means that we lag. Ids are not consecutive, so they do not show what was trimmed.
+      if (entries.length === ahead) await check(last)
       if (handlers.over.aborted) return
-      for (const { id, fields } of entriesOf(listOf(listOf(reply)[0])[1])) {
+      for (const { id, fields } of entries) {
         this.#last = id
         const [topic, body] = [fields.get('topic'), fields.get('body')]
         if (topic && body) handlers.message({ topic, body, id, sequence: this.#place(id) })

@@ -147,6 +147,8 @@ export class TopicClient implements SocketHandlers {
       ...inForce(subscribed.patterns),
       replay,
     })
+    // An old client cannot be told why it was cut, and would come back at once.
+    if (this.#reader.wire === 'old') return
     const hasToken = !this.#deps.access.wantsToken || this.#rights.leftMs !== null
     if (subscribed.refused.length > 0 && subscribed.patterns.length === 0 && !hasToken)
       this.#end(closeCodes.token)

@@ -58,6 +58,13 @@ test('who asks for more gets what is allowed, and who asks for something else is
   for (const client of [stranger, known, old]) client.leave()
 })
 
+test('an old page that asks for a forbidden topic stays, and gets the public one', async () => {
+  const old = await TopicClient.old(plenum, 'team.a', 'news.')
+  await publish({ topic: 'news.a', body: 'public' })
+  await old.hears('public')
+  old.leave()
+})
+
 test('a connection ends with its token, unless it shows a newer one; that takes away what it lacks', async () => {
   const brief = await tokenFor({ topics: ['team.#'] }, 3)
   const [ends, stays] = [await join(brief), await join(brief)]

@@ -12,8 +12,9 @@ type Internals = { _handle?: { reading: boolean; readStop: () => void; readStart
 
 /**
  * Reads a busy broker's connection only every `pauseMs`, as a network card coalesces its interrupts: waking up for a
- * message costs more than delivering it. Messages that come now and then, floods, and answers to requests are read at
- * once. Call it when the socket has its reader. It does nothing on Deno, whose sockets are built differently.
+ * message costs more than delivering it. Messages that come now and then, and floods, are read at once. No pause
+ * begins right after a request, but an answer that arrives during a pause waits for its end. Call it when the
+ * socket has its reader. It does nothing on Deno, whose sockets are built differently.
  */
 export function coalesceReads(socket: Socket & Internals): void {
   if ('deno' in process.versions) return

@@ -53,6 +53,18 @@ test('the index finds what a look at every pattern finds, whatever comes and goe
   }
 })
 
+test('a full index has room only for patterns that it has, until some are given up', () => {
+  const audiences = new Audiences<string>(10)
+  const pattern = (n: number): Pattern => ({ text: `topic${n}`, end: 'exact' })
+  const joined: Audience<string>[] = []
+  while (joined.length < 20 && audiences.hasRoomFor(pattern(joined.length)))
+    joined.push(audiences.join([pattern(joined.length)]))
+  assert.ok(joined.length >= 5 && joined.length < 10, `${joined.length} patterns`)
+  assert.ok(audiences.hasRoomFor(pattern(0)))
+  for (const audience of joined) audiences.leave(audience)
+  assert.ok(audiences.hasRoomFor(pattern(joined.length)))
+})
+
 test('who wants the same is one audience, found once by whatever matches, and gone with the last of them', () => {
   const audiences = new Audiences<string>()
   const patterns: Pattern[] = [

@@ -19,15 +19,20 @@ export type Audience<Member> = {
 type Wanted<Member> = { readonly id: number; readonly by: Set<Audience<Member>> }
 
 /** Limits the index to about 100 MB, whatever clients subscribe to. */
-const maxPlaces = 400_000
+const defaultMaxPlaces = 400_000
 
 /** All audiences, indexed for matching by topic. */
 export class Audiences<Member> {
   readonly #index = new PatternIndex<Wanted<Member>>()
   readonly #byKey = new Map<string, Audience<Member>>()
+  readonly #maxPlaces: number
   #lastId = 0
   #search = 0
   #patterns = 0
+
+  constructor(maxPlaces = defaultMaxPlaces) {
+    this.#maxPlaces = maxPlaces
+  }
 
   get size(): number {
     return this.#byKey.size
@@ -40,7 +45,7 @@ export class Audiences<Member> {
 
   /** Whether the index has room for a pattern. It always does for one that is already subscribed. */
   hasRoomFor(pattern: Pattern): boolean {
-    return this.#index.places < maxPlaces || this.#index.get(pattern) !== undefined
+    return this.#index.places < this.#maxPlaces || this.#index.get(pattern) !== undefined
   }
 
   /** Returns the audience for these distinct patterns. Each call needs a matching `leave`. */

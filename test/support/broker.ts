@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { freePort } from '../../demo/port.ts'
 import { tether } from '../../src/edge/tether.ts'
+import { makeCertificate } from './certificate.ts'
 import { until } from './until.ts'
 
 /** A message broker of a test, on a port and in a folder of its own. */
@@ -17,6 +18,9 @@ export interface Broker {
   restart(meanwhile?: () => Promise<void>): Promise<void>
   stop(): Promise<void>
 }
+
+/** A broker that also speaks TLS, at a port of its own and with a self-signed certificate in the file `ca`. */
+export type SecureBroker = Broker & Readonly<{ tlsPort: number; ca: string }>
 
 /** How a broker is started. */
 export type BrokerProgram = {
@@ -84,6 +88,30 @@ export async function startBroker({ command, prepare, startMs = 5000 }: BrokerPr
       await rm(folder, { recursive: true, force: true, maxRetries: 5 })
     },
   }
+}
+
+/** Starts a broker whose `prepare` is also given a second port, and the files of a certificate for it. */
+export async function startSecureBroker(
+  command: string,
+  prepare: (place: {
+    folder: string
+    port: number
+    tlsPort: number
+    cert: string
+    key: string
+  }) => ReturnType<BrokerProgram['prepare']>,
+): Promise<SecureBroker> {
+  const tlsPort = await freePort()
+  let ca = ''
+  const broker = await startBroker({
+    command,
+    prepare(place) {
+      const files = makeCertificate(place.folder, 'ec')
+      ca = files.cert
+      return prepare({ ...place, tlsPort, ...files })
+    },
+  })
+  return Object.assign(broker, { tlsPort, ca })
 }
 
 /** Whether something accepts connections at a port of this machine. */

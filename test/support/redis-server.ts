@@ -1,22 +1,23 @@
-import { type Broker, hasProgram, startBroker } from './broker.ts'
+import { hasProgram, type SecureBroker, startSecureBroker } from './broker.ts'
 
 export const hasRedis = hasProgram('redis-server')
 
 /** Redis whose password is `secret word`; all that it has confirmed is on disk. */
-export function startRedis(): Promise<Broker> {
-  return startBroker({
-    command: 'redis-server',
-    async prepare({ folder, port }) {
-      const settings = {
-        bind: '127.0.0.1',
-        port: String(port),
-        dir: folder,
-        requirepass: 'secret word',
-        appendonly: 'yes',
-        appendfsync: 'always',
-        save: '',
-      }
-      return { args: Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]) }
-    },
+export function startRedis(): Promise<SecureBroker> {
+  return startSecureBroker('redis-server', async ({ folder, port, tlsPort, cert, key }) => {
+    const settings = {
+      bind: '127.0.0.1',
+      port: String(port),
+      'tls-port': String(tlsPort),
+      'tls-cert-file': cert,
+      'tls-key-file': key,
+      'tls-auth-clients': 'no',
+      dir: folder,
+      requirepass: 'secret word',
+      appendonly: 'yes',
+      appendfsync: 'always',
+      save: '',
+    }
+    return { args: Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]) }
   })
 }

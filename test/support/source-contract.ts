@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
 import { after, before, suite, test } from 'node:test'
 import type { TestContext } from 'node:test'
 import { freePort } from '../../demo/port.ts'
-import type { Broker } from './broker.ts'
+import type { Broker, SecureBroker } from './broker.ts'
+import { isLong } from './long-form.ts'
 import { type RemoteSource, SourceProcess } from './source-process.ts'
 import { scaledTimeout } from './timeouts.ts'
 import { openTcpProxy } from './tcp-proxy.ts'
@@ -66,14 +68,14 @@ class Place<B extends Broker> {
   }
 }
 
-const isUp = ({ told }: RemoteSource): Promise<void> =>
+export const isUp = ({ told }: RemoteSource): Promise<void> =>
   until(
     'the source is up',
     () => told.findLast(({ type }) => /^(up|down)$/.test(type))?.type === 'up',
     20_000,
   )
 
-const hears = (source: RemoteSource, topic: string, last: string): Promise<void> =>
+export const hears = (source: RemoteSource, topic: string, last: string): Promise<void> =>
   until(`"${last.slice(0, 50)}" is heard on ${topic}`, () => source.bodies(topic).includes(last), 20_000)
 
 /** Options for sources that should detect a dead broker quickly, scaled for a busy machine. */
@@ -108,6 +110,11 @@ export function sourceContract<B extends Broker>(
       for (const kind of kinds) suite(kind.name, { concurrency: true }, () => playOne(kind, () => place))
       more(() => place)
     })
+    // These run one at a time, because they keep the cores busy.
+    if (isLong)
+      for (const kind of kinds)
+        test(`${kind.name}: of 100,000 messages none is lost`, async () =>
+          playFlood(await toolsOf(kind, place)))
     test('the broker is killed and comes back', (t) => playRestart(kinds, place, t))
   })
 }
@@ -117,15 +124,7 @@ function playOne(kind: SourceKind, place: () => Place<Broker>): void {
   const play = (title: string, body: (tools: Tools, t: TestContext) => Promise<void>): void =>
     void test(title, async (t) => body(await toolsOf(kind, place()), t))
 
-  play('messages come in the order of the bus, byte for byte, and are confirmed', async (tools) => {
-    const { topic, open, publish } = tools
-    const source = await open()
-    const bodies = [...numbers(300), '{"a":"ä🎉\\u0000"}', ' [1]\n', 'no JSON']
-    await publish(...bodies)
-    await hears(source, topic, 'no JSON')
-    assert.deepEqual(story(source, topic), ['up', ...bodies])
-    assert.deepEqual(source.of('up')[0]?.connections, { up: 1, wanted: 1 })
-  })
+  play('messages come in the order of the bus, byte for byte, and are confirmed', playOrder)
 
   play('who is not there at the start is tried again and again', async ({ topic, publish }, t) => {
     const { broker, sources } = place()
@@ -281,7 +280,36 @@ async function playTrimming(
   await Promise.all([publisher.stop(), paused.stop()])
 }
 
-type Tools = {
+export async function playOrder({ topic, open, publish }: Tools): Promise<void> {
+  const source = await open()
+  const bodies = [...numbers(300), '{"a":"ä🎉\\u0000"}', ' [1]\n', 'no JSON']
+  await publish(...bodies)
+  await hears(source, topic, 'no JSON')
+  assert.deepEqual(story(source, topic), ['up', ...bodies])
+  assert.deepEqual(source.of('up')[0]?.connections, { up: 1, wanted: 1 })
+}
+
+export async function playFlood({ topic, open, publish }: Tools): Promise<void> {
+  const source = await open()
+  const bodies = numbers(100_000)
+  await publish(...bodies)
+  await hears(source, topic, '99999')
+  assert.deepEqual(story(source, topic), ['up', ...bodies])
+  await source.stop()
+}
+
+/** Reads and publishes the topic `secure` at a URL with TLS, which works only where the broker's authority is known. */
+export async function playTls(place: Place<SecureBroker>, url: string): Promise<void> {
+  const source = await place.open(url, { ca: await readFile(place.broker.ca, 'utf8') })
+  await publishAll(source, 'secure', ['1'])
+  await hears(source, 'secure', '1')
+  const doubtful = place.sources.open(url)
+  await until('it is refused', () => doubtful.of('down').length > 0, 20_000)
+  assert.match(doubtful.of('down')[0]?.reason ?? '', /self.signed|certificate/i)
+  await Promise.all([source.stop(), doubtful.stop()])
+}
+
+export type Tools = {
   topic: string
   open: (port?: number, options?: object) => Promise<RemoteSource>
   /** Resolves when the broker has confirmed them all. */
@@ -296,7 +324,11 @@ async function toolsOf({ url }: SourceKind, place: Place<Broker>): Promise<Tools
 }
 
 /** Publishes in batches, because slow confirmations time out. */
-async function publishAll(publisher: RemoteSource, topic: string, bodies: readonly string[]): Promise<void> {
+export async function publishAll(
+  publisher: RemoteSource,
+  topic: string,
+  bodies: readonly string[],
+): Promise<void> {
   for (let from = 0; from < bodies.length; from += 100) {
     const some = bodies.slice(from, from + 100)
     assert.equal(await publisher.publish(...some.map((body): [string, string] => [topic, body])), null)

@@ -32,7 +32,10 @@ export class TopicClient {
   #lastId = 0
 
   constructor(target: Target, { path = '/', protocol = null as string | null, headers = {} } = {}) {
-    this.ws = new WebSocket(target.socketUrl(path), protocol === null ? [] : [protocol], { headers })
+    this.ws = new WebSocket(target.socketUrl(path), protocol === null ? [] : [protocol], {
+      headers,
+      ca: target.certificate,
+    })
     // An open socket must not keep the test process alive.
     this.ws.on('upgrade', (response) => response.socket.unref())
     this.ws.on('message', (data: Buffer) => {

@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { freePort } from '../../demo/port.ts'
+import { makeCertificate } from '../support/certificate.ts'
 import { ChatClient, invite } from '../support/chat-client.ts'
 import { createDatabase } from '../support/database.ts'
 import { fetchFrom, runPlenum, startPlenum } from '../support/server.ts'
@@ -13,8 +17,12 @@ const db = await createDatabase()
 after(() => db.drop())
 
 /** Whether Moksha's clients are served at this address. */
-async function hearTopics(listen: string, path: string): Promise<void> {
-  const target = { listen, socketUrl: (path: string) => `ws://${listen}${path}` }
+async function hearTopics(listen: string, path: string, certificate?: Buffer): Promise<void> {
+  const target = {
+    listen,
+    socketUrl: (path: string) => `${certificate ? 'wss' : 'ws'}://${listen}${path}`,
+    ...(certificate && { certificate }),
+  }
   const client = await new TopicClient(target, { path }).opened()
   client.say('__topic_subscribe__', 'a')
   client.say('a', path)
@@ -47,6 +55,20 @@ test('at / are the chat and topics, told apart by the key of a session; at an ad
   } finally {
     await plenum.kill()
   }
+})
+
+test('with -tlscert the address of their own speaks TLS too', async (t) => {
+  const folder = await mkdtemp(join(tmpdir(), 'plenum-topic-tls-'))
+  t.after(() => rm(folder, { recursive: true }))
+  const { cert, key } = makeCertificate(folder, 'ec')
+  const certificate = await readFile(cert)
+  const own = `127.0.0.1:${await freePort()}`
+  const flags = [...topics, '-topic-listen', own, '-tlscert', cert, '-tlskey', key]
+  const plenum = await startPlenum({ database: 'none', flags, certificate })
+  t.after(() => plenum.kill())
+  assert.equal((await fetchFrom(own, '/topics/health', {}, certificate)).status, 200)
+  await assert.rejects(fetchFrom(own, '/topics/health'))
+  await hearTopics(own, '/', certificate)
 })
 
 test('without a chat a session’s key means nothing', async () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { hasMosquitto, startMosquitto } from '../support/mosquitto.ts'
-import { sourceContract } from '../support/source-contract.ts'
+import { playTls, sourceContract } from '../support/source-contract.ts'
 import { until } from '../support/until.ts'
 
 const url = (port: number, filter: string, password = 'secret word'): string =>
@@ -15,6 +15,9 @@ sourceContract(
     kinds: [{ name: 'topics', url, retains: false, waits: false }],
   },
   (place) => {
+    test('mqtts speaks TLS, with a broker that it trusts', () =>
+      playTls(place(), url(place().broker.tlsPort, 'secure').replace('mqtt:', 'mqtts:')))
+
     test('a topic with a wildcard is refused, and costs nobody the connection', async () => {
       const source = await place().open(url(place().broker.port, 'a/+/c'))
       const refusal = { text: 'MQTT has no such topics', again: false }

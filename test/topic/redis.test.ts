@@ -4,7 +4,7 @@ import { readSourceUrl } from '../../src/edge/bus-url.ts'
 import { RedisClient } from '../../src/topic/sources/redis-client.ts'
 import { hasRedis, startRedis } from '../support/redis-server.ts'
 import { startPlenum } from '../support/server.ts'
-import { plainOptions, sourceContract } from '../support/source-contract.ts'
+import { plainOptions, playTls, sourceContract } from '../support/source-contract.ts'
 import { TopicClient } from '../support/topic-client.ts'
 import { until } from '../support/until.ts'
 
@@ -93,6 +93,9 @@ sourceContract(
         for (const [n, place] of places.entries()) assert.ok(n === 0 || place > (places[n - 1] ?? 0))
       }
     })
+
+    test('rediss speaks TLS, with a broker that it trusts', () =>
+      playTls(place(), url(place().broker.tlsPort, 'channel=secure').replace('redis:', 'rediss:')))
 
     test('nobody publishes to channels of Redis itself', async () => {
       const source = await place().open(url(place().broker.port, 'channel=quiet'))

@@ -30,6 +30,24 @@ async function ask(): Promise<{ answered: () => number | null; text: () => strin
   return { answered: () => answered, text: () => text }
 }
 
+// These requests are sent early, so that they wait for their refusals while the first test runs.
+const strict = await startPlenum({
+  database: 'none',
+  flags: ['-topic', 'local:', '-topic-jwtkey', 'k'.repeat(32), '-topic-origin', 'https://www.example.org'],
+})
+after(() => strict.kill())
+const unwelcome = await Promise.all(
+  [
+    { status: 401, path: '/', origin: 'https://www.example.org' },
+    { status: 401, path: '/?token=wrong', origin: null },
+    { status: 403, path: '/', origin: 'https://other.example.org' },
+  ].map(async ({ status, path, origin }) => {
+    const connection = await openRaw(strict.port)
+    connection.write(upgradeRequest(path, { headers: { Origin: origin } }))
+    return { status, connection }
+  }),
+)
+
 test('who is refused waits for that; where too many wait the oldest is answered', async () => {
   const first = await ask()
   await until('it is answered', () => first.answered() !== null, 10_000)
@@ -43,4 +61,14 @@ test('who is refused waits for that; where too many wait the oldest is answered'
   assert.equal(eleventh.answered(), null)
   const { body } = await plenum.get('/metrics')
   assert.match(body, /^plenum_topic_refused_total\{reason="full"\} 12$/m)
+})
+
+test('an old client is refused without a good token, and any client from another site', async () => {
+  for (const { status, connection } of unwelcome) {
+    await until('it is answered', () => connection.received.length > 0, 10_000)
+    assert.match(connection.received.toString(), new RegExp(`^HTTP/1.1 ${status} `))
+  }
+  const { body } = await strict.get('/metrics')
+  assert.match(body, /^plenum_topic_refused_total\{reason="token"\} 2$/m)
+  assert.match(body, /^plenum_topic_refused_total\{reason="origin"\} 1$/m)
 })

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, before, suite, test, type TestContext } from 'node:test'
+import { setImmediate as turn } from 'node:timers/promises'
 import { jetstream, jetstreamManager } from '@nats-io/jetstream'
 import { connect, type NatsConnection } from '@nats-io/transport-node'
 import { freePort } from '../../demo/port.ts'
@@ -34,7 +35,7 @@ const config: Omit<TopicConfig, 'source'> = {
 /** More than the broker sends for one request. */
 const retained = 600
 
-suite('the start and the health of the door', { skip: !hasNats && 'no nats-server here' }, () => {
+suite('the start, the health and the stop of the door', { skip: !hasNats && 'no nats-server here' }, () => {
   let broker: Broker
   let connection: NatsConnection
   before(async () => {
@@ -97,6 +98,21 @@ suite('the start and the health of the door', { skip: !hasNats && 'no nats-serve
     assert.notEqual(service.trouble(), null)
     time.now += 2000
     assert.deepEqual([service.isStarting, service.isWell, service.trouble()], [false, true, null])
+  })
+
+  test('a stop fails the health check while readers stay, and then ends them one after another', async (t) => {
+    const { service, isUp } = await open(t, broker.port, 'subject=quiet')
+    await until('it is up', isUp)
+    const clients = [1, 2, 3].map(() => new Client(service.topics))
+    const ends = (): unknown[] => clients.map(({ socket }) => socket.endedBy)
+    const warned = service.forewarn()
+    assert.equal(service.isWell, false)
+    assert.equal(await Promise.race([warned, turn('still warning')]), 'still warning')
+    assert.deepEqual(ends(), [undefined, undefined, undefined])
+    const drained = service.drain()
+    assert.deepEqual(ends(), [1012, undefined, undefined])
+    await drained
+    assert.deepEqual(ends(), [1012, 1012, 1012])
   })
 
   test('the health check fails after 30 s without the bus, and passes once that is back', async (t) => {

@@ -231,10 +231,13 @@ suite('plenum.v1', () => {
   })
 })
 
-test('a restart is told by a code to newer clients, and by the end of the connection to old ones', async () => {
+test('a restart is told first by the health check, then by a code, and to old clients by the end', async () => {
   const other = await startPlenum({ database: 'none', flags: ['-topic', 'local:'] })
   const clients = [await TopicClient.old(other, '*'), await TopicClient.v1(other)]
+  const health = async (): Promise<number> => (await other.get('/topics/health')).status
+  assert.equal(await health(), 200)
   const stopped = other.stop()
+  await until('the health check fails', async () => (await health()) === 503)
   assert.deepEqual(await Promise.all(clients.map((client) => client.ended())), [1006, 1012])
   assert.equal(await stopped, 0)
   assert.equal(clients[0]?.ws.readyState, WebSocket.CLOSED)

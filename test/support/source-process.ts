@@ -26,7 +26,7 @@ export type SourceRequest = { source: number } & (
 export type Told = { source: number } & (
   | { type: 'message'; topic: string; body: string; id: string | null; sequence: number | null }
   | { type: 'dropped'; fault: SourceFault; count: number }
-  | { type: 'up'; tag: string | null; connections: Connections }
+  | { type: 'up'; tag: string | null; end: number; connections: Connections }
   | { type: 'down'; reason: string; connections: Connections }
   | { type: 'trouble'; endpoint: string; reason: string }
   | { type: 'gap' | 'stopped' }
@@ -138,6 +138,12 @@ export class SourceProcess {
     request({ source: this.#sources.length, type: 'open', url, options: whole })
     this.#sources.push(source)
     return source
+  }
+
+  /** Halts it until the returned function is called: its connections stay, and it reads nothing. */
+  freeze(): () => void {
+    this.#child.kill('SIGSTOP')
+    return () => void this.#child.kill('SIGCONT')
   }
 
   /** Ends it at once. Fails if it has ended by itself, or complained. */

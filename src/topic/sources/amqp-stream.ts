@@ -1,8 +1,17 @@
 import { createHash } from 'node:crypto'
+import { setTimeout as wait } from 'node:timers/promises'
 import type { Channel, ChannelModel } from 'amqplib'
 import type { SourceStream } from '../source.ts'
 import type { Reading, Take } from './amqp-queue.ts'
+import { JumpCheck } from './jump-check.ts'
 import type { LinkHandlers } from './reconnecting-source.ts'
+
+/** RabbitMQ does not say that a stream is empty. It counts as empty if no message comes within this time. */
+const emptyMs = 1000
+/** The most messages that one chunk of a stream can hold. */
+const maxChunk = 65_535
+
+type Offsets = Readonly<{ first: number; last: number }>
 
 /** Reads a RabbitMQ stream, resuming at the last offset after each reconnect. */
 export class StreamReader {
@@ -29,60 +38,102 @@ export class StreamReader {
   ): Promise<Reading> {
     // An abandoned attempt must not overwrite the state of its successor.
     handlers.over.throwIfAborted()
-    const stream = identify(connection, this.#virtualHost, this.#name, this.#renewals)
-    if (stream.tag !== this.#stream?.tag) this.#last = null
-    this.#stream = stream
-    const continues = this.#last !== null
-    const consume = (from: number) => this.#consume(channel, from, handlers, take)
-    // Request the last message again: if it arrives, nothing after it was evicted.
-    if (this.#last !== null) await consume(this.#last)
-    else
-      await this.#findEnd(connection, handlers, (end) => {
-        consume(Math.max(0, end - this.#retained)).catch((error: Error) => handlers.lost(error.message))
-      })
-    return { stream, continues }
+    const tag = identify(connection, this.#virtualHost, this.#name, this.#renewals)
+    const consume = (from: number) => this.#consume(connection, channel, from, handlers, take)
+    if (tag === this.#stream?.tag && this.#last !== null) {
+      // Request the last message again: if it arrives, nothing after it was evicted.
+      await consume(this.#last)
+      return { stream: this.#stream, continues: true }
+    }
+    this.#last = null
+    const { begun, found } = await this.#findEnd(connection, handlers)
+    const isEmpty = await Promise.race([begun, wait(emptyMs, true, { ref: false })])
+    const end = isEmpty ? 0 : (await found).last + 1
+    handlers.over.throwIfAborted()
+    this.#stream = { tag, end }
+    found
+      // Of a stream that was empty, every message is news.
+      .then(({ first, last }) => consume(Math.max(0, (isEmpty ? first : last) - this.#retained)))
+      .catch((error: Error) => handlers.lost(error.message))
+    return { stream: this.#stream, continues: false }
   }
 
   /**
-   * Calls `found` with an offset near the stream's end once it has a message. RabbitMQ does not report the
-   * length.
+   * RabbitMQ does not report where a stream ends, so this reads its newest chunk. `begun` resolves with its
+   * first message, and `found` with its last.
    */
   async #findEnd(
     connection: ChannelModel,
     handlers: LinkHandlers,
-    found: (offset: number) => void,
-  ): Promise<void> {
+  ): Promise<{ begun: Promise<void>; found: Promise<Offsets> }> {
     const channel = await connection.createChannel()
-    await channel.prefetch(1)
-    let isFound = false
-    await channel.consume(
+    await channel.prefetch(maxChunk)
+    const offsets = { first: Infinity, last: 0 }
+    let came = (): void => undefined
+    const begun = new Promise<void>((resolve) => (came = resolve))
+    const { consumerTag } = await channel.consume(
       this.#name,
       (message) => {
-        if (isFound) return
         if (!message) return this.#renewed(handlers)
-        isFound = true
-        found(offsetOf(message))
-        channel.close().catch(() => undefined)
+        offsets.last = offsetOf(message)
+        offsets.first = Math.min(offsets.first, offsets.last)
+        came()
       },
       { arguments: { 'x-stream-offset': 'last' } },
     )
+    const found = begun.then(async () => {
+      // A chunk is sent as a whole, so all of it comes before this answer.
+      await channel.cancel(consumerTag)
+      channel.close().catch(() => undefined)
+      return offsets
+    })
+    // The caller may have given up by then.
+    found.catch(() => undefined)
+    return { begun, found }
   }
 
-  async #consume(channel: Channel, from: number, handlers: LinkHandlers, take: Take): Promise<void> {
-    let isFirst = true
+  /** The offset of the oldest message of a stream that is not empty. */
+  async #findOldest(connection: ChannelModel): Promise<number> {
+    const channel = await connection.createChannel()
+    await channel.prefetch(1)
+    const offset = await new Promise<number>((resolve, reject) => {
+      const from = { arguments: { 'x-stream-offset': 'first' } }
+      channel.consume(this.#name, (message) => message && resolve(offsetOf(message)), from).catch(reject)
+    })
+    channel.close().catch(() => undefined)
+    return offset
+  }
+
+  async #consume(
+    connection: ChannelModel,
+    channel: Channel,
+    from: number,
+    handlers: LinkHandlers,
+    take: Take,
+  ): Promise<void> {
+    // Offsets also jump where other consumers have stored their own in the stream.
+    const jumps = new JumpCheck(handlers, () => this.#findOldest(connection))
+    let previous = this.#last
+    /** How many offsets may be skipped without a question to the broker. */
+    let slack = 0
     await channel.consume(
       this.#name,
       (message) => {
         if (handlers.over.aborted) return
-        if (!message || offsetOf(message) < (this.#last ?? 0)) return this.#renewed(handlers)
+        if (!message || offsetOf(message) < (previous ?? 0)) return this.#renewed(handlers)
         const offset = offsetOf(message)
-        const isRepeated = isFirst && offset === this.#last
-        if (isFirst && this.#last !== null && offset !== this.#last && offset !== this.#last + 1)
-          handlers.gap()
-        isFirst = false
-        this.#last = offset
-        // Offsets start at 0, and sequence numbers at 1.
-        if (!isRepeated) take(message, offset + 1)
+        const isJump = previous !== null && offset > previous + 1 + slack
+        // RabbitMQ may use the first offset of a segment itself. An open reader loses only whole segments.
+        slack = 1
+        if (offset === previous) return
+        const next = (previous ?? 0) + 1
+        previous = offset
+        jumps.take(isJump ? next : null, () => {
+          if (handlers.over.aborted) return
+          this.#last = offset
+          // Offsets start at 0, and sequence numbers at 1.
+          take(message, offset + 1)
+        })
       },
       { arguments: { 'x-stream-offset': from } },
     )
@@ -107,13 +158,8 @@ function offsetOf({ properties }: { properties: { headers?: Record<string, unkno
  * RabbitMQ does not say when a stream was created. A recreated stream should get a new name, or nodes that were absent
  * at the time take it for the old one.
  */
-function identify(
-  { connection }: ChannelModel,
-  virtualHost: string,
-  name: string,
-  renewals: number,
-): SourceStream {
+function identify({ connection }: ChannelModel, virtualHost: string, name: string, renewals: number): string {
   const cluster = connection.serverProperties['cluster_name'] ?? ''
   const whole = [cluster, virtualHost, name, ...(renewals > 0 ? [renewals] : [])]
-  return { tag: createHash('sha256').update(whole.join('\n')).digest('hex').slice(0, 12) }
+  return createHash('sha256').update(whole.join('\n')).digest('hex').slice(0, 12)
 }

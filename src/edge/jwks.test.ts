@@ -4,6 +4,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { type TestContext, test } from 'node:test'
 import { sign } from 'hono/jwt'
+import { until } from '../../test/support/until.ts'
 import { Jwks, KeyUnknown } from './jwks.ts'
 import { importJwk, importKey, readEd25519, verifyJwt, wasIssuedBefore } from './jwt.ts'
 
@@ -94,6 +95,38 @@ test('for a key that is not known it is asked again, now and then, and what was 
   now = 706_000
   answer = { body: { keys: [published('RS256')] } }
   assert.ok(await jwks.verify(await tokenBy('RS256', {})))
+})
+
+test('an old set is fetched anew before it is used, but nobody waits for an issuer that has just failed', async (t) => {
+  let now = 0
+  let answer: { status?: number; body: unknown } = {
+    body: { keys: [published('EdDSA'), published('ES256')] },
+  }
+  const { url } = await publish(t, () => answer)
+  const jwks = new Jwks({ url, audience: null, clock: () => now, onFailed: () => undefined })
+  const [first, second] = [await tokenBy('EdDSA', {}), await tokenBy('ES256', {})]
+  const isGood = async (token: string): Promise<boolean> => (await jwks.verify(token)) !== null
+  assert.ok(await isGood(first))
+  now = 601_000
+  answer = { body: { keys: [published('ES256')] } }
+  assert.deepEqual(await Promise.all([first, first, second].map(isGood)), [false, false, true])
+
+  now += 601_000
+  answer = { status: 500, body: null }
+  assert.ok(await isGood(second))
+  // A failure of long ago is no reason to trust the old set.
+  now += 601_000
+  answer = { body: { keys: [published('EdDSA')] } }
+  assert.equal(await isGood(second), false)
+
+  now += 601_000
+  answer = { status: 500, body: null }
+  assert.ok(await isGood(first))
+  now += 6000
+  answer = { body: { keys: [] } }
+  // It would be refused if it waited for the fetch that it starts.
+  assert.ok(await isGood(first))
+  await until('that fetch has withdrawn the key', async () => !(await isGood(first)))
 })
 
 test('an Ed25519 key in PEM verifies what is signed by it, and nothing by a secret', async () => {

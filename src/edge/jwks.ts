@@ -33,6 +33,7 @@ export class Jwks {
   #keys: ReadonlyMap<string, JwtKey> = new Map()
   #readAt = -Infinity
   #askedAt = -Infinity
+  #failedAt = -Infinity
   #asking: Promise<void> | null = null
 
   constructor(options: JwksOptions) {
@@ -54,8 +55,9 @@ export class Jwks {
       this.#askedAt = now
       this.#asking = this.#read().finally(() => (this.#asking = null))
     }
-    // A JWT with a known key need not wait for the refresh.
-    if (!this.#keys.has(kid)) await this.#asking
+    // An old set may have a withdrawn key. While the issuer is down, waiting for it would only delay everybody.
+    const isIssuerDown = now - this.#failedAt <= keptMs
+    if (!this.#keys.has(kid) || (isOld && !isIssuerDown)) await this.#asking
     const key = this.#keys.get(kid)
     // The cached set may lack a new key: only a fresh response proves that it does not exist.
     if (!key && this.#readAt < now) throw new KeyUnknown('this key is not known yet')
@@ -73,7 +75,8 @@ export class Jwks {
       this.#keys = new Map(found.filter((entry) => entry !== null))
       this.#readAt = clock()
     } catch (error) {
-      this.#askedAt = clock() - askEveryMs + retryMs
+      this.#failedAt = clock()
+      this.#askedAt = this.#failedAt - askEveryMs + retryMs
       onFailed(error instanceof Error ? error.message : 'no answer')
     }
   }

@@ -157,7 +157,7 @@ test('a tab does not keep a withdrawn key good', async (t) => {
   assert.equal(await knock(service, { token }, { stays: true }), 'welcome')
   keys.pop()
   now = 601_000
-  await until('it is refused', async () => (await knock(service, { token })) === 'refused')
+  assert.equal(await knock(service, { token }), 'refused')
 })
 
 test('a connection keeps its session active', async (t) => {

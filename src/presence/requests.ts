@@ -112,18 +112,16 @@ export class Requests {
     })
   }
 
-  /** Switches to a new token of the same user. */
+  /** Switches to a new token of the same user and device. */
   async #renew(client: Client, endpoint: Endpoint, id: string | null, token: string): Promise<void> {
     const { access, endpoints, watchers, links } = this.#deps
     const { domain, user, client: device } = endpoint.identity
     const hello = { type: 'hello', token, client: device, domestic: null, resume: null, watch: [] } as const
     const identity = await access.identify(hello, client.visit)
-    if (identity?.domain !== domain || identity.user !== user) return client.refuse(id, otherUser)
-    // Keep the device, even if the new token names another. That token then says nothing about this device's tabs.
-    endpoints.identify(
-      endpoint,
-      identity.client === device ? identity : { ...identity, client: device, credential: null },
-    )
+    // The logout of another device would revoke that device's token, and leave this connection open.
+    if (identity?.domain !== domain || identity.user !== user || identity.client !== device)
+      return client.refuse(id, otherUser)
+    endpoints.identify(endpoint, identity)
     client.expireAt(identity.expiresAt)
     const unwatched = Array.from(client.watched).filter((user) => !allows(identity.watch, user))
     for (const user of unwatched) client.watched.delete(user)

@@ -99,6 +99,28 @@ test('a tab vouches neither for a device that is logged out nor for an older JWT
   assert.equal(await knock(service, { token, client: 'desk' }), 'welcome')
 })
 
+test('`token` takes no JWT of another user, domain or device, and none that is revoked', async (t) => {
+  const service = await fixture.open(t)
+  const now = Math.ceil(Date.now() / 1000) + 30
+  await logOutAt(service, 'kim', 'desk')
+  const desk = await Page.join(service, 'kim', { token: await tokenOf('kim', { iat: now }), client: 'desk' })
+  const answerTo = async (id: string, user: string, claims: object): Promise<string | undefined> => {
+    desk.say({ type: 'token', id, token: await tokenOf(user, { iat: now, ...claims }) })
+    const answer = () => desk.frames.find((frame) => frame['id'] === id)
+    await until('it is answered', () => answer() !== undefined)
+    return answer()?.msg ?? answer()?.type
+  }
+  for (const [id, user, claims] of [
+    ['user', 'lea', {}],
+    ['domain', 'kim', { dom: 'other' }],
+    ['revoked', 'kim', { iat: 5 }],
+    ['device', 'kim', { client: 'phone' }],
+  ] as const)
+    assert.equal(await answerTo(id, user, claims), 'This token is of somebody else, or not good', id)
+  assert.equal(await answerTo('same', 'kim', { client: 'desk' }), 'ack')
+  assert.equal(await answerTo('any', 'kim', {}), 'ack')
+})
+
 test('a logout ends a tab that waits for its greeting', async (t) => {
   const connect = await listen(t, (_request, response) => {
     service.hub.kick('default', [{ user: 'fay' }], 'logout')

@@ -128,9 +128,9 @@ export class Client implements PresenceClient, Watcher {
     if (id !== null) this.tell({ type: 'ack', id, more })
   }
 
-  refuse(id: string | null, rejection: Rejection): void {
+  refuse(id: string | null, rejection: Rejection, more: Readonly<Record<string, unknown>> = {}): void {
     this.#deps.metrics.rejected(rejection.reason)
-    this.tell({ type: 'error', id, rejection })
+    this.tell({ type: 'error', id, rejection, more })
   }
 
   changed(seq: number, user: string, online: boolean): void {

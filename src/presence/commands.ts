@@ -110,7 +110,12 @@ export type Telling =
   /** Acknowledges a command; `more` holds its result. */
   | Readonly<{ type: 'ack'; id: string; more: Readonly<Record<string, unknown>> }>
   /** The command was not done. */
-  | Readonly<{ type: 'error'; id: string | null; rejection: Rejection }>
+  | Readonly<{
+      type: 'error'
+      id: string | null
+      rejection: Rejection
+      more?: Readonly<Record<string, unknown>>
+    }>
   /** The outcomes of a `link` command. */
   | Readonly<{ type: 'linked'; id: string | null; query: unknown; token: string }>
   | Readonly<{ type: 'notLinked'; id: string | null; query: unknown; error: LinkError; detail?: string }>

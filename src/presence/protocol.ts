@@ -212,7 +212,7 @@ function encode(telling: Telling): readonly Buffer[] {
       return [frame({ type: 'ack', id: telling.id, ...telling.more })]
     case 'error': {
       const { text, again } = telling.rejection
-      return [errorFrame(telling.id, text, again ? { again } : {})]
+      return [errorFrame(telling.id, text, { ...(again && { again }), ...telling.more })]
     }
     case 'linked':
       return telling.id === null ? [] : [frame({ type: 'ack', id: telling.id, token: telling.token })]

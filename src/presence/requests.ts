@@ -3,7 +3,7 @@ import type { Sql } from 'postgres'
 import { KeyUnknown } from '../edge/jwks.ts'
 import { CallFailed } from '../edge/outgoing.ts'
 import { RateLimit } from '../hub/rate.ts'
-import { reject, type Rejection } from '../hub/rejection.ts'
+import { reject } from '../hub/rejection.ts'
 import { type Access, allows, type Identity } from './access.ts'
 import { act } from './actions.ts'
 import type { Client, ClientCommand } from './client.ts'
@@ -86,9 +86,9 @@ export class Requests {
 
   /** Subscribes the client to these users, if permitted, and first sends which of them are online. */
   watch(client: Client, identity: Identity, id: string | null, users: readonly string[]): void {
-    const refuse = (rejection: Rejection): void => client.refuse(id, rejection)
-    if (users.some((user) => !allows(identity.watch, user))) return refuse(notAllowed)
-    if (new Set([...client.watched, ...users]).size > maxWatched) return refuse(tooMany)
+    const forbidden = users.filter((user) => !allows(identity.watch, user))
+    if (forbidden.length > 0) return client.refuse(id, notAllowed, { users: forbidden })
+    if (new Set([...client.watched, ...users]).size > maxWatched) return client.refuse(id, tooMany)
     for (const user of users) client.watched.add(user)
     this.#do(client, id, async () => {
       try {

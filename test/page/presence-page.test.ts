@@ -15,7 +15,7 @@ import {
   type Visit,
 } from '../support/browser.ts'
 import { createDatabase } from '../support/database.ts'
-import { callApi, presenceFlags, tokenOf } from '../support/presence-client.ts'
+import { callApi, PresenceClient, presenceFlags, tokenOf } from '../support/presence-client.ts'
 import { freePort } from '../../demo/port.ts'
 import { hasNginx, startNginx } from '../support/nginx.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
@@ -294,6 +294,23 @@ suite('the page of presence', { skip }, async () => {
     assert.match(types.body, /export declare function connect\(/)
   })
 
+  test('the module goes on watching those whom the next token still allows', async (t) => {
+    application.set('/watching', `<pre id="log"></pre><script type="module">${watching(listen)}</script>`)
+    application.set('/token', await tokenOf('sam'))
+    const joined = await Promise.all(['tia', 'uli'].map((user) => PresenceClient.join(plenum, user)))
+    t.after(() => joined.forEach((client) => client.lose()))
+    const sam = await browser.newPage()
+    t.after(() => sam.close())
+    await sam.goto(`http://${elsewhere}/watching`)
+    await sam.getByText('tia,uli').waitFor()
+    application.set('/token', await tokenOf('sam', { watch: ['tia', 'val'] }))
+    await sam.evaluate('presence.reconnect()')
+    await sam.getByText('uli false').waitFor()
+    joined.push(await PresenceClient.join(plenum, 'val'))
+    await sam.getByText('val true').waitFor()
+    assert.equal(await sam.locator('#log').textContent(), 'tia,uli; uli false; val true')
+  })
+
   test('pages with an old client of Socket.IO are linked too, by whom their cookies say', async (t) => {
     const client = createRequire(import.meta.url).resolve('socket.io-client-1/dist/socket.io.js')
     application.set('/socket.io.js', readFileSync(client, 'utf8'))
@@ -330,6 +347,13 @@ const countsConnections = `
   RTCPeerConnection = new Proxy(RTCPeerConnection, {
     construct: (target, given) => (window.made++, new target(...given)),
   })`
+
+/** This page writes down what the module says of three people. */
+const watching = (listen: string): string => `
+  import { connect } from 'http://${listen}/presence/client.js'
+  window.presence = connect({ token: async () => (await fetch('/token')).text() })
+  presence.onpresence = (user, isOnline) => log.append('; ', user, ' ', isOnline)
+  log.append((await presence.watch(['tia', 'uli', 'val'])).sort())`
 
 /** This page finds its peers as submergence's pages do, without their library. */
 const oldPage = `

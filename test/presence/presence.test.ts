@@ -136,10 +136,8 @@ test('who watches others hears who is online, then each change once', async () =
   ])
   await watcher.ask({ type: 'unwatch', users: ['carl'] })
   const restricted = await join('fred', { watch: ['team-*'] })
-  assert.equal(
-    (await restricted.ask({ type: 'watch', users: ['carl'] }))['msg'],
-    'You may not watch this user',
-  )
+  const { msg, users } = await restricted.ask({ type: 'watch', users: ['carl', 'team-b'] })
+  assert.deepEqual([msg, users], ['You may not watch this user', ['carl']])
   assert.equal((await restricted.ask({ type: 'watch', users: ['team-a'] })).type, 'ack')
 })
 

@@ -6,6 +6,16 @@ import { Link, type PeerNews } from './link.ts'
 
 export class Refusal extends Error {}
 
+/** The refusal of a `watch`, with those of its users who may not be watched. */
+class Forbidden extends Refusal {
+  readonly users: readonly string[]
+
+  constructor(message: string, users: readonly string[]) {
+    super(message)
+    this.users = users
+  }
+}
+
 type Frame =
   | ({
       type: 'welcome'
@@ -17,7 +27,7 @@ type Frame =
   | { type: 'presence'; changes: [user: string, isOnline: boolean][] }
   | ({ type: 'peer'; token: string; query: unknown; error?: string } & PeerNews)
   | ({ type: 'ack'; id: string } & Answer)
-  | { type: 'error'; id?: string; msg: string }
+  | { type: 'error'; id?: string; msg: string; users?: string[] }
   | ({ type: 'reply'; id: string } & Reply)
   | { type: 'bye'; reason: Ending; again: boolean }
 
@@ -131,7 +141,9 @@ export class Presence implements api.Presence {
       case 'reply':
         return this.#answer(frame.id)?.resolve(frame)
       case 'error':
-        return this.#answer(frame.id ?? '')?.reject(new Refusal(frame.msg))
+        return this.#answer(frame.id ?? '')?.reject(
+          frame.users ? new Forbidden(frame.msg, frame.users) : new Refusal(frame.msg),
+        )
       case 'bye':
         if (!frame.again) this.#end(frame.reason)
     }
@@ -147,18 +159,25 @@ export class Presence implements api.Presence {
     for (const { token, query } of frame.links) this.#linkOf(token, query)
     this.#change({ phase: 'online', self: { sid, domain, user, client, domestic, resumed } })
     for (const [id, { command }] of this.#asked) this.#line.say({ ...command, id })
-    if (this.#watched.size > 0) void this.#watchAgain()
+    void this.#watchAgain()
   }
 
   async #watchAgain(): Promise<void> {
     const users = [...this.#watched.keys()]
     this.#isWatchOwed = false
-    // Those who may no longer be watched must not seem online for ever.
-    const refused = ({ message }: Error): Answer =>
-      message === 'You may not watch this user' ? { online: [] } : {}
-    const { online } = (await this.#ask({ type: 'watch', users }).catch(refused)) as Answer
-    if (online) for (const user of users) this.#tellPresence(user, online.includes(user))
-    else this.#isWatchOwed = true
+    if (users.length === 0) return
+    const answer = (await this.#ask({ type: 'watch', users }).catch((error: unknown) => error)) as
+      | Answer
+      | Error
+    if (answer instanceof Forbidden) {
+      for (const user of answer.users) {
+        // Those who may no longer be watched must not seem online for ever.
+        this.#tellPresence(user, false)
+        this.#watched.delete(user)
+      }
+      await this.#watchAgain()
+    } else if (answer instanceof Error) this.#isWatchOwed = true
+    else for (const user of users) this.#tellPresence(user, answer.online?.includes(user) ?? false)
   }
 
   #tellPresence(user: string, isOnline: boolean): void {

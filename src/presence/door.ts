@@ -19,7 +19,6 @@ export const presenceDoor = {
   metrics: presenceMetrics,
   connections: { pool: 2, listening: 0 },
   serving: 'one owner a room',
-  // Every node serves presence, and shares what it records with the others.
   subprotocols: [subprotocol],
   maxFrames: () => ({ [presencePath]: maxFrame, [socketIoPath]: maxFrame }),
 

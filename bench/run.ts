@@ -22,7 +22,13 @@ import { manyRooms } from './scenarios/many-rooms.ts'
 import { memory } from './scenarios/memory.ts'
 import { nodes } from './scenarios/nodes.ts'
 import { phone } from './scenarios/phone.ts'
-import { presenceChanges, presenceKill, presenceLinks, presenceSocketIo } from './scenarios/presence-nodes.ts'
+import {
+  presenceChanges,
+  presenceKill,
+  presenceLinks,
+  presenceSilence,
+  presenceSocketIo,
+} from './scenarios/presence-nodes.ts'
 import { presenceCrowd, presenceEvents, presenceLoss } from './scenarios/presence.ts'
 import { quietRoom } from './scenarios/quiet-room.ts'
 import { quorum } from './scenarios/quorum.ts'
@@ -89,6 +95,7 @@ const all: Scenario[] = [
   presenceLoss,
   presenceChanges,
   presenceKill,
+  presenceSilence,
   presenceLinks,
   presenceSocketIo,
   quorum,

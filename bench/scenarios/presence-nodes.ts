@@ -1,5 +1,6 @@
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
+import { createRequire } from 'node:module'
 import { setTimeout as wait } from 'node:timers/promises'
 import { parseDatabaseUrl } from '../../src/db/conninfo.ts'
 import { openBulkhead } from '../../src/db/contention.ts'
@@ -63,7 +64,8 @@ async function comeAndGo(
 
 export const presenceChanges: Scenario = {
   name: 'presence-changes',
-  about: '600 people who come and go without a pause, at one node and at three',
+  about:
+    '600 people come and go without a pause, at one registrar and at three; these run in the bench process, without servers or sockets',
   async play(stage) {
     await clearPresence(stage)
     // Starting a server creates the tables.
@@ -182,6 +184,52 @@ export const presenceKill: Scenario = {
   },
 }
 
+const onSilent = 1000
+
+export const presenceSilence: Scenario = {
+  name: 'presence-silence',
+  about: `of three nodes one is stopped and one is cut off from the database, each with ${onSilent} people who do not come back`,
+  async play(stage) {
+    const flags = await presenceFlags(['-bus', 'postgres'])
+    await clearPresence(stage)
+    const detour = new URL(stage.database)
+    const cable = await openTcpProxy(Number(detour.port))
+    detour.port = String(cable.port)
+    await stage.plenum({ flags })
+    const silent = {
+      stopped: await stage.plenum({ flags }),
+      'cut off': await stage.plenum({ flags, database: detour.href }),
+    }
+    try {
+      for (const [name, { port }] of Object.entries(silent))
+        await openAll(onSilent, 300, async (n) => {
+          await BenchPage.open(port, v1, await tokenOf(`${name}-${n}`))
+        })
+      const begun = clock()
+      silent.stopped.signal('SIGSTOP')
+      cable.isolate('both')
+      const goals = await Promise.all(
+        Object.keys(silent).map(async (name) => {
+          const one = () => stage.sql`select from plenum.presence where starts_with(user_id, ${name}) limit 1`
+          await until(`those of the ${name} node are offline`, async () => (await one()).length === 0, 60_000)
+          const value = (clock() - begun) / 1000
+          return { name: `seconds until those of the ${name} node are offline`, value, atMost: 26 }
+        }),
+      )
+      const { count, people } = await countOffline(stage)
+      return {
+        figures: Object.fromEntries(goals.map(({ name, value }) => [name, value])),
+        goals,
+        lost: 2 * onSilent - people,
+        repeated: count - people,
+      }
+    } finally {
+      for (const node of Object.values(silent)) await node.kill()
+      await cable.close()
+    }
+  },
+}
+
 const pairs = 100
 const tabs = 3
 
@@ -248,25 +296,47 @@ export const presenceLinks: Scenario = {
 }
 
 const oldClients = 5000
+/** One client in so many is the library itself. The others are scripted, which costs this process far less. */
+const sampleEvery = 100
+
+type OldClient = { connected: boolean; close: () => void }
+
+/** Connects socket.io-client 2 by a proxy of its own, and returns how many polling requests the proxy saw. */
+async function countPolls(stage: Stage, ports: readonly number[], token: string): Promise<number> {
+  const io = createRequire(import.meta.url)('socket.io-client-2') as (
+    url: string,
+    options: object,
+  ) => OldClient
+  const proxy = await openTcpProxy(ports)
+  const heard = proxy.listenIn()
+  const extraHeaders = { authorization: `Bearer ${token}` }
+  const client = io(`http://127.0.0.1:${proxy.port}`, { forceNew: true, extraHeaders })
+  stage.after(async () => {
+    client.close()
+    await proxy.close()
+  })
+  await until('a real client is in', () => client.connected, 60_000)
+  return heard.join('').match(/(GET|POST) \S*transport=polling/g)?.length ?? NaN
+}
 
 export const presenceSocketIo: Scenario = {
   name: 'presence-socketio',
-  about: `${oldClients} clients of Socket.IO 2 come by polling, each request to the next of two nodes`,
+  about: `${oldClients} clients of Socket.IO 2 come by polling, each request to the next of two nodes; one in ${sampleEvery} is the real library, whose requests are counted`,
   async play(stage) {
     const flags = await presenceFlags(['-bus', 'postgres'])
     await clearPresence(stage)
     const nodes = [await stage.plenum({ flags }), await stage.plenum({ flags })]
-    const proxy = await openTcpProxy(nodes.map((node) => node.port))
+    const ports = nodes.map((node) => node.port)
+    const proxy = await openTcpProxy(ports)
     const known = await Promise.all(Array.from({ length: oldClients }, (_, n) => tokenOf(`user-${n}`)))
-    let requests = 0
+    const requests: number[] = []
     const { seconds, times } = await openAll(oldClients, 300, async (n) => {
+      if (n % sampleEvery === 0) return void requests.push(await countPolls(stage, ports, known[n] ?? ''))
       const path = '/socket.io/?EIO=3&transport=polling&b64=1'
-      requests++
       const opened = await fetch(`http://127.0.0.1:${proxy.port}${path}`, {
         headers: { connection: 'close' },
       })
       const { sid } = JSON.parse(/\{.*\}/.exec(await opened.text())?.[0] ?? '{}') as { sid: string }
-      requests++
       const polled = fetch(`http://127.0.0.1:${proxy.port}${path}&sid=${sid}`, {
         headers: { connection: 'close' },
       })
@@ -287,9 +357,10 @@ export const presenceSocketIo: Scenario = {
       figures: {
         'seconds until all are in': seconds,
         'p99 ms until one is in': percentile(times, 0.99),
-        'requests before the websocket': requests / oldClients,
+        'requests before the websocket, median': percentile(requests, 0.5),
+        'requests before the websocket, at most': Math.max(...requests),
       },
-      goals: [{ name: 'requests before the websocket', value: requests / oldClients, atMost: 3 }],
+      goals: [{ name: 'requests before the websocket', value: Math.max(...requests), atMost: 3 }],
       lost: oldClients - online,
       repeated: 0,
     }

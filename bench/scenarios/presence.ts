@@ -244,6 +244,7 @@ export const presenceLoss: Scenario = {
     const greetBare = (n: number): Promise<BenchPage> =>
       BenchPage.open(portOf(floor), kinds['plenum.v1'], known[n])
     await openAll(returning, 500, async (n) => void (await greetBare(n)))
+    // With the default grace a slow machine would seem to lose events. Here it misses the goal for the return.
     const plenum = await stage.plenum({ flags: await presenceFlags(['-presence-grace', '30']) })
     let pages: BenchPage[] = []
     const open = async (n: number, resume: object | null = null): Promise<BenchPage> =>
@@ -290,6 +291,7 @@ export const presenceLoss: Scenario = {
       },
       goals: [
         { name: 'second tabs a second, of bare accepts', value: bare / second, atLeast: 0.8 },
+        { name: 'seconds until all are back', value: Math.max(...times), atMost: 3 },
         { name: 'rows written for all that', value: written, atMost: 0 },
         { name: 'events of all that', value: changes, atMost: 0 },
       ],

@@ -3,7 +3,7 @@ import type { Sql } from 'postgres'
 import { KeyUnknown } from '../edge/jwks.ts'
 import { CallFailed } from '../edge/outgoing.ts'
 import { RateLimit } from '../hub/rate.ts'
-import { reject, type Rejection } from '../hub/rejection.ts'
+import { reject } from '../hub/rejection.ts'
 import { type Access, allows, type Identity } from './access.ts'
 import { act } from './actions.ts'
 import type { Client, ClientCommand } from './client.ts'
@@ -86,9 +86,9 @@ export class Requests {
 
   /** Subscribes the client to these users, if permitted, and first sends which of them are online. */
   watch(client: Client, identity: Identity, id: string | null, users: readonly string[]): void {
-    const refuse = (rejection: Rejection): void => client.refuse(id, rejection)
-    if (users.some((user) => !allows(identity.watch, user))) return refuse(notAllowed)
-    if (new Set([...client.watched, ...users]).size > maxWatched) return refuse(tooMany)
+    const forbidden = users.filter((user) => !allows(identity.watch, user))
+    if (forbidden.length > 0) return client.refuse(id, notAllowed, { users: forbidden })
+    if (new Set([...client.watched, ...users]).size > maxWatched) return client.refuse(id, tooMany)
     for (const user of users) client.watched.add(user)
     this.#do(client, id, async () => {
       try {
@@ -112,18 +112,16 @@ export class Requests {
     })
   }
 
-  /** Switches to a new token of the same user. */
+  /** Switches to a new token of the same user and device. */
   async #renew(client: Client, endpoint: Endpoint, id: string | null, token: string): Promise<void> {
     const { access, endpoints, watchers, links } = this.#deps
     const { domain, user, client: device } = endpoint.identity
     const hello = { type: 'hello', token, client: device, domestic: null, resume: null, watch: [] } as const
     const identity = await access.identify(hello, client.visit)
-    if (identity?.domain !== domain || identity.user !== user) return client.refuse(id, otherUser)
-    // Keep the device, even if the new token names another. That token then says nothing about this device's tabs.
-    endpoints.identify(
-      endpoint,
-      identity.client === device ? identity : { ...identity, client: device, credential: null },
-    )
+    // The logout of another device would revoke that device's token, and leave this connection open.
+    if (identity?.domain !== domain || identity.user !== user || identity.client !== device)
+      return client.refuse(id, otherUser)
+    endpoints.identify(endpoint, identity)
     client.expireAt(identity.expiresAt)
     const unwatched = Array.from(client.watched).filter((user) => !allows(identity.watch, user))
     for (const user of unwatched) client.watched.delete(user)

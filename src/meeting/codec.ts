@@ -10,7 +10,7 @@ import { countAssembly, type PackedAssembly, packAssembly, unpackAssembly } from
 import type { Answer, Job, JoinJob } from './rules/jobs.ts'
 import type { Crowd } from './rules/crowd.ts'
 import type { Fact, MessageData } from './rules/facts.ts'
-import type { Attendee, Meeting } from './rules/view.ts'
+import type { Attendee, Departed, Meeting } from './rules/view.ts'
 
 /** A database refusal on the meeting's owner node. The message is meant for members. */
 export class RefusedElsewhere extends Error {}
@@ -30,6 +30,7 @@ export const explain = (error: unknown): string =>
  */
 type Packed = Pick<Meeting, 'id' | 'name' | 'state' | 'result' | 'lastLine'> & {
   attendees: (Omit<Attendee, 'presence'> & { subscriber: number | null; awayMs: number })[]
+  kicked: Departed[]
   banned: number[]
   crowd: Omit<Crowd, 'speakers'> & { speakers: (readonly [number, { count: number; shownAt: number }])[] }
   poll: {
@@ -52,6 +53,7 @@ function pack(meeting: Meeting, now: Millis): Packed {
       subscriber: presence.type === 'here' ? presence.subscriber : null,
       awayMs: presence.type === 'away' ? presence.until - now : 0,
     })),
+    kicked: Array.from(meeting.departed.values()).filter(({ wasKicked }) => wasKicked),
     banned: Array.from(banned),
     crowd: { ...crowd, speakers: Array.from(crowd.speakers) },
     poll: poll && {
@@ -64,7 +66,7 @@ function pack(meeting: Meeting, now: Millis): Packed {
   }
 }
 
-function unpack({ attendees, banned, crowd, poll, assembly, ...rest }: Packed, now: Millis): Meeting {
+function unpack({ attendees, kicked, banned, crowd, poll, assembly, ...rest }: Packed, now: Millis): Meeting {
   const view = withAwaited({
     ...rest,
     attendees: new Map(
@@ -77,7 +79,7 @@ function unpack({ attendees, banned, crowd, poll, assembly, ...rest }: Packed, n
         },
       ]),
     ),
-    departed: new Map(),
+    departed: new Map(kicked.map((one) => [one.id, { ...one, lostAt: null }])),
     banned: new Set(banned),
     crowd: { ...crowd, speakers: new Map(crowd.speakers) },
     poll: poll && {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { suite, test, type TestContext } from 'node:test'
 import { disconnects } from '../../src/meeting/disconnects.ts'
+import type { Member } from '../support/meeting-client.ts'
 import { createMeetingFixture, disconnectText, settle, shown } from '../support/meeting-fixture.ts'
 import { hasNats, startNats } from '../support/nats-server.ts'
 import { openNodes } from '../support/nodes.ts'
@@ -9,11 +10,11 @@ import { assertShows } from '../support/server-fixture.ts'
 import { until } from '../support/until.ts'
 
 /** The chair is at the node that owns the meeting; everybody else comes to the one that follows. */
-async function open(t: TestContext) {
+async function open(t: TestContext, options: { poll?: number } = {}) {
   const nats = await startNats()
   t.after(() => nats.stop())
   const bus = `nats://plenum:secret%20word@127.0.0.1:${nats.port}`
-  const house = await openNodes(t, ['node', currentRuntime()], { bus, grace: 120 })
+  const house = await openNodes(t, ['node', currentRuntime()], { bus, grace: 120, ...options })
   const [owner, follower] = house.nodes
   assert.ok(owner && follower)
   const meeting = await createMeetingFixture(house.fixture.db.sql, house, 4, { state: 1, allowrejoin: true })
@@ -53,6 +54,27 @@ suite('while NATS is dead', { concurrency: 2, skip: !hasNats && 'there is no nat
     assertShows(member.lines(), await meeting.record())
     assert.equal(member.texts().filter((text) => text === 'this waits').length, 1)
     assert.equal(member.frames.findLast((frame) => frame.type === 'poll')?.data, null)
+  })
+
+  test('a kick that the bus has lost is told by the next snapshot, or after a takeover', async (t) => {
+    // The follower does not look into the database by itself.
+    const { nats, owner, meeting, chair } = await open(t, { poll: 600 })
+    const [first, second] = await meeting.joinAll(1, 2)
+    const kick = async (index: number): Promise<void> => {
+      chair.send({ type: 'kick', user: meeting.user(index), canrejoin: true })
+      await chair.line(`User ${meeting.name(index)} has been disconnected by ${meeting.name(0)}`)
+    }
+    const toldTo = async (member: Member): Promise<string> => {
+      await until('the connection ends', () => member.isClosed, 30_000)
+      return await disconnectText(member)
+    }
+    await nats.restart(() => kick(1))
+    assert.equal(await toldTo(first), disconnects.kicked)
+    await nats.restart(async () => {
+      await kick(2)
+      await owner.kill()
+      assert.equal(await toldTo(second), disconnects.kicked)
+    })
   })
 
   test('a follower disconnects joining clients, keeps its members, and takes over from an owner that dies', async (t) => {

@@ -12,6 +12,7 @@ import {
   countAssembly,
   type StoredAssembly,
 } from '../assembly/state.ts'
+import { disconnects } from '../disconnects.ts'
 import { countCrowd, type Crowd, crowdOf, hearSpeakers } from './crowd.ts'
 import type { IdempotencyKey, Fact } from './facts.ts'
 import { forgetRanges, type Forwarded, rememberRange } from './forwarded.ts'
@@ -37,6 +38,12 @@ export type Attendee = Person & {
   revision: number
 }
 
+/**
+ * A former attendee. `lostAt`: when they were given up as lost; null if they left deliberately. `wasKicked` is for their
+ * connection at a node that has missed the kick.
+ */
+export type Departed = Person & { admin: boolean; remote: string; lostAt: Millis | null; wasKicked?: true }
+
 /** This process's view of one meeting. Only `apply` changes it. */
 export type Meeting = {
   readonly id: number
@@ -44,14 +51,7 @@ export type Meeting = {
   state: MeetingState
   /** By member, in the order in which they came. */
   attendees: Map<MemberId, Attendee>
-  /**
-   * Former attendees. `lostAt`: when they were given up as lost; null if they left deliberately. `wasKicked` is set
-   * where no fact has told of the kick.
-   */
-  departed: Map<
-    MemberId,
-    Person & { admin: boolean; remote: string; lostAt: Millis | null; wasKicked?: true }
-  >
+  departed: Map<MemberId, Departed>
   banned: Set<MemberId>
   crowd: Crowd
   poll: Poll | null
@@ -340,13 +340,14 @@ function rememberKey(view: Pick<Meeting, 'done' | 'forwarded'>, key: Idempotency
 }
 
 function depart(meeting: Meeting, people: FactOf<'departed'>['people'], now: Millis): void {
-  for (const { member, lost } of people) {
+  for (const { member, lost, told } of people) {
     const attendee = meeting.attendees.get(member)
     if (!attendee) continue
     const { id, name, color, admin, remote } = attendee
     meeting.revision++
     meeting.attendees.delete(id)
-    meeting.departed.set(id, { id, name, color, admin, remote, lostAt: lost ? now : null })
+    const why = told === disconnects.kicked && ({ wasKicked: true } as const)
+    meeting.departed.set(id, { id, name, color, admin, remote, lostAt: lost ? now : null, ...why })
   }
   lookAt(meeting, membersOf(people))
 }

@@ -1,5 +1,6 @@
 import type { ISql } from 'postgres'
 import { kickLine } from '../rules/commands.ts'
+import type { Person } from '../rules/view.ts'
 
 /**
  * The id of the newest line of each of these meetings that has any. It goes by the time, which rises with the id,
@@ -13,16 +14,25 @@ export async function readRecordEnds(sql: ISql, meetings: readonly number[]): Pr
   return new Map(rows.map(({ meeting, id }) => [meeting, id]))
 }
 
-/** Returns those of `gone` who were kicked after line `after`. Only the record says why somebody has gone. */
-export async function readKicked<One extends { name: string }>(
+/**
+ * Returns those of `gone` whose last departure was a kick. Only the record says why somebody has gone. The line of a kick
+ * is written with the departure, and is never dated before it.
+ */
+export async function readKicked<One extends Person>(
   sql: ISql,
   meeting: number,
-  after: number,
   gone: readonly One[],
 ): Promise<One[]> {
   if (gone.length === 0) return []
-  const kicks = await sql<{ message: string }[]>`
-    select message from membership_meetingmessagelog
-    where meeting_id = ${meeting} and id > ${after} and sender_id is null and message like ${kickLine('%', '%').text}`
-  return gone.filter(({ name }) => kicks.some(({ message }) => message.startsWith(kickLine(name, '').text)))
+  const rows = await sql<{ member: number }[]>`
+    with kick as materialized (
+      select t, message from membership_meetingmessagelog
+      where meeting_id = ${meeting} and sender_id is null and message like ${kickLine('%', '%').text})
+    select member
+    from unnest(${gone.map(({ id }) => id)}::bigint[], ${gone.map(({ name }) => kickLine(name, '').text)}::text[])
+        gone(member, beginning)
+      join plenum.attendance a on a.meeting_id = ${meeting} and a.member_id = member
+    where exists (select from kick where t >= a.left_at and starts_with(message, beginning))`
+  const kicked = new Set(rows.map(({ member }) => member))
+  return gone.filter(({ id }) => kicked.has(id))
 }

@@ -13,7 +13,7 @@ import { toBase64url } from '../ballot/texts.ts'
 import type { BlindedPaper } from '../ballot/writes.ts'
 import type { IdempotencyKey, LineDraft, Write } from '../rules/facts.ts'
 import type { MemberId } from '../rules/member.ts'
-import { buildView, type Meeting } from '../rules/view.ts'
+import { buildView, type Meeting, type StoredMeeting } from '../rules/view.ts'
 import { insertPapers, publishedKeys, readSigner, signPapers, sweepUrn } from './ballot.ts'
 import { allSettled, writeChanges } from './changes.ts'
 import { readKicked } from './follow.ts'
@@ -71,24 +71,29 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
   }
 
   async load(before: Meeting | null): Promise<Meeting | null> {
-    const { sql, retry, epoch, meeting, clock, graceMs, crowd, owner } = this.#deps
+    const { sql, retry, epoch, meeting, owner } = this.#deps
     this.#fence = await retry(() => nextGeneration(sql, epoch, meeting, owner))
     const stored = await retry(() => readMeeting(sql, meeting))
     if (stored?.assembly) spareKeys.prepare()
-    return stored && buildView(meeting, stored, before, this.#here(), { now: clock(), graceMs, crowd })
+    return stored && (await this.#build(stored, before))
   }
 
   /** Reads a meeting that another node owns. It starts no generation, so nothing may be decided on the result. */
   async read(before: Meeting): Promise<Meeting | null> {
-    const { sql, retry, meeting, clock, graceMs, crowd } = this.#deps
+    const { sql, retry, meeting } = this.#deps
     const stored = await retry(() => readMeeting(sql, meeting))
     if (!stored) return null
     // The result may be thrown away, so it must not count into the crowd of the view that is in use.
-    const copy = { ...before, crowd: { ...before.crowd } }
-    const view = buildView(meeting, stored, copy, this.#here(), { now: clock(), graceMs, crowd })
-    const gone = Array.from(view.departed.values()).filter(({ id }) => before.attendees.has(id))
-    for (const one of await retry(() => readKicked(sql, meeting, before.lastLine.id, gone)))
-      one.wasKicked = true
+    return await this.#build(stored, { ...before, crowd: { ...before.crowd } })
+  }
+
+  /** Builds the view, with the kicks that a connection may have missed: here, or at a node that is further behind. */
+  async #build(stored: StoredMeeting, before: Meeting | null): Promise<Meeting> {
+    const { sql, retry, meeting, clock, graceMs, crowd, owner } = this.#deps
+    const gone = before || owner ? stored.attendance.filter(({ present }) => !present) : []
+    const kicked = await retry(() => readKicked(sql, meeting, gone))
+    const view = buildView(meeting, stored, before, this.#here(), { now: clock(), graceMs, crowd })
+    for (const { id } of kicked) Object.assign(view.departed.get(id) ?? {}, { wasKicked: true })
     return view
   }
 

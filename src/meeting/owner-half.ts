@@ -7,6 +7,8 @@ import { SharedRoom } from '../hub/nodes/shared-room.ts'
 import type { Replica } from '../hub/replica.ts'
 import { Room, type RoomDeps } from '../hub/room.ts'
 import type { RoomRules } from '../hub/room-rules.ts'
+import type { Millis } from '../hub/telling.ts'
+import { closingOf } from './ballot/state.ts'
 import type { Client } from './client.ts'
 import { joinAgain, meetingCodec } from './codec.ts'
 import { type DisconnectWord, disconnects } from './disconnects.ts'
@@ -22,6 +24,9 @@ type MeetingReplica = Replica<Meeting, Fact, Audience, DisconnectWord, Client>
 
 /** Minimum grace period in a cluster: after a takeover, other nodes need time to report their clients. */
 export const minGraceMs = 5000
+
+/** How often a poll whose time is up looks whether its last votes have come. */
+const heldMs = 100
 
 /** A meeting's room name, unique across all doors. */
 export const nameOf = (meeting: number): string => `meeting.${meeting}`
@@ -43,12 +48,14 @@ type OwnerHalfOptions = Pick<
 
 /** Opens a meeting's owner half: a local room, or a shared one in a cluster. */
 export function openOwnerHalf(options: OwnerHalfOptions): OwnerHalf<Job> & { readonly isOwner?: boolean } {
-  const { meeting, nodes, replica, timing } = options
+  const { meeting, nodes, replica, timing, clock } = options
+  const heldUntil = ({ poll }: Meeting): Millis =>
+    nodes && poll && closingOf(poll) <= clock() && shared.isCatchingUp ? clock() + heldMs : -Infinity
   const open = (others: Partial<SharedHooks<Meeting, Job, Fact, Answer>>, isStale: boolean) => {
     const hooks = { ...options.hooks, ...others }
     const sealer = openSealer({ ...options, push: (job) => room.push(job) })
     const room = new Room<Meeting, Job, Write, Committed, Fact, Answer>({
-      rules: ownerRules(timing),
+      rules: ownerRules(timing, heldUntil),
       ...options,
       hooks: {
         ...hooks,
@@ -67,7 +74,7 @@ export function openOwnerHalf(options: OwnerHalfOptions): OwnerHalf<Job> & { rea
     return room
   }
   if (!nodes) return open({}, false)
-  const shared: OwnerHalf<Job> = new SharedRoom({
+  const shared: SharedRoom<Meeting, Job, Fact, Answer> = new SharedRoom({
     ...options,
     nodes,
     open,
@@ -87,17 +94,20 @@ export function openOwnerHalf(options: OwnerHalfOptions): OwnerHalf<Job> & { rea
 }
 
 /** The rules of the owner half, with the settings that they take. */
-function ownerRules(timing: Timing): RoomRules<Meeting, Job, Write, Committed, Fact, Answer> {
+function ownerRules(
+  timing: Timing,
+  heldUntil: (meeting: Meeting) => Millis,
+): RoomRules<Meeting, Job, Write, Committed, Fact, Answer> {
   return {
     batch,
     prioritize,
     decide: (meeting, run, now) => decideRun(meeting, run, now, timing),
     facts: factsOf,
     due(meeting, now, postponed, batchLimit) {
-      const next = due(meeting, now, postponed, batchLimit, timing.closeAfterMs)
+      const next = due(meeting, now, postponed, batchLimit, timing.closeAfterMs, heldUntil(meeting))
       return next && { names: next.names, decision: decisionOf(next.change) }
     },
-    nextDue: (meeting, postponed) => nextDue(meeting, postponed, timing.closeAfterMs),
+    nextDue: (meeting, postponed) => nextDue(meeting, postponed, timing.closeAfterMs, heldUntil(meeting)),
   }
 }
 

@@ -4,7 +4,8 @@ import { setImmediate as turn } from 'node:timers/promises'
 import { RecordingSocket } from '../../test/support/recording-socket.ts'
 import type { Metrics } from '../edge/metrics.ts'
 import { Client } from './client.ts'
-import { MeetingRoom, type MeetingRoomDeps } from './room.ts'
+import { MeetingRoom } from './room.ts'
+import type { MeetingRoomDeps } from './room-deps.ts'
 
 const busy = { type: 'error', msg: 'The meeting is very busy, please try again', id: 'last', again: true }
 

@@ -1,65 +1,39 @@
-import type { Retry } from '../db/contention.ts'
 import { isRefused, isSchemaFault, whereRefused } from '../db/failure.ts'
 import { describeError } from '../db/pool.ts'
 import { stackOf } from '../edge/log.ts'
-import type { Metrics } from '../edge/metrics.ts'
 import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
 import type { Ending } from '../edge/socket.ts'
 import type { OwnerHalf } from '../hub/nodes/contracts.ts'
-import type { Nodes } from '../hub/nodes/nodes.ts'
-import type { Page, PageCache } from '../hub/page-cache.ts'
+import type { Page } from '../hub/page-cache.ts'
 import { reject, type Rejection } from '../hub/rejection.ts'
 import { Replica } from '../hub/replica.ts'
 import { Conflict, type RoomHooks } from '../hub/room-rules.ts'
 import { Tail } from '../hub/tail.ts'
-import type { Log } from './events.ts'
 import type { Client, ClientRoom } from './client.ts'
 import { explain } from './codec.ts'
-import type { MeetingConfig } from './flags.ts'
 import { closeCodes, type DisconnectWord, disconnects } from './disconnects.ts'
 import { isQuestion, messageFrame, messagesFrame, type Question } from './protocol.ts'
 import { Questions } from './questions.ts'
 import { busy, notPermitted, unavailable } from './rejections.ts'
+import type { MeetingRoomDeps } from './room-deps.ts'
 import { announcer, type Audience, greetScreen } from './rules/announce.ts'
 import { type Server, serverOf } from './rules/server.ts'
 import type { Credential } from './rules/attendance.ts'
 import type { Answer, CastJob, Job, JoinJob, OpenJob, ScreenJob } from './rules/jobs.ts'
-import type { Timing } from './rules/batch.ts'
 import type { Command, V1Command } from './rules/commands.ts'
 import { aboutOne, hearsOfEach, linesFor } from './rules/crowd.ts'
 import type { Fact, Write } from './rules/facts.ts'
+import { isUrgent, markInTime } from './rules/in-time.ts'
 import { type Meeting, siteFingerprint } from './rules/view.ts'
 import { Screens } from './screens.ts'
 import { connected, minGraceMs, nameOf, openOwnerHalf } from './owner-half.ts'
-import { type Committed, MeetingStore, type StoreDeps } from './store/meeting-store.ts'
+import { type Committed, MeetingStore } from './store/meeting-store.ts'
 import { readPage } from './store/page.ts'
 import { readAbsent, readPresent } from './store/people.ts'
-import type { SiteReport, Zone } from './store/site.ts'
+import type { SiteReport } from './store/site.ts'
 
 /** An authorized client about to join. `first` is the highest line id that it already has. */
 export type Joining = { client: Client; credential: Credential; first: number }
-
-export type MeetingRoomDeps = Timing &
-  Pick<MeetingConfig, 'crowd' | 'signer' | 'publicUrl'> &
-  Pick<StoreDeps, 'sql' | 'retry' | 'epoch' | 'clock' | 'together'> & {
-    /** Retries reads of the record; shared by all rooms. */
-    retryReading: Retry
-    /** The nodes that serve meetings together; null where this process serves all of them. */
-    nodes: Nodes | null
-    ratePerSecond: () => number
-    version: string
-    zone: () => Zone
-    log: Log
-    metrics: Metrics
-    /** Shared by all rooms. */
-    pages: PageCache
-    /** A write was refused because another process serves the meetings. */
-    onFenced: () => void
-    /** Nobody is here and nothing is under way: the room may be forgotten. */
-    onIdle: () => void
-    /** The room has closed because of a bug, and its connections are gone. */
-    onFailed: () => void
-  }
 
 const maxQueued = 20_000
 
@@ -183,14 +157,20 @@ export class MeetingRoom implements ClientRoom {
     if (this.#room.draining) return
     if (client.isScreen) return client.reply(notPermitted, id)
     if (this.#room.full) return client.reply(busy, id)
-    if (this.#room.stalled) return client.reply(unavailable, id)
+    if (this.#room.stalled && (this.isOwner || !isUrgent(command, this.view, this.#deps.clock())))
+      return client.reply(unavailable, id)
     if (isQuestion(command)) return void this.#questions.answer(client, this.view, command, id)
-    this.#room.push({ type: 'command', subscriber: client.socket.id, member: client.member, command, id })
+    this.#pushInTime({ type: 'command', subscriber: client.socket.id, member: client.member, command, id })
   }
 
   /** Casts anonymous ballots into the urn, or opens it. A dropped job gets no answer. */
   cast(job: CastJob | OpenJob): void {
-    if (!this.#room.draining && !this.#room.full) this.#room.push(job)
+    if (!this.#room.draining && !this.#room.full) this.#pushInTime(job)
+  }
+
+  #pushInTime(job: Job): void {
+    const { nodes, clock } = this.#deps
+    this.#room.push(nodes ? markInTime(job, this.view, clock) : job)
   }
 
   /** Brings the view in line with `report`, which was asked for when the room was at `revision`. */

@@ -39,6 +39,8 @@ function open() {
   } as unknown as OwnedRoom<string, Word>
   const owner = new Owner<string, Word, string, Word>({
     ...{ name: 'room.1', term: 1, nodes, codec, clock: () => 0, moved: () => undefined },
+    replica: { view: null },
+    lost: () => [],
     hooks: { published: () => undefined } as unknown as SharedHooks<string, Word, string, Word>,
     open: (shared) => {
       hooks = shared

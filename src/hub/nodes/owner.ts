@@ -2,9 +2,11 @@ import { nextTick } from 'node:process'
 import { codeOf } from '../../db/pool.ts'
 import { movedState } from '../../db/schema.ts'
 import type { Millis, Origin } from '../telling.ts'
+import { CatchUp } from './catch-up.ts'
 import type { RoomCodec, OwnedRoom, SharedHooks } from './contracts.ts'
 import type { Item, DirectMessage, JobFailure } from './messages.ts'
 import type { Nodes } from './nodes.ts'
+import * as timing from './timing.ts'
 
 /** A job that another node has forwarded carries its origin under this key. A WeakMap costs the garbage collector too much. */
 const originKey = Symbol('origin')
@@ -20,6 +22,8 @@ export type OwnerDeps<View, Job, Fact, Answer> = {
   hooks: SharedHooks<View, Job, Fact, Answer>
   open: (hooks: SharedHooks<View, Job, Fact, Answer>) => OwnedRoom<View, Job>
   moved: () => void
+  replica: { readonly view: View | null }
+  lost: (view: View, node: number) => readonly Job[]
 }
 
 /**
@@ -36,6 +40,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
   readonly #silent = new Set<number>()
   /** Followers waiting for a snapshot, each with the mark of its request. */
   readonly #shown = new Map<number, number>()
+  readonly #catchUp: CatchUp
   #items: Item[] = []
   #seq = 0
   /** Whether anything was published since the last tick. */
@@ -44,7 +49,17 @@ export class Owner<View, Job extends object, Fact, Answer> {
   constructor(deps: OwnerDeps<View, Job, Fact, Answer>) {
     this.#deps = deps
     this.term = deps.term
+    this.#catchUp = new CatchUp({
+      clock: deps.clock,
+      isCutOff: () => this.#isCutOff,
+      afterQueued: (work) => this.#afterQueued(work),
+    })
     this.room = deps.open(this.#hooks())
+  }
+
+  /** Whether followers may hold jobs that are long overdue. A draining room leaves these to the next owner. */
+  get isCatchingUp(): boolean {
+    return this.room.draining || this.#catchUp.isUnderWay
   }
 
   /** The nodes that have the room open. */
@@ -65,7 +80,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
         return this.#show(from, message.mark)
       case 'detach':
         this.#listeners.delete(from)
-        return this.room.wake()
+        return this.#takeForLost(from)
       case 'do': {
         // The sender will resend these jobs to the next owner.
         if (this.room.draining) return
@@ -93,6 +108,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
   lost(node: number, isGone: boolean): void {
     if (this.#listeners.delete(node)) this.#silent.add(node)
     if (isGone) this.#silent.delete(node)
+    this.#takeForLost(node)
   }
 
   /** That node is heard again. */
@@ -111,6 +127,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
   tick(): void {
     if (this.#hasTold && this.#listeners.size > 0 && this.#items.length === 0) this.#publish([])
     this.#hasTold = false
+    this.#catchUp.tick()
   }
 
   flush(): void {
@@ -118,6 +135,29 @@ export class Owner<View, Job extends object, Fact, Answer> {
     this.#seq++
     this.#hasTold = true
     this.#publish(this.#items.splice(0))
+  }
+
+  get #isCutOff(): boolean {
+    const { nodes } = this.#deps
+    const isUnheard = (node: number): boolean => !nodes.isConnected || nodes.silence(node) > timing.worriedMs
+    return this.#silent.size > 0 || this.#shown.size > 0 || this.listeners.some(isUnheard)
+  }
+
+  /** Treats all of that node's connections as lost: those of the view, and then those whose joins are still queued. */
+  #takeForLost(node: number): void {
+    const { replica, lost } = this.#deps
+    const take = (): void => {
+      // A node that has attached again reports its connections itself.
+      if (replica.view && !this.#listeners.has(node)) this.room.push(...lost(replica.view, node))
+    }
+    take()
+    this.#afterQueued(take)
+    this.room.wake()
+  }
+
+  #afterQueued(work: () => void): void {
+    // It is refused only by a room that is being given up.
+    this.room.alone(async () => work()).catch(() => undefined)
   }
 
   #publish(items: readonly Item[]): void {
@@ -166,6 +206,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
         const view = await this.room.load()
         const to = Object.fromEntries(this.#shown)
         this.#shown.clear()
+        this.#catchUp.restart()
         this.#tell({ type: 'view', to, view: view && codec.view(view, clock()) })
       })
       .catch((error: unknown) => {

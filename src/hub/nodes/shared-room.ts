@@ -56,6 +56,11 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     return this.#role.type === 'owning' ? this.#role.owner.listeners : []
   }
 
+  /** Whether deadlines have to wait, because jobs from before them may still come. */
+  get isCatchingUp(): boolean {
+    return this.#role.type === 'owning' && this.#role.owner.isCatchingUp
+  }
+
   get queued(): number {
     return this.#room?.queued ?? this.#pending.size
   }
@@ -129,9 +134,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     const role = this.#role
     switch (role.type) {
       case 'owning':
-        role.owner.receive(from, message)
-        if (message.type === 'detach') this.#takeForLost(from)
-        return
+        return role.owner.receive(from, message)
       case 'following':
       case 'finding':
         // The sender takes this node for the owner, and may be right: the answer to our claim may have been lost.
@@ -144,10 +147,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
   nodeLost(node: number, isGone: boolean): void {
     const role = this.#role
     if (role.type === 'following' && role.owner === node) void this.#find(false)
-    if (role.type !== 'owning') return
-    role.owner.lost(node, isGone)
-    this.#takeForLost(node)
-    role.owner.room.wake()
+    if (role.type === 'owning') role.owner.lost(node, isGone)
   }
 
   nodeBack(node: number): void {
@@ -220,18 +220,14 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     this.#reachedAt = this.#deps.clock()
     this.#lonelyTicks = 0
     role.owner.room.close()
+    // The followers still hear this node, and would not look for the new owner in time.
+    role.owner.missed()
     void this.#find(false)
   }
 
   /** Queues jobs for the room's owner, except those that the next owner finds out by itself. */
   #keep(jobs: readonly Job[]): void {
     this.#pending.push(jobs.filter((job) => !this.#deps.codec.isForOwner(job)))
-  }
-
-  /** Treats all of that node's connections as lost. */
-  #takeForLost(node: number): void {
-    const { replica, lost } = this.#deps
-    if (replica.view) this.#room?.push(...lost(replica.view, node))
   }
 
   get #room(): OwnedRoom<View, Job> | null {

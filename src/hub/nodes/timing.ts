@@ -14,3 +14,9 @@ export const forceAfterMs = 10_000
 export const lonelyTicks = 20
 /** After this many ticks with clients only on other nodes, the room is handed over. */
 export const elsewhereTicks = 4
+/** A process that has not ticked for this long was suspended. */
+export const suspendedMs = 1000
+/** Followers have this many ticks, which are at least 2 s, to send their jobs again before a deadline is applied. */
+export const calmTicks = 5
+/** Deadlines wait for at most this many ticks. By then an owner that is cut off has lost its rooms. */
+export const maxCatchUpTicks = 30

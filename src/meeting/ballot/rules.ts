@@ -284,9 +284,10 @@ export function castBallots(
   asked: number,
   ballots: readonly Checked[],
   now: Millis,
+  isInTime = false,
 ): { results: CastResult[]; made: Change } {
   const secret = poll?.id === asked ? poll.assembly?.secret : undefined
-  const isOpen = poll !== null && secret?.phase === 'urn' && now < closingOf(poll)
+  const isOpen = poll !== null && secret?.phase === 'urn' && (isInTime || now < closingOf(poll))
   const put = new Map<string, Checked>()
   const results = ballots.map((ballot): CastResult => {
     const known = secret?.urn.get(ballot.hash) ?? put.get(ballot.hash)

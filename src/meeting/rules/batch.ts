@@ -116,7 +116,7 @@ export function decideRun(
       return anyway({ write, facts: [...facts, { type: 'followed', fingerprint }] }, 1)
     }
     case 'cast': {
-      const { results, made } = castBallots(meeting, first.poll, first.ballots, now)
+      const { results, made } = castBallots(meeting, first.poll, first.ballots, now, first.isInTime)
       return decisionOf(made, 1, [{ type: 'cast', job: first, results }])
     }
     case 'openUrn': {

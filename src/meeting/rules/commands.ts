@@ -1,7 +1,6 @@
 import type { MemberId } from './member.ts'
 import { closeItem } from '../agenda/agenda.ts'
 import { type AssemblyCommand, decideAssembly, isTieOpen, noRules } from '../assembly/commands.ts'
-import type { Choice } from '../assembly/data.ts'
 import { changeOf } from '../assembly/facts.ts'
 import { endQuestion, putQuestion, voteRefusal } from '../assembly/questions.ts'
 import { isInAssembly } from '../assembly/part.ts'
@@ -31,7 +30,7 @@ import type { Attendee, Meeting } from './view.ts'
 
 export type Command =
   | { type: 'say'; text: string }
-  | { type: 'vote'; question: string; poll: number | null; answer: Choice | null; for?: MemberId }
+  | ({ type: 'vote' } & Omit<Vote, 'by'>)
   | { type: 'open' }
   | { type: 'finish' }
   | { type: 'newPoll'; draft: PollDraft | Rejection }

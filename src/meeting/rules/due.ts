@@ -19,7 +19,7 @@ const ofAssembly = 'the assembly'
 /**
  * The next automatic change that is due, or null. Call it repeatedly until it returns null. `names`
  * identifies the tasks in `change`. Tasks in `postponed` are skipped, and `batchLimit` limits the departures per
- * batch.
+ * batch. No poll runs out of time before `heldUntil`.
  */
 export function due(
   meeting: Meeting,
@@ -27,6 +27,7 @@ export function due(
   postponed: Postponed,
   batchLimit: Pick<BatchLimit, 'of'>,
   closeAfterMs: number,
+  heldUntil: Millis = -Infinity,
 ): { names: string[]; change: Change } | null {
   const { awaited, poll, state, assembly } = meeting
   const overdue: Attendee[] = []
@@ -47,7 +48,8 @@ export function due(
   if (ofRules) return { names: [ofAssembly], change: ofRules }
   if (poll && !postponed.has(endOf(poll))) {
     const names = [endOf(poll)]
-    if (closingOf(poll) <= now) return { names, change: endPoll(poll, endingAtDeadline(poll), assembly) }
+    if (Math.max(closingOf(poll), heldUntil) <= now)
+      return { names, change: endPoll(poll, endingAtDeadline(poll), assembly) }
     // The site has ended the meeting, and did not know of the poll.
     const isSealed = poll.assembly?.secret?.phase === 'closed'
     if (state !== 'open' && !isSealed) return { names, change: endPoll(poll, 'finished', assembly) }
@@ -90,14 +92,19 @@ function closingTime({ state, attendees, departed }: Meeting, closeAfterMs: numb
 }
 
 /** When to call `due` next, or null. */
-export function nextDue(meeting: Meeting, postponed: Postponed, closeAfterMs: number): Millis | null {
+export function nextDue(
+  meeting: Meeting,
+  postponed: Postponed,
+  closeAfterMs: number,
+  heldUntil: Millis = -Infinity,
+): Millis | null {
   const { poll } = meeting
   const times = [...postponed.values()]
   const closesAt = closingTime(meeting, closeAfterMs)
   if (closesAt !== null && !postponed.has(closing)) times.push(closesAt)
   const ofRules = postponed.has(ofAssembly) ? null : assemblyNextDue(meeting)
   if (ofRules !== null) times.push(ofRules)
-  if (poll && !postponed.has(endOf(poll))) times.push(closingOf(poll))
+  if (poll && !postponed.has(endOf(poll))) times.push(Math.max(closingOf(poll), heldUntil))
   const [first] = absences(meeting, postponed)
   if (first) times.push(first.until)
   return times.length === 0 ? null : times.reduce((min, time) => Math.min(min, time))

@@ -35,6 +35,8 @@ export type CastJob = {
   type: 'cast'
   poll: number
   ballots: readonly Checked[]
+  /** Set by `markInTime`. */
+  isInTime?: true
   settled?: (results: readonly CastResult[]) => void
 }
 

@@ -53,6 +53,8 @@ export type Vote = {
   poll: number | null
   answer: Choice | null
   for?: MemberId
+  /** Set by `markInTime`. */
+  isInTime?: true
 }
 
 /** The time for which the question of a poll that ended may not be asked again: votes name only the question. */
@@ -80,7 +82,7 @@ export function castVote(
     refusal = () => null,
   }: { principal?: string | null; refusal?: () => Rejection | null } = {},
 ): Rejection | { answer: Choice; line: string } | null {
-  if (!poll || now >= poll.endsAt) return reject('There is no active poll')
+  if (!poll || (now >= poll.endsAt && !vote.isInTime)) return reject('There is no active poll')
   if (foldText(vote.question) !== poll.question || (vote.poll !== null && vote.poll !== poll.id))
     return reject('Vote for the wrong question received')
   const refused = refusal()

@@ -1,0 +1,32 @@
+import type { Retry } from '../db/contention.ts'
+import type { Metrics } from '../edge/metrics.ts'
+import type { Nodes } from '../hub/nodes/nodes.ts'
+import type { PageCache } from '../hub/page-cache.ts'
+import type { Log } from './events.ts'
+import type { MeetingConfig } from './flags.ts'
+import type { Timing } from './rules/batch.ts'
+import type { StoreDeps } from './store/meeting-store.ts'
+import type { Zone } from './store/site.ts'
+
+/** What the room of a meeting needs of its process. */
+export type MeetingRoomDeps = Timing &
+  Pick<MeetingConfig, 'crowd' | 'signer' | 'publicUrl'> &
+  Pick<StoreDeps, 'sql' | 'retry' | 'epoch' | 'clock' | 'together'> & {
+    /** Retries reads of the record; shared by all rooms. */
+    retryReading: Retry
+    /** The nodes that serve meetings together; null where this process serves all of them. */
+    nodes: Nodes | null
+    ratePerSecond: () => number
+    version: string
+    zone: () => Zone
+    log: Log
+    metrics: Metrics
+    /** Shared by all rooms. */
+    pages: PageCache
+    /** A write was refused because another process serves the meetings. */
+    onFenced: () => void
+    /** Nobody is here and nothing is under way: the room may be forgotten. */
+    onIdle: () => void
+    /** The room has closed because of a bug, and its connections are gone. */
+    onFailed: () => void
+  }

@@ -25,13 +25,15 @@ test(`${rounds} times something happens to three nodes, their bus or their datab
   t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const random = new Random(seed)
   const faulty = await FaultyNodes.open(t, ['node', 'deno', 'node'], random, { grace: graceSeconds })
+  t.diagnostic(`the bus: ${faulty.bus}`)
   const { house } = faulty
   const { sql } = house.fixture.db
-  // One meeting uses Plenum's own protocol, and the other the site's pages.
+  // One meeting uses Plenum's own protocol, and its last member is kicked all the time. The other uses the site's pages.
   const members = new ResendingMembers(
     sql,
-    await createMeetingFixture(sql, house, 3, { state: 1, allowrejoin: true }),
+    await createMeetingFixture(sql, house, 4, { state: 1, allowrejoin: true }),
     new Random(seed + 2),
+    3,
   )
   t.after(() => members.leave())
   const meeting = await createMeetingFixture(sql, house, 3, { state: 1, allowrejoin: true })
@@ -58,5 +60,8 @@ test(`${rounds} times something happens to three nodes, their bus or their datab
     'nobody has gone, or come again in words',
   )
   const repeats = members.clients.reduce((sum, client) => sum + client.repeats, 0)
-  t.diagnostic(`${repeats} commands sent again; ${JSON.stringify(await script.figures())}`)
+  const kicks = (await members.history()).record.filter(({ text }) =>
+    text.includes(' disconnected by '),
+  ).length
+  t.diagnostic(`${kicks} kicks, ${repeats} commands sent again; ${JSON.stringify(await script.figures())}`)
 })

@@ -7,14 +7,14 @@ import { fileURLToPath } from 'node:url'
 import type { Postgres } from '../../demo/postgres.ts'
 import type { Broker } from './broker.ts'
 import { createCluster, createDatabase } from './database.ts'
-import { holdTransaction } from './held-transaction.ts'
+import { dump } from './dump.ts'
 import { hasNats, startNats } from './nats-server.ts'
 import { hasNetworks, type Network, openNetwork } from './network.ts'
 import { NodesFixture } from './nodes.ts'
 import { slowness } from './timeouts.ts'
 import type { Random } from './random.ts'
 import { openServerFixture, type ServerFixtureOptions } from './server-fixture.ts'
-import type { Plenum, Runtime } from './server.ts'
+import { denoPermissions, type Plenum, type Runtime } from './server.ts'
 import { forStandby, openStandby } from './standby.ts'
 import { type Direction, openTcpProxy, type TcpProxy } from './tcp-proxy.ts'
 
@@ -33,6 +33,15 @@ type Place = {
 }
 
 const clock = fileURLToPath(new URL('clock.js', import.meta.url))
+/** The flags by which each runtime loads the clock that can be set. */
+const withClock = {
+  node: ['--import', clock],
+  deno: [
+    ...denoPermissions.map((flag) => flag.replace('-env=', '-env=CLOCK_OFFSET_FILE,')),
+    '--preload',
+    clock,
+  ],
+}
 
 /** Several nodes to which all can happen that happens to machines, networks, databases and buses. */
 export class FaultyNodes {
@@ -60,7 +69,14 @@ export class FaultyNodes {
     this.#random = random
   }
 
-  /** Starts a node of each of these runtimes, every other one in a network of its own where there can be any. */
+  get bus(): 'nats' | 'postgres' {
+    return this.#nats ? 'nats' : 'postgres'
+  }
+
+  /**
+   * Starts a node of each of these runtimes, every other one in a network of its own where there can be any. `random`
+   * chooses their bus.
+   */
   static async open(
     t: TestContext,
     runtimes: readonly Runtime[],
@@ -70,7 +86,8 @@ export class FaultyNodes {
     const { postgres } = await createCluster(forStandby)
     const way = await openTcpProxy(postgres.port)
     const clusterUrl = withPort(postgres.url('postgres'), way.port)
-    const nats = hasNats ? await startNats() : null
+    // The choice is drawn also without NATS, so that a seed means the same on every machine.
+    const nats = random.chance(0.5) && hasNats ? await startNats() : null
     const house = new NodesFixture(await openServerFixture(t, options, createDatabase({ clusterUrl })))
     const faulty = new FaultyNodes(house, { postgres, way, nats, random })
     const folder = await mkdtemp(join(tmpdir(), 'plenum-clocks-'))
@@ -124,22 +141,26 @@ export class FaultyNodes {
   }
 
   #partitions({ bus, database }: Place, lasts: () => Promise<void>) {
-    const without = async (ways: readonly (Way | null)[], direction: Direction): Promise<void> => {
-      for (const way of ways) way?.isolate(direction)
+    const without = async (ways: readonly Way[], direction: Direction): Promise<void> => {
+      for (const way of ways) way.isolate(direction)
       await lasts()
-      for (const way of ways) way?.heal()
+      for (const way of ways) way.heal()
     }
     return {
-      deaf: () => without([bus], 'answers'),
-      mute: () => without([bus], 'questions'),
-      'without the others': () => without([bus], 'both'),
+      ...(bus && {
+        deaf: () => without([bus], 'answers'),
+        mute: () => without([bus], 'questions'),
+        'without the others': () => without([bus], 'both'),
+        alone: () => without([bus, database], 'both'),
+      }),
+      'mute to the database': () => without([database], 'questions'),
       'deaf to the database': () => without([database], 'answers'),
       'without the database': () => without([database], 'both'),
-      alone: () => without([bus, database], 'both'),
     }
   }
 
-  #faults(node: Plenum, number: number, { runtime, offsetFile }: Place, lasts: () => Promise<void>) {
+  #faults(node: Plenum, number: number, { offsetFile }: Place, lasts: () => Promise<void>) {
+    const nats = this.#nats
     return {
       kill: () => this.#replace(number, () => node.kill()),
       drain: () => this.#replace(number, () => node.stop()),
@@ -151,26 +172,16 @@ export class FaultyNodes {
       // It stays wrong until the node is replaced, or its clock is set again.
       'another time': async () => {
         await writeFile(offsetFile, String((this.#random.fraction() - 0.5) * 48 * 3_600_000))
-        if (runtime === 'node') node.signal('SIGUSR2')
+        node.signal('SIGUSR2')
         await lasts()
       },
-      'end of the bus': () => this.#nats?.restart() ?? Promise.resolve(),
+      ...(nats && { 'end of the bus': () => nats.restart() }),
       'end of the database': async () => {
         await this.#postgres.stop('immediate')
         await this.#postgres.start()
       },
       failover: () => this.#failOver(),
-      // This imitates pg_dump: a long snapshot, and locks on all tables.
-      dump: async () => {
-        const dump = await holdTransaction(
-          this.house.fixture.db.url,
-          (tx) => tx`
-            lock table membership_meetingmessagelog, membership_meeting, plenum.attendance, plenum.poll, plenum.vote,
-              plenum.command, plenum.lease, plenum.room in access share mode`,
-        )
-        await lasts()
-        await dump.rollback()
-      },
+      dump: () => dump(this.#postgres.url(new URL(this.house.fixture.db.url).pathname.slice(1)), lasts),
     }
   }
 
@@ -204,7 +215,7 @@ export class FaultyNodes {
       database: withPort(this.house.fixture.db.url, database.port, host),
       flags: ['-rate', '0', '-bus', place],
       env: { CLOCK_OFFSET_FILE: offsetFile },
-      ...(runtime === 'node' ? { runtimeFlags: ['--import', clock] } : {}),
+      runtimeFlags: withClock[runtime],
       ...(network ? { namespace: network.namespace } : {}),
     }
   }

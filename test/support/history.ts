@@ -109,7 +109,8 @@ function faultsOfDisconnected({ member, name }: MemberHistory, { record }: Histo
   return record.flatMap(({ sender, text }) => {
     if (sender === null && text.startsWith(`User ${name} has been disconnected by `)) isOut = true
     if (sender === null && comings.includes(text)) isOut = false
-    const isTheirs = sender === member || (sender === null && text.startsWith(`${name} voted `))
+    const isVote = [`${name} voted `, `${name} changed their vote `].some((words) => text.startsWith(words))
+    const isTheirs = sender === member || (sender === null && isVote)
     return isOut && isTheirs ? [`${name}: was disconnected, and stored: ${text}`] : []
   })
 }

@@ -17,12 +17,15 @@ export class ResendingMembers {
   /** These lists are indexed by member. */
   readonly #said: Asked<{ text: string }>[][]
   readonly #votes: Asked<{ poll: number; answer: number }>[][]
+  /** The index of the member whom the chair kicks again and again, and who comes back at once. */
+  readonly #kicked: number | null
   #talking: Promise<void> | null = null
   #isOver = true
   #turns = 0
   #request = ''
 
-  constructor(sql: Sql, meeting: MeetingFixture, random: Random) {
+  constructor(sql: Sql, meeting: MeetingFixture, random: Random, kicked: number | null = null) {
+    this.#kicked = kicked
     this.#sql = sql
     this.#meeting = meeting
     this.#random = random
@@ -53,6 +56,7 @@ export class ResendingMembers {
       () => this.clients.every(({ waiting, isHere }) => waiting === 0 && isHere),
       milliseconds,
     )
+    await until('who was kicked is back', () => this.#isKickedBack(), milliseconds)
     const last = (await this.#meeting.record()).at(-1)?.id ?? 0
     await until(
       'all have read all',
@@ -84,10 +88,19 @@ export class ResendingMembers {
         first: 0,
         shown: client.lines.map(({ id }) => id),
         endings: client.endings,
-        isHere: true,
+        isHere: index !== this.#kicked,
       }
     })
     return { members, polls, record: await this.#meeting.record() }
+  }
+
+  /** Their client may not know of the last kick yet, so the database is asked. */
+  async #isKickedBack(): Promise<boolean> {
+    if (this.#kicked === null) return true
+    const { length } = await this.#sql`
+      select from plenum.attendance
+      where meeting_id = ${this.#meeting.id} and member_id = ${this.#meeting.user(this.#kicked)} and left_at is null`
+    return length === 1
   }
 
   #isVotedIn(poll: number): boolean {
@@ -128,5 +141,7 @@ export class ResendingMembers {
       })
     else if (turn % 50 === 0 && chair.poll && this.#isVotedIn(chair.poll.id))
       this.#request = chair.send({ type: 'abortpoll' })
+    else if (turn % 10 === 5 && this.#kicked !== null)
+      this.#request = chair.send({ type: 'kick', user: this.#meeting.user(this.#kicked), canrejoin: true })
   }
 }

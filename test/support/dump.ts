@@ -1,0 +1,32 @@
+import assert from 'node:assert/strict'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { findBinaries } from '../../demo/postgres-binaries.ts'
+import { holdTransaction } from './held-transaction.ts'
+
+/** Dumps a database, with a snapshot and locks on all tables that are held `during` something. */
+export async function dump(url: string, during: () => Promise<void>): Promise<void> {
+  const program = join(dirname((await findBinaries(undefined)).postgres), 'pg_dump')
+  if (!existsSync(program)) return await imitateDump(url, during)
+  // Inserts are longer than rows to copy: they fill the pipe, where the program waits with its transaction open.
+  const child = spawn(program, ['--column-inserts', url], { stdio: ['ignore', 'pipe', 'inherit'] })
+  const exited = once(child, 'exit')
+  await during()
+  child.stdout.resume()
+  assert.deepEqual(await exited, [0, null], 'pg_dump succeeds')
+}
+
+/** The PostgreSQL from npm has no pg_dump. */
+async function imitateDump(url: string, during: () => Promise<void>): Promise<void> {
+  const held = await holdTransaction(url, async (tx) => {
+    await tx`set transaction isolation level repeatable read, read only`
+    await tx`
+      lock table membership_meetingmessagelog, membership_meeting, plenum.attendance, plenum.poll, plenum.vote,
+        plenum.command, plenum.lease, plenum.room in access share mode`
+    await tx`select count(*) from membership_meetingmessagelog`
+  })
+  await during()
+  await held.rollback()
+}

@@ -185,6 +185,8 @@ export class Stage {
   /** Ends what the scenario has started. */
   async clear(): Promise<void> {
     for (const end of this.#ends.splice(0).reverse()) await end()
+    // The next server would load these meetings and wait for their attendees, while it is being measured.
+    await this.sql`do $$ begin delete from plenum.attendance; exception when undefined_table then end $$`
   }
 
   async close(): Promise<void> {

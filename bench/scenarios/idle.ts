@@ -1,4 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises'
+import type { Plenum } from '../../test/support/server.ts'
 import type { Target } from '../client.ts'
 import type { Crowd, Guest } from '../crowd.ts'
 import { cpuSeconds, heldBytes, residentBytes } from '../process.ts'
@@ -8,6 +9,10 @@ import { bareGuests, guestsOf, type Stage, targetOf } from '../stage.ts'
 const attendees = 5000
 const seconds = 10
 
+async function heapBytes(plenum: Plenum): Promise<number> {
+  return Number(/^\w*nodejs_heap_size_used_bytes (\d+)/m.exec((await plenum.get('/metrics')).body)?.[1])
+}
+
 /** Measures the bytes per connection: the memory retained, and the growth of the process. */
 async function memoryEach(
   stage: Stage,
@@ -16,7 +21,7 @@ async function memoryEach(
 ): Promise<{ held: number; resident: number; crowd: Crowd }> {
   const crowd = stage.crowd(target)
   const empty = await heldBytes(pid)
-  await crowd.connect(guests)
+  await crowd.connect(guests, { atOnce: 1000 })
   await wait(2000)
   const resident = (residentBytes(pid) - empty) / guests.length
   return { resident, held: ((await heldBytes(pid)) - empty) / guests.length, crowd }
@@ -30,7 +35,11 @@ export const idle: Scenario = {
     const meeting = await stage.meeting(attendees)
     const plenum = await stage.plenum()
     const { pid } = plenum
+    // Resident memory includes what the allocator keeps of freed buffers, which differs by half from run to run.
+    await heldBytes(pid)
+    const emptyHeap = await heapBytes(plenum)
     const { crowd, ...each } = await memoryEach(stage, { pid, target: targetOf(plenum) }, guestsOf(meeting))
+    const heap = ((await heapBytes(plenum)) - emptyHeap) / attendees
     const after = await stage.lastId(meeting.id)
     await crowd.measure({ 0: after })
     const before = cpuSeconds(plenum.pid)
@@ -41,6 +50,7 @@ export const idle: Scenario = {
       figures: {
         'KiB a connection': each.held / 1024,
         'KiB a connection, floor': bare.held / 1024,
+        'KiB a connection, of the heap': heap / 1024,
         'KiB a connection, with garbage': each.resident / 1024,
         'KiB a connection, with garbage, floor': bare.resident / 1024,
         'cpu of a core, %': share * 100,

@@ -1,6 +1,7 @@
 import { builtinModules } from 'node:module'
 import { basename, relative, resolve } from 'node:path'
-import { brotliCompressSync } from 'node:zlib'
+import { promisify } from 'node:util'
+import { brotliCompress } from 'node:zlib'
 import { build, transform } from 'esbuild'
 
 const main = 'src/main.ts'
@@ -56,7 +57,10 @@ export async function buildProgram({ define, target }) {
     files.map(async ({ path, text }) => [`./${basename(path)}`, await toCommonJs(text, target)]),
   )
   const { [name]: text, ...parts } = Object.fromEntries(texts)
-  return { script: assemble(name, text, parts), metafile }
+  const packed = await Promise.all(
+    Object.entries(parts).map(async ([name, text]) => [name, await promisify(brotliCompress)(text)]),
+  )
+  return { script: assemble(name, text, packed), metafile }
 }
 
 async function toCommonJs(text, target) {
@@ -75,9 +79,7 @@ function assemble(name, program, parts) {
   const hidden = []
   const hide = (base64) => `hidden[${hidden.push(base64) - 1}]`
   const text = program.replace(/"([\w+/=]{1000,})"/g, (_all, base64) => `read(${hide(base64)})`)
-  const packed = Object.entries(parts).map(
-    ([name, text]) => `${JSON.stringify(name)}: ${hide(brotliCompressSync(text).toString('base64'))}`,
-  )
+  const packed = parts.map(([name, bytes]) => `${JSON.stringify(name)}: ${hide(bytes.toString('base64'))}`)
   return `const hidden = [
 ${hidden.map((base64) => `() => {/*${base64}*/}`).join(',\n')}
 ]

@@ -8,6 +8,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { parseArgs, promisify } from 'node:util'
 import { folderOwner, openPostgres } from '../demo/postgres.ts'
+import { checkQuickly, runScript } from './support/check.ts'
 import { compileTests, type Place } from './support/compile.ts'
 import { copyCluster, createTemplate, templateName } from './support/database.ts'
 import { idleMeter } from './support/idle.ts'
@@ -61,7 +62,8 @@ const idleLookMs = 500
 /** Another test process starts when at least this share of CPU time is idle. */
 const enoughIdle = 0.1
 
-// Arguments: [--quick | --all] [--runtime node|deno] [--long] [--pictures] [--concurrency N] [part of a test file's path ...]
+// --prepare checks and builds first; `npm test` gives it.
+// Arguments: [--prepare] [--quick | --all] [--runtime node|deno] [--long] [--pictures] [--concurrency N] [part of a test file's path ...]
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
 const options = readArguments()
 const jobs = await listJobs()
@@ -71,6 +73,11 @@ if (jobs.length === 0) {
   process.exit(1)
 }
 
+if (options.prepare) {
+  const passed = await Promise.all([options.quick ? checkQuickly() : runScript('check'), runScript('build')])
+  if (passed.includes(false)) process.exit(1)
+}
+
 const interruption = new AbortController()
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => interruption.abort())
 await removeLeftovers()
@@ -78,8 +85,9 @@ const folder = await mkdtemp(join(tmpdir(), 'plenum-test-'))
 const slownessFile = join(folder, 'slowness')
 const pristine = join(folder, 'pristine')
 const cpuTime = join('test', 'support', 'cpu-time.ts')
+const sharedProcess = join('test', 'support', 'shared-process.ts')
 const compiled = await compileTests(
-  [...new Set(jobs.flatMap(({ files }) => files)), cpuTime],
+  [...new Set(jobs.flatMap(({ files }) => files)), cpuTime, sharedProcess],
   join(folder, 'compiled'),
 )
 const cluster = await openPostgres({
@@ -101,6 +109,7 @@ Object.assign(process.env, {
   PLENUM_TEST_SLOWNESS_FILE: slownessFile,
   PLENUM_TEST_PRISTINE: pristine,
   PLENUM_LONG: options.long ? '1' : '',
+  PLENUM_QUICK: options.quick ? '1' : '',
   PLENUM_PICTURES: options.pictures ? '1' : '',
 })
 
@@ -135,6 +144,7 @@ if (interruption.signal.aborted) console.error('interrupted')
 process.exit(tally.failed > 0 || interruption.signal.aborted ? 1 : 0)
 
 type Options = {
+  prepare: boolean
   quick: boolean
   all: boolean
   runtimes: Runtime[]
@@ -150,6 +160,7 @@ function readArguments(): Options {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {
+      prepare: { type: 'boolean', default: false },
       quick: { type: 'boolean', default: false },
       all: { type: 'boolean', default: false },
       runtime: { type: 'string' },
@@ -158,7 +169,7 @@ function readArguments(): Options {
       concurrency: { type: 'string' },
     },
   })
-  const { quick, all, long, pictures } = values
+  const { prepare, quick, all, long, pictures } = values
   const runtimes = (['node', 'deno'] as const).filter((name) => (values.runtime ?? name) === name)
   if (runtimes.length === 0) throw new Error('--runtime takes node or deno')
   let concurrency = { min: 3, max: 6 }
@@ -167,7 +178,7 @@ function readArguments(): Options {
     if (!Number.isInteger(given) || given < 1) throw new Error('--concurrency takes a number')
     concurrency = { min: given, max: given }
   }
-  return { quick, all, runtimes, long, pictures, concurrency, patterns: positionals }
+  return { prepare, quick, all, runtimes, long, pictures, concurrency, patterns: positionals }
 }
 
 /** The work of one process: one file, or several that can share a process. */
@@ -188,8 +199,8 @@ async function listJobs(): Promise<Job[]> {
     const text = await readFile(file, 'utf8')
     const startsPostgres = text.includes('createCluster')
     if (quick && startsPostgres) continue
-    // Mocked timers would make other tests in the same process wait forever.
-    if (startsPostgres || text.includes('mock.timers'))
+    // While timers are mocked, those of other tests in the same process can be neither set nor cleared.
+    if (startsPostgres || /mock\.timers|simulated-nodes/.test(text))
       jobs.push({ name: file, files: [file], runtime: 'node' })
     else together.push(file)
   }
@@ -290,13 +301,16 @@ async function runJob(job: Job): Promise<void> {
 async function writeStarter({ name, files, runtime }: Job): Promise<{ starter: string; cpuFile: string }> {
   const starter = join(folder, `${name.replaceAll(/\W+/g, '-')}-${runtime}.mjs`)
   const cpuFile = `${starter}.cpu`
+  const addresses = files.map((file) => `'${compiled.address(file)}'`).join()
   const lines = [
     `import { writeFileSync } from 'node:fs'`,
     `import { cpuSeconds } from '${compiled.address(cpuTime)}'`,
     `process.on('exit', () => writeFileSync('${cpuFile}', String(cpuSeconds())))`,
     `process.setSourceMapsEnabled(true)`,
     `process.env.PLENUM_RUNTIME = '${runtime}'`,
-    ...files.map((file) => `await import('${compiled.address(file)}')`),
+    files.length === 1
+      ? `await import(${addresses})`
+      : `await (await import('${compiled.address(sharedProcess)}')).loadTogether([${addresses}])`,
   ]
   await writeFile(starter, `${lines.join('\n')}\n`)
   return { starter, cpuFile }

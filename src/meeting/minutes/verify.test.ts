@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { publish } from '../../../test/support/ballots.ts'
+import { isQuick } from '../../../test/support/long-form.ts'
 import { edit, minutesFile, minutesOf } from '../../../test/support/minutes-sample.ts'
 import { Random } from '../../../test/support/random.ts'
 import { makeBallotKeys } from '../ballot/sign.ts'
@@ -24,9 +25,11 @@ const verify = (text: string, ...args: string[]) =>
     cannotRead: (path) => `${path} cannot be read`,
   })
 
-test('both verifiers find each of 300 edits, whatever was edited', async () => {
+const edits = isQuick ? 30 : 300
+
+test(`both verifiers find each of ${edits} edits, whatever was edited`, async () => {
   assert.deepEqual([(await verify(good)).text.match(/^(?!ok ).*/gm), checkMinutes(good).status], [null, 0])
-  for (let seed = 0; seed < 300; seed++) {
+  for (let seed = 0; seed < edits; seed++) {
     const random = new Random(seed)
     const { file: edited, how } = edit(file, (of) => random.pick(of))
     const text = JSON.stringify(edited)

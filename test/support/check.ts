@@ -1,0 +1,32 @@
+import { execFile, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { promisify } from 'node:util'
+
+/** Runs a script of package.json, and resolves to whether it has succeeded. */
+export async function runScript(name: string, ...args: string[]): Promise<boolean> {
+  const child = spawn('npm', ['run', '--silent', name, '--', ...args], { stdio: 'inherit' })
+  const [code] = (await once(child, 'exit')) as [number | null]
+  return code === 0
+}
+
+/** The source files that differ from the last commit; null outside a Git checkout. */
+async function changedFiles(): Promise<string[] | null> {
+  const list = async (...args: string[]): Promise<string[]> =>
+    (await promisify(execFile)('git', [...args, '-z', '--', '*.ts', '*.tsx'])).stdout.split('\0')
+  try {
+    const changed = await list('diff', '--name-only', '--relative', '--diff-filter=d', 'HEAD')
+    return [...changed, ...(await list('ls-files', '--others', '--exclude-standard'))].filter(Boolean)
+  } catch {
+    return null
+  }
+}
+
+/**
+ * Does what `npm run check` does, and resolves to whether it has passed. The lint rules that need types take most of
+ * its time, so here they look only at the files that differ from the last commit.
+ */
+export async function checkQuickly(): Promise<boolean> {
+  const changed = await changedFiles()
+  if (!(await runScript('check:basic'))) return false
+  return changed?.length === 0 || (await runScript('check:typed', ...(changed ?? [])))
+}

@@ -172,7 +172,8 @@ const hotRoom: Scenario = {
         await listener.connect([{ ...chair, index: 0 }])
         const crowd = stage.crowd(targetOf(other))
         await crowd.connect(others.map((guest, index) => ({ ...guest, index })))
-        await crowd.pump(inFlight, length, 4)
+        // What runs once a commit is compiled only after several seconds.
+        await crowd.pump(inFlight, length, 10)
         if (isApart) {
           // As on two machines: the other node, the bus and the load take no time from the owner and its database.
           const sessions = await stage.sql<

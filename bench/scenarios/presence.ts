@@ -116,8 +116,13 @@ async function tell(pid: number, pages: readonly BenchPage[], send: (to: number[
   const times: number[] = []
   const sent: Promise<unknown>[] = []
   const sentAt: number[][] = []
-  const begun = performance.now()
+  let begun = performance.now()
   for (let n = 0; n < warmUp + 3000; n++) {
+    if (n === warmUp) {
+      // What has piled up while the code was cold must not delay the events that are timed.
+      await Promise.all(sent)
+      begun = performance.now() - n
+    }
     const page = pages[n % pages.length] as BenchPage
     // The page's last event may still be under way.
     const waiting = (sentAt[n % pages.length] ??= [])

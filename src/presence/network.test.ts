@@ -6,7 +6,11 @@ import { Network } from './network.ts'
 
 let now = 0
 
-function openNode(number: number, bus: MemoryBus): Network<string> {
+function openNode(
+  number: number,
+  bus: MemoryBus,
+  heard = (message: string): unknown => `${message} ${number}`,
+): Network<string> {
   const nodes = new Nodes({
     ...{ bus, number, key: Buffer.alloc(32, 1), name: `node ${number}`, clock: () => now },
     figures: () => ({ version: '1', connections: 0 }),
@@ -20,7 +24,7 @@ function openNode(number: number, bus: MemoryBus): Network<string> {
     onBus: () => undefined,
     onError: (error) => assert.fail(String(error)),
   })
-  return new Network<string>(nodes, (message) => `${message} ${number}`)
+  return new Network<string>(nodes, heard)
 }
 
 async function pass(milliseconds: number): Promise<void> {
@@ -54,4 +58,22 @@ test('a node that hangs is said to be silent, and nobody waits for it', async (t
     assert.equal((await network.ask('hello', { concerned: async () => nodes })).silent, count)
   assert.deepEqual(await network.ask('hello'), { answers: ['hello 2'], silent: 1 })
   assert.deepEqual(await network.ask('hello', { node: 3 }), { answers: [], silent: 1 })
+})
+
+test('what is sent in one turn shares the messages of the bus, and keeps its order', async (t) => {
+  mock.timers.enable({ apis: ['setInterval', 'setTimeout'] })
+  t.after(() => mock.timers.reset())
+  const medium = new Set<MemoryBus>()
+  const bus = new MemoryBus(medium)
+  const heard: string[] = []
+  const network = openNode(1, bus)
+  openNode(2, new MemoryBus(medium), (message) => heard.push(message))
+  await pass(1000)
+  const published = t.mock.method(bus, 'publish')
+  const texts = Array.from({ length: 60 }, (_, n) => String(n))
+  for (const text of texts) network.tellAll(text)
+  network.tell(2, 'to one')
+  assert.deepEqual(await network.ask('last'), { answers: [62], silent: 0 })
+  assert.deepEqual(heard, [...texts, 'to one', 'last'])
+  assert.equal(published.mock.callCount(), 4)
 })

@@ -7,6 +7,8 @@ type Envelope<Message> =
 
 const topic = 'presence'
 const answerWithinMs = 1000
+/** Limit of envelopes in one message of the bus. */
+const maxBatch = 50
 
 /** Healthy nodes answer within this time, so that nobody has to look up which of them matter. */
 const lateMs = 25
@@ -26,13 +28,17 @@ export class Network<Message> {
   readonly #heard: (message: Message, from: number) => unknown
   readonly #questions = new Map<number, (from: number, answer: unknown) => void>()
   readonly #ends: (() => void)[]
+  /** What is sent at the end of this turn of the event loop, in order. */
+  readonly #outgoing: { name: string; envelopes: Envelope<Message>[] }[] = []
   #lastQuestion = 0
 
   /** `heard` handles messages from other nodes. Its result is the answer to a request. */
   constructor(nodes: Nodes | null, heard: (message: Message, from: number) => unknown) {
     this.#nodes = nodes
     this.#heard = heard
-    const receive = (from: number, value: unknown): void => this.#receive(from, value as Envelope<Message>)
+    const receive = (from: number, value: unknown): void => {
+      for (const envelope of value as Envelope<Message>[]) this.#receive(from, envelope)
+    }
     this.#ends = nodes ? [topic, inboxOf(nodes.number)].map((name) => nodes.subscribe(name, receive)) : []
   }
 
@@ -97,16 +103,30 @@ export class Network<Message> {
   }
 
   close(): void {
+    this.#flush()
     for (const end of this.#ends) end()
   }
 
   /** The other nodes that are not known to be dead. */
   get #others(): NodeReport[] {
-    return this.#nodes?.list().filter(({ number }) => number !== this.number) ?? []
+    return this.#nodes?.others() ?? []
   }
 
+  /**
+   * A message of the bus costs three processes more than its event does. So those of one turn share it, and a node that
+   * falls behind catches up.
+   */
   #publish(name: string, envelope: Envelope<Message>): void {
-    this.#nodes?.publish(name, envelope).catch(() => undefined)
+    if (!this.#nodes) return
+    const last = this.#outgoing.at(-1)
+    if (!last) setImmediate(() => this.#flush())
+    if (last?.name === name && last.envelopes.length < maxBatch) last.envelopes.push(envelope)
+    else this.#outgoing.push({ name, envelopes: [envelope] })
+  }
+
+  #flush(): void {
+    for (const { name, envelopes } of this.#outgoing.splice(0))
+      this.#nodes?.publish(name, envelopes).catch(() => undefined)
   }
 
   #receive(from: number, envelope: Envelope<Message>): void {

@@ -139,10 +139,15 @@ export class Nodes {
 
   /** All nodes that are not known to be gone, by their numbers. */
   list(): NodeReport[] {
-    const others = Array.from(this.#heard.values()).flatMap(({ beat, isSilent }) =>
-      beat ? [{ ...beat, isHeard: !isSilent }] : [],
-    )
-    return [{ ...this.#ownBeat(), isHeard: true }, ...others].sort((a, b) => a.number - b.number)
+    return [{ ...this.#ownBeat(), isHeard: true }, ...this.others()].sort((a, b) => a.number - b.number)
+  }
+
+  /** The other nodes that are not known to be gone. Unlike `list`, it does not count this node's rooms. */
+  others(): NodeReport[] {
+    const others: NodeReport[] = []
+    for (const { beat, isSilent } of this.#heard.values())
+      if (beat) others.push({ isHeard: !isSilent, ...beat })
+    return others
   }
 
   /** Increments a counter on behalf of a room. */
@@ -232,9 +237,9 @@ export class Nodes {
   }
 
   /** Publishes a JSON value to all subscribers of `topic`. Rejects if some may have missed it. */
-  publish(topic: string, value: unknown): Promise<void> {
+  async publish(topic: string, value: unknown): Promise<void> {
     const body = JSON.stringify({ from: this.number, value })
-    return this.#encryptedBus.publish(topic, { seq: ++this.#seq, body })
+    await this.#encryptedBus.publish(topic, { seq: ++this.#seq, body })
   }
 
   /** Subscribes to `topic`, including this node's own messages. Returns the unsubscribe function. */

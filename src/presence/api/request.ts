@@ -5,7 +5,7 @@ import { bodyLimit } from 'hono/body-limit'
 import * as v from 'valibot'
 import { isRefused } from '../../db/failure.ts'
 import { describeError } from '../../db/pool.ts'
-import { bearerOf, hashOf, isSame } from '../../edge/secret.ts'
+import { bearerOf, hashOf } from '../../edge/secret.ts'
 import type { Edge } from '../../hub/door.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
 import { isRejection } from '../../hub/rejection.ts'
@@ -86,7 +86,7 @@ export function authenticate(deps: ApiDeps): MiddlewareHandler<ApiEnv> {
   return async function authenticated(c, next) {
     const secret = bearerOf(c) ?? ''
     const key = keys.get(hashOf(secret))
-    if (!key || !isSame(secret, key.secret)) {
+    if (!key) {
       const caller = callerOf(c)
       if (secret !== '') {
         log({ level: 'warn', event: 'presenceUnauthorized', ...caller })

@@ -365,3 +365,21 @@ test('quiet readers hear how far they are, each in its form, and hear of the sou
   )
   assert.deepEqual(old?.heard(), [])
 })
+
+test('a stream that is recreated before its backfill has ended reaches all readers', async () => {
+  const { hub, source } = open({ tag: 'orders', end: 1000 })
+  source.say('a', '1')
+  const early = new Client(hub)
+  await early.subscribe(['#'])
+  source.heard?.up({ tag: 'other', end: 0 })
+  assert.equal(hub.isBackfilling, false)
+  const late = new Client(hub)
+  await late.subscribe(['#'])
+  source.bring([{ topic: 'a', body: Buffer.from('2'), id: null, sequence: 1 }])
+  await settled()
+  for (const client of [early, late])
+    assert.deepEqual(
+      client.heard().flatMap(({ type, body }) => (type === 'message' ? [body] : [])),
+      [2],
+    )
+})

@@ -101,7 +101,7 @@ export class Intake implements SourceHandlers {
   up(stream: SourceStream | null): void {
     this.#downSince = null
     this.#change++
-    if (this.#deps.timeline.begin(stream)) this.#missing()
+    if (this.#deps.timeline.begin(stream, this.liveAfter)) this.#missing()
     if (!this.#backfill) this.#beginBackfill(stream?.end ?? 0)
     this.#deps.log({ level: 'info', event: 'topicSourceUp' })
   }

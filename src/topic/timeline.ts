@@ -56,14 +56,15 @@ export class Timeline {
   }
 
   /** Sets the origin of future positions. Returns true if a change of origin discarded retained messages. */
-  begin(stream: SourceStream | null): boolean {
+  begin(stream: SourceStream | null, reserved = 0): boolean {
     const origin: Origin = stream
       ? { type: 'stream', tag: stream.tag }
       : { type: 'process', tag: this.#options.process }
     if (isSameOrigin(origin, this.#origin)) return false
     const isOther = this.ring.newest !== null
     this.#origin = origin
-    this.#base = this.#position
+    // Readers may wait behind a backfill that the former stream never finished: the new one begins above it.
+    this.#base = this.#position = Math.max(this.#position, reserved)
     this.ring.restart(this.#base)
     this.gap()
     return isOther

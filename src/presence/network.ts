@@ -29,7 +29,7 @@ export class Network<Message> {
   readonly #questions = new Map<number, (from: number, answer: unknown) => void>()
   readonly #ends: (() => void)[]
   /** What is sent at the end of this turn of the event loop, in order. */
-  readonly #outgoing: { name: string; envelopes: Envelope<Message>[] }[] = []
+  readonly #outgoing: { name: string; envelopes: Envelope<unknown>[] }[] = []
   #lastQuestion = 0
 
   /** `heard` handles messages from other nodes. Its result is the answer to a request. */

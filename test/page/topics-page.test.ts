@@ -167,7 +167,7 @@ suite('the page of topics', { skip }, async () => {
   })
 
   test('it comes back by itself when the server was away', async (t) => {
-    const page = await visit(t, '#topic=back', { mayComplain: /ERR_CONNECTION_REFUSED/ })
+    const page = await visit(t, '#topic=back')
     await page.getByText('Connected').waitFor()
     await publish('back', 'before')
     await shows(page, 'before')
@@ -188,7 +188,6 @@ suite('the page of topics', { skip }, async () => {
     const target = { listen, url: (path = '/') => `http://${listen}${path}` }
     const page = await openPage(t, browser, target, '/topics#topic=night', {
       clockError: 0,
-      mayComplain: /ERR_CONNECTION_REFUSED/,
     })
     await page.getByText('Connected').waitFor()
     await publish('night', 'evening')

@@ -85,6 +85,9 @@ export type Visit = BrowserContextOptions & {
   beforehand?: (page: Page) => Promise<void>
 }
 
+/** The browser itself says so when a request meets a server that a test has just killed, or a network that it has cut. */
+const lostConnection = /WebSocket|net::ERR_(INTERNET_DISCONNECTED|CONNECTION_(REFUSED|RESET)|EMPTY_RESPONSE)/
+
 /**
  * Opens a page in a fresh browser profile. The test fails on console errors, such as policy violations, and on requests
  * to other hosts.
@@ -105,8 +108,7 @@ export async function openPage(
   page.on('pageerror', (error) => complaints.push(`error: ${error.stack ?? error.message}`))
   page.on('console', (message) => {
     const text = message.text()
-    // The browser itself says so when a connection is lost.
-    if (message.type() !== 'error' || /WebSocket|ERR_INTERNET_DISCONNECTED/.test(text)) return
+    if (message.type() !== 'error' || lostConnection.test(text)) return
     if (!mayComplain?.test(text)) complaints.push(text)
   })
   page.on('request', (request) => {

@@ -21,7 +21,7 @@ async function memoryEach(
 ): Promise<{ held: number; resident: number; crowd: Crowd }> {
   const crowd = stage.crowd(target)
   const empty = await heldBytes(pid)
-  await crowd.connect(guests, { atOnce: 1000 })
+  await crowd.connect(guests)
   await wait(2000)
   const resident = (residentBytes(pid) - empty) / guests.length
   return { resident, held: ((await heldBytes(pid)) - empty) / guests.length, crowd }

@@ -122,7 +122,7 @@ export class ChatClient implements SocketHandlers, Listening<Audience, CloseCode
 
   /** Sends lines of the log, a frame each. */
   tell(lines: readonly string[]): void {
-    this.socket.write(lines.map((line) => lineFrames([line], this.query.ids)))
+    if (lines.length > 0) this.socket.write([lineFrames(lines, this.query.ids)])
   }
 
   /** Ends the connection; null where it has ended already. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type { MemberId } from './rules/member.ts'
-import { textFrame } from '../edge/frame.ts'
+import { textFrame, textFrames } from '../edge/frame.ts'
 import { parseObject, readFields } from '../hub/json.ts'
 import { burst } from '../hub/rate.ts'
 import { isRejection, reject, type Rejection } from '../hub/rejection.ts'
@@ -239,7 +239,18 @@ export const ackFrame = (id: string, now: number): Buffer => eventFrame('ack', {
 /** A line of the record as the data of a `message`, or one of those of `messages`. */
 export const encodeLine = (line: MessageData): string => JSON.stringify(line)
 
-export const messageFrame = (line: string): Buffer => textFrame(`{"type":"message","data":${line}}`)
+const messageText = (line: string): string => `{"type":"message","data":${line}}`
+export const messageFrame = (line: string): Buffer => textFrame(messageText(line))
+
+let framed: { lines: readonly string[]; frames: Buffer[] } = { lines: [], frames: [] }
+
+/** A `message` frame for each line. The last result is kept: hundreds who joined together lack the same lines. */
+export function messageFrames(lines: readonly string[]): readonly Buffer[] {
+  if (lines.length === 0) return []
+  if (lines.length !== framed.lines.length || lines.some((line, at) => line !== framed.lines[at]))
+    framed = { lines, frames: [textFrames(lines.map(messageText))] }
+  return framed.frames
+}
 
 /** `lines`: encoded, with commas between them. */
 export const messagesFrame = (lines: string): Buffer => textFrame(`{"type":"messages","data":[${lines}]}`)

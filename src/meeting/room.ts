@@ -12,7 +12,7 @@ import { Tail } from '../hub/tail.ts'
 import type { Client, ClientRoom } from './client.ts'
 import { explain } from './codec.ts'
 import { closeCodes, type DisconnectWord, disconnects } from './disconnects.ts'
-import { isQuestion, messageFrame, messagesFrame, type Question } from './protocol.ts'
+import { isQuestion, messageFrames, messagesFrame, type Question } from './protocol.ts'
 import { Questions } from './questions.ts'
 import { busy, notPermitted, unavailable } from './rejections.ts'
 import type { MeetingRoomDeps } from './room-deps.ts'
@@ -70,7 +70,7 @@ export class MeetingRoom implements ClientRoom {
       read: (client, after, upTo) => this.#readPage(after, upTo, hearsOfEach(this.view, client.member)),
       sendPage: ({ socket }, { frame }) => socket.write([frame]),
       sendTail: (client, lines) =>
-        client.socket.write(linesFor(hearsOfEach(this.view, client.member), lines).map(messageFrame)),
+        client.socket.write(messageFrames(linesFor(hearsOfEach(this.view, client.member), lines))),
       onFailedRead: (client, error) => this.#readFailed(client, error),
       onError: (error) => this.#fail(error),
     })

@@ -317,19 +317,20 @@ function greeter(
   now: Millis,
 ) {
   const greetInAssembly = greeterInAssembly(meeting, wallFrom(server, now))
-  const rests = new Map<string, { rest: Buffer; isBehind: boolean }>()
+  const rests = new Map<string, { rest: Buffer[]; isBehind: boolean }>()
   const restOf = (
     { first, format }: Member,
     admin: boolean,
     tail: Recent<string>,
-  ): { rest: Buffer; isBehind: boolean } => {
+  ): { rest: Buffer[]; isBehind: boolean } => {
     const { poll } = meeting
     const frames = [statusFrame(meeting), noPollFrame]
     if (poll) frames.push(framesOf(server, poll, admin ? 'admins' : 'members', now)[format])
+    const rest: Buffer[] = [Buffer.concat(frames)]
     const isBehind = !tail.covers(first)
     if (!isBehind)
-      frames.push(messagesFrame(linesFor(admin || !meeting.crowd.isOne, tail.since(first)).join(',')))
-    return { rest: Buffer.concat(frames), isBehind }
+      rest.push(messagesFrame(linesFor(admin || !meeting.crowd.isOne, tail.since(first)).join(',')))
+    return { rest, isBehind }
   }
   return (one: Member, tail: Recent<string>) => {
     const { member, first, format } = one
@@ -342,7 +343,7 @@ function greeter(
     const howMany = format === 'v1' && meeting.crowd.isOne && !admin ? [hereFrame(meeting)] : []
     const { before, after } = greetInAssembly(member, format)
     return {
-      frames: [...welcome, usersFor(member, admin)[format], ...howMany, ...before, known.rest, ...after],
+      frames: [...welcome, usersFor(member, admin)[format], ...howMany, ...before, ...known.rest, ...after],
       behind: known.isBehind ? Math.min(first, meeting.lastLine.id) : null,
     }
   }

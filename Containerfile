@@ -13,7 +13,7 @@ WORKDIR /build
 COPY package.json package-lock.json ./
 # No install scripts: the build needs our own alone, and what the others prepare is for tests.
 RUN ["npm", "ci", "--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund"]
-COPY build.js build-pages.js build-program.js check-patches.js tsconfig.json ./
+COPY build.js build-compress.js build-pages.js build-program.js check-patches.js tsconfig.json ./
 COPY patches ./patches
 COPY src ./src
 RUN ["node", "node_modules/patch-package/index.js", "--error-on-fail", "--error-on-warn"]

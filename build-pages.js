@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { promisify } from 'node:util'
-import { brotliCompress, constants } from 'node:zlib'
+import { constants } from 'node:zlib'
 import { build } from 'esbuild'
+import { compress } from './build-compress.js'
 
 const folder = 'src/page/client'
 
@@ -117,7 +117,7 @@ async function buildParts(name) {
       const textOf = (end) => outputFiles.find(({ path }) => path.endsWith(end))?.text ?? ''
       const text = Buffer.from(textOf('.js') + adopting(textOf('.css')))
       const part = source.replace(/\.tsx?$/, '')
-      const { tag, brotli } = await pack(text)
+      const { tag, brotli } = await pack(`${name}/${part}`, text)
       return { name: part, file: `${part}-${tag}.js`, brotli, metafile }
     }),
   )
@@ -165,17 +165,17 @@ ${Object.entries(unready)
 </html>
 `)
   return {
-    page: { policy: policyFor(code, style, parts.length > 0), ...(await pack(html)) },
+    page: { policy: policyFor(code, style, parts.length > 0), ...(await pack(name, html)) },
     parts,
     metafile,
   }
 }
 
 /** A text as it is served. */
-const pack = async (text) => ({
+const pack = async (name, text) => ({
   tag: createHash('sha256').update(text).digest('base64url').slice(0, 22),
   brotli: (
-    await promisify(brotliCompress)(text, {
+    await compress(name, text, {
       params: {
         [constants.BROTLI_PARAM_MODE]: constants.BROTLI_MODE_TEXT,
         [constants.BROTLI_PARAM_SIZE_HINT]: text.length,

@@ -1,8 +1,7 @@
 import { builtinModules } from 'node:module'
 import { basename, relative, resolve } from 'node:path'
-import { promisify } from 'node:util'
-import { brotliCompress } from 'node:zlib'
 import { build, transform } from 'esbuild'
+import { compress } from './build-compress.js'
 
 const main = 'src/main.ts'
 const folder = 'out'
@@ -51,17 +50,28 @@ export async function buildProgram({ define, target }) {
   })
   const [program, ...others] = metafile.outputs[`${folder}/main.js`].imports
   if (!program || others.length > 0) throw new Error('what runs at the start is in several pieces')
-  const name = `./${basename(program.path)}`
   const files = outputFiles.filter(({ path }) => basename(path) !== 'main.js')
+  const rename = numbering(files.map(({ path }) => basename(path)))
+  const name = rename(`./${basename(program.path)}`)
   const texts = await Promise.all(
-    files.map(async ({ path, text }) => [`./${basename(path)}`, await toCommonJs(text, target)]),
+    files.map(async ({ path, text }) => [
+      rename(`./${basename(path)}`),
+      await toCommonJs(rename(text), target),
+    ]),
   )
   const { [name]: text, ...parts } = Object.fromEntries(texts)
   const packed = await Promise.all(
-    Object.entries(parts).map(async ([name, text]) => [name, await promisify(brotliCompress)(text)]),
+    Object.entries(parts).map(async ([name, text]) => [name, await compress(name, text)]),
   )
   return { script: assemble(name, text, packed), metafile }
 }
+
+/**
+ * Returns a function that replaces the hashes in these files' names by numbers. Each hash changes with the program, and
+ * all parts would have to be compressed again.
+ */
+const numbering = (files) => (text) =>
+  files.reduce((text, file, index) => text.replaceAll(file, file.replace(/\w+\.js$/, `${index}.js`)), text)
 
 async function toCommonJs(text, target) {
   const { code } = await transform(text, {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import * as fc from 'fast-check'
+import { casesOf } from '../../test/support/long-form.ts'
 import { ada, away, bob, eve, meetingOf, teaPoll } from '../../test/support/view.ts'
 import { isRejection, reject } from '../hub/rejection.ts'
 import { closeCodeOf, closeCodes, disconnects, kickedForGood, toldText } from './disconnects.ts'
@@ -491,6 +492,6 @@ test('whatever text comes, it is a command, to be ignored, or refused', () => {
         assert.ok(minutes >= 1 && minutes <= 120)
       }
     }),
-    { numRuns: 1000 },
+    { numRuns: casesOf(1000) },
   )
 })

@@ -23,6 +23,7 @@ async function buildWithDoor(folder: string): Promise<string> {
   for (const part of [
     'src',
     'build.js',
+    'build-compress.js',
     'build-pages.js',
     'build-program.js',
     'check-patches.js',

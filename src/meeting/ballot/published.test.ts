@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createHash, generateKeyPairSync, type KeyObject } from 'node:crypto'
 import { damage, makeBallot, publish, publishSealed, someOf } from '../../../test/support/ballots.ts'
-import { isQuick } from '../../../test/support/long-form.ts'
+import { casesOf } from '../../../test/support/long-form.ts'
 import { Random } from '../../../test/support/random.ts'
 import type { Marks } from '../assembly/data.ts'
 import { checkBallots } from './published.ts'
@@ -32,7 +32,7 @@ const verify = (text: string | null, ...args: string[]) =>
     cannotRead: (path) => `${path} cannot be read: it is a folder`,
   })
 
-const lists = isQuick ? 20 : 200
+const lists = casesOf(200)
 
 test(`both verifiers say the same of ${lists} lists that are right, and of ${lists} that are not`, async () => {
   for (let seed = 0; seed < lists; seed++) {

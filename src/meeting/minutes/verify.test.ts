@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { publish } from '../../../test/support/ballots.ts'
-import { isQuick } from '../../../test/support/long-form.ts'
+import { casesOf } from '../../../test/support/long-form.ts'
 import { edit, minutesFile, minutesOf } from '../../../test/support/minutes-sample.ts'
 import { Random } from '../../../test/support/random.ts'
 import { makeBallotKeys } from '../ballot/sign.ts'
@@ -25,7 +25,7 @@ const verify = (text: string, ...args: string[]) =>
     cannotRead: (path) => `${path} cannot be read`,
   })
 
-const edits = isQuick ? 30 : 300
+const edits = casesOf(300)
 
 test(`both verifiers find each of ${edits} edits, whatever was edited`, async () => {
   assert.deepEqual([(await verify(good)).text.match(/^(?!ok ).*/gm), checkMinutes(good).status], [null, 0])

@@ -73,9 +73,11 @@ if (jobs.length === 0) {
   process.exit(1)
 }
 
-if (options.prepare) {
-  const passed = await Promise.all([options.quick ? checkQuickly() : runScript('check'), runScript('build')])
-  if (passed.includes(false)) process.exit(1)
+// The check goes on while the database is prepared, which mostly waits.
+const checked = check()
+if (options.prepare && !(await runScript('build'))) {
+  await checked
+  process.exit(1)
 }
 
 const interruption = new AbortController()
@@ -126,15 +128,18 @@ try {
   await cluster.stop('fast')
   await copyCluster(cluster.folder, pristine)
   await cluster.start()
-  await measureSlowness(3)
-  measured = keepMeasuring()
-  await runJobs()
+  if (await checked) {
+    await measureSlowness(3)
+    measured = keepMeasuring()
+    await runJobs()
+  }
 } finally {
   measuring.abort()
   // The measurement writes into the folder that is about to be removed.
   await measured
   await cluster.remove()
 }
+if (!(await checked)) process.exit(1)
 for (const line of tally.report()) console.log(line)
 const idlePercent = Math.round(idleInAll() * 100)
 console.log(
@@ -179,6 +184,12 @@ function readArguments(): Options {
     concurrency = { min: given, max: given }
   }
   return { prepare, quick, all, runtimes, long, pictures, concurrency, patterns: positionals }
+}
+
+/** Resolves to whether the code passes the check that was asked for. */
+async function check(): Promise<boolean> {
+  if (!options.prepare) return true
+  return await (options.quick ? checkQuickly() : runScript('check'))
 }
 
 /** The work of one process: one file, or several that can share a process. */

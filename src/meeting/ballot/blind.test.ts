@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { createPrivateKey } from 'node:crypto'
 import { test } from 'node:test'
 import { RSABSSA } from '@cloudflare/blindrsa-ts'
-import { isLong } from '../../../test/support/long-form.ts'
+import { casesOf, isLong } from '../../../test/support/long-form.ts'
 import { vector } from '../../../test/support/rfc9474.ts'
 import { isPaper, isSigned, openChecker } from './check.ts'
 import { isPaperKey, makeBallotKeys, openSigner, signBlinded } from './sign.ts'
@@ -115,5 +115,5 @@ test('a teller cannot make a key by which others get no paper', async () => {
   const vote = { meeting: 3, poll: 7, question: 'Go on?', answers: ['Yes', 'No'], signers: [keyOf(smooth)] }
   const own = { key: toBase64url(publicKey), stampKey: toBase64url(stampPublic) }
   const checker = await openChecker(vote, own)
-  for (let n = 0; n < 10; n++) assert.ok(await blind(checker, (await makeBallotKey()).pk))
+  for (let n = 0; n < casesOf(10); n++) assert.ok(await blind(checker, (await makeBallotKey()).pk))
 })

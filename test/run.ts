@@ -51,6 +51,8 @@ const unitProcesses = 4
 
 /** --quick runs these files, and the unit tests that do not start their own PostgreSQL. */
 const quickFiles = [join('test', 'operations', 'doors.test.ts')]
+/** --quick leaves out these unit tests of tellers, whose RSA in plain JavaScript takes an eighth of its time. */
+const notQuick = ['teller', 'sealed']
 
 /** How long a process takes to start on a quiet machine of the kind that this was written on. */
 const quietStartMs = 60
@@ -209,7 +211,7 @@ async function listJobs(): Promise<Job[]> {
   for (const file of units) {
     const text = await readFile(file, 'utf8')
     const startsPostgres = text.includes('createCluster')
-    if (quick && startsPostgres) continue
+    if (quick && (startsPostgres || notQuick.includes(basename(file, '.test.ts')))) continue
     // While timers are mocked, those of other tests in the same process can be neither set nor cleared.
     if (startsPostgres || /mock\.timers|simulated-nodes/.test(text))
       jobs.push({ name: file, files: [file], runtime: 'node' })

@@ -51,7 +51,7 @@ const unitProcesses = 4
 
 /** --quick runs these files, and the unit tests that do not start their own PostgreSQL. */
 const quickFiles = [join('test', 'operations', 'doors.test.ts')]
-/** --quick leaves out these unit tests of tellers, whose RSA in plain JavaScript takes an eighth of its time. */
+/** --quick leaves out these unit tests of tellers, whose RSA in plain JavaScript takes a tenth of its time. */
 const notQuick = ['teller', 'sealed']
 
 /** How long a process takes to start on a quiet machine of the kind that this was written on. */
@@ -237,7 +237,8 @@ function isPlayedOn(runtime: Runtime, file: string): boolean {
 }
 
 function place({ name, files }: Job): number {
-  if (files.length > 1) return -1
+  // With --quick the other files mostly wait, and would leave the cores idle at the end.
+  if (files.length > 1) return options.quick ? lengthy.length + 1 : -1
   const found = lengthy.indexOf(basename(name, '.test.ts'))
   return found < 0 ? lengthy.length : found
 }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import * as fc from 'fast-check'
+import { casesOf } from '../../test/support/long-form.ts'
 import { hex, initMessage, setKeyMessage, parseServerMessage } from '../../test/support/document-client.ts'
 import {
   appendAnswer,
@@ -58,7 +59,7 @@ test('whatever bytes come, they are a command or a fault', () => {
       assert.ok(['append', 'setKey', 'broadcast', 'fault'].includes(parseCommand(message).type))
       assert.ok(['init', 'fault'].includes(parseInit(message).type))
     }),
-    { numRuns: 2000 },
+    { numRuns: casesOf(2000) },
   )
   const key = setKeyMessage({ old: 1, version: 2 ** 32 - 1, name: 'name', value: 'value' })
   for (let length = 2; length < key.length; length++)

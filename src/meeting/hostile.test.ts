@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { wildText } from '../../test/support/hostile.ts'
-import { isLong } from '../../test/support/long-form.ts'
+import { casesOf, isLong, isQuick } from '../../test/support/long-form.ts'
 import { Random } from '../../test/support/random.ts'
 import { secretRules } from '../../test/support/secret-vote.ts'
 import { assemblyWith, attendeeOf, meetingOf } from '../../test/support/view.ts'
@@ -15,7 +15,7 @@ import type { Command, V1Command } from './rules/commands.ts'
 import { due } from './rules/due.ts'
 import { apply, type Meeting } from './rules/view.ts'
 
-const meetings = isLong ? 40 : 3
+const meetings = isLong ? 40 : casesOf(3)
 const users = [1, 2, 3, 4, 5, 6]
 const roll = users.map((id): [number, string, boolean] => [id, `Member ${id}`, false])
 const timing = { graceMs: 0, joinWindowMs: null, closeAfterMs: 0 }
@@ -78,6 +78,7 @@ test('whatever is said in an assembly is done or refused, in secret votes too th
       if (next) carryOut(meeting, next.change, now)
     }
   }
+  if (isQuick) return
   const expected = ['sealUrn', 'drawPaper', 'countersign', 'urn', 'nominate', 'stand']
   assert.deepEqual(
     expected.filter((name) => !done.has(name)),

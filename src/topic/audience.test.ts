@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { casesOf } from '../../test/support/long-form.ts'
 import { Random } from '../../test/support/random.ts'
 import { type Audience, Audiences } from './audience.ts'
 import { PatternIndex } from './index.ts'
@@ -23,7 +24,7 @@ const anyTopic = (random: Random): string =>
   Array.from({ length: 1 + random.below(4) }, () => random.pick(words)).join('.')
 
 test('the index finds what a look at every pattern finds, whatever comes and goes', () => {
-  for (let seed = 1; seed <= 5; seed++) {
+  for (let seed = 1; seed <= casesOf(5); seed++) {
     const random = new Random(seed)
     const index = new PatternIndex<string>()
     const all = new Map<string, Pattern>()

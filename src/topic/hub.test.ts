@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate as turn } from 'node:timers/promises'
+import { casesOf, isQuick } from '../../test/support/long-form.ts'
 import { Random } from '../../test/support/random.ts'
 import { Client, open, patternOf, settled } from '../../test/support/topic-hub.ts'
 import { until } from '../../test/support/until.ts'
@@ -16,7 +17,7 @@ test('whatever readers ask for, and however they read, they get all of it, once'
   let cut = 0
   let gaps = 0
   let exact = 0
-  for (let seed = 1; seed <= 15; seed++) {
+  for (let seed = 1; seed <= casesOf(15); seed++) {
     const random = new Random(seed)
     const isStream = random.chance(0.5)
     // Some rings are too small for slow ones.
@@ -109,6 +110,7 @@ test('whatever readers ask for, and however they read, they get all of it, once'
       else if (!hasGap) assert.equal(got.size, expected.size, `seed ${seed}: something is missing`)
     }
   }
+  if (isQuick) return
   assert.ok(cut > 0 && gaps > 0 && exact > 50, `${cut} cut, ${gaps} gaps, ${exact} exact`)
 })
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { casesOf, isQuick } from '../../test/support/long-form.ts'
 import { runToEnd } from '../../test/support/run-to-end.ts'
 import { Random } from '../../test/support/random.ts'
 import type { Message } from './message.ts'
@@ -27,7 +28,7 @@ const isLacking = (ring: Ring, position: number, wants: TopicFilter): boolean =>
 test('the ring never says that it is complete where something is missing, and rarely the other way', () => {
   let falseAlarms = 0
   let complete = 0
-  for (let seed = 1; seed <= 5; seed++) {
+  for (let seed = 1; seed <= casesOf(5); seed++) {
     const random = new Random(seed)
     const ring = new Ring(5, 3000)
     const topics = Array.from({ length: 40 }, (_, index) => `${'abcd'[index % 4]}.${index}`)
@@ -60,6 +61,7 @@ test('the ring never says that it is complete where something is missing, and ra
     assert.equal(ring.size, kept.length)
     assert.ok(ring.bytes <= 3000 + 100, `${ring.bytes} bytes`)
   }
+  if (isQuick) return
   assert.ok(complete > 1000 && falseAlarms < complete / 10, `${falseAlarms} of ${complete}`)
 })
 

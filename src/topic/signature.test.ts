@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import * as fc from 'fast-check'
+import { casesOf } from '../../test/support/long-form.ts'
 import { pythonJson } from './python-json.ts'
 import { fedmsgVerifier } from './signature.ts'
 
@@ -23,7 +24,7 @@ const python = ['/usr/bin/python3', 'python3'].find((python) => spawnSync(python
 
 test('Python itself writes the same', { skip: python ? false : 'no Python here' }, () => {
   const texts = fc
-    .sample(fc.jsonValue({ stringUnit: 'binary' }), 500)
+    .sample(fc.jsonValue({ stringUnit: 'binary' }), casesOf(500))
     .map((value) => JSON.stringify(value, null, 1))
     // Python formats these numbers differently: 1e+21 for 1e21, and 1e-05 for 0.00001.
     .filter((text) => !/\de|0\.0000/.test(text))

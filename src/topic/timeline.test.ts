@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { casesOf, isQuick } from '../../test/support/long-form.ts'
 import { runToEnd } from '../../test/support/run-to-end.ts'
 import { Random } from '../../test/support/random.ts'
 import { readBody } from './message.ts'
@@ -47,7 +48,7 @@ class Node {
 
 test('who changes nodes lacks nothing unless told so, though nodes hear publishers in different order', () => {
   const counts = { exact: 0, overlap: 0, gap: 0 }
-  for (let seed = 1; seed <= 6; seed++) {
+  for (let seed = 1; seed <= casesOf(6); seed++) {
     const random = new Random(seed)
     const said: Heard[] = []
     for (let at = 1_000_000, index = 0; index < 400; index++, at += random.below(200)) {
@@ -88,5 +89,6 @@ test('who changes nodes lacks nothing unless told so, though nodes hear publishe
       assert.deepEqual(left, [], `seed ${seed}, after ${read}`)
     }
   }
+  if (isQuick) return
   assert.ok(counts.overlap > 100 && counts.gap > 50, JSON.stringify(counts))
 })

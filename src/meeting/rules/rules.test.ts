@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { casesOf } from '../../../test/support/long-form.ts'
+import { casesOf, isQuick } from '../../../test/support/long-form.ts'
 import { attendeeOf, credentialOf, meetingOf } from '../../../test/support/view.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import { endConnections, join, refusal } from './attendance.ts'
@@ -370,7 +370,6 @@ const scriptStep: fc.Arbitrary<ScriptStep> = fc.oneof(
 )
 
 test('whatever several members do, and the site, and time: the rules of a meeting hold', () => {
-  const runs = 600
   const seen = { polls: 0, ended: 0, votes: 0, bans: 0, states: new Set<string>() }
   fc.assert(
     fc.property(fc.array(scriptStep, { minLength: 30, maxLength: 60, size: 'max' }), (scriptSteps) => {
@@ -397,10 +396,10 @@ test('whatever several members do, and the site, and time: the rules of a meetin
       seen.votes += play.tables.polls.reduce((sum, { votes }) => sum + votes.size, 0)
       seen.bans += play.tables.banned.size
     }),
-    { numRuns: casesOf(runs) },
+    { numRuns: casesOf(600) },
   )
   // A full run has to come to all that.
-  if (casesOf(runs) < runs) return
+  if (isQuick) return
   assert.ok(seen.polls > 500 && seen.ended > 250 && seen.votes > 250 && seen.bans > 50, JSON.stringify(seen))
   assert.deepEqual([...seen.states].sort(), [...states].sort())
 })

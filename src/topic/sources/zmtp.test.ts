@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import * as fc from 'fast-check'
 import nacl from 'tweetnacl'
+import { casesOf } from '../../../test/support/long-form.ts'
 import { parseZmqCertificate } from './zmq-certificate.ts'
 import { type CurveKeys, curveClient, curveServer } from './zmtp-curve.ts'
 import { ZmtpError } from './zmtp-error.ts'
@@ -186,7 +187,7 @@ test('CURVE: what is no such handshake ends the connection', () => {
       }
       assert.deepEqual(other.told, [])
     }),
-    { numRuns: 100 },
+    { numRuns: casesOf(100) },
   )
 })
 
@@ -305,7 +306,7 @@ test('it is all the same how the bytes are cut', () => {
         }
       },
     ),
-    { numRuns: 60 },
+    { numRuns: casesOf(60) },
   )
 })
 
@@ -328,6 +329,6 @@ test('no bytes do more than end the connection', () => {
           assert.ok(error instanceof ZmtpError, String(error))
         }
     }),
-    { numRuns: 2000 },
+    { numRuns: casesOf(2000) },
   )
 })

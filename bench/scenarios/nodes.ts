@@ -150,7 +150,7 @@ const tax: Scenario = {
   },
 }
 
-/** Enough lines are in flight that latency does not limit throughput. */
+/** With this many lines in flight a commit has hundreds, and the way to another node hardly delays it. */
 const inFlight = 50
 
 const hotRoom: Scenario = {

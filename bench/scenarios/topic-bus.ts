@@ -89,13 +89,14 @@ const unwanted: Scenario = {
 async function rush(server: TopicServer, publishMany: Bus['publishMany'], messages: number) {
   return await withReaders(server.endpoint, 1, async (readers) => {
     const played: (Pick<Round, 'lost' | 'repeated'> & { perSecond: number })[] = []
-    for (let round = 0; round < rounds; round++) {
+    for (let round = 0; round <= rounds; round++) {
       await readers.measure()
       for (let said = 0; said < messages; said += atOnce) await publishMany(say(atOnce))
       const { delivered, repeated, seconds } = await readers.count(messages)
       played.push({ lost: messages - delivered, repeated, perSecond: delivered / seconds })
     }
-    return { perSecond: median(played.map(({ perSecond }) => perSecond)), ...wrong(played) }
+    // In the first round the server compiles its code.
+    return { perSecond: median(played.slice(1).map(({ perSecond }) => perSecond)), ...wrong(played) }
   })
 }
 

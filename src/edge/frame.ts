@@ -29,16 +29,18 @@ export function textFrames(texts: readonly string[]): Buffer {
   return frames
 }
 
-/** A text frame of `head`, the UTF-8 `bytes`, and `tail`. */
-export function textFrameAround(head: string, bytes: Uint8Array, tail: string): Buffer {
+const closingBrace = 0x7d
+
+/** A text frame of a JSON object: `head` is its text up to the last value, and `bytes` is that value in UTF-8. */
+export function objectFrame(head: string, bytes: Uint8Array): Buffer {
   const headLength = Buffer.byteLength(head)
-  const length = headLength + bytes.length + Buffer.byteLength(tail)
+  const length = headLength + bytes.length + 1
   const begin = headerOf(length)
   const frame = Buffer.allocUnsafe(begin + length)
   writeHeader(frame, 0, 0x81, length)
   frame.write(head, begin)
   frame.set(bytes, begin + headLength)
-  frame.write(tail, begin + headLength + bytes.length)
+  frame[frame.length - 1] = closingBrace
   return frame
 }
 

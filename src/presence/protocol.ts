@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { textFrame, textFrameAround } from '../edge/frame.ts'
+import { objectFrame, textFrame } from '../edge/frame.ts'
 import { parseObject, readFields } from '../hub/json.ts'
 import { isRejection, reject, type Rejection } from '../hub/rejection.ts'
 import {
@@ -200,7 +200,7 @@ const errorFrame = (id: string | null, msg: string, more: object = {}): Buffer =
 function encode(telling: Telling): readonly Buffer[] {
   switch (telling.type) {
     case 'event':
-      return [textFrameAround(`{"type":"event","n":${telling.n},"event":`, Buffer.from(telling.event), '}')]
+      return [objectFrame(`{"type":"event","n":${telling.n},"event":`, Buffer.from(telling.event))]
     case 'welcome':
     case 'presence':
       return [frame(telling)]

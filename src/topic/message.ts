@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import { createHash } from 'node:crypto'
-import { textFrameAround } from '../edge/frame.ts'
+import { objectFrame } from '../edge/frame.ts'
 import type { Wire } from './reader.ts'
 import type { Verifier } from './signature.ts'
 
@@ -51,18 +51,26 @@ const endOfEvent = Buffer.from('}\n\n')
 
 /** A topic of the bus as text; null where it is empty, too long, not UTF-8, or has control characters. */
 export function readTopic(topic: string | Buffer): string | null {
-  if (typeof topic !== 'string' && !isUtf8(topic)) return null
-  const text = topic.toString()
-  if (text === '' || text.length > maxTopicBytes || Buffer.byteLength(text) > maxTopicBytes) return null
+  const text = typeof topic === 'string' ? topic : decode(topic)
+  // A UTF-16 code unit takes three bytes at most.
+  if (!text || (text.length * 3 > maxTopicBytes && Buffer.byteLength(text) > maxTopicBytes)) return null
   // oxlint-disable-next-line no-control-regex -- control characters are what it is about
   return /[\u0000-\u001f\u007f-\u009f]/.test(text) ? null : text
 }
 
 /** Prepares a message's body for delivery, once. Returns whether it is valid and authentic. */
 export function readBody(message: Message, options: BodyOptions): boolean {
-  if (message.state === 'unread')
-    message.state = isUtf8(message.body) ? readText(message, message.body.toString(), options) : 'bad'
+  if (message.state === 'unread') {
+    const text = decode(message.body)
+    message.state = text === null ? 'bad' : readText(message, text, options)
+  }
   return message.state === 'json'
+}
+
+/** Returns null for invalid UTF-8. That always leaves a replacement character, so most texts need no second look. */
+function decode(bytes: Buffer): string | null {
+  const text = bytes.toString()
+  return text.includes('\ufffd') && !isUtf8(bytes) ? null : text
 }
 
 function readText(message: Message, text: string, { body, strip, verify }: BodyOptions): Message['state'] {
@@ -129,13 +137,9 @@ function encode(message: Message, wire: Wire, cursor: (message: Message) => stri
   const { body } = message
   switch (wire) {
     case 'old':
-      return textFrameAround(`{"topic":${topic},"body":`, body, '}')
+      return objectFrame(`{"topic":${topic},"body":`, body)
     case 'v1':
-      return textFrameAround(
-        `{"type":"message","cursor":"${cursor(message)}","topic":${topic},"body":`,
-        body,
-        '}',
-      )
+      return objectFrame(`{"type":"message","cursor":"${cursor(message)}","topic":${topic},"body":`, body)
     case 'sse': {
       // JSON may contain line breaks as whitespace, and each would end the event's data line.
       const hasLines = body.includes(10) || body.includes(13)

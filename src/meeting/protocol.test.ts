@@ -13,6 +13,7 @@ import {
   errorFrame,
   meetingFrame,
   messageFrame,
+  messageFrames,
   messagesFrame,
   noPollFrame,
   parseRequest,
@@ -494,4 +495,11 @@ test('whatever text comes, it is a command, to be ignored, or refused', () => {
     }),
     { numRuns: casesOf(1000) },
   )
+})
+
+test('those who lack the same lines get the same bytes, and nobody gets the lines of another', () => {
+  const [first] = messageFrames(['1', '2', '3'])
+  assert.equal(messageFrames(['1', '2', '3'])[0], first)
+  for (const lines of [['1', '2', '3'], ['1', '4', '3'], ['1', '4'], ['1', '4', '3'], []])
+    assert.deepEqual(Buffer.concat(messageFrames(lines)), Buffer.concat(lines.map(messageFrame)))
 })

@@ -30,9 +30,18 @@ test('a topic is text of up to 512 bytes without control characters', () => {
     'a\u0085',
     'x'.repeat(513),
     'é'.repeat(257),
+    '日'.repeat(171),
     Buffer.from([0x61, 0xff]),
   ])
     assert.equal(readTopic(topic), null)
+})
+
+test('the replacement character is text like any other, and broken UTF-8 is none', () => {
+  assert.equal(readTopic(Buffer.from('a.\ufffd')), 'a.\ufffd')
+  assert.ok(readBody(messageOf('"\ufffd"'), asIs))
+  // A stray byte, a character cut short, a surrogate, and a slash in two bytes.
+  for (const bytes of [[0xff], [0xe6, 0x97], [0xed, 0xa0, 0x80], [0xc0, 0xaf]])
+    assert.ok(!readBody({ ...messageOf(''), body: Buffer.from([0x22, ...bytes, 0x22]) }, asIs))
 })
 
 test('a body is told as it was written, however it was written', () => {

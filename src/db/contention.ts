@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import pLimit from 'p-limit'
 import type { Sql } from 'postgres'
 import type { DatabaseOptions } from './conninfo.ts'
+import { isOutdatedPlan } from './failure.ts'
 import { codeOf, openPool, type PoolOptions, statementTimeoutMs } from './pool.ts'
 
 /**
@@ -13,10 +14,10 @@ const lockTimeoutMs = 250
 /** SQLSTATE of a transaction that was rolled back because `lock_timeout` expired. */
 const lockedState = '55P03'
 /**
- * SQLSTATEs of a prepared statement whose table has since been altered, and of later statements in its
- * transaction. The driver then drops the cached plan, but retries by itself only outside a transaction.
+ * Limit of attempts after a table was altered. Each one renews only one prepared statement of one connection, and the next
+ * may get another connection.
  */
-const outdatedPlanStates = ['0A000', '25P02']
+const maxRenewals = 50
 const pauseMs = { first: 50, max: 500 }
 
 /**
@@ -48,7 +49,7 @@ export class Contention {
     let blocked = false
     return async <T>(transaction: () => Promise<T>): Promise<T> => {
       const end = this.#clock() + this.#timeoutMs
-      let isRepeated = false
+      let renewals = 0
       for (let pause = pauseMs.first; ; pause = Math.min(pause * 2, pauseMs.max)) {
         try {
           // A caller that was blocked is likely to block again, and must not hold up the others.
@@ -56,12 +57,8 @@ export class Contention {
           blocked = false
           return result
         } catch (error) {
-          const code = codeOf(error) ?? ''
-          blocked = code === lockedState
-          if (outdatedPlanStates.includes(code) && !isRepeated) {
-            isRepeated = true
-            continue
-          }
+          blocked = codeOf(error) === lockedState
+          if (isOutdatedPlan(error) && renewals++ < maxRenewals) continue
           if (!blocked || this.#clock() + pause > end) throw error
         }
         await wait(pause)

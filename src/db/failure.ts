@@ -25,9 +25,16 @@ const unavailableCodes = new Set([
   'CONNECT_TIMEOUT',
 ])
 // Transient SQLSTATEs: lost connection, insufficient resources, shutdown, cancellation or timeout, system
-// error, read-only server, and rollbacks to retry. 25P02 and 26000 occur when a transaction uses a statement
-// prepared before its table changed; the driver prepares it again.
-const unavailableStates = /^(?:08...|40...|53...|57...|58...|25006|25P0[234]|26000|55006|55P03)$/
+// error, read-only server, and rollbacks to retry.
+const unavailableStates = /^(?:08...|40...|53...|57...|58...|25006|25P0[34]|55006|55P03)$/
+
+/**
+ * Whether a transaction was rolled back because it used a statement that was prepared before its table changed. Its later
+ * statements fail with 25P02. The driver forgets the statement, but retries by itself only outside a transaction.
+ */
+export const isOutdatedPlan = (error: unknown): boolean =>
+  ['25P02', '26000'].includes(codeOf(error) ?? '') ||
+  (error instanceof postgres.PostgresError && error.routine === 'RevalidateCachedQuery')
 
 /**
  * Whether the error means that the database is temporarily unavailable, so a retry may succeed. No part of
@@ -36,8 +43,7 @@ const unavailableStates = /^(?:08...|40...|53...|57...|58...|25006|25P0[234]|260
 export function isUnavailable(error: unknown): boolean {
   const code = codeOf(error)
   if (code === null) return false
-  // A statement was prepared before the site changed its table's types: it is prepared anew the next time.
-  if (error instanceof postgres.PostgresError && error.routine === 'RevalidateCachedQuery') return true
+  if (isOutdatedPlan(error)) return true
   return unavailableCodes.has(code) || unavailableStates.test(code) || code.startsWith('CONNECTION_')
 }
 

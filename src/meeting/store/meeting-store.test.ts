@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import type { Sql } from 'postgres'
+import type { ISql, Sql } from 'postgres'
 import type { Postgres } from '../../../demo/postgres.ts'
 import { createAssociation, createCluster } from '../../../test/support/database.ts'
 import { holdTransaction } from '../../../test/support/held-transaction.ts'
@@ -16,6 +16,7 @@ import { Batcher } from '../../hub/batcher.ts'
 import { pgeuSchema } from '../rehearsal/association.ts'
 import type { Meeting } from '../rules/view.ts'
 import { meetingSchema } from '../schema.ts'
+import { allSettled } from './changes.ts'
 import {
   type LineWrite,
   type StoredLine,
@@ -238,4 +239,30 @@ test('when the answer to a commit is lost all of its meetings hear so, and find 
     assert.deepEqual(await textsOf(speaker), ['before', 'once'])
     assert.equal(view?.done.size, 2)
   }
+})
+
+test('a transaction is done though each connection has prepared its statements before a type was changed', async (t) => {
+  const connections = 4
+  const { sql, retrier } = open(pg.url('postgres'), connections)
+  t.after(() => sql.end())
+  await sql`create table widened (id int, other int)`
+  const transaction = () =>
+    sql.begin((tx) =>
+      allSettled([tx`insert into widened values (1, 1) returning id`, tx`select other from widened limit 1`]),
+    )
+  await Promise.all(Array.from({ length: connections }, transaction))
+  await sql`alter table widened alter id type bigint, alter other type bigint`
+  await retrier()(transaction)
+  assert.equal((await sql`select from widened`).count, connections + 1)
+})
+
+test('a transaction is done though an outdated statement is followed by one that is not prepared yet', async (t) => {
+  const { sql, retrier } = open(pg.url('postgres'), 1)
+  t.after(() => sql.end({ timeout: 0 }))
+  await sql`create table grown (id int)`
+  const insert = (tx: ISql) => tx`insert into grown values (${1}) returning id`
+  await sql.begin(insert)
+  await sql`alter table grown alter id type bigint`
+  await retrier()(() => sql.begin((tx) => allSettled([insert(tx), tx`select from grown where id = ${1}`])))
+  assert.equal((await sql`select from grown`).count, 2)
 })

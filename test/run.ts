@@ -18,8 +18,14 @@ import { isSummary, Tally } from './support/tally.ts'
 
 /** These folders are slow and rarely break. They run with --all, or when files are named. */
 const onlyWithAll = ['deployment', 'faults', 'hostile', 'page'].map((folder) => join('test', folder, '/'))
-/** These files in other folders are treated likewise: the brokers, and database failures. */
-const alsoOnlyWithAll = 'amqp mqtt nats redis zmq zmq-publishers database'.split(' ')
+/** These files in other folders are treated likewise: brokers, failures of the database and of nodes, models, sealed urns. */
+const alsoOnlyWithAll = Object.entries({
+  topic: 'amqp mqtt nats redis zmq zmq-publishers',
+  operations: 'database availability',
+  nodes: 'assembly bus-away checker document presence takeover',
+  meeting: 'model sealed',
+  document: 'document-model',
+}).flatMap(([folder, names]) => names.split(' ').map((name) => join('test', folder, `${name}.test.ts`)))
 /** Browser tests are the most expensive. Without --all they cover only a meeting, an assembly and a chat. */
 const pagesAlways = 'page pages browser assembly-page chat-page'.split(' ')
 
@@ -230,7 +236,7 @@ function isPlayedOn(runtime: Runtime, file: string): boolean {
   if (runtime === 'deno' && file.startsWith(join('test', 'faults', '/'))) return false
   if (patterns.length > 0) return true
   const name = basename(file, '.test.ts')
-  const isLeftOut = onlyWithAll.some((folder) => file.startsWith(folder)) || alsoOnlyWithAll.includes(name)
+  const isLeftOut = onlyWithAll.some((folder) => file.startsWith(folder)) || alsoOnlyWithAll.includes(file)
   if (!all && isLeftOut && !pagesAlways.includes(name)) return false
   if (runtime === 'node') return true
   return alwaysOnDeno.includes(name) || (all && playedOnDeno.includes(name))

@@ -55,7 +55,7 @@ const lengthy = (
 /** Unit tests are spread over this many processes, because a single one would leave a core idle. */
 const unitProcesses = 4
 
-/** --quick runs these files, and the unit tests that do not start their own PostgreSQL. */
+/** --quick runs these files, and the unit tests that need no PostgreSQL. */
 const quickFiles = [join('test', 'operations', 'doors.test.ts')]
 /** --quick leaves out these unit tests of tellers, whose RSA in plain JavaScript takes a tenth of its time. */
 const notQuick = ['teller', 'sealed']
@@ -217,7 +217,8 @@ async function listJobs(): Promise<Job[]> {
   for (const file of units) {
     const text = await readFile(file, 'utf8')
     const startsPostgres = text.includes('createCluster')
-    if (quick && (startsPostgres || notQuick.includes(basename(file, '.test.ts')))) continue
+    const needsPostgres = /support\/(database|presence-service)\.ts/.test(text)
+    if (quick && (needsPostgres || notQuick.includes(basename(file, '.test.ts')))) continue
     // While timers are mocked, those of other tests in the same process can be neither set nor cleared.
     if (startsPostgres || /mock\.timers|simulated-nodes/.test(text))
       jobs.push({ name: file, files: [file], runtime: 'node' })

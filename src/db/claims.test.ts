@@ -57,3 +57,17 @@ test('a room is whose who has claimed it, as long as that node lives; by force i
   await session`select pg_advisory_unlock_all()`
   session.release()
 })
+
+test('rooms that are released together share a commit, and a claim waits for it', async () => {
+  const node = await registerNode(db.sql, 'stopping')
+  const claims = new Claims(db.sql, node)
+  const rooms = Array.from({ length: 20 }, (_, n) => `many.${n}`)
+  for (const room of rooms) await claims.claim(room, false)
+  const released = Promise.all(rooms.map((room) => claims.release(room, room === 'many.0' ? 7 : 1)))
+  assert.deepEqual(await claims.claim('many.1', false), { owner: node, term: 2 })
+  await released
+  assert.deepEqual(await claims.owned(), new Set(['many.0', 'many.1']), 'one was released in another term')
+  const commits =
+    await db.sql`select distinct xmin::text from plenum.room where name like 'many.%' and node = 0`
+  assert.equal(commits.count, 1)
+})

@@ -10,6 +10,9 @@ export type Claim = Readonly<{ owner: number; term: number }>
 export class Claims {
   readonly #sql: Sql
   readonly #node: number
+  /** The rooms for the next statement that releases, and the newest such statement. */
+  readonly #unreleased: { room: string; term: number }[] = []
+  #releasing = Promise.resolve()
 
   /** `sql`: for statements that a room waits for; `node`: the number of this one. */
   constructor(sql: Sql, node: number) {
@@ -20,6 +23,8 @@ export class Claims {
   /** Claims the room unless a live node owns it; `forced` takes it regardless. Returns the current claim. */
   async claim(room: string, forced: boolean): Promise<Claim> {
     const sql = this.#sql
+    // A claim must not overtake the release of the same room.
+    await this.#released
     const [claim] = await sql<Claim[]>`
       select owner, term from plenum.claim_room(${room}, ${this.#node}, ${forced})`
     if (!claim?.owner) throw new Error('the claim was not written')
@@ -28,11 +33,12 @@ export class Claims {
 
   /**
    * Releases the room if this node still owns it. The term is kept, because this node's last messages may
-   * arrive late.
+   * arrive late. Rooms that wait share a commit: a node that stops releases hundreds.
    */
-  async release(room: string, term: number): Promise<void> {
-    await this.#sql`
-      update plenum.room set node = ${nobody} where name = ${room} and node = ${this.#node} and term = ${term}`
+  release(room: string, term: number): Promise<void> {
+    if (this.#unreleased.push({ room, term }) === 1)
+      this.#releasing = this.#released.then(() => this.#releaseAll())
+    return this.#releasing
   }
 
   /** Returns those of `nodes` that are dead. */
@@ -48,6 +54,19 @@ export class Claims {
     const sql = this.#sql
     const rows = await sql<{ name: string }[]>`select name from plenum.room where node = ${this.#node}`
     return new Set(rows.map(({ name }) => name))
+  }
+
+  /** Resolves when all releases so far have ended. Their callers hear of a failure. */
+  get #released(): Promise<void> {
+    return this.#releasing.catch(() => undefined)
+  }
+
+  async #releaseAll(): Promise<void> {
+    const rooms = this.#unreleased.splice(0)
+    await this.#sql`
+      update plenum.room set node = ${nobody}
+      from unnest(${rooms.map(({ room }) => room)}::text[], ${rooms.map(({ term }) => term)}::bigint[]) held(name, term)
+      where room.name = held.name and room.term = held.term and node = ${this.#node}`
   }
 }
 

@@ -13,9 +13,12 @@ import type { MeetingRoom } from './room.ts'
 import { rememberedMs } from './rules/view.ts'
 import { findCredentials } from './store/credentials.ts'
 import { readRecordEnds } from './store/follow.ts'
+import { readMeeting } from './store/load.ts'
 import { readSite, type SiteLook, type Watched, type Zone } from './store/site.ts'
 
 const maxBackoffMs = 5000
+/** The site numbers its meetings from 1. */
+const noMeeting = 0
 const forgetEveryMs = 3_600_000
 /** Minimum interval between `notFollowed` log entries. */
 const unfollowedEveryMs = 60_000
@@ -54,7 +57,7 @@ export class Poller {
     this.#unfollowed = new LogThrottle(unfollowedEveryMs, deps.clock)
     this.#outage = new Outage({ ...deps, door: 'meetings' })
     this.ready = this.#look()
-    void this.ready.then(() => this.#goOn())
+    void this.ready.then(() => this.#prepareTakeover()).then(() => this.#goOn())
   }
 
   /** Whether the last poll failed. */
@@ -72,6 +75,13 @@ export class Poller {
     const { pollMs } = this.#deps
     const wait = Math.min(pollMs * 2 ** this.#outage.failures, Math.max(maxBackoffMs, pollMs))
     this.#timer = setTimeout(() => void this.#look().then(() => this.#goOn()), wait)
+  }
+
+  /** A connection's first load of a meeting takes PostgreSQL 20 ms to prepare, for which a takeover should not wait. */
+  async #prepareTakeover(): Promise<void> {
+    const { sql, nodes } = this.#deps
+    // The next poll reports a database that is away, and a real load one that refuses.
+    if (nodes && !this.#closed && !this.failing) await readMeeting(sql, noMeeting).catch(() => undefined)
   }
 
   /** Does the background work that joining clients need not wait for. */

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { createDatabase, type Database } from '../../test/support/database.ts'
+import { until } from '../../test/support/until.ts'
 import { Claims, readCluster, registerNode } from './claims.ts'
 import { migrate, nodeLockSpace } from './schema.ts'
 
@@ -70,4 +71,19 @@ test('rooms that are released together share a commit, and a claim waits for it'
   const commits =
     await db.sql`select distinct xmin::text from plenum.room where name like 'many.%' and node = 0`
   assert.equal(commits.count, 1)
+})
+
+test('a room that a write has locked is released later, and the others do not wait for it', async () => {
+  const claims = new Claims(db.sql, await registerNode(db.sql, 'stopping'))
+  const rooms = ['some.free', 'some.locked']
+  for (const room of rooms) await claims.claim(room, false)
+  const { released } = await db.sql.begin(async (tx) => {
+    await tx`select from plenum.room where name = 'some.locked' for share`
+    const released = Promise.all(rooms.map((room) => claims.release(room, 1)))
+    await until('the other is free', async () => !(await claims.owned()).has('some.free'))
+    assert.deepEqual(await claims.owned(), new Set(['some.locked']))
+    return { released }
+  })
+  await released
+  assert.deepEqual(await claims.owned(), new Set())
 })

@@ -62,11 +62,19 @@ export class Claims {
   }
 
   async #releaseAll(): Promise<void> {
+    const sql = this.#sql
     const rooms = this.#unreleased.splice(0)
-    await this.#sql`
-      update plenum.room set node = ${nobody}
-      from unnest(${rooms.map(({ room }) => room)}::text[], ${rooms.map(({ term }) => term)}::bigint[]) held(name, term)
-      where room.name = held.name and room.term = held.term and node = ${this.#node}`
+    // While it waited for a room that a write has locked, nobody could claim the others.
+    const rows = await sql<{ name: string }[]>`
+      with free as materialized (
+        select name from plenum.room
+          join unnest(${rooms.map(({ room }) => room)}::text[], ${rooms.map(({ term }) => term)}::bigint[]) held(name, term)
+            using (name, term)
+        where node = ${this.#node} for update of room skip locked)
+      update plenum.room set node = ${nobody} from free where room.name = free.name returning room.name`
+    const released = new Set(rows.map(({ name }) => name))
+    for (const { room, term } of rooms.filter(({ room }) => !released.has(room)))
+      await sql`update plenum.room set node = ${nobody} where name = ${room} and node = ${this.#node} and term = ${term}`
   }
 }
 

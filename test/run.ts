@@ -57,7 +57,7 @@ const unitProcesses = 4
 
 /** --quick runs these files, and the unit tests that need no PostgreSQL. */
 const quickFiles = [join('test', 'operations', 'doors.test.ts')]
-/** --quick leaves out these unit tests of tellers, whose RSA in plain JavaScript takes a tenth of its time. */
+/** --quick leaves out these unit tests of tellers, whose cryptography takes a tenth of its time. */
 const notQuick = ['teller', 'sealed']
 
 /** How long a process takes to start on a quiet machine of the kind that this was written on. */
@@ -99,7 +99,11 @@ const sharedProcess = join('test', 'support', 'shared-process.ts')
 const compiled = await compileTests(
   [...new Set(jobs.flatMap(({ files }) => files)), cpuTime, sharedProcess],
   join(folder, 'compiled'),
-)
+).catch(async () => {
+  // esbuild has said what is wrong.
+  await Promise.all([checked, rm(folder, { recursive: true })])
+  process.exit(1)
+})
 const cluster = await openPostgres({
   folder,
   durable: false,

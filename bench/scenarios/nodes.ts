@@ -150,7 +150,7 @@ const tax: Scenario = {
   },
 }
 
-/** With this many lines in flight a commit has hundreds, and the way to another node hardly delays it. */
+/** With this many lines in flight a commit has hundreds. */
 const inFlight = 50
 
 const hotRoom: Scenario = {

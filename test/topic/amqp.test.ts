@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { type AddressInfo, createConnection, createServer } from 'node:net'
+import { test, type TestContext } from 'node:test'
+import { setTimeout as wait } from 'node:timers/promises'
 import { connect } from 'amqplib'
 import { hasRabbit, startRabbit } from '../support/rabbitmq.ts'
 import { type ShortStream, sourceContract } from '../support/source-contract.ts'
@@ -32,6 +35,27 @@ async function shortStream(port: number): Promise<ShortStream> {
     urls: [`${url(port)}?stream=short`],
     trimmed: () => until('the stream is trimmed', async () => (await oldest()) > 600, 20_000),
   }
+}
+
+/** Relays to the broker, but holds back all that it sends for `ms` from its first delivery on. Returns the port. */
+async function stallAtDelivery(port: number, ms: number, t: TestContext): Promise<number> {
+  /** The class and method of basic.deliver. */
+  const deliver = Buffer.from([0, 60, 0, 60])
+  const relay = createServer((near) => {
+    const far = createConnection(port, '127.0.0.1')
+    for (const side of [near, far]) side.on('error', () => {})
+    near.on('close', () => far.destroy()).pipe(far)
+    let stalled: Promise<void> | null = null
+    far.on('data', (bytes: Buffer) => {
+      const at = stalled ? 0 : bytes.indexOf(deliver)
+      if (at < 0) return void near.write(bytes)
+      near.write(bytes.subarray(0, at))
+      void (stalled ??= wait(ms)).then(() => near.write(bytes.subarray(at)))
+    })
+  })
+  await once(relay.listen(0, '127.0.0.1'), 'listening')
+  t.after(() => void relay.close())
+  return (relay.address() as AddressInfo).port
 }
 
 sourceContract(
@@ -111,6 +135,19 @@ sourceContract(
       )
       const [before, after] = source.of('up')
       assert.ok(before && after && before.tag !== after.tag)
+    })
+
+    test('a stream is not taken for empty because its broker stalls', async (t) => {
+      const { broker } = place()
+      const connection = await connect(url(broker.port))
+      t.after(() => connection.close())
+      const channel = await connection.createConfirmChannel()
+      await channel.assertQueue('stalls', { durable: true, arguments: { 'x-queue-type': 'stream' } })
+      for (const body of ['1', '2', '3']) channel.sendToQueue('stalls', Buffer.from(body))
+      await channel.waitForConfirms()
+      const source = await place().open(`${url(await stallAtDelivery(broker.port, 2000, t))}?stream=stalls`)
+      assert.equal(source.of('up')[0]?.end, 3)
+      await source.stop()
     })
 
     test('what cannot be read or published is said in words', async () => {

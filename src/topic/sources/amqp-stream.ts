@@ -6,8 +6,9 @@ import type { Reading, Take } from './amqp-queue.ts'
 import { JumpCheck } from './jump-check.ts'
 import type { LinkHandlers } from './reconnecting-source.ts'
 
-/** RabbitMQ does not say that a stream is empty. It counts as empty if no message comes within this time. */
-const emptyMs = 1000
+/** RabbitMQ does not say that a stream is empty. It counts as empty if no message comes in this many rounds. */
+const quietRounds = 10
+const quietRoundMs = 100
 /** The most messages that one chunk of a stream can hold. */
 const maxChunk = 65_535
 
@@ -46,8 +47,7 @@ export class StreamReader {
       return { stream: this.#stream, continues: true }
     }
     this.#last = null
-    const { begun, found } = await this.#findEnd(connection, handlers)
-    const isEmpty = await Promise.race([begun, wait(emptyMs, true, { ref: false })])
+    const { isEmpty, found } = await this.#findEnd(connection, handlers)
     const end = isEmpty ? 0 : (await found).last + 1
     handlers.over.throwIfAborted()
     this.#stream = { tag, end }
@@ -59,13 +59,13 @@ export class StreamReader {
   }
 
   /**
-   * RabbitMQ does not report where a stream ends, so this reads its newest chunk. `begun` resolves with its
-   * first message, and `found` with its last.
+   * RabbitMQ does not report where a stream ends, so this reads its newest chunk. `found` resolves when
+   * that has come, which for an empty stream is with its first message.
    */
   async #findEnd(
     connection: ChannelModel,
     handlers: LinkHandlers,
-  ): Promise<{ begun: Promise<void>; found: Promise<Offsets> }> {
+  ): Promise<{ isEmpty: boolean; found: Promise<Offsets> }> {
     const channel = await connection.createChannel()
     await channel.prefetch(maxChunk)
     const offsets = { first: Infinity, last: 0 }
@@ -89,7 +89,7 @@ export class StreamReader {
     })
     // The caller may have given up by then.
     found.catch(() => undefined)
-    return { begun, found }
+    return { isEmpty: await staysQuiet(channel, begun), found }
   }
 
   /** The offset of the oldest message of a stream that is not empty. */
@@ -148,6 +148,21 @@ export class StreamReader {
     this.#renewals++
     handlers.lost('the message bus has removed the stream')
   }
+}
+
+/**
+ * Whether a consumer of `channel` gets nothing although the broker answers. Time alone would not tell: a broker, a
+ * network or a process that stalls would have all that a stream holds taken for news.
+ */
+async function staysQuiet(channel: Channel, begun: Promise<void>): Promise<boolean> {
+  const round = async (): Promise<true> => {
+    await wait(quietRoundMs, undefined, { ref: false })
+    // This changes nothing; it is asked for its answer.
+    await channel.prefetch(maxChunk)
+    return true
+  }
+  for (let n = 0; n < quietRounds; n++) if (!(await Promise.race([begun, round()]))) return false
+  return true
 }
 
 function offsetOf({ properties }: { properties: { headers?: Record<string, unknown> | undefined } }): number {

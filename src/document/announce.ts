@@ -76,7 +76,7 @@ export function tell(view: View, fact: Fact): Telling[] {
       return [{ type: 'all', ...toLive(message), newestOf: id, except: { subscriber: by, frame } }]
     }
     case 'keysRemoved': {
-      const keys = fact.keys.map((key) => ({ ...key, value: noBytes }))
+      const keys = fact.keys.map(({ name, version }) => ({ name, version, value: noBytes }))
       const lastOf = keys.map(({ name }) => keyId(name))
       return [{ type: 'all', ...toLive(new Message(keysHead, encodeKeys(keys))), lastOf }]
     }

@@ -182,11 +182,11 @@ test('a broadcast is kept nowhere; of one that was too long its sender hears', (
   ])
 })
 
-test('who has gone takes their keys along, a thousand at a time', () => {
+test('who has gone takes their keys along, 250 at a time', () => {
   const view = opened()
   const set = decide(
     view,
-    Array.from({ length: 1500 }, (_, n) => job(ann, setting(String(n), 0, 1, false))),
+    Array.from({ length: 400 }, (_, n) => job(ann, setting(String(n), 0, 1, false))),
     limits,
   )
   for (const fact of set.facts) apply(view, fact)
@@ -194,7 +194,7 @@ test('who has gone takes their keys along, a thousand at a time', () => {
   const first = decide(view, [leave], limits)
   assert.deepEqual(first.answers, [{ type: 'leaving', subscriber: ann }] satisfies Answer[])
   for (const fact of first.facts) apply(view, fact)
-  assert.equal(view.keys.size, 500)
+  assert.equal(view.keys.size, 150)
   const last = decide(view, [leave], limits)
   assert.deepEqual([last.answers, last.write], [[], null])
   for (const fact of last.facts) apply(view, fact)

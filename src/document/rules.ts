@@ -55,8 +55,8 @@ export type Limits = Readonly<{ maxSize: number; maxTotal: number; left: number 
 export type DocumentDecision = Decision<Write, Fact, Answer>
 
 const maxAtOnce = 250
-const maxKeysAtOnce = 1000
-const costOfKey = 1024
+const maxKeysAtOnce = 250
+const costOfKey = 4096
 const maxCostAtOnce = 1024 * 1024
 
 /** How many jobs at the front can share a commit. */

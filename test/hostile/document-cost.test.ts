@@ -5,7 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { createDatabase } from '../support/database.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { isLong } from '../support/long-form.ts'
-import { startWatched, turnLimit } from '../support/loop.ts'
+import { maxTurnMs, startWatched, turnLimit } from '../support/loop.ts'
 import { until } from '../support/until.ts'
 import { clientFrame, opcodes, openRawWebSocket } from '../support/raw-connection.ts'
 import type { RawWebSocket } from '../support/raw-connection.ts'
@@ -54,8 +54,8 @@ async function figure(name: string): Promise<number> {
 }
 
 const limited = turnLimit(loop)
-const measure = (name: string, play: () => Promise<void>): void =>
-  void test(name, async () => await limited(name, play))
+const measure = (name: string, play: () => Promise<void>, maxMs = maxTurnMs): void =>
+  void test(name, async () => await limited(name, play, maxMs))
 
 const mebibyte = 2 ** 20
 /** `largest` is a message size in MiB; the server accepts 16. */
@@ -133,42 +133,45 @@ suite('no turn of the event loop is long, whatever one client does', () => {
       20_000,
     )
     watcher.leave()
-    await until(
-      'it is forgotten',
-      async () => (await plenum.get('/metrics')).body.includes('plenum_document_rooms 0') || true,
-    )
     const again = await open(id)
     await again.hears('keys', 1, 20_000)
     again.leave()
   })
-  for (const [name, stay, keys] of [
-    ['198 who own 50 keys each leave at the same moment', 0, 50],
-    ['100 who own 99 keys each leave at the same moment, 98 who stay have another maximum each', 98, 99],
+  // Few own many: Node itself takes up to 0.2 ms for each connection that is reset, which would hide what keys cost.
+  for (const [name, stay, leave, keys] of [
+    ['33 who own 300 keys each leave at the same moment', 0, 33, 300],
+    ['20 who own 495 keys each leave at the same moment, 98 who stay have another maximum each', 98, 20, 495],
   ] as const)
-    measure(name, async () => {
-      const id = newId()
-      const watcher = await open(id)
-      const names = { set: new Set<string>(), gone: new Set<string>() }
-      watcher.onHeard = (heard) => {
-        if (heard.type !== 'keys') return
-        for (const { name, value } of heard.keys) names[value === '' ? 'gone' : 'set'].add(name)
-      }
-      const others = await Promise.all(
-        Array.from({ length: 198 }, (_, n) => flooder(id, { maxFrameBytes: n < stay ? 64 + n : 0 })),
-      )
-      const owners = others.slice(stay)
-      for (const [n, { connection }] of owners.entries())
-        for (let k = 0; k < keys; k++) {
-          const key = { stored: false, old: 0, version: 1, name: `${n} ${k}`, value: 'v' }
-          connection.write(binary(setKeyMessage(key)))
+    measure(
+      name,
+      async () => {
+        const id = newId()
+        const watcher = await open(id)
+        const names = { set: new Set<string>(), gone: new Set<string>() }
+        watcher.onHeard = (heard) => {
+          if (heard.type !== 'keys') return
+          for (const { name, value } of heard.keys) names[value === '' ? 'gone' : 'set'].add(name)
         }
-      await until('all are set', () => names.set.size === owners.length * keys, 20_000)
-      await loop()
-      await Promise.all(owners.map(({ connection }) => connection.reset()))
-      await until('it hears of their end', () => names.gone.size === names.set.size, 20_000)
-      for (const { connection } of others) void connection.reset()
-      watcher.leave()
-    })
+        const others = await Promise.all(
+          Array.from({ length: stay + leave }, (_, n) =>
+            flooder(id, { maxFrameBytes: n < stay ? 64 + n : 0 }),
+          ),
+        )
+        const owners = others.slice(stay)
+        for (const [n, { connection }] of owners.entries())
+          for (let k = 0; k < keys; k++) {
+            const key = { stored: false, old: 0, version: 1, name: `${n} ${k}`, value: 'v' }
+            connection.write(binary(setKeyMessage(key)))
+          }
+        await until('all are set', () => names.set.size === owners.length * keys, 20_000)
+        await loop()
+        await Promise.all(owners.map(({ connection }) => connection.reset()))
+        await until('it hears of their end', () => names.gone.size === names.set.size, 20_000)
+        for (const { connection } of others) void connection.reset()
+        watcher.leave()
+      },
+      maxTurnMs / 2,
+    )
   measure('what has piled up behind a slow commit', async () => {
     const id = newId()
     const watcher = await open(id)

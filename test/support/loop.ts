@@ -53,7 +53,9 @@ export const maxTurnMs = 20
 /**
  * Compilation, garbage collection or page faults can slow any one attempt. Only a turn that is slow this often counts.
  */
-const attempts = 3
+const attempts = 5
+/** On a busy machine the same work takes up to this many times the processor time, as its caches are shared. */
+const maxSlowness = 2.5
 
 /** Returns an assertion that `attack`, after a warm-up, keeps every turn of the event loop below `max` milliseconds. */
 export function turnLimit(
@@ -68,8 +70,7 @@ export function turnLimit(
       await attack()
       const { maxTurnMs } = await loop()
       longest.push(maxTurnMs)
-      // On a busy machine the same work takes longer, as its caches are shared.
-      isShort = maxTurnMs < max * Math.min(2, slowness())
+      isShort = maxTurnMs < max * Math.min(maxSlowness, slowness())
     }
     const figures = longest.map((ms) => ms.toFixed(1)).join(', ')
     if (process.env['LOOP_FIGURES']) console.error(`# ${what}: ${figures}`)

@@ -32,6 +32,9 @@ export type ClientRoom = {
   dismissed: (client: Client, word: DisconnectWord | null) => void
 }
 
+/** What the address of a connection says. */
+export type Visit = { screenKey?: string; page?: string | null; wantsNewestFirst?: boolean }
+
 const maxEarlyLength = 64 * 1024
 const tooFast = reject('You are sending too fast', { again: true })
 const notText = reject('Only text frames of UTF-8 are understood')
@@ -46,6 +49,8 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   readonly isScreen: boolean
   /** The member key that a screen uses; '' for other clients. Never show or log it. */
   readonly screenKey: string
+  /** Whether it gets the newest lines at its entry, and asks for earlier ones itself. */
+  readonly wantsNewestFirst: boolean
   behind: number | null = null
   audiences: readonly Audience[] = []
   /** How the connection ended; null while it has not. */
@@ -62,10 +67,15 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   #onDecided: (() => void) | null = null
   #open = true
 
-  constructor(socket: Socket, deps: ClientDeps, screenKey = '', page: string | null = null) {
+  constructor(
+    socket: Socket,
+    deps: ClientDeps,
+    { screenKey = '', page = null, wantsNewestFirst = false }: Visit = {},
+  ) {
     this.socket = socket
     this.isScreen = screenKey !== ''
     this.screenKey = screenKey
+    this.wantsNewestFirst = wantsNewestFirst && this.format === 'v1'
     this.#deps = deps
     this.#page = this.format === 'stock' ? page : null
   }

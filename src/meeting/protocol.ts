@@ -129,17 +129,25 @@ const PresentFields = v.object({
   skip: v.optional(v.pipe(idField('Invalid skip'), v.minValue(0, 'Invalid skip')), 0),
 })
 
+const EarlierFields = v.object({
+  before: v.pipe(idField('Invalid or no before'), v.minValue(1, 'Invalid or no before')),
+})
+
 /**
- * A read-only query, answered to its sender only: for absent key holders; for attendees with `search` in their name,
- * skipping the first `skip`; or for the members whom an assembly's chair can name.
+ * A read-only query, answered to its sender only: for the lines before the one with id `before`; for absent key holders;
+ * for attendees with `search` in their name, skipping the first `skip`; or for the members whom an assembly's chair can name.
  */
 export type Question =
+  | { type: 'askEarlier'; before: number }
   | { type: 'askAbsent' }
   | { type: 'askPresent'; search: string; skip: number }
   | { type: 'askMembers'; search: string }
 
 export const isQuestion = (command: { type: string }): command is Question =>
-  command.type === 'askAbsent' || command.type === 'askPresent' || command.type === 'askMembers'
+  command.type === 'askEarlier' ||
+  command.type === 'askAbsent' ||
+  command.type === 'askPresent' ||
+  command.type === 'askMembers'
 
 /** A parsed frame: a command, a rejection, or null to ignore it. `id` is the client's id for the answer. */
 export type Request = { id: string | null; command: Command | V1Command | Question | Rejection | null }
@@ -190,6 +198,10 @@ function parseCommand(
       return { type: 'abortPoll' }
     case 'kick':
       return { type: 'kick', target: readFields(KickFields, json) }
+    case 'earlier': {
+      const parsed = isV1 ? readFields(EarlierFields, json) : unknown
+      return isRejection(parsed) ? parsed : { type: 'askEarlier', ...parsed }
+    }
     case 'absent':
       return isV1 ? { type: 'askAbsent' } : unknown
     case 'present': {
@@ -254,6 +266,10 @@ export function messageFrames(lines: readonly string[]): readonly Buffer[] {
 
 /** `lines`: encoded, with commas between them. */
 export const messagesFrame = (lines: string): Buffer => textFrame(`{"type":"messages","data":[${lines}]}`)
+
+/** `lines` as for `messagesFrame`; `more`: whether there may be still earlier ones. */
+export const earlierFrame = (lines: string, more: boolean): Buffer =>
+  textFrame(`{"type":"earlier","data":{"lines":[${lines}],"more":${more}}}`)
 
 export function usersFrame(people: readonly Represented[]): BothFormats {
   const stock = eventFrame('users', { users: people.map(person) })

@@ -15,8 +15,9 @@ import {
 import { busy, notPermitted, unavailable } from './rejections.ts'
 import type { Meeting } from './rules/view.ts'
 
-/** Database queries for a meeting's present and absent members. */
-type People = {
+/** Database queries for a meeting's earlier lines, and for its present and absent members. */
+type Queries = {
+  earlier: (client: Client, before: number) => Promise<Buffer>
   absent: () => Promise<Absent>
   present: (search: string, skip: number) => Promise<Present>
   /** Reports a schema or privilege error, which the client cannot fix. */
@@ -25,16 +26,18 @@ type People = {
 
 const maxSearches = 50
 
-/** Answers the read-only queries of `plenum.v1` clients about people. */
+/** Answers the read-only queries of `plenum.v1` clients. */
 export class Questions {
-  readonly #people: People
+  readonly #queries: Queries
   /** The query in flight, shared by concurrent requests. */
   #absent: Promise<Absent> | null = null
   /** Searches run one at a time, because each scans the whole list. */
   readonly #searches = pLimit(1)
+  /** The clients for whom earlier lines are being read: one page each, so that nobody fills the readers' queue. */
+  readonly #reading = new Set<Client>()
 
-  constructor(people: People) {
-    this.#people = people
+  constructor(queries: Queries) {
+    this.#queries = queries
   }
 
   /** Answers the query whose command id is `id`. Never rejects. */
@@ -52,24 +55,29 @@ export class Questions {
       if (id !== null) client.acknowledge(id)
     } catch (error) {
       // The poller says in the log when the database does not answer.
-      if (isSchemaFault(error)) this.#people.failed(error)
+      if (isSchemaFault(error)) this.#queries.failed(error)
       if (client.open) client.reply(isRefused(error) ? reject(explainRefusal(error)) : unavailable, id)
     }
   }
 
-  async #ask({ member }: Client, meeting: Meeting | null, question: Question): Promise<Buffer | Rejection> {
+  async #ask(client: Client, meeting: Meeting | null, question: Question): Promise<Buffer | Rejection> {
+    if (question.type === 'askEarlier') {
+      if (this.#reading.has(client)) return busy
+      this.#reading.add(client)
+      return await this.#queries.earlier(client, question.before).finally(() => this.#reading.delete(client))
+    }
     if (question.type === 'askPresent') {
       if (this.#searches.pendingCount >= maxSearches) return busy
       const { search, skip } = question
-      return presentFrame(await this.#searches(() => this.#people.present(search, skip)))
+      return presentFrame(await this.#searches(() => this.#queries.present(search, skip)))
     }
-    if (!meeting?.attendees.get(member)?.admin) return notPermitted
+    if (!meeting?.attendees.get(client.member)?.admin) return notPermitted
     if (question.type === 'askMembers') {
       const { assembly, attendees, departed } = meeting
       if (!assembly) return noRules
       return eventFrame('members', findMembers(assembly.roll, [...departed, ...attendees], question.search))
     }
-    this.#absent ??= this.#people.absent().finally(() => {
+    this.#absent ??= this.#queries.absent().finally(() => {
       this.#absent = null
     })
     return absentFrame(await this.#absent)

@@ -4,7 +4,6 @@ import { stackOf } from '../edge/log.ts'
 import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
 import type { Ending } from '../edge/socket.ts'
 import type { OwnerHalf } from '../hub/nodes/contracts.ts'
-import type { Page } from '../hub/page-cache.ts'
 import { reject, type Rejection } from '../hub/rejection.ts'
 import { Replica } from '../hub/replica.ts'
 import { Conflict, type RoomHooks } from '../hub/room-rules.ts'
@@ -12,7 +11,8 @@ import { Tail } from '../hub/tail.ts'
 import type { Client, ClientRoom } from './client.ts'
 import { explain } from './codec.ts'
 import { closeCodes, type DisconnectWord, disconnects } from './disconnects.ts'
-import { isQuestion, messageFrames, messagesFrame, type Question } from './protocol.ts'
+import { History } from './history.ts'
+import { isQuestion, messageFrames, type Question } from './protocol.ts'
 import { Questions } from './questions.ts'
 import { busy, notPermitted, unavailable } from './rejections.ts'
 import type { MeetingRoomDeps } from './room-deps.ts'
@@ -21,14 +21,13 @@ import { type Server, serverOf } from './rules/server.ts'
 import type { Credential } from './rules/attendance.ts'
 import type { Answer, CastJob, Job, JoinJob, OpenJob, ScreenJob } from './rules/jobs.ts'
 import type { Command, V1Command } from './rules/commands.ts'
-import { aboutOne, hearsOfEach, linesFor } from './rules/crowd.ts'
+import { hearsOfEach, linesFor } from './rules/crowd.ts'
 import type { Fact, Write } from './rules/facts.ts'
 import { isUrgent, markInTime } from './rules/in-time.ts'
 import { type Meeting, siteFingerprint } from './rules/view.ts'
 import { Screens } from './screens.ts'
 import { connected, minGraceMs, nameOf, openOwnerHalf } from './owner-half.ts'
 import { type Committed, MeetingStore } from './store/meeting-store.ts'
-import { readPage } from './store/page.ts'
 import { readAbsent, readPresent } from './store/people.ts'
 import type { SiteReport } from './store/site.ts'
 
@@ -57,7 +56,17 @@ export class MeetingRoom implements ClientRoom {
     this.#deps = deps
     const { sql, epoch, clock, retry, nodes, together } = deps
     this.#refusals = new LogThrottle(refusalEveryMs, clock)
+    const history = new History({
+      sql,
+      pages: deps.pages,
+      retryReading: deps.retryReading,
+      meeting: id,
+      view: () => this.view,
+      generation: () => this.#store.generation,
+      onRead: () => (this.#readsFail = false),
+    })
     this.#questions = new Questions({
+      earlier: (client, before) => history.earlier(client, before),
       absent: () => deps.retryReading(() => readAbsent(sql, id)),
       present: (search, skip) => deps.retryReading(() => readPresent(sql, id, search, skip)),
       failed: (error) => this.#logFailedRead(error),
@@ -67,7 +76,7 @@ export class MeetingRoom implements ClientRoom {
       clock,
       tail: new Tail(clock),
       fannedOut: (milliseconds, deliveries) => deps.metrics.fannedOut(milliseconds, deliveries),
-      read: (client, after, upTo) => this.#readPage(after, upTo, hearsOfEach(this.view, client.member)),
+      read: (client, after, upTo) => history.next(client, after, upTo),
       sendPage: ({ socket }, { frame }) => socket.write([frame]),
       sendTail: (client, lines) =>
         client.socket.write(messageFrames(linesFor(hearsOfEach(this.view, client.member), lines))),
@@ -335,21 +344,6 @@ export class MeetingRoom implements ClientRoom {
       const client = this.#replica.subscribers.get(job.subscriber)
       if (client?.open) client.reply(rejection, job.id)
     }
-  }
-
-  /** Reads a page after line `after`, up to about `upTo`, or to the newest line once `upTo` is passed. */
-  async #readPage(after: number, upTo: number, isWhole: boolean): Promise<Page> {
-    const { sql, pages, retryReading } = this.#deps
-    const end = after < upTo ? upTo : (this.view?.lastLine.id ?? upTo)
-    // The key includes the generation: a reload may find a different record, for example after a failover.
-    const page = await pages.get(`${this.id} ${this.#store.generation} ${after} ${isWhole}`, async () => {
-      const { json, last, full } = await retryReading(() =>
-        readPage(sql, this.id, after, end, isWhole ? null : aboutOne),
-      )
-      return { frame: messagesFrame(json), last, full }
-    })
-    this.#readsFail = false
-    return page
   }
 
   #readFailed(client: Client, error: unknown): void {

@@ -29,8 +29,9 @@ export function meetingRoutes(deps: MeetingRouteDeps): Hono {
         const isScreen = rest.startsWith(screen)
         const first = isScreen ? rest.slice(screen.length) : rest
         const page = publicUrl && `${publicUrl}/meeting/${meeting}/${key}`
+        const wantsNewestFirst = first === '0' && c.req.query('history') === 'newest'
         return (socket) => {
-          const client = new Client(socket, deps, isScreen ? key : '', page)
+          const client = new Client(socket, deps, { screenKey: isScreen ? key : '', page, wantsNewestFirst })
           const serving = hub()
           if (serving) serving.join({ client, meeting: toId(meeting), key, first: toId(first) })
           else client.close()

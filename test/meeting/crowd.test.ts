@@ -84,6 +84,9 @@ test('in a crowd arrivals, departures and votes of members are told to admins al
     (await sixth.next('present')).data.people.map(({ id }) => id),
     [meeting.user(3)],
   )
+  sixth.send({ type: 'earlier', before: 2 ** 40 })
+  const earlier = (await sixth.next('earlier')).data.lines.map(({ message }) => message)
+  assert.deepEqual([earlier.filter(isPersonal), earlier.includes('I say so')], [[], true])
   sixth.send({ type: 'present', skip: 4 })
   assert.deepEqual((await sixth.next('present')).data.people.length, 1)
   sixth.send({ type: 'present', skip: -1, id: 'bad' })

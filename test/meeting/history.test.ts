@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createCluster, createDatabase } from '../support/database.ts'
+import { holdTransaction } from '../support/held-transaction.ts'
 import { disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import type { Frame, Member } from '../support/meeting-client.ts'
@@ -78,6 +79,60 @@ for (const [count, length] of [
     await again.line(`Member ${meeting.name(1)} re-joined the meeting`)
     assert.deepEqual(ids(parts(again).flat()), record.slice(from + 1))
   })
+
+const newestFirst = { first: '0?history=newest', protocols: ['plenum.v1'] }
+
+for (const [count, length] of [
+  [1, 10],
+  [500, 10],
+  [1201, 10],
+  [30, 9000],
+] as const)
+  test(`of ${count} lines of ${length} characters the newest come first, and the others when they are asked for`, async () => {
+    const meeting = await createMeetingFixture(db.sql, plenum, 2)
+    await said(db.sql, meeting, count, length)
+    const member = await meeting.join(1, newestFirst)
+    await member.line(`Member ${meeting.name(1)} joined the meeting`)
+    let { lines, more } = (await member.next('earlier')).data
+    assert.equal(lines.length, Math.min(count, length === 10 ? maxLines : 8))
+    while (more) {
+      member.send({ type: 'earlier', before: lines[0]?.id })
+      const { data } = await member.next('earlier')
+      lines = [...data.lines, ...lines]
+      more = data.more
+    }
+    assert.deepEqual(ids([...lines, ...member.lines()]), ids(await meeting.record()))
+  })
+
+test('who has lines already, or speaks as the stock page does, gets all that they lack', async () => {
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  await said(db.sql, meeting, 1200, 10)
+  const record = ids(await meeting.record())
+  const stock = await meeting.join(0, { first: newestFirst.first })
+  const back = await meeting.join(1, { ...newestFirst, first: `${record[9]}?history=newest` })
+  await settle(stock, back)
+  assert.deepEqual(ids(stock.lines()).slice(0, 1200), record)
+  assert.deepEqual(ids(back.lines()).slice(0, 1190), record.slice(10))
+  stock.send({ type: 'earlier', before: 5 })
+  assert.equal((await stock.next('error')).msg, 'Unknown command')
+})
+
+test('earlier lines are read for one request of a member at a time, and are of their meeting alone', async () => {
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  const member = await meeting.join(1, newestFirst)
+  await said(db.sql, await createMeetingFixture(db.sql, plenum, 2), 10, 10)
+  const lock = await holdTransaction(db.url, (tx) => tx`lock table membership_meetingmessagelog`)
+  for (const id of ['a', 'b']) member.send({ type: 'earlier', before: Number.MAX_SAFE_INTEGER, id })
+  const { id, again } = await member.next('error')
+  await lock.commit()
+  assert.deepEqual([id, again], ['b', true])
+  assert.deepEqual((await member.next('earlier')).data, { lines: member.lines(), more: false })
+  await member.next('ack', ({ data }) => data.id === 'a')
+  for (const before of [0, 1.5, '7', undefined]) {
+    member.send({ type: 'earlier', before })
+    assert.equal((await member.next('error')).msg, 'Invalid or no before')
+  }
+})
 
 test('a reader of a long history is in the meeting like anyone, and misses nothing', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 4, { allowrejoin: true })

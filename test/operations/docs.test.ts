@@ -228,7 +228,7 @@ const isCommand = ({ type, message, data }: { [key: string]: Json }): boolean =>
   type === 'vote' ||
   type === 'newpoll' ||
   type === 'kick' ||
-  ((type === 'absent' || type === 'present') && data === undefined) ||
+  ((type === 'absent' || type === 'present' || type === 'earlier') && data === undefined) ||
   typeof message === 'string'
 
 test('the server understands the commands that docs/protocol.md gives as examples', () => {
@@ -238,7 +238,16 @@ test('the server understands the commands that docs/protocol.md gives as example
     assert.ok(command && !parts.some((part) => typeof part === 'object' && isRejection(part)))
     return example['type']
   })
-  assert.deepEqual(understood, ['message', 'vote', 'newpoll', 'kick', 'present', 'absent', 'message'])
+  assert.deepEqual(understood, [
+    'message',
+    'vote',
+    'newpoll',
+    'kick',
+    'earlier',
+    'present',
+    'absent',
+    'message',
+  ])
 })
 
 let database: Database
@@ -273,6 +282,8 @@ test('with the rights that docs/operations.md grants and no other a meeting can 
   const early = await join(plenum, meeting.id, meeting.keys.get(chair.id), v1)
   early.send({ type: 'absent' })
   await early.next('absent')
+  early.send({ type: 'earlier', before: 1 })
+  await early.next('earlier')
   early.send({ type: 'present' })
   await early.next('present')
   const first = await join(plenum, meeting.id, meeting.keys.get(chair.id))

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
-import type { Page } from 'playwright-core'
+import type { Page, WebSocketRoute } from 'playwright-core'
 import { assertAccessible, noChromium, phone, picture, servePages, visit } from '../support/browser.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { scaledTimeout } from '../support/timeouts.ts'
@@ -30,7 +30,7 @@ suite('the page of a large meeting', { skip }, async () => {
     // While history comes, only a screenful of it is drawn.
     assert.equal(await page.evaluate('firstDrawn'), 40)
     await earlier.waitFor()
-    assert.equal(await oldest(), 'Line 801')
+    assert.equal(await oldest(), 'Line 851')
     assert.equal(await page.locator('.chunk:first-of-type > .day:first-child').count(), 1)
     await earlier.focus()
     await page.getByRole('button', { name: 'To the end' }).waitFor()
@@ -41,18 +41,24 @@ suite('the page of a large meeting', { skip }, async () => {
     const speaker = await meeting.join(0)
     for (let n = 0; n < 100; n++) speaker.say(`live ${n}`)
     await line(page, 'live 99').waitFor({ state: 'attached' })
-    assert.equal(await oldest(), 'Line 801')
+    assert.equal(await oldest(), 'Line 851')
 
     await page.keyboard.press('Enter')
-    await line(page, 'Line 800').waitFor()
-    assert.equal(await oldest(), 'Line 301')
-    assert.equal(await page.locator(':focus .text').first().textContent(), 'Line 801')
+    await line(page, 'Line 850').waitFor()
+    assert.equal(await oldest(), 'Line 351')
+    assert.equal(await page.locator(':focus .text').first().textContent(), 'Line 851')
     await picture(page, 'earlier-shown-phone')
-    const { y = -1 } = (await line(page, 'Line 801').boundingBox()) ?? {}
+    const { y = -1 } = (await line(page, 'Line 851').boundingBox()) ?? {}
     assert.ok(y > 0 && y < phone.height, `the line is at ${y}`)
 
     for (const askForAll of [() => page.keyboard.press('Control+f'), () => page.pdf()]) {
+      const hasAll = page
+        .waitForEvent('websocket')
+        .then((socket) =>
+          socket.waitForEvent('framereceived', ({ payload }) => payload.includes('"more":false')),
+        )
       await page.reload()
+      await hasAll
       await line(page, 'live 99').waitFor()
       await earlier.waitFor()
       await page.evaluate(
@@ -63,6 +69,35 @@ suite('the page of a large meeting', { skip }, async () => {
       assert.equal(await oldest(), 'Line 1')
     }
     assert.equal(await page.evaluate('window.printed'), 'Line 1')
+  })
+
+  test('the page is live before it has the earlier lines, and goes on with them after a lost connection', async (t) => {
+    const meeting = await createMeetingFixture(sql, plenum, 2)
+    await sql`
+      insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
+      select now(), 'Line ' || n, ${meeting.id}, ${meeting.user(0)} from generate_series(1, 1250) n order by n`
+    const routes: WebSocketRoute[] = []
+    const withholdAtFirst = (route: WebSocketRoute): void => {
+      const server = route.connectToServer()
+      if (routes.push(route) === 1)
+        route.onMessage((text) => String(text).includes('"earlier"') || server.send(text))
+    }
+    const page = await visit(t, browser, plenum, meeting, 1, {
+      beforehand: (page) => page.routeWebSocket(/\/ws\//, withholdAtFirst),
+    })
+    await line(page, 'Line 1250').waitFor()
+    const speaker = await meeting.join(0, { first: 2 ** 31 - 1 })
+    speaker.say('live')
+    await line(page, 'live').waitFor()
+    await page.keyboard.press('Control+f')
+    await line(page, 'Line 751').waitFor({ state: 'attached' })
+    assert.equal(await line(page, 'Line 750').count(), 0)
+    await routes[0]?.close({ code: 4000 })
+    await line(page, 'Line 1').waitFor({ state: 'attached' })
+    assert.deepEqual(
+      (await page.locator('.line.is-said .text').allTextContents()).slice(0, -1),
+      Array.from({ length: 1250 }, (_, index) => `Line ${index + 1}`),
+    )
   })
 
   test('5,000 lines and 500 attendees: soon there, smooth, and small', async (t) => {

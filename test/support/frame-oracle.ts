@@ -195,6 +195,7 @@ function strip(frame: Frame): Record<string, unknown> & { type: string } {
     case 'meeting':
     case 'pollend':
     case 'ack':
+    case 'earlier':
     case 'here':
     case 'absent':
     case 'present':

@@ -84,6 +84,7 @@ export type Frame =
   | { type: 'meeting'; data: MeetingFacts }
   | { type: 'pollend'; data: PollResult }
   | { type: 'ack'; data: { id: string; now: number } }
+  | { type: 'earlier'; data: { lines: Line[]; more: boolean } }
   | { type: 'here'; data: { count: number } }
   | { type: 'present'; data: { count: number; people: Person[] } }
   | { type: 'absent'; data: { count: number; people: { id: number; name: string }[] } }

@@ -4,25 +4,32 @@ import { directionMarks } from '../../hub/text.ts'
 /** How many lines, and about how many bytes of them, are read at once. */
 const page = { lines: 500, bytes: 64 * 1024 }
 
+/** The lines with ids above `after` and up to `upTo`, but for system lines that match the regex `without`. */
+export type PageQuery = Readonly<{
+  after: number
+  upTo: number
+  without: string | null
+  /** Which of them the page has, if not all fit. */
+  from: 'oldest' | 'newest'
+}>
+
 /**
- * Reads a page of a meeting's record: lines with ids above `after` and up to `upTo`, in id order. `json` is
- * their comma-separated `message` data, `last` the highest id covered, and `full` says that there may be
- * more. System lines that match the regex `without` are omitted.
+ * Reads a page of a meeting's record, in id order. `json` is the lines' comma-separated `message` data, `last` the
+ * highest id covered, and `full` says that there may be more.
  */
 export async function readPage(
   sql: ISql,
   meeting: number,
-  after: number,
-  upTo: number,
-  without: string | null,
+  { after, upTo, without, from }: PageQuery,
 ): Promise<{ json: string; last: number; full: boolean }> {
+  const order = from === 'oldest' ? sql`id` : sql`id desc`
   const [row] = await sql<{ json: string | null; last: number | null; lines: number; found: number }[]>`
     with found as (
       select *, row_number() over w n, sum(octet_length(message)) over w - octet_length(message) bytes_before
       from (select * from membership_meetingmessagelog
         where meeting_id = ${meeting} and id > ${after} and id <= ${upTo}
-          and (${without}::text is null or sender_id is not null or message !~ ${without}) order by id limit ${page.lines}) l
-      window w as (order by id))
+          and (${without}::text is null or sender_id is not null or message !~ ${without}) order by ${order} limit ${page.lines}) l
+      window w as (order by ${order}))
     select string_agg(row_to_json(line)::text, ',' order by line.id) json, max(line.id) last, count(*)::int lines,
       (select count(*)::int from found) found
     from (

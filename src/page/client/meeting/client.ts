@@ -4,6 +4,7 @@ import { randomId } from '../kit/id.ts'
 import { isRefusedHere } from '../kit/origin.ts'
 import type { Vault } from '../kit/vault.ts'
 import * as commandQueue from '../kit/talk/command-queue.ts'
+import { firstId } from '../kit/talk/log.ts'
 import { look } from '../kit/talk/reading.ts'
 import type { CommandQueue } from './command-queue.ts'
 import { isFinal, leavingCode, lostCode, retryDelay, subprotocol } from './protocol.ts'
@@ -15,6 +16,8 @@ import type { Refusal, State } from './state.ts'
 const lookEveryMs = 1000
 /** History is rendered once no further page has arrived for this long. */
 const historyPauseMs = 200
+/** Earlier lines that have not come within this time are asked for again. */
+const earlierAgainMs = 30_000
 
 /**
  * The page's side of a meeting: one websocket at a time, the state, and the command queue. Views are notified once per
@@ -44,6 +47,8 @@ export class MeetingClient {
   #kept: State
   /** A token bucket that mirrors the server's rate limit. */
   #tokens = { left: 1, at: 0 }
+  /** The last request for earlier lines on this connection. */
+  #askedEarlier: { before: number; at: number } | null = null
 
   /** `address` is the websocket's address without its last segment. */
   constructor(address: string, vault: Vault, dayOf: (instant: number) => string) {
@@ -157,9 +162,10 @@ export class MeetingClient {
   #connect(): void {
     clearTimeout(this.#retry)
     this.#update({ ...this.state, phase: { type: 'connecting', again: this.state.wasIn } })
-    const socket = new WebSocket(`${this.#address}/${this.state.log.last}`, subprotocol)
+    const socket = new WebSocket(`${this.#address}/${this.state.log.last}?history=newest`, subprotocol)
     this.#socket = socket
     this.#probes.clear()
+    this.#askedEarlier = null
     this.#heartbeat.began()
     socket.addEventListener('message', ({ data }) => {
       // After leaving, ignore all frames, even the rest of a greeting.
@@ -251,10 +257,22 @@ export class MeetingClient {
     this.#tokens = { left: Math.min(burst - 2, left), at: now }
     const moment = states.momentAt(this.state, now)
     const next = commandQueue.due(this.state.queue, moment)
+    // Half of the burst is kept for what the user does.
+    if (!next && (!isLimited || this.#tokens.left > burst / 2)) this.#askEarlier(now)
     if (!next || (isLimited && this.#tokens.left < 1)) return
     this.#tokens.left--
     socket.send(JSON.stringify({ ...next.command, id: next.id }))
     this.#update({ ...this.state, queue: commandQueue.sent(this.state.queue, next.id, moment) })
+  }
+
+  /** Fetches the rest of the record for search and print, a page at a time, so that a poll never waits behind more than one. */
+  #askEarlier(now: number): void {
+    const before = firstId(this.state.log)
+    const asked = this.#askedEarlier
+    if (!this.state.hasEarlier || (asked?.before === before && now - asked.at < earlierAgainMs)) return
+    this.#askedEarlier = { before, at: now }
+    this.#tokens.left--
+    this.#ask({ type: 'earlier', before })
   }
 
   #update(state: State): void {

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { WallClock, zoneOf } from '../kit/zone.ts'
 import { emptyLog, lastSaid, linesAfter, runsOf } from '../kit/talk/log.ts'
 import type { Log } from '../kit/talk/log.ts'
-import { addLines, comingsOf, talliesOf, votersOf } from './log.ts'
+import { addEarlier, addLines, comingsOf, talliesOf, votersOf } from './log.ts'
 import type { Line } from './protocol.ts'
 
 const clock = new WallClock(zoneOf('Europe/Paris', 0))
@@ -172,4 +172,16 @@ test('votes are shown together, and so are the sums of a poll', () => {
     { answer: 'Yes', votes: 0 },
     { answer: 'No', votes: 2 },
   ])
+})
+
+test('wherever a record is cut, its lines are the same when the earlier ones come last', () => {
+  // In the night on which clocks go back; one speaker goes on.
+  const lines = ['23:59', '00:01', '02:10', '02:50', '02:05', '02:06', '02:55', '03:10'].map((time, index) =>
+    line(index + 1, 'x', 1, `${time}:00`, index === 0 ? '2026-10-24' : '2026-10-25'),
+  )
+  const whole = add(emptyLog, lines)
+  for (let cut = 0; cut <= lines.length; cut++) {
+    const joined = addEarlier(add(emptyLog, lines.slice(cut)), lines.slice(0, cut), clock, dayIn('UTC'))
+    assert.deepEqual([all(joined), joined.last, joined.count], [all(whole), 8, 8], `cut at ${cut}`)
+  }
 })

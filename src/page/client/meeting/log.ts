@@ -1,4 +1,4 @@
-import { extendLog } from '../kit/talk/log.ts'
+import { emptyLog, extendLog, firstId, joinLogs } from '../kit/talk/log.ts'
 import type { DayOf, LineKind, Log, LogLine, ToldLine } from '../kit/talk/log.ts'
 import type { WallClock } from '../kit/zone.ts'
 import type { Line } from './protocol.ts'
@@ -23,6 +23,16 @@ export const addLines = (log: Log, lines: readonly Given[], clock: WallClock, da
     }),
     dayOf,
   )
+
+/** Puts earlier lines of a meeting before its log, skipping known ones. */
+export function addEarlier(log: Log, lines: readonly Given[], clock: WallClock, dayOf: DayOf): Log {
+  const unknown = lines.filter(({ id }) => Number(id) < firstId(log))
+  const timeOf = ({ stamp }: LogLine, before: LogLine): number => {
+    const [date = '', time = ''] = stamp.split(' ')
+    return clock.instant(date, time, before.at)
+  }
+  return joinLogs(addLines(emptyLog, unknown, clock, dayOf), log, timeOf, dayOf)
+}
 
 const tallied = /^Answer "(.*)": (\d+) votes?$/s
 

@@ -77,6 +77,9 @@ export type Absent = { count: number; people: { id: number; name: string }[] }
 /** Attendees who match a search. `people` holds the first few by name. */
 export type Present = { count: number; people: Person[] }
 
+/** The last lines before some line; `more`: whether there may be still earlier ones. */
+export type Earlier = { lines: Line[]; more: boolean }
+
 export type Frame =
   | { type: 'welcome'; data: Welcome }
   | { type: 'users'; data: { users: Person[] } }
@@ -91,6 +94,7 @@ export type Frame =
   | { type: 'pollend'; data: Result }
   | { type: 'message'; data: Line }
   | { type: 'messages'; data: Line[] }
+  | { type: 'earlier'; data: Earlier }
   | { type: 'ack'; data: { id: string; now: number } }
   | { type: 'error'; msg: string; id?: string; again?: boolean }
   | { type: 'disconnect'; data: Line }
@@ -125,6 +129,7 @@ export const technical: readonly string[] = [
   'Invalid search',
   'Search too long, at most 100 characters',
   'Invalid skip',
+  'Invalid or no before',
 ]
 
 export const subprotocol = 'plenum.v1'

@@ -202,6 +202,24 @@ test('after a reload what came meanwhile is new; at the first visit nothing is',
   assert.equal(take(first, ...entry(null, {}, lines)).unseen, 0)
 })
 
+test('earlier lines go before the log, once; those not seen before a reload are unread, and none is announced', () => {
+  const earlier = (more: boolean, ...ids: number[]): Frame => ({
+    type: 'earlier',
+    data: { lines: ids.map((id) => line(id, 'a')), more },
+  })
+  const reloaded = states.firstState({ queue: [], refusals: [], seen: 3, looking: false })
+  const newest = take(reloaded, ...entry(null).toSpliced(-1, 0, earlier(true, 5, 6)))
+  assert.deepEqual([newest.phase.type, newest.log.last, newest.unseen, newest.hasEarlier], ['in', 6, 2, true])
+  const all = take(newest, earlier(true, 3, 4), earlier(false, 1, 2), earlier(true, 3, 4))
+  assert.deepEqual(
+    all.log.chunks.flatMap(({ lines }) => lines.map(({ id }) => id)),
+    [1, 2, 3, 4, 5, 6],
+  )
+  assert.deepEqual([all.log.last, all.log.count, all.unseen, all.hasEarlier], [6, 6, 3, false])
+  assert.deepEqual(noticesOf(newest, all), [])
+  assert.equal(take(newest, earlier(false)).hasEarlier, false)
+})
+
 test('a poll is counted down by the page’s own clock, whatever the server’s says', () => {
   let state = take(fresh(), ...entry(null))
   // The page is one second old.

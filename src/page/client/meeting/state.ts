@@ -3,13 +3,12 @@ import { emptyLog } from '../kit/talk/log.ts'
 import type { DayOf } from '../kit/talk/log.ts'
 import * as commandQueue from '../kit/talk/command-queue.ts'
 import type { Moment } from '../kit/talk/command-queue.ts'
-import { extended } from '../kit/talk/reading.ts'
 import type { Reading } from '../kit/talk/reading.ts'
 import type { Assembly, Choice, Mandate, Officer, Papers, Seal, Votes } from './assembly/protocol.ts'
 import { receiveOfAssembly } from './assembly/receive.ts'
 import type { Floor } from './floor/floor.ts'
 import type { Item } from './agenda/items.ts'
-import { addLines } from './log.ts'
+import { takeEarlier, takeLines } from './lines.ts'
 import { enqueue, freshFor, givenBy, lateVotes } from './command-queue.ts'
 import type { Entry, CommandQueue } from './command-queue.ts'
 import { isFinal } from './protocol.ts'
@@ -59,6 +58,8 @@ export type State = Reading &
     members: Members
     /** The total attendance if the list is incomplete, otherwise 0. */
     here: number
+    /** Whether the record may have lines before those of the log. */
+    hasEarlier: boolean
     clock: WallClock
     poll: Poll | null
     /** The current poll's latest end, on the monotonic clock. */
@@ -115,6 +116,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     members: { people: new Map(), isPart: false },
     here: 0,
     log: emptyLog,
+    hasEarlier: false,
     clock: new WallClock(zoneOf('UTC', 0)),
     poll: null,
     pollEndsAt: 0,
@@ -206,10 +208,10 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
       const taken = takeLines(state, frame.data, dayOf)
       return taken.joining ? completeJoin(taken, taken.joining, now) : taken
     }
-    case 'ack': {
-      const vote = givenBy(find(state, frame.data.id)) ?? state.vote
-      return { ...state, vote, queue: commandQueue.answered(state.queue, frame.data.id) }
-    }
+    case 'earlier':
+      return takeEarlier(state, frame.data, dayOf)
+    case 'ack':
+      return takeAck(state, frame.data.id)
     case 'error':
       return takeError(state, frame, now)
     case 'disconnect':
@@ -291,11 +293,9 @@ function completeJoin(state: State, { poll, vote, mandates }: Joining, now: numb
   return poll ? showPoll(inside, poll) : dropLateVotes(inside, null)
 }
 
-function takeLines(state: State, lines: Parameters<typeof addLines>[1], dayOf: DayOf): State {
-  const log = addLines(state.log, lines, state.clock, dayOf)
-  if (log === state.log) return state
-  // Messages, votes and questions count as unread; arrivals and departures do not.
-  return extended(state, log, ({ kind, from }) => kind !== 'presence' && from !== state.you?.id)
+function takeAck(state: State, id: string): State {
+  const vote = givenBy(find(state, id)) ?? state.vote
+  return { ...state, vote, queue: commandQueue.answered(state.queue, id) }
 }
 
 function takeError(state: State, { msg, id, again }: Frame & { type: 'error' }, now: number): State {

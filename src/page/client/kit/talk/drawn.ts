@@ -20,7 +20,7 @@ export function useDrawn(
   const newestFrom = useRef(0)
   const [askedFrom, ask] = useState(Infinity)
   const formerFirst = useRef<HTMLElement | null>(null)
-  if (isAtEnd) newestFrom.current = chunks.at(-chunksAtOnce)?.key ?? 0
+  if (isAtEnd) newestFrom.current = startOfLast(chunks, chunksAtOnce)
   const drawn = chunks.filter(({ key }) => key >= Math.min(newestFrom.current, askedFrom))
   const isPreview = useHistoryComing(count, isAtEnd) && askedFrom === Infinity
   useLayoutEffect(() => {
@@ -49,11 +49,15 @@ export function useDrawn(
   }, [isPreview])
   const showEarlier = (): void => {
     formerFirst.current = content.current?.querySelector('.chunk') ?? null
-    ask(chunks.at(-drawn.length - chunksAtOnce)?.key ?? 0)
+    ask(startOfLast(chunks, drawn.length + chunksAtOnce))
   }
   if (isPreview) return { chunks: lastLines(drawn, history.drawnLines), showEarlier: null }
   return { chunks: drawn, showEarlier: drawn.length < chunks.length ? showEarlier : null }
 }
+
+/** The key at which the last `count` chunks begin. Where there are fewer, earlier ones that come later are not among them. */
+const startOfLast = (chunks: readonly Chunk[], count: number): number =>
+  (chunks.at(-count) ?? chunks[0])?.key ?? 0
 
 /** Whether history has just come to a log of `count` lines. Scrolling away from the end ends that at once. */
 function useHistoryComing(count: number, isAtEnd: boolean): boolean {

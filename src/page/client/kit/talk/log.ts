@@ -84,6 +84,40 @@ export function extendLog<Raw extends { id: number | string }>(
   return count === log.count ? log : { chunks, last, count }
 }
 
+/** The id of the oldest line, or Infinity. */
+export const firstId = ({ chunks }: Log): number => chunks[0]?.key ?? Infinity
+
+/**
+ * Puts a log of earlier lines before another. `timeOf` gives a line's time anew, now that the previous line is known:
+ * in the hour that clocks repeat, only that tells which is meant.
+ */
+export function joinLogs(
+  earlier: Log,
+  later: Log,
+  timeOf: (line: LogLine, before: LogLine) => number,
+  dayOf: DayOf,
+): Log {
+  const last = earlier.chunks.at(-1)?.lines.at(-1)
+  if (!last) return later
+  let before = last
+  let isChanging = true
+  const chunks = later.chunks.map((chunk) => {
+    if (!isChanging) return chunk
+    const lines = chunk.lines.map((line) => {
+      if (!isChanging) return line
+      const at = timeOf(line, before)
+      isChanging = !Object.is(at, line.at)
+      return (before = placed({ ...line, at }, before, dayOf))
+    })
+    return { key: chunk.key, lines }
+  })
+  return {
+    chunks: [...earlier.chunks, ...chunks],
+    last: Math.max(earlier.last, later.last),
+    count: earlier.count + later.count,
+  }
+}
+
 function placed(line: ToldLine, before: LogLine | undefined, dayOf: DayOf): LogLine {
   const newDay = !before || dayOf(before.at) !== dayOf(line.at)
   const goesOn =

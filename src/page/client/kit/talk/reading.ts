@@ -1,4 +1,4 @@
-import { linesAfter } from './log.ts'
+import { firstId, linesAfter } from './log.ts'
 import type { Log, LogLine } from './log.ts'
 
 /** The reader's position in a log. */
@@ -20,6 +20,19 @@ export function extended<State extends Reading>(
   // Nothing is unread while the reader is looking, or on their first visit.
   if (state.looking) return { ...state, log }
   const news = linesAfter(log, Math.max(state.log.last, state.seen ?? Infinity)).filter(isNews)
+  return { ...state, log, unseen: state.unseen + news.length }
+}
+
+/** Like `extended`, for a log that begins earlier: somebody who reloads the page may not have seen these lines either. */
+export function preceded<State extends Reading>(
+  state: State,
+  log: Log,
+  isNews: (line: LogLine) => boolean,
+): State {
+  if (state.looking) return { ...state, log }
+  const [seen, known] = [state.seen ?? Infinity, firstId(state.log)]
+  const added = log.chunks.filter(({ key }) => key < known).flatMap(({ lines }) => lines)
+  const news = added.filter((line) => line.id > seen && isNews(line))
   return { ...state, log, unseen: state.unseen + news.length }
 }
 

@@ -1,0 +1,59 @@
+import type { Page } from '../hub/page-cache.ts'
+import type { Client } from './client.ts'
+import { earlierFrame, messagesFrame } from './protocol.ts'
+import type { MeetingRoomDeps } from './room-deps.ts'
+import { aboutOne, hearsOfEach } from './rules/crowd.ts'
+import type { Meeting } from './rules/view.ts'
+import { type PageQuery, readPage } from './store/page.ts'
+
+type HistoryDeps = Pick<MeetingRoomDeps, 'sql' | 'pages' | 'retryReading'> & {
+  meeting: number
+  view: () => Meeting | null
+  /** Changes with each load of the view, which may find a different record, for example after a failover. */
+  generation: () => string | null
+  onRead: () => void
+}
+
+/** Reads a meeting's stored lines for its clients, a page at a time. Both methods reject with the database's errors. */
+export class History {
+  readonly #deps: HistoryDeps
+
+  constructor(deps: HistoryDeps) {
+    this.#deps = deps
+  }
+
+  /**
+   * The next page for a client that has the lines up to id `after`: up to about `upTo`, or to the newest line once
+   * `upTo` is passed. A new client that wants the newest lines first gets these (docs/protocol.md, earlier).
+   */
+  async next(client: Client, after: number, upTo: number): Promise<Page> {
+    if (client.wantsNewestFirst && after === 0 && upTo > 0) {
+      // An entry ends with `messages`.
+      const frame = Buffer.concat([await this.earlier(client, upTo + 1), messagesFrame('')])
+      return { frame, last: upTo, full: false }
+    }
+    const end = after < upTo ? upTo : (this.#deps.view()?.lastLine.id ?? upTo)
+    return await this.#read(client, { after, upTo: end, from: 'oldest' })
+  }
+
+  /** The frame with the last lines before id `before`. */
+  async earlier(client: Client, before: number): Promise<Buffer> {
+    // Beyond the meeting's last line there are only those of other meetings, which the query might read through.
+    const upTo = Math.min(before - 1, this.#deps.view()?.lastLine.id ?? 0)
+    return (await this.#read(client, { after: 0, upTo, from: 'newest' })).frame
+  }
+
+  async #read({ member }: Client, range: Omit<PageQuery, 'without'>): Promise<Page> {
+    const { sql, pages, retryReading, meeting, view, generation, onRead } = this.#deps
+    const isWhole = hearsOfEach(view(), member)
+    const isNewest = range.from === 'newest'
+    const start = isNewest ? `to ${range.upTo}` : range.after
+    const page = await pages.get(`${meeting} ${generation()} ${start} ${isWhole}`, async () => {
+      const query = { ...range, without: isWhole ? null : aboutOne }
+      const { json, last, full } = await retryReading(() => readPage(sql, meeting, query))
+      return { frame: isNewest ? earlierFrame(json, full) : messagesFrame(json), last, full }
+    })
+    onRead()
+    return page
+  }
+}

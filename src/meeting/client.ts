@@ -49,8 +49,8 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   readonly isScreen: boolean
   /** The member key that a screen uses; '' for other clients. Never show or log it. */
   readonly screenKey: string
-  /** Whether it gets the newest lines at its entry, and asks for earlier ones itself. */
-  readonly wantsNewestFirst: boolean
+  /** Whether its history is to begin with the newest lines. Once it has joined, it gets all that it misses. */
+  wantsNewestFirst: boolean
   behind: number | null = null
   audiences: readonly Audience[] = []
   /** How the connection ended; null while it has not. */
@@ -135,6 +135,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   /** Starts forwarding commands to the room, beginning with the queued ones. */
   joined(arrival: string): void {
     const early = this.#early
+    this.wantsNewestFirst = false
     this.#room?.joined(this, arrival)
     this.#decided()
     for (const text of early?.items ?? []) this.#receive(text)

@@ -1,3 +1,4 @@
+import pLimit from 'p-limit'
 import type { Page } from '../hub/page-cache.ts'
 import type { Client } from './client.ts'
 import { earlierFrame, messagesFrame } from './protocol.ts'
@@ -14,6 +15,9 @@ type HistoryDeps = Pick<MeetingRoomDeps, 'sql' | 'pages' | 'retryReading'> & {
   onRead: () => void
 }
 
+/** Earlier lines of all meetings take one connection at most: commits and entries need the others. */
+const inTurn = pLimit(1)
+
 /** Reads a meeting's stored lines for its clients, a page at a time. Both methods reject with the database's errors. */
 export class History {
   readonly #deps: HistoryDeps
@@ -27,10 +31,10 @@ export class History {
    * `upTo` is passed. A new client that wants the newest lines first gets these (docs/protocol.md, earlier).
    */
   async next(client: Client, after: number, upTo: number): Promise<Page> {
-    if (client.wantsNewestFirst && after === 0 && upTo > 0) {
+    if (client.wantsNewestFirst && upTo > 0) {
+      const { frame } = await this.#read(client, { after, upTo, from: 'newest' })
       // An entry ends with `messages`.
-      const frame = Buffer.concat([await this.earlier(client, upTo + 1), messagesFrame('')])
-      return { frame, last: upTo, full: false }
+      return { frame: Buffer.concat([frame, messagesFrame('')]), last: upTo, full: false }
     }
     const end = after < upTo ? upTo : (this.#deps.view()?.lastLine.id ?? upTo)
     return await this.#read(client, { after, upTo: end, from: 'oldest' })
@@ -40,18 +44,19 @@ export class History {
   async earlier(client: Client, before: number): Promise<Buffer> {
     // Beyond the meeting's last line there are only those of other meetings, which the query might read through.
     const upTo = Math.min(before - 1, this.#deps.view()?.lastLine.id ?? 0)
-    return (await this.#read(client, { after: 0, upTo, from: 'newest' })).frame
+    return (await this.#read(client, { after: 0, upTo, from: 'aligned' })).frame
   }
 
   async #read({ member }: Client, range: Omit<PageQuery, 'without'>): Promise<Page> {
     const { sql, pages, retryReading, meeting, view, generation, onRead } = this.#deps
     const isWhole = hearsOfEach(view(), member)
-    const isNewest = range.from === 'newest'
-    const start = isNewest ? `to ${range.upTo}` : range.after
+    const isForward = range.from === 'oldest'
+    const start = `${range.from} ${isForward ? range.after : range.upTo}`
     const page = await pages.get(`${meeting} ${generation()} ${start} ${isWhole}`, async () => {
       const query = { ...range, without: isWhole ? null : aboutOne }
-      const { json, last, full } = await retryReading(() => readPage(sql, meeting, query))
-      return { frame: isNewest ? earlierFrame(json, full) : messagesFrame(json), last, full }
+      const read = () => retryReading(() => readPage(sql, meeting, query))
+      const { json, last, full } = await (range.from === 'aligned' ? inTurn(read) : read())
+      return { frame: isForward ? messagesFrame(json) : earlierFrame(json, full), last, full }
     })
     onRead()
     return page

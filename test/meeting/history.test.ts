@@ -104,6 +104,26 @@ for (const [count, length] of [
     assert.deepEqual(ids([...lines, ...member.lines()]), ids(await meeting.record()))
   })
 
+test('readers who go back from different lines soon ask for the same pages', async () => {
+  const meeting = await createMeetingFixture(db.sql, plenum, 2)
+  await said(db.sql, meeting, 4000, 10)
+  const record = ids(await meeting.record())
+  const member = await meeting.join(1, newestFirst)
+  await member.next('earlier')
+  const asked = new Set<number | undefined>()
+  for (let back = 1; back <= 10; back++) {
+    let before = record.at(-7 * back)
+    for (let more = true; more;) {
+      asked.add(before)
+      member.send({ type: 'earlier', before })
+      const { data } = await member.next('earlier')
+      ;[before, more] = [data.lines[0]?.id, data.more]
+    }
+  }
+  // Each has a first page of their own; unaligned, they would ask for 80.
+  assert.ok(asked.size <= 30, `${asked.size} pages`)
+})
+
 test('who has lines already, or speaks as the stock page does, gets all that they lack', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   await said(db.sql, meeting, 1200, 10)
@@ -118,9 +138,10 @@ test('who has lines already, or speaks as the stock page does, gets all that the
 })
 
 test('earlier lines are read for one request of a member at a time, and are of their meeting alone', async () => {
+  await said(db.sql, await createMeetingFixture(db.sql, plenum, 2), 10, 10)
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const member = await meeting.join(1, newestFirst)
-  await said(db.sql, await createMeetingFixture(db.sql, plenum, 2), 10, 10)
+  await member.next('message')
   const lock = await holdTransaction(db.url, (tx) => tx`lock table membership_meetingmessagelog`)
   for (const id of ['a', 'b']) member.send({ type: 'earlier', before: Number.MAX_SAFE_INTEGER, id })
   const { id, again } = await member.next('error')

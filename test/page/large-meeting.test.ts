@@ -45,7 +45,9 @@ suite('the page of a large meeting', { skip }, async () => {
 
     await page.keyboard.press('Enter')
     await line(page, 'Line 850').waitFor()
-    assert.equal(await oldest(), 'Line 351')
+    // Five more chunks, of which those at the end of a page are not full.
+    const number = Number((await oldest())?.slice('Line '.length))
+    assert.ok(number >= 351 && number <= 750, `from line ${number} on`)
     assert.equal(await page.locator(':focus .text').first().textContent(), 'Line 851')
     await picture(page, 'earlier-shown-phone')
     const { y = -1 } = (await line(page, 'Line 851').boundingBox()) ?? {}
@@ -71,7 +73,7 @@ suite('the page of a large meeting', { skip }, async () => {
     assert.equal(await page.evaluate('window.printed'), 'Line 1')
   })
 
-  test('the page is live before it has the earlier lines, and goes on with them after a lost connection', async (t) => {
+  test('the page is live before it has the earlier lines, says so, and goes on after a lost connection or a refusal', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 2)
     await sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
@@ -79,8 +81,15 @@ suite('the page of a large meeting', { skip }, async () => {
     const routes: WebSocketRoute[] = []
     const withholdAtFirst = (route: WebSocketRoute): void => {
       const server = route.connectToServer()
-      if (routes.push(route) === 1)
-        route.onMessage((text) => String(text).includes('"earlier"') || server.send(text))
+      const isFirst = routes.push(route) === 1
+      let isRefused = false
+      route.onMessage((text) => {
+        const { type, id } = JSON.parse(String(text)) as { type: string; id: string }
+        if (type !== 'earlier' || isRefused) return server.send(text)
+        if (isFirst) return
+        isRefused = true
+        route.send(JSON.stringify({ type: 'error', msg: 'busy', id, again: true }))
+      })
     }
     const page = await visit(t, browser, plenum, meeting, 1, {
       beforehand: (page) => page.routeWebSocket(/\/ws\//, withholdAtFirst),
@@ -92,8 +101,15 @@ suite('the page of a large meeting', { skip }, async () => {
     await page.keyboard.press('Control+f')
     await line(page, 'Line 751').waitFor({ state: 'attached' })
     assert.equal(await line(page, 'Line 750').count(), 0)
+    const missing = page.getByText('Earlier lines have not been loaded yet.')
+    await missing.scrollIntoViewIfNeeded()
+    await picture(page, 'earlier-missing')
+    await page.evaluate(`document.querySelector('.log').style.overflowAnchor = 'none'`)
     await routes[0]?.close({ code: 4000 })
-    await line(page, 'Line 1').waitFor({ state: 'attached' })
+    await missing.waitFor({ state: 'detached' })
+    const { y = -1 } = (await line(page, 'Line 752').boundingBox()) ?? {}
+    // The height of what is above is only an estimate, until it is seen; all of it is 20,000 pixels.
+    assert.ok(Math.abs(y) < 2000, `the reader's line is at ${y}`)
     assert.deepEqual(
       (await page.locator('.line.is-said .text').allTextContents()).slice(0, -1),
       Array.from({ length: 1250 }, (_, index) => `Line ${index + 1}`),

@@ -145,6 +145,7 @@ export class Resender {
       case 'status':
       case 'disconnect':
       case 'meeting':
+      case 'earlier':
       case 'here':
       case 'absent':
       case 'present':

@@ -163,6 +163,7 @@ export class StockPage {
       case 'welcome':
       case 'meeting':
       case 'pollend':
+      case 'earlier':
       case 'here':
       case 'absent':
       case 'present':

@@ -1,4 +1,4 @@
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { directionMarks } from '../../hub/text.ts'
 
 /** How many lines, and about how many bytes of them, are read at once. */
@@ -9,9 +9,20 @@ export type PageQuery = Readonly<{
   after: number
   upTo: number
   without: string | null
-  /** Which of them the page has, if not all fit. */
-  from: 'oldest' | 'newest'
+  /** Which of them the page has, if not all fit. 'aligned' are newest ones too: see `alignment`. */
+  from: 'oldest' | 'newest' | 'aligned'
 }>
+
+/**
+ * Lets a page that does not reach the record's beginning start at its roundest id: that with the most zeros at its end, in
+ * binary. Readers who go back from different lines then soon ask for the same pages, and share them.
+ */
+const alignment = (sql: ISql): PendingQuery<Row[]> => sql`
+  and l.id >= (
+    select case when lines < ${page.lines} and lines = (select count(*) from found) then 0 else high >> bits << bits end
+    from (
+      select count(*) lines, max(id)::bigint high, floor(log(2, greatest(1, min(id) # max(id))))::int bits
+      from found where bytes_before < ${page.bytes}) fitting)`
 
 /**
  * Reads a page of a meeting's record, in id order. `json` is the lines' comma-separated `message` data, `last` the
@@ -40,7 +51,7 @@ export async function readPage(
       from found l
         left join membership_member p on p.user_id = l.sender_id
         left join membership_membermeetingkey k on k.meeting_id = ${meeting} and k.member_id = l.sender_id
-      where l.bytes_before < ${page.bytes}) line`
+      where l.bytes_before < ${page.bytes} ${from === 'aligned' ? alignment(sql) : sql``}) line`
   const { json = null, last = null, lines = 0, found = 0 } = row ?? {}
   const full = lines === page.lines || lines < found
   return { json: json ?? '', last: full ? (last ?? upTo) : upTo, full }

@@ -16,8 +16,6 @@ import type { Refusal, State } from './state.ts'
 const lookEveryMs = 1000
 /** History is rendered once no further page has arrived for this long. */
 const historyPauseMs = 200
-/** Earlier lines that have not come within this time are asked for again. */
-const earlierAgainMs = 30_000
 
 /**
  * The page's side of a meeting: one websocket at a time, the state, and the command queue. Views are notified once per
@@ -47,8 +45,8 @@ export class MeetingClient {
   #kept: State
   /** A token bucket that mirrors the server's rate limit. */
   #tokens = { left: 1, at: 0 }
-  /** The last request for earlier lines on this connection. */
-  #askedEarlier: { before: number; at: number } | null = null
+  /** The last request for earlier lines on this connection. It is repeated at `againAt`, if the server has said so. */
+  #askedEarlier: { before: number; id: string; againAt: number } | null = null
 
   /** `address` is the websocket's address without its last segment. */
   constructor(address: string, vault: Vault, dayOf: (instant: number) => string) {
@@ -198,6 +196,8 @@ export class MeetingClient {
     this.#frames = []
     let { state } = this
     for (const frame of frames) {
+      if (frame.type === 'error' && frame.again && this.#askedEarlier?.id === (frame.id ?? ''))
+        this.#askedEarlier.againAt = this.#heardAt + lookEveryMs
       if (frame.type === 'error' && frame.id !== undefined && this.#probes.delete(frame.id)) continue
       if (frame.type === 'ack' && this.#probes.delete(frame.data.id)) {
         if (this.#mayHaveSlept) state = states.afterWake(state, this.#heardAt, frame.data.now)
@@ -240,9 +240,8 @@ export class MeetingClient {
   }
 
   /** Sends a request without side effects, by default an empty message, which the server acknowledges. */
-  #ask(question: object = { type: 'message', message: '' }): void {
+  #ask(question: object = { type: 'message', message: '' }, id = randomId()): void {
     if (this.#socket?.readyState !== WebSocket.OPEN) return
-    const id = randomId()
     this.#probes.add(id)
     this.#socket.send(JSON.stringify({ ...question, id }))
   }
@@ -265,14 +264,17 @@ export class MeetingClient {
     this.#update({ ...this.state, queue: commandQueue.sent(this.state.queue, next.id, moment) })
   }
 
-  /** Fetches the rest of the record for search and print, a page at a time, so that a poll never waits behind more than one. */
+  /**
+   * Fetches the rest of the record: search and print need it, and a secret vote its lines with the keys. It comes a page
+   * at a time, so that a poll never waits behind more than one.
+   */
   #askEarlier(now: number): void {
     const before = firstId(this.state.log)
     const asked = this.#askedEarlier
-    if (!this.state.hasEarlier || (asked?.before === before && now - asked.at < earlierAgainMs)) return
-    this.#askedEarlier = { before, at: now }
+    if (!this.state.hasEarlier || (asked?.before === before && now < asked.againAt)) return
+    this.#askedEarlier = { before, id: randomId(), againAt: Infinity }
     this.#tokens.left--
-    this.#ask({ type: 'earlier', before })
+    this.#ask({ type: 'earlier', before }, this.#askedEarlier.id)
   }
 
   #update(state: State): void {

@@ -55,6 +55,7 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
         you={state.you?.id ?? null}
         said={said}
         isKnown
+        hasEarlier={state.hasEarlier}
         onLook={(looking) => client.look(looking)}
       >
         {waiting.length > 0 && (

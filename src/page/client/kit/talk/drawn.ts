@@ -22,7 +22,7 @@ export function useDrawn(
   const formerFirst = useRef<HTMLElement | null>(null)
   if (isAtEnd) newestFrom.current = startOfLast(chunks, chunksAtOnce)
   const drawn = chunks.filter(({ key }) => key >= Math.min(newestFrom.current, askedFrom))
-  const isPreview = useHistoryComing(count, isAtEnd) && askedFrom === Infinity
+  const isPreview = useHistoryComing(count, chunks[0]?.key, isAtEnd) && askedFrom === Infinity
   useLayoutEffect(() => {
     const listening = new AbortController()
     const { signal } = listening
@@ -30,6 +30,8 @@ export function useDrawn(
     window.addEventListener('keydown', (event) => opensSearch(event) && ask(0), { signal })
     return () => listening.abort()
   }, [])
+  const shown = isPreview ? lastLines(drawn, history.drawnLines) : drawn
+  useKeptPlace(shown[0]?.lines[0]?.id ?? 0, content.current?.parentElement)
   // Keep the scroll position and the focus at the reader's line, because the button has moved or gone.
   useLayoutEffect(() => {
     const chunk = formerFirst.current
@@ -39,35 +41,40 @@ export function useDrawn(
     chunk.focus({ preventScroll: true })
     chunk.firstElementChild?.scrollIntoView({ block: 'center' })
   }, [askedFrom])
-  // Not every browser keeps the place of a reader above whom lines appear.
-  const box = content.current?.parentElement
-  const wasPreview = useRef(false)
-  const fromEnd = box && wasPreview.current && !isPreview ? box.scrollHeight - box.scrollTop : null
-  useLayoutEffect(() => {
-    wasPreview.current = isPreview
-    if (box && fromEnd !== null) box.scrollTop = box.scrollHeight - fromEnd
-  }, [isPreview])
   const showEarlier = (): void => {
     formerFirst.current = content.current?.querySelector('.chunk') ?? null
     ask(startOfLast(chunks, drawn.length + chunksAtOnce))
   }
-  if (isPreview) return { chunks: lastLines(drawn, history.drawnLines), showEarlier: null }
-  return { chunks: drawn, showEarlier: drawn.length < chunks.length ? showEarlier : null }
+  return { chunks: shown, showEarlier: !isPreview && drawn.length < chunks.length ? showEarlier : null }
+}
+
+/** Keeps the place of a reader above whom lines appear, which not every browser does. `first`: the first drawn line's id. */
+function useKeptPlace(first: number, box: HTMLElement | null | undefined): void {
+  const before = useRef(first)
+  const fromEnd = box && first < before.current ? box.scrollHeight - box.scrollTop : null
+  useLayoutEffect(() => {
+    before.current = first
+    if (box && fromEnd !== null) box.scrollTop = box.scrollHeight - fromEnd
+  }, [first])
 }
 
 /** The key at which the last `count` chunks begin. Where there are fewer, earlier ones that come later are not among them. */
 const startOfLast = (chunks: readonly Chunk[], count: number): number =>
   (chunks.at(-count) ?? chunks[0])?.key ?? 0
 
-/** Whether history has just come to a log of `count` lines. Scrolling away from the end ends that at once. */
-function useHistoryComing(count: number, isAtEnd: boolean): boolean {
-  const known = useRef({ count: 0, jump: 0 }).current
+/**
+ * Whether history has just come to the end of a log of `count` lines, which begins with the id `first`. Scrolling away
+ * from the end ends that at once.
+ */
+function useHistoryComing(count: number, first: number | undefined, isAtEnd: boolean): boolean {
+  const known = useRef({ count: 0, first, jump: 0 }).current
   const [settled, settle] = useState(0)
   // A burst of live lines must not take away what is drawn already.
-  const isLoading = known.count < history.drawnLines || known.jump !== settled
+  const isLoading = known.count < history.drawnLines || (known.jump !== settled && first === known.first)
   if (isLoading && count - known.count >= history.minLines) known.jump++
   if (!isAtEnd) known.jump = settled
   known.count = count
+  known.first = first
   useEffect(() => {
     const timer = setTimeout(() => settle(known.jump), history.settleMs)
     return () => clearTimeout(timer)

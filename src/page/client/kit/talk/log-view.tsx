@@ -33,6 +33,8 @@ type LogViewProps = {
   said: number
   /** Whether the history is known, so that an empty log really is empty. */
   isKnown: boolean
+  /** Whether lines before those of the log have yet to come. */
+  hasEarlier?: boolean
   /** Told whether somebody looks at the end. */
   onLook: (looking: boolean) => void
   children: ComponentChildren
@@ -40,7 +42,7 @@ type LogViewProps = {
 
 /** Renders the log in chunks, which the browser need not lay out until they scroll into view. */
 export function LogView(props: LogViewProps): JSX.Element {
-  const { log, words, seen, unseen, you, said, isKnown, onLook, children } = props
+  const { log, words, seen, unseen, you, said, isKnown, hasEarlier, onLook, children } = props
   const { texts, language } = words
   const lookAgain = (): void =>
     onLook(follows() && document.visibilityState === 'visible' && document.hasFocus())
@@ -75,6 +77,7 @@ export function LogView(props: LogViewProps): JSX.Element {
       >
         <div ref={content}>
           {log.count === 0 && isKnown && <p class="empty">{texts.empty}</p>}
+          {hasEarlier && !showEarlier && <p class="empty">{texts.earlierMissing}</p>}
           {showEarlier && (
             <button type="button" class="earlier" onClick={showEarlier}>
               {texts.earlier}
@@ -127,7 +130,7 @@ const ChunkView = memo(function ChunkView(props: ChunkProps): JSX.Element {
   const { chunk, words, markAfter, you, isFirst, isPast, today } = props
   const marked = markAfter === null ? undefined : chunk.lines.find(({ id }) => id > markAfter)
   return (
-    <div class={isPast ? 'chunk past' : 'chunk'}>
+    <div class={isPast ? 'chunk past' : 'chunk'} style={{ '--lines': chunk.lines.length }}>
       {/* The list is flat, because Preact creates a component for each nested list and lines are cheap to render. */}
       {runsOf(chunk.lines, marked).flatMap((run) => {
         const [first] = run.lines

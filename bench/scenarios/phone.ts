@@ -46,11 +46,19 @@ export const phone: Scenario = {
       const devTools = await page.context().newCDPSession(page)
       await devTools.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
       await page.addInitScript(watchLines)
+      // Memory is measured with the whole record. A former build gets it unasked, and says nothing of its end.
+      const hasAll = new Promise<void>((resolve) =>
+        page.on('websocket', (socket) => {
+          if (!socket.url().includes('history=')) resolve()
+          socket.on('framereceived', ({ payload }) => payload.includes('"more":false') && resolve())
+        }),
+      )
       await page.goto(plenum.url(`/meeting/${meeting.id}/${[...meeting.keys.values()][1]}`))
       const shown = await page.evaluate<{ first: number; all: number }>(
         'new Promise((resolve) => setInterval(() => shown.all && resolve(shown), 500))',
       )
       const framesPerSecond = await scrollBack(page)
+      await hasAll
       await devTools.send('HeapProfiler.collectGarbage')
       const { usedSize, embedderHeapUsedSize } = await devTools.send('Runtime.getHeapUsage')
       const megabytes = (usedSize + embedderHeapUsedSize) / 2 ** 20

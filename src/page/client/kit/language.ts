@@ -38,18 +38,24 @@ export function chooseTexts<Texts>(
   return { texts: catalogues[language], language, tag: chooseTag(wanted, language) }
 }
 
-/** Numbers and plurals of a language, for its catalogue. */
+/** Makes a value when it is first needed. */
+function lazy<T>(make: () => T): () => T {
+  let made: T | undefined
+  return () => (made ??= make())
+}
+
+/** Numbers and plurals of a language, for its catalogue. Formats are slow to make, and a reader needs one language's. */
 export function speak(language: string) {
-  const rules = new Intl.PluralRules(language)
-  const numbers = new Intl.NumberFormat(language)
-  const percents = new Intl.NumberFormat(language, { style: 'percent', maximumFractionDigits: 1 })
-  const lists = new Intl.ListFormat(language)
+  const rules = lazy(() => new Intl.PluralRules(language))
+  const numbers = lazy(() => new Intl.NumberFormat(language))
+  const percents = lazy(() => new Intl.NumberFormat(language, { style: 'percent', maximumFractionDigits: 1 }))
+  const lists = lazy(() => new Intl.ListFormat(language))
   return {
-    number: (n: number) => numbers.format(n),
-    percent: (part: number) => percents.format(part),
-    list: (items: readonly string[]) => lists.format(items),
+    number: (n: number) => numbers().format(n),
+    percent: (part: number) => percents().format(part),
+    list: (items: readonly string[]) => lists().format(items),
     /** `n` with its noun in the right form; # stands for the number. */
     plural: (n: number, one: string, other: string) =>
-      (rules.select(n) === 'one' ? one : other).replaceAll('#', numbers.format(n)),
+      (rules().select(n) === 'one' ? one : other).replaceAll('#', numbers().format(n)),
   }
 }

@@ -4,7 +4,7 @@ import { randomId } from '../kit/id.ts'
 import { isRefusedHere } from '../kit/origin.ts'
 import type { Vault } from '../kit/vault.ts'
 import * as commandQueue from '../kit/talk/command-queue.ts'
-import { firstId } from '../kit/talk/log.ts'
+import { type DayOf, firstId } from '../kit/talk/log.ts'
 import { look } from '../kit/talk/reading.ts'
 import type { CommandQueue } from './command-queue.ts'
 import { isFinal, leavingCode, lostCode, retryDelay, subprotocol } from './protocol.ts'
@@ -16,6 +16,8 @@ import type { Refusal, State } from './state.ts'
 const lookEveryMs = 1000
 /** History is rendered once no further page has arrived for this long. */
 const historyPauseMs = 200
+/** Earlier lines wait this long after the reader has scrolled: on a phone each page of them costs several frames. */
+const browsePauseMs = 300
 
 /**
  * The page's side of a meeting: one websocket at a time, the state, and the command queue. Views are notified once per
@@ -25,7 +27,7 @@ export class MeetingClient {
   state: State
   readonly #address: string
   readonly #vault: Vault
-  readonly #dayOf: (instant: number) => string
+  readonly #dayOf: DayOf
   readonly #watchers = new Set<(state: State, before: State) => void>()
   #shown: State
   #socket: WebSocket | null = null
@@ -47,9 +49,10 @@ export class MeetingClient {
   #tokens = { left: 1, at: 0 }
   /** The last request for earlier lines on this connection. It is repeated at `againAt`, if the server has said so. */
   #askedEarlier: { before: number; id: string; againAt: number } | null = null
+  #browsedAt = -Infinity
 
   /** `address` is the websocket's address without its last segment. */
-  constructor(address: string, vault: Vault, dayOf: (instant: number) => string) {
+  constructor(address: string, vault: Vault, dayOf: DayOf) {
     this.#address = address
     this.#vault = vault
     this.#dayOf = dayOf
@@ -129,6 +132,11 @@ export class MeetingClient {
   /** Whether somebody looks at the end of the log. */
   look(looking: boolean): void {
     this.#update(look(this.state, looking))
+  }
+
+  /** The reader is scrolling through the log. */
+  browses(): void {
+    this.#browsedAt = steadyNow()
   }
 
   /** Leaves the meeting: a departure at once, unlike a page that is closed. */
@@ -271,7 +279,8 @@ export class MeetingClient {
   #askEarlier(now: number): void {
     const before = firstId(this.state.log)
     const asked = this.#askedEarlier
-    if (!this.state.hasEarlier || (asked?.before === before && now < asked.againAt)) return
+    if (!this.state.hasEarlier || now - this.#browsedAt < browsePauseMs) return
+    if (asked?.before === before && now < asked.againAt) return
     this.#askedEarlier = { before, id: randomId(), againAt: Infinity }
     this.#tokens.left--
     this.#ask({ type: 'earlier', before }, this.#askedEarlier.id)
@@ -314,7 +323,7 @@ export class MeetingClient {
     const before = this.#shown
     if (before === this.state) return
     this.#shown = this.state
-    if (this.state.log !== before.log || this.state.looking !== before.looking) this.#keepSeen()
+    if (this.state.log.last !== before.log.last || this.state.looking !== before.looking) this.#keepSeen()
     for (const watcher of this.#watchers) watcher(this.state, before)
   }
 

@@ -12,10 +12,13 @@ import { isAsked } from './state.ts'
 import type { State } from './state.ts'
 import { textsFor } from './texts/texts.ts'
 
-const { language, tag, texts } = textsFor(navigator.languages)
 const vault = openVault(pagePath)
 const address = `${location.origin.replace(/^http/, 'ws')}/ws${pagePath}`
 const client = new MeetingClient(address, vault, localDay)
+// A slow phone takes half a second for its first format of a date and for the first view: the server answers meanwhile.
+client.start()
+const { language, tag, texts } = textsFor(navigator.languages)
+new Intl.DateTimeFormat(tag).format()
 const chime = new Chime()
 let isSoundOn = vault.read('sound', true)
 
@@ -59,4 +62,3 @@ if (page)
     page,
   )
 showTitle(client.state)
-client.start()

@@ -117,7 +117,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     here: 0,
     log: emptyLog,
     hasEarlier: false,
-    clock: new WallClock(zoneOf('UTC', 0)),
+    clock: new WallClock({ name: 'UTC', offsetAt: () => 0 }),
     poll: null,
     pollEndsAt: 0,
     vote: null,

@@ -56,6 +56,7 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
         said={said}
         isKnown
         hasEarlier={state.hasEarlier}
+        onBrowse={() => client.browses()}
         onLook={(looking) => client.look(looking)}
       >
         {waiting.length > 0 && (

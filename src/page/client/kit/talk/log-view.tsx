@@ -37,12 +37,14 @@ type LogViewProps = {
   hasEarlier?: boolean
   /** Told whether somebody looks at the end. */
   onLook: (looking: boolean) => void
+  /** Called while the reader scrolls through former lines. */
+  onBrowse?: () => void
   children: ComponentChildren
 }
 
 /** Renders the log in chunks, which the browser need not lay out until they scroll into view. */
 export function LogView(props: LogViewProps): JSX.Element {
-  const { log, words, seen, unseen, you, said, isKnown, hasEarlier, onLook, children } = props
+  const { log, words, seen, unseen, you, said, isKnown, hasEarlier, onLook, onBrowse, children } = props
   const { texts, language } = words
   const lookAgain = (): void =>
     onLook(follows() && document.visibilityState === 'visible' && document.hasFocus())
@@ -73,7 +75,10 @@ export function LogView(props: LogViewProps): JSX.Element {
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reached by keyboard
         tabIndex={0}
         ref={box}
-        onScroll={scrolled}
+        onScroll={() => {
+          scrolled()
+          if (!follows()) onBrowse?.()
+        }}
       >
         <div ref={content}>
           {log.count === 0 && isKnown && <p class="empty">{texts.empty}</p>}
@@ -228,15 +233,16 @@ const LineView = memo(function LineView({ line, words, isNamed, isOwn }: LinePro
   )
 })
 
-// A time format with the same width in every language, as in the record.
-const clock = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' })
+/** Hours and minutes in the reader's zone, with the same width in every language, as in the record. */
+const clockOf = (at: Date): string =>
+  [at.getHours(), at.getMinutes()].map((part) => String(part).padStart(2, '0')).join(':')
 
 /** Shows a line's time, allowing for one that the browser cannot represent. */
 function timeView(at: number, title?: string): JSX.Element {
   const isKnown = !Number.isNaN(at)
   return (
     <time {...(isKnown ? { dateTime: new Date(at).toISOString() } : {})} title={title}>
-      {isKnown ? clock.format(at) : ''}
+      {isKnown ? clockOf(new Date(at)) : ''}
     </time>
   )
 }

@@ -41,10 +41,14 @@ const chunkSize = 100
 const pauseMs = 300_000
 
 /** Returns the day of an instant in the reader's time zone. */
-export type DayOf = (instant: number) => string
+export type DayOf = (instant: number) => string | number
 
-/** The day in the browser's zone. It is asked twice for each line, and `Intl` takes many times as long. */
-export const localDay: DayOf = (instant) => new Date(instant).toDateString()
+/** The day in the browser's zone. It is asked twice for each line, and to write a date takes many times as long. */
+export function localDay(instant: number): number {
+  const date = new Date(instant)
+  // All times that a browser cannot represent count as one day.
+  return date.getFullYear() * 10_000 + date.getMonth() * 100 + date.getDate() || 0
+}
 
 /**
  * Appends lines in id order, skipping known ones. Ids are compared as numbers, because as strings "10" is less than

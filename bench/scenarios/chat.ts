@@ -167,8 +167,8 @@ export const chatHistory: Scenario = {
       plenum.pid,
       many.connect(guests.slice(speakers.length, speakers.length + readers), { atOnce: readers }),
     )
-    await talk
-    const told = await talkers.report({ 0: await expected(stage, room, end) })
+    // Without the count a line that is still being stored would not be expected, and count as wrong.
+    const told = await talkers.report({ 0: await expected(stage, room, end, await talk) })
     const read = await many.report({ 0: await expected(stage, room, 0) })
     return {
       figures: {

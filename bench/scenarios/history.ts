@@ -39,8 +39,8 @@ export const history: Scenario = {
         { atOnce: readers },
       ),
     )
-    await talk
-    const told = await crowd.report({ 0: await stage.expected(meeting.id, after) })
+    // Each reader's entry is a line, too.
+    const told = await crowd.report({ 0: await stage.expected(meeting.id, after, (await talk) + readers) })
     const read = await many.report({ 0: await stage.expected(meeting.id, 0) })
     return {
       figures: {

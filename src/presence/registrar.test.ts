@@ -233,13 +233,17 @@ test('what the database refuses to note of one keeps nobody else, and is not for
     select 'example', name, 'default', 0, now() from unnest(array['dan', 'eve']) name`
   await sql`alter table plenum.presence_event add constraint never check (user_id not in ('ada', 'dan') or why is null)`
   for (const key of people.slice(0, 2)) registrar.release(key, 'left')
-  await until('they are gone', async () => !(await online()).includes('ben'))
+  await until('they are gone', () => told.length === 6 + 2)
   t.mock.timers.tick(1000)
   await until('eve is, too', async () => !(await online()).includes('eve'))
   assert.deepEqual(await online(), ['ada', 'cleo', 'dan'])
   await sql`alter table plenum.presence_event drop constraint never`
-  await sql`update plenum.presence set expires_at = now() where expires_at is not null`
-  t.mock.timers.tick(10_000)
-  await until('all are gone', async () => (await online()).join() === 'cleo')
+  // The first sweep may still be at work: it then postpones dan again, and a tick begins no other sweep.
+  await until('all have been told of', async () => {
+    await sql`update plenum.presence set expires_at = now() where expires_at is not null`
+    t.mock.timers.tick(10_000)
+    return told.length >= 6 + 4 + 4
+  })
+  assert.deepEqual(await online(), ['cleo'])
   assert.equal(told.length, 6 + 4 + 4)
 })

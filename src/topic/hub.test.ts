@@ -222,6 +222,24 @@ test('a backfill reaches only readers whose cursor lies before it', async () => 
   )
 })
 
+test('a backfill that stalls is not over: readers wait for a time, and nobody is promised what has not come', async () => {
+  let now = 0
+  const { hub, source } = open({ tag: 'orders', end: 9 }, { clock: () => now })
+  source.say('a', '1')
+  now += 29_000
+  assert.equal(hub.awaitsBackfill, true)
+  now += 1000
+  assert.equal(hub.awaitsBackfill, false)
+  const client = new Client(hub)
+  await client.subscribe(['x'])
+  assert.equal((await client.subscribe(['a'], 's.orders.1')).replay, 'gap')
+  source.say('b', '2')
+  assert.equal(hub.awaitsBackfill, true)
+  source.heard?.caughtUp()
+  assert.equal(hub.awaitsBackfill, false)
+  assert.equal((await client.subscribe(['b'], 's.orders.1')).replay, 'exact')
+})
+
 test('a lost connection to the bus is told before what comes after it, and to who was away', async () => {
   const { hub, source } = open()
   const client = new Client(hub)
@@ -374,7 +392,7 @@ test('a stream that is recreated before its backfill has ended reaches all reade
   const early = new Client(hub)
   await early.subscribe(['#'])
   source.heard?.up({ tag: 'other', end: 0 })
-  assert.equal(hub.isBackfilling, false)
+  assert.equal(hub.awaitsBackfill, false)
   const late = new Client(hub)
   await late.subscribe(['#'])
   source.bring([{ topic: 'a', body: Buffer.from('2'), id: null, sequence: 1 }])

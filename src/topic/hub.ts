@@ -122,8 +122,8 @@ export class TopicHub implements Topics {
     return this.#intake.downMs
   }
 
-  get isBackfilling(): boolean {
-    return this.#intake.isBackfilling
+  get awaitsBackfill(): boolean {
+    return this.#intake.awaitsBackfill
   }
 
   join(reader: Reader): void {
@@ -313,7 +313,7 @@ export class TopicHub implements Topics {
     const { upTo, grants: old } = reader
     const { from } = placed
     // A reader that has other subscriptions is already past the part of a backfill that has yet to come.
-    const replay = old.length > 0 && this.isBackfilling ? 'gap' : placed.replay
+    const replay = old.length > 0 && this.#intake.isBackfilling ? 'gap' : placed.replay
     const { grants, refused } = this.#grant(reader, requests, from ?? upTo)
     const fresh = freshOf(grants)
     this.#replays[replay]++

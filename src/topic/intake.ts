@@ -19,8 +19,8 @@ export type IntakeDeps = {
 type Fault = SourceFault | 'topic' | 'body' | 'signature'
 
 const logEveryMs = 60_000
-/** A backfill counts as finished after this long without a message, because its last one may never come. */
-const backfillIdleMs = 2000
+/** Readers are no longer kept waiting for a backfill that has brought nothing for this long. */
+const backfillIdleMs = 30_000
 
 /** Validates and counts incoming bus messages, and appends them to the timeline. */
 export class Intake implements SourceHandlers {
@@ -32,7 +32,7 @@ export class Intake implements SourceHandlers {
   #change = 1
   #downSince: number | null
   /** Null until the source is up for the first time. */
-  #backfill: { end: number; movedAt: number } | null = null
+  #backfill: { end: number; movedAt: number; isRead: boolean } | null = null
 
   constructor(deps: IntakeDeps) {
     this.#deps = deps
@@ -71,11 +71,13 @@ export class Intake implements SourceHandlers {
 
   /** Whether the source is still reading what its stream retained at the start. */
   get isBackfilling(): boolean {
-    const { timeline, clock } = this.#deps
     const backfill = this.#backfill
-    return (
-      backfill !== null && timeline.position < backfill.end && clock() - backfill.movedAt < backfillIdleMs
-    )
+    return backfill !== null && !backfill.isRead && this.#deps.timeline.position < backfill.end
+  }
+
+  /** Whether a backfill is under way that is still worth waiting for. */
+  get awaitsBackfill(): boolean {
+    return this.isBackfilling && this.#deps.clock() - (this.#backfill?.movedAt ?? 0) < backfillIdleMs
   }
 
   messages(batch: readonly SourceMessage[]): void {
@@ -115,8 +117,12 @@ export class Intake implements SourceHandlers {
   gap(): void {
     this.#deps.timeline.gap()
     // A backfill may have thousands of holes, which are no loss of this node and no cause for an alert.
-    if (this.isBackfilling) this.#lastGap = ++this.#change
+    if (this.awaitsBackfill) this.#lastGap = ++this.#change
     else this.#missing()
+  }
+
+  caughtUp(): void {
+    if (this.#backfill) this.#backfill.isRead = true
   }
 
   trouble(endpoint: string, reason: string): void {
@@ -126,7 +132,7 @@ export class Intake implements SourceHandlers {
   #beginBackfill(sequence: number): void {
     const { timeline, clock, skipped } = this.#deps
     // The timeline stands where the stream's sequence numbers begin.
-    this.#backfill = { end: timeline.position + sequence, movedAt: clock() }
+    this.#backfill = { end: timeline.position + sequence, movedAt: clock(), isRead: false }
     if (sequence === 0) return
     // Readers who came before the source do not get what was published while they waited.
     this.#lastGap = this.#change

@@ -73,13 +73,13 @@ export class TopicService implements DoorHub<TopicStats> {
 
   /** Whether the bus may still deliver messages from before this process started. */
   get isStarting(): boolean {
-    return this.topics.isBackfilling || (this.#wasNeverUp && this.#node.clock() - this.#begun < startMs)
+    return this.topics.awaitsBackfill || (this.#wasNeverUp && this.#node.clock() - this.#begun < startMs)
   }
 
   /** Whether load balancers should send clients here. */
   get isWell(): boolean {
-    const { isBackfilling, downMs } = this.topics
-    return !this.#isLeaving && !this.#wasNeverUp && !isBackfilling && downMs <= maxDownMs
+    const { awaitsBackfill, downMs } = this.topics
+    return !this.#isLeaving && !this.#wasNeverUp && !awaitsBackfill && downMs <= maxDownMs
   }
 
   get #wasNeverUp(): boolean {
@@ -93,7 +93,7 @@ export class TopicService implements DoorHub<TopicStats> {
 
   trouble(): string | null {
     if (this.topics.downMs > 0) return 'the message bus does not answer'
-    return this.topics.isBackfilling ? 'the messages that the bus retains are being read' : null
+    return this.topics.awaitsBackfill ? 'the messages that the bus retains are being read' : null
   }
 
   announce(): void {

@@ -21,7 +21,7 @@ export type SourceStream = Readonly<{
   tag: string
   /**
    * The sequence number at which the backfill ends: what the stream held when the source first found it. It is 0
-   * if there is nothing to read. That message may never come, because it can be filtered out, deleted or unusable.
+   * if there is nothing to read. That message can be filtered out, deleted or unusable, so `caughtUp` tells the end.
    */
   end: number
 }>
@@ -40,6 +40,8 @@ export type SourceHandlers = Readonly<{
    * them. Called before the first message after a reconnect, and possibly also at the loss.
    */
   gap(): void
+  /** All that the stream held at the start has been delivered, as far as it ever will be. */
+  caughtUp(): void
   /** For the log: one endpoint of several (`host:port`), and what is wrong with it. */
   trouble(endpoint: string, reason: string): void
 }>

@@ -60,6 +60,7 @@ async function open(n: number, { url, options }: Extract<SourceRequest, { type: 
       }),
     down: (reason) => say({ source: n, type: 'down', reason, connections: source.connections() }),
     gap: () => say({ source: n, type: 'gap' }),
+    caughtUp: () => say({ source: n, type: 'caughtUp' }),
     trouble: (endpoint, reason) => say({ source: n, type: 'trouble', endpoint, reason }),
   })
 }

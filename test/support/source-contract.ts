@@ -240,6 +240,23 @@ function playOne(kind: SourceKind, place: () => Place<Broker>): void {
       assert.ok((next.of('up')[0]?.end ?? 0) >= newest, 'all that was retained counts as backfill')
     })
 
+  if (retains)
+    play(
+      'the end of what the broker retains is told, also if its last message is unusable',
+      async (tools) => {
+        const { topic, open, publish } = tools
+        await publish(...numbers(300), 'x'.repeat(101))
+        const source = await open(undefined, { retained: 100_000, maxBodyBytes: 100 })
+        await until('it has caught up', () => source.of('caughtUp').length > 0, 20_000)
+        const end = source.told.findIndex(({ type }) => type === 'caughtUp')
+        const before = source.told
+          .slice(0, end)
+          .filter((one) => one.type === 'message' && one.topic === topic)
+        assert.equal(before.length, 300)
+        await source.stop()
+      },
+    )
+
   const { shortStream } = kind
   if (shortStream)
     test('what a stream drops while a source pauses or lags is told as a gap, in its place', async (t) =>

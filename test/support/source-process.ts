@@ -29,7 +29,7 @@ export type Told = { source: number } & (
   | { type: 'up'; tag: string | null; end: number; connections: Connections }
   | { type: 'down'; reason: string; connections: Connections }
   | { type: 'trouble'; endpoint: string; reason: string }
-  | { type: 'gap' | 'stopped' }
+  | { type: 'gap' | 'caughtUp' | 'stopped' }
   | { type: 'published'; error: { text: string; again: boolean } | null }
 )
 

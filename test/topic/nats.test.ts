@@ -114,6 +114,7 @@ sourceContract(
         message: ({ topic }: { topic: string | Buffer }) => void heard.push(String(topic)),
         dropped: () => undefined,
         gap: () => undefined,
+        caughtUp: () => undefined,
         lost: () => undefined,
         over: new AbortController().signal,
       }

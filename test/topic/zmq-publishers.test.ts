@@ -48,6 +48,7 @@ suite('a subscriber of ZeroMQ', { skip: hasZmq ? false : 'python3-zmq is not ins
         troubles.push(reason)
       },
       gap: () => told.push('gap'),
+      caughtUp: () => undefined,
       trouble: (endpoint, reason) => troubles.push(`${endpoint}: ${reason}`),
     })
     ends.unshift(() => source.stop())

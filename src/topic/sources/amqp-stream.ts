@@ -133,6 +133,7 @@ export class StreamReader {
           this.#last = offset
           // Offsets start at 0, and sequence numbers at 1.
           take(message, offset + 1)
+          if (offset + 1 >= (this.#stream?.end ?? 0)) handlers.caughtUp()
         })
       },
       { arguments: { 'x-stream-offset': from } },

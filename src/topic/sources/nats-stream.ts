@@ -70,6 +70,7 @@ export class StreamReader {
         opt_start_seq: this.#last + 1,
         ...(this.#subject !== undefined && { filter_subjects: this.#subject }),
       })
+      if ((await consumer.info(true)).num_pending === 0 && isCurrent()) handlers.caughtUp()
       const messages = await consumer.consume({
         max_messages: ahead,
         abort_on_missing_resource: true,
@@ -122,6 +123,7 @@ export class StreamReader {
         if (!isCurrent()) return
         this.#last = seq
         handlers.message(toMessage(message, seq))
+        if (seq >= (this.#stream?.end ?? 0) || message.info.pending === 0) handlers.caughtUp()
       })
     }
   }

@@ -13,6 +13,7 @@ const deaf: SourceHandlers = {
   up: nothing,
   down: nothing,
   gap: nothing,
+  caughtUp: nothing,
   trouble: nothing,
 }
 

@@ -20,6 +20,8 @@ export type LinkHandlers = Readonly<{
   dropped(fault: SourceFault): void
   /** Messages may be missing for good, from here on. */
   gap(): void
+  /** The stream has nothing more of what it held at the start. It may be called again. */
+  caughtUp(): void
   /** The connection has ended or become unusable. */
   lost(reason: string): void
   /**
@@ -67,6 +69,8 @@ export class ReconnectingSource implements Source {
   #link: Link | null = null
   /** Received messages not yet passed to the hub. Each boundary between batches marks a gap. */
   #inbox: SourceMessage[][] = [[]]
+  /** `due` once a link has said so, until the hub is told, after the messages that came before. */
+  #caughtUp: 'no' | 'due' | 'told' = 'no'
   #isFlushing = false
   #isDialling = false
   #wasUp = false
@@ -173,6 +177,11 @@ export class ReconnectingSource implements Source {
         this.#inbox.push([])
         this.#flushSoon()
       },
+      caughtUp: () => {
+        if (signal.aborted || this.#caughtUp !== 'no') return
+        this.#caughtUp = 'due'
+        this.#flushSoon()
+      },
       lost: (reason) => {
         over.abort(new Error(reason))
         end(reason)
@@ -234,6 +243,10 @@ export class ReconnectingSource implements Source {
     for (const [n, batch] of inbox.entries()) {
       if (n > 0) this.#handlers?.gap()
       if (batch.length > 0) this.#handlers?.messages(batch)
+    }
+    if (this.#caughtUp === 'due' && this.#link) {
+      this.#caughtUp = 'told'
+      this.#handlers?.caughtUp()
     }
     this.#link?.taken?.()
   }

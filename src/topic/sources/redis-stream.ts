@@ -90,6 +90,7 @@ export class StreamReader {
         if (topic && body) handlers.message({ topic, body, id, sequence: this.#place(id) })
         else handlers.dropped('parts')
       }
+      if (entries.length < ahead) handlers.caughtUp()
     }
   }
 

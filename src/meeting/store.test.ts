@@ -106,6 +106,9 @@ test('the ids of commands are forgotten at the beginning and every hour, of meet
   now += 3_600_000
   await until(async () => (await ids()).length === 1)
   assert.deepEqual(await ids(), ['young'])
+  // The poll that has deleted it notes the time at its end, and the clock must not move before that.
+  const deletedIn = looks
+  await until(() => looks > deletedIn)
   // A refused deletion is not an outage: meetings are still polled.
   const allow = await refuseWrites(sql, 'delete on plenum.command', 'true')
   await add('61 minutes', 'kept')

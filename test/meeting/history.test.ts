@@ -44,7 +44,14 @@ async function joinPaused(meeting: MeetingFixture, index: number): Promise<Membe
   return member
 }
 
-async function untilHeHas(member: Member, text: string): Promise<void> {
+/** Enters, and reads all. If that takes a few seconds, the line of their arrival comes as history, too. */
+async function joinAndRead(meeting: MeetingFixture, index: number): Promise<Member> {
+  const member = await meeting.join(index)
+  await member.line(`Member ${meeting.name(index)} joined the meeting`, 20_000)
+  return member
+}
+
+async function untilTheyHave(member: Member, text: string): Promise<void> {
   await until('they have all', () => member.texts().includes(text), 20_000)
 }
 
@@ -159,7 +166,7 @@ test('a reader of a long history is in the meeting like anyone, and misses nothi
   const meeting = await createMeetingFixture(db.sql, plenum, 4, { allowrejoin: true })
   await said(db.sql, meeting, 30_000, 150)
   const before = ids(await meeting.record())
-  const [chair] = await meeting.joinAll(0)
+  const chair = await joinAndRead(meeting, 0)
   const slow = await joinPaused(meeting, 2)
   slow.say('I am still reading')
   await chair.line('I am still reading')
@@ -171,7 +178,7 @@ test('a reader of a long history is in the meeting like anyone, and misses nothi
   await settle(chair)
   slow.ws.resume()
   chair.say('the end')
-  await untilHeHas(slow, 'the end')
+  await untilTheyHave(slow, 'the end')
   const record = ids(await meeting.record())
   assert.deepEqual(ids(slow.lines()), record)
   assert.deepEqual(ids(parts(slow).flat()).slice(0, before.length), before)
@@ -190,7 +197,7 @@ test('a reader of a long history is in the meeting like anyone, and misses nothi
 test('who is kicked while they read gets the word, and nothing after it', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 3)
   await said(db.sql, meeting, 30_000, 150)
-  const [chair] = await meeting.joinAll(0)
+  const chair = await joinAndRead(meeting, 0)
   const slow = await joinPaused(meeting, 2)
   chair.send({ type: 'kick', user: meeting.user(2), canrejoin: true })
   await chair.next('removeuser')
@@ -236,7 +243,7 @@ test('a database that goes away while somebody reads is waited for', async () =>
     await server.logged(({ event }) => event === 'readFailed')
     await cluster.postgres.start()
     await until('the record is there again', async () => (await meeting.texts().catch(() => [])).length > 0)
-    await untilHeHas(slow, `Member ${meeting.name(1)} joined the meeting`)
+    await untilTheyHave(slow, `Member ${meeting.name(1)} joined the meeting`)
     assert.deepEqual(ids(slow.lines()), ids(await meeting.record()))
     assert.equal(slow.isClosed, false)
   } finally {

@@ -21,6 +21,7 @@ import { joinStorm } from './scenarios/join-storm.ts'
 import { manyRooms } from './scenarios/many-rooms.ts'
 import { memory } from './scenarios/memory.ts'
 import { nodes } from './scenarios/nodes.ts'
+import { nodesHotRoom } from './scenarios/nodes-hot-room.ts'
 import { phone } from './scenarios/phone.ts'
 import {
   presenceChanges,
@@ -102,6 +103,7 @@ const all: Scenario[] = [
   secretVote,
   takeover,
   ...nodes,
+  nodesHotRoom,
   clusterSize,
 ]
 const onlyNamed = [...attacks, growth]

@@ -27,6 +27,7 @@ const floors = {
   floor: 'bench/floor.ts',
   documentFloor: 'bench/document/floor.ts',
   topicFloor: 'bench/topic/floor.ts',
+  relayFloor: 'bench/relay-floor.ts',
   socketIo: 'bench/presence/socketio.ts',
 }
 const collects = './bench/collect.js'

@@ -3,7 +3,7 @@ import { hasNats, startNats } from '../../test/support/nats-server.ts'
 import type { Plenum } from '../../test/support/server.ts'
 import { until } from '../../test/support/until.ts'
 import type { Crowd } from '../crowd.ts'
-import { cpuSeconds, median, pin, total } from '../process.ts'
+import { cpuSeconds, median, total } from '../process.ts'
 import type { Goal, Outcome, Scenario } from '../scenario.ts'
 import { guestsOf, type Meeting, type Stage, targetOf } from '../stage.ts'
 
@@ -13,7 +13,7 @@ const length = 60
 type NodeGroup = Readonly<{ nodes: readonly Plenum[]; pids: readonly number[] }>
 
 /** Starts `count` nodes connected by `bus`. A single node has no bus. */
-async function openNodeGroup(
+export async function openNodeGroup(
   stage: Stage,
   count: number,
   bus: 'nats' | 'postgres' = 'nats',
@@ -86,7 +86,7 @@ async function talk(
   }
 }
 
-const wrongIn = (
+export const wrongIn = (
   rounds: readonly Pick<Outcome, 'lost' | 'repeated'>[],
 ): Pick<Outcome, 'lost' | 'repeated'> => ({
   lost: rounds.reduce((sum, { lost }) => sum + lost, 0),
@@ -146,72 +146,6 @@ const tax: Scenario = {
           ],
         },
       ],
-    }
-  },
-}
-
-/** With this many lines in flight a commit has hundreds. */
-const inFlight = 50
-
-const hotRoom: Scenario = {
-  name: 'nodes-hot-room',
-  about: `20 attendees, each with ${inFlight} lines in flight: at one node, and all of them at another than the one that has the meeting`,
-  async play(stage) {
-    const rounds: Pick<Outcome, 'lost' | 'repeated'>[] = []
-    const variants = [false, true].flatMap((isApart) => [1, 2].map((count) => ({ count, isApart })))
-    const [one, two, oneApart, twoApart] = await stage.compare(
-      variants,
-      async (stage, { count, isApart }) => {
-        const house = await openNodeGroup(stage, count)
-        const meeting = await stage.meeting(21)
-        const [chair, ...others] = guestsOf(meeting)
-        const [owner, other = owner] = house.nodes
-        if (!chair || !owner || !other) throw new Error('there are no nodes')
-        // The first join decides which node owns the meeting.
-        const listener = stage.crowd(targetOf(owner))
-        await listener.connect([{ ...chair, index: 0 }])
-        const crowd = stage.crowd(targetOf(other))
-        await crowd.connect(others.map((guest, index) => ({ ...guest, index })))
-        // What runs once a commit is compiled only after several seconds.
-        await crowd.pump(inFlight, length, 10)
-        if (isApart) {
-          // As on two machines: the other node, the bus and the load take no time from the owner and its database.
-          const sessions = await stage.sql<
-            { pid: number }[]
-          >`select pid from pg_stat_activity where backend_type = 'client backend'`
-          pin([...house.pids, crowd.pid, listener.pid], 1)
-          pin([owner.pid, ...sessions.map(({ pid }) => pid)], 0)
-        }
-        await stage.passTurn()
-        const said: number[] = []
-        const costs: number[] = []
-        for (let round = 0; round < stage.rounds; round++) {
-          const after = await stage.lastId(meeting.id)
-          await crowd.measure({ 0: after })
-          const before = usedBy(house)
-          const lines = total(await stage.inSlices(4, 1, (seconds) => crowd.pump(inFlight, length, seconds)))
-          costs.push(((usedBy(house) - before) / lines) * 1e6)
-          said.push(lines / 4)
-          rounds.push(await crowd.report({ 0: await stage.expected(meeting.id, after) }))
-        }
-        return { perSecond: total(said) / said.length, cpu: median(costs) }
-      },
-    )
-    if (!one || !two || !oneApart || !twoApart) throw new Error('nothing was measured')
-    return {
-      figures: {
-        'lines a second, one node': one.perSecond,
-        'lines a second, by way of another': two.perSecond,
-        'lines a second, one node, cores apart': oneApart.perSecond,
-        'lines a second, by way of another, cores apart': twoApart.perSecond,
-        'cpu µs a line, one node': one.cpu,
-        'cpu µs a line, both and the bus': two.cpu,
-      },
-      goals: [
-        { name: 'lines a second, of those at one node', value: two.perSecond / one.perSecond, atLeast: 0.9 },
-        { name: 'the same, cores apart', value: twoApart.perSecond / oneApart.perSecond, atLeast: 0.9 },
-      ],
-      ...wrongIn(rounds),
     }
   },
 }
@@ -345,4 +279,4 @@ const manyRooms: Scenario = {
 }
 
 /** The scenarios that measure the overhead of clustering. */
-export const nodes: readonly Scenario[] = [tax, hotRoom, latency, manyRooms]
+export const nodes: readonly Scenario[] = [tax, latency, manyRooms]

@@ -278,7 +278,7 @@ suite('what befalls the process', { concurrency: 3 }, () => {
       await cluster.postgres.start()
       await wait(5000)
       assert.equal(server.hasExited, false)
-      assert.ok(script.pages.every(({ errors }) => errors.includes(unavailable)))
+      await until('all are told', () => script.pages.every(({ errors }) => errors.includes(unavailable)))
       const sessions = await fixture.db.sql`select from pg_stat_activity where application_name = 'plenum'`
       assert.equal(sessions.length, 0, 'the server had a descriptor left')
       await siege.lift()

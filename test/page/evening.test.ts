@@ -119,8 +119,12 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
     await form.getByLabel('Question', { exact: true }).fill(text)
     await form.getByRole('button', { name: 'Start', exact: true }).click()
   }
-  const begin = (title: string): Promise<void> =>
-    chair.getByRole('button', { name: `Begin “${title}”`, exact: true }).click()
+  const begin = async (title: string): Promise<void> => {
+    await chair.getByRole('button', { name: `Begin “${title}”`, exact: true }).click()
+    // Until then they still have the fields of the item before.
+    for (const page of [chair, secretary])
+      await page.getByRole('log').getByText(`: ${title}`).first().waitFor()
+  }
   const endAfter = async (votes: number): Promise<void> => {
     await chair
       .getByText(new RegExp(`^${votes} of \\d+ have voted`))

@@ -749,7 +749,11 @@ suite('a record of 20,000 lines', () => {
 
   test('a client that goes away ends it, and the meeting goes on meanwhile', async (t) => {
     const { fixture, plenum, meeting } = await longRecord(t)
-    const [chair, member] = await meeting.joinAll(0, 1)
+    const [newest] = await fixture.db.sql<
+      { id: number }[]
+    >`select max(id) id from membership_meetingmessagelog`
+    const first = newest?.id ?? 0
+    const [chair, member] = [await meeting.join(0, { first }), await meeting.join(1, { first })]
     // They ask again as soon as they have all of it.
     let leaving = false
     const responses: IncomingMessage[] = []

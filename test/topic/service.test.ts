@@ -89,15 +89,18 @@ suite('the start, the health and the stop of the door', { skip: !hasNats && 'no 
     assert.equal(service.stats().gaps, 0)
   })
 
-  test('readers are held off until the end of the stream is read, or nothing more comes', async (t) => {
+  test('readers are held off until the end of the stream is read, also if its last message is filtered out', async (t) => {
     await fill('filtered')
     await publish('filtered.b', -1)
-    const { service, time } = await open(t, broker.port, 'stream=filtered&subject=filtered.a')
-    await until('all is read', () => service.stats().ring.messages === retained)
+    const { service } = await open(t, broker.port, 'stream=filtered&subject=filtered.a')
     assert.deepEqual([service.isStarting, service.isWell], [true, false])
     assert.notEqual(service.trouble(), null)
-    time.now += 2000
-    assert.deepEqual([service.isStarting, service.isWell, service.trouble()], [false, true, null])
+    // The clock stands still, so no timeout can end the wait.
+    await until('readers are let in', () => !service.isStarting, 20_000)
+    assert.deepEqual(
+      [service.stats().ring.messages, service.isWell, service.trouble()],
+      [retained, true, null],
+    )
   })
 
   test('a stop fails the health check while readers stay, and then ends them one after another', async (t) => {

@@ -126,6 +126,9 @@ sourceContract(
       await until('all is heard', () => source.bodies().length === 3)
       await channel.deleteQueue('again')
       await until('the loss is told', () => source.of('down').length > 0)
+      await make()
+      // A stream's first messages may wait for a further one if a reader attaches just then (docs/topic.md).
+      await until('it is read again', () => source.of('up').length > 1, 20_000)
       await make('4', '5')
       await until('what is new is heard', () => source.bodies().length === 5, 20_000)
       assert.deepEqual(source.bodies(), ['1', '2', '3', '4', '5'])

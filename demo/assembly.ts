@@ -14,9 +14,9 @@ const rules = {
  * Gives the sample meeting rules, two proxies and an introduction by the chair, unless it already has rules or was
  * opened without them. The server's tables must exist.
  */
-export async function ensureRules(sql: Sql, { id, seats }: SampleMeeting): Promise<void> {
-  const [chair, holder] = seats
-  const givers = seats.filter(({ proxyName }) => proxyName === null).slice(-2)
+export async function ensureRules(sql: Sql, { id, members }: SampleMeeting): Promise<void> {
+  const [chair, holder] = members
+  const givers = members.filter(({ proxyName }) => proxyName === null).slice(-2)
   await sql.begin(async (tx) => {
     const { count } = await tx`
       insert into plenum.assembly (meeting_id, rules, changed_by)

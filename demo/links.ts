@@ -14,16 +14,16 @@ type Group = { words: string; links: Link[] }
 /** Returns the demo's links, the main one first. */
 export function linksOf({ meeting, chat, presence }: Samples): [first: Link, ...Group[]] {
   const memberPath = (key: string): string => `/meeting/${meeting.id}/${key}`
-  const seats = meeting.seats.map(({ name, key, isChair, proxyName }) => ({
+  const memberLinks = meeting.members.map(({ name, key, isChair, proxyName }) => ({
     isChair,
     path: memberPath(key),
     words: isChair ? `${name}, who chairs` : proxyName ? `${name}, for whom ${proxyName} comes` : name,
   }))
-  const [first = { path: '/', words: '' }] = seats.filter(({ isChair }) => isChair)
-  const anybody = meeting.seats.at(-1)?.key ?? ''
+  const [first = { path: '/', words: '' }] = memberLinks.filter(({ isChair }) => isChair)
+  const anybody = meeting.members.at(-1)?.key ?? ''
   return [
     first,
-    { words: `${meeting.name}: each link in a window of its own.`, links: seats },
+    { words: `${meeting.name}: each link in a window of its own.`, links: memberLinks },
     {
       words: 'Beside it:',
       links: [
@@ -45,7 +45,7 @@ export const homeFile = (groups: readonly Group[]): string =>
     .map(({ words, links }) => [words, ...links.map(({ path, words }) => `${path} ${words}`), ''].join('\n'))
     .join('\n')
 
-/** An address at which other devices of the network reach this machine; null where it is in none. */
+/** An address at which other devices on the network can reach this machine; null if it has no network. */
 export function lanAddress(): string | null {
   const found = Object.values(networkInterfaces())
     .flat()

@@ -127,8 +127,8 @@ function launchServer(
   ]
   const child = spawn(process.execPath, [bundle, ...args], {
     stdio: ['ignore', log, log],
-    detached: true, // Ctrl-C is for us: the server must end before its database does
-    // These are nobody's business who lists processes.
+    detached: true, // we handle Ctrl-C: the server must stop before its database does
+    // These go in the environment so that they do not show up in process lists.
     env: { ...process.env, PLENUM_DBURL: databaseUrl, PLENUM_TOPIC_JWTKEY: busKey },
   })
   closeSync(log)
@@ -170,7 +170,7 @@ async function showLinks(samples: Samples, server: string, data: string): Promis
 
   ${server}${first.path}
 
-All ${count} links, to the seats of ${samples.meeting.seats.length} members and more, are on ${server}/
+All ${count} links, to the seats of ${samples.meeting.members.length} members and more, are on ${server}/
 ${isOpen ? 'Everybody in your network can open them, and be each of these members.\n' : 'For a phone, start it by npm start -- --lan.\n'}
 Ctrl-C stops everything, and the next start goes on with this meeting until it is finished.
 To begin anew, remove ${inside.startsWith('..') ? data : inside}.`)

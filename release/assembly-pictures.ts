@@ -23,11 +23,11 @@ const agenda = [
 ]
 const draft = { kind: 'motion', question, minutes: 5 }
 
-/** The pictures of docs/assembly.md: an evening of the sample association that decides by rules. */
+/** The pictures for docs/assembly.md: a meeting of the sample association that decides by rules. */
 export async function takeAssembly({ plenum, meeting, open, take }: Studio): Promise<void> {
-  const key = (seat: number): string => meeting.seats[seat]?.key ?? ''
-  const joinAs = (seat: number): Promise<Member> =>
-    join(plenum, meeting.id, key(seat), { protocols: ['plenum.v1'] })
+  const key = (index: number): string => meeting.members[index]?.key ?? ''
+  const joinAs = (index: number): Promise<Member> =>
+    join(plenum, meeting.id, key(index), { protocols: ['plenum.v1'] })
   const give = async (member: Member, ...commands: object[]): Promise<void> => {
     for (const command of commands) {
       const answer = await ask(member, command)
@@ -36,11 +36,10 @@ export async function takeAssembly({ plenum, meeting, open, take }: Studio): Pro
   }
   const present = await Promise.all([0, 1, 2, 3, 4, 5, 6].map(joinAs))
   const [chair, secretary, ...others] = present as [Member, Member, ...Member[]]
-  const { seats } = meeting
   await give(
     chair,
     { type: 'rules', rules: presets.pgeu },
-    { type: 'appoint', user: seats[1]?.memberId, role: 'secretary' },
+    { type: 'appoint', user: meeting.members[1]?.memberId, role: 'secretary' },
     ...agenda.map((item) => ({ type: 'item', ...item })),
     { type: 'item', item: 3, draft },
   )
@@ -51,7 +50,7 @@ export async function takeAssembly({ plenum, meeting, open, take }: Studio): Pro
   await give(
     chair,
     { type: 'goto', item: 3 },
-    { type: 'enqueue', user: seats[3]?.memberId },
+    { type: 'enqueue', user: meeting.members[3]?.memberId },
     { type: 'call' },
   )
   for (const one of others.slice(2, 4)) await give(one, { type: 'raise' })

@@ -55,7 +55,7 @@ async function inMeeting(takeAll: (studio: Studio) => Promise<void>): Promise<vo
 
 /** Takes the README's screenshot. */
 async function takeMeeting({ plenum, meeting, open, take }: Studio): Promise<void> {
-  const page = await open(`/meeting/${meeting.id}/${meeting.seats[watcher]?.key}`)
+  const page = await open(`/meeting/${meeting.id}/${meeting.members[watcher]?.key}`)
   await page.getByText('Connected', { exact: true }).waitFor()
   const present = await hold(plenum, meeting)
   await page.getByRole('radio', { name: /^Yes/ }).check()
@@ -67,7 +67,7 @@ async function takeMeeting({ plenum, meeting, open, take }: Studio): Promise<voi
 /** The others talk, the chair opens the meeting and a poll, and some of them vote. */
 async function hold(plenum: Plenum, meeting: SampleMeeting): Promise<Member[]> {
   const present: Member[] = []
-  for (const { key } of meeting.seats.slice(0, watcher)) {
+  for (const { key } of meeting.members.slice(0, watcher)) {
     const member = await join(plenum, meeting.id, key)
     await member.next('messages')
     present.push(member)

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // Checks the published ballots of a secret vote, as docs/verify.md describes them: node verify-ballots.mjs FILE [CODE]
 // It is written from that description, and shares no code with Plenum. Sceptics can read it, or write their own.
-// It ends with 0 if everything is right, 1 if something is not, 2 if the file is no list of ballots.
+// It exits with 0 if everything is right, 1 if something is not, 2 if the file is not a list of ballots.
 import { createDecipheriv, createECDH, createHash, createPublicKey, hkdfSync, verify } from 'node:crypto'
 import { readFileSync, realpathSync } from 'node:fs'
 import process from 'node:process'
@@ -71,7 +71,7 @@ const methods = ['single', 'limited', 'approval', 'each']
 const isLine = (text) => typeof text === 'string' && !text.includes('\n')
 const sha256 = (data) => createHash('sha256').update(data).digest()
 
-/** Bytes in base64url without padding; `length`: how many they have to be. */
+/** Decodes base64url without padding. `length` is the required number of bytes. */
 function bytes(text, length) {
   need(typeof text === 'string', 'a value is missing')
   const read = Buffer.from(text, 'base64url')
@@ -122,9 +122,11 @@ function isChoice({ answers, election }, choice) {
   if (!election) return choice === null || (isCount(choice) && choice < answers.length)
   if (!Array.isArray(choice) || choice.length !== answers.length) return false
   const { method, seats } = election
-  const most = { single: 1, limited: seats, approval: answers.length, each: answers.length }[method]
+  const maxMarks = { single: 1, limited: seats, approval: answers.length, each: answers.length }[method]
   const known = method === 'each' ? [1, 0, -1] : [1, 0]
-  return choice.every((mark) => known.includes(mark)) && choice.filter((mark) => mark !== 0).length <= most
+  return (
+    choice.every((mark) => known.includes(mark)) && choice.filter((mark) => mark !== 0).length <= maxMarks
+  )
 }
 
 function checkBallots(list) {
@@ -195,7 +197,7 @@ function ownKey(number) {
   return ecdh
 }
 
-/** Throws, or gives undefined, where it cannot be read. */
+/** Throws, or returns undefined, if the ballot cannot be read. */
 function openBallot(list, { key, opens }, { pk, choice }) {
   const { meeting, poll, tellers, election } = list
   const sealed = bytes(choice)
@@ -213,7 +215,7 @@ function openBallot(list, { key, opens }, { pk, choice }) {
     bytes(opens),
     once,
   )
-  // With the key that has sealed it everybody can see what each teller would read.
+  // With the key that sealed the ballot, anybody can check what each teller would read.
   const own = content.subarray(choiceLength)
   const isSame = (teller, n) => openPart(n, own, bytes(teller.key)).equals(content)
   if (!ownKey(own).getPublicKey().equals(once) || !tellers.every(isSame)) return undefined

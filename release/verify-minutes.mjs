@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // Checks the minutes of an assembly, as docs/verify.md describes them: node verify-minutes.mjs FILE [DIGEST]
 // It is written from that description, and shares no code with Plenum. Sceptics can read it, or write their own.
-// It ends with 0 if everything is right, 1 if something is not, 2 if the file has no minutes.
+// It exits with 0 if everything is right, 1 if something is not, 2 if the file has no minutes.
 import { createHash, createPublicKey, verify } from 'node:crypto'
 import { readFileSync, realpathSync } from 'node:fs'
 import process from 'node:process'
@@ -38,7 +38,7 @@ function need(isSo, what) {
 const sha256 = (...parts) => parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest()
 const same = (one, other) => canonical(one) === canonical(other)
 
-/** RFC 8785, for what minutes have: texts, whole numbers, lists and objects. */
+/** RFC 8785, for the types that occur in minutes: strings, integers, arrays and objects. */
 function canonical(value) {
   if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`
   if (value === null || typeof value !== 'object') return JSON.stringify(value)
@@ -113,12 +113,12 @@ function checkPoll({ id, question, answers, tally, votes, decision, ballots }, r
   need(status === 0, `${of}${lines.join()}`)
 }
 
-/** The sums as a result has them: with null for those who are not elected, where the rules withhold their votes. */
+/** The sums as they appear in a result: null for candidates who are not elected, if the rules withhold their votes. */
 function shown(sums, decision, rules) {
   const limit = rules.elections?.showAll ?? true
   if (!decision?.election || limit === true) return sums
   const { election, of: papers } = decision.outcome
-  // A candidate who lost a lot has as many votes as the one who was drawn.
+  // A candidate who lost a drawing of lots has as many votes as the one who was drawn.
   const isAhead = (n) =>
     [...election.elected, ...election.runOff].includes(n) ||
     (election.counts[n] !== null && election.drawn.some((drawn) => sums[drawn] === sums[n]))
@@ -131,12 +131,12 @@ function shown(sums, decision, rules) {
 function isCarried({ majority, roles, census, barred, election }, tally, outcome) {
   if (election) return outcome.election.elected.length === election.seats
   const { blank, electors, tiebreak } = outcome
-  const most = Math.max(0, ...tally)
+  const maxVotes = Math.max(0, ...tally)
   const all = tally.reduce((sum, votes) => sum + votes, 0)
   const sum = (role) => tally.reduce((sum, votes, n) => (roles[n] === role ? sum + votes : sum), 0)
-  const [yes, no] = roles ? [sum('yes'), sum('no')] : [most, all - most]
-  const isAlone = roles !== null || tally.filter((votes) => votes === most).length === 1
-  if (!majority) return most > 0 && isAlone
+  const [yes, no] = roles ? [sum('yes'), sum('no')] : [maxVotes, all - maxVotes]
+  const isAlone = roles !== null || tally.filter((votes) => votes === maxVotes).length === 1
+  if (!majority) return maxVotes > 0 && isAlone
   const entitled = census.entitled - barred.length
   const base = { decided: yes + no, cast: all + blank, present: electors, entitled }[majority.base]
   const reaches = (of, { need: [part, whole], atLeast }) =>

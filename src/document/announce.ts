@@ -16,7 +16,7 @@ import {
   setKeyAnswer,
   type Version,
 } from './protocol.ts'
-import { apply, type Fact, keyId, type Refusal, type View } from './view.ts'
+import { apply, type Fact, keyId, type ErrorReply, type View } from './view.ts'
 
 /** Clients that have received the whole document. */
 export type Audience = 'live'
@@ -149,7 +149,7 @@ function toLive(message: Message, v1Message = message) {
   return { to: 'live', stock, v1, long: length > longBytes ? length : undefined } as const
 }
 
-function messagesOf({ fault, answer }: Refusal): Buffer[] {
+function messagesOf({ fault, answer }: ErrorReply): Buffer[] {
   const messages = fault ? [errorMessage(fault)] : []
   if (answer?.type === 'append') messages.push(appendAnswer(answer.result, answer.length))
   if (answer?.type === 'setKey') messages.push(setKeyAnswer(false, answer.request))

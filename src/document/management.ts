@@ -7,6 +7,7 @@ import { pieceBytes, streamOf } from '../edge/body.ts'
 import { type Form, readForm, readUrlencoded, TooManyFields } from '../edge/form.ts'
 import { GrowingBuffer } from '../edge/growing-buffer.ts'
 import type { AuthThrottle } from '../edge/auth-throttle.ts'
+import { HttpError } from '../edge/http-error.ts'
 import type { Caller } from '../edge/remote.ts'
 import { isSame } from '../edge/secret.ts'
 import type { Log, Secret } from './events.ts'
@@ -27,16 +28,6 @@ export type ManagementDeps = {
   callerOf: (context: Context) => Caller
 }
 
-/** A failed request. The response has this status, and the reason in a header. */
-class Refusal extends Error {
-  readonly status: 400 | 401 | 404 | 409 | 413 | 429 | 500 | 503
-
-  constructor(status: Refusal['status'], reason: string) {
-    super(reason)
-    this.status = status
-  }
-}
-
 type Call = { hub: DocumentHub; form: Form; deps: ManagementDeps }
 type Method = { required: readonly string[]; run: (call: Call, c: Context) => Promise<Response> }
 
@@ -54,7 +45,7 @@ const methods: Readonly<Record<string, Method>> = {
     async run({ hub, form, deps }, c) {
       const contents = readContents(form, deps) ?? Buffer.alloc(0)
       if (!(await hub.createDocument(readId(form), contents)))
-        throw new Refusal(409, 'Document already exists')
+        throw new HttpError(409, 'Document already exists')
       return c.body(null, 200)
     },
   },
@@ -69,11 +60,11 @@ const methods: Readonly<Record<string, Method>> = {
     required: ['documentID'],
     async run({ hub, form, deps }, c) {
       const dump = await hub.dumpDocument(readId(form))
-      if (!dump) throw new Refusal(404, 'Document does not exist')
+      if (!dump) throw new HttpError(404, 'Document does not exist')
       const { socket } = (c.env as HttpBindings).incoming
       const stream = streamOf(dump.pages, {
         onRead: () => deps.connectionLimits.requested(socket),
-        // Cut off, so that nobody takes a part for the whole.
+        // Abort the response, so that a partial one is not mistaken for a complete one.
         onError(error) {
           logFailed(c, deps, error)
           socket.destroy()
@@ -89,7 +80,7 @@ const methods: Readonly<Record<string, Method>> = {
   checkDocument: {
     required: ['documentID'],
     async run({ hub, form }, c) {
-      if (!(await hub.hasDocument(readId(form)))) throw new Refusal(404, 'Document does not exist')
+      if (!(await hub.hasDocument(readId(form)))) throw new HttpError(404, 'Document does not exist')
       return c.body(null, 200)
     },
   },
@@ -97,7 +88,7 @@ const methods: Readonly<Record<string, Method>> = {
     required: ['token', 'documentID', 'userID', 'expiration'],
     async run({ hub, form, deps }, c) {
       const expiresAt = readExpiration(textOf(form, 'expiration'))
-      if (!expiresAt) throw new Refusal(400, 'Incorrect expires format')
+      if (!expiresAt) throw new HttpError(400, 'Incorrect expires format')
       const contents = readContents(form, deps)
       const isNew = await hub.addToken({
         token: form.get('token') ?? Buffer.alloc(0),
@@ -108,7 +99,7 @@ const methods: Readonly<Record<string, Method>> = {
         // Forms send an empty value for a field left blank.
         contents: contents?.length === 0 ? null : contents,
       })
-      if (!isNew) throw new Refusal(409, 'Token or document already exists')
+      if (!isNew) throw new HttpError(409, 'Token or document already exists')
       return c.body(null, 200)
     },
   },
@@ -128,32 +119,32 @@ const methods: Readonly<Record<string, Method>> = {
 export async function manage(c: Context, deps: ManagementDeps): Promise<Response> {
   try {
     const hub = deps.hub()
-    if (!hub) throw new Refusal(503, notServed)
+    if (!hub) throw new HttpError(503, notServed)
     const isKnown = authenticate(c, deps)
     const body = await readBody(c, isKnown, deps)
     if (body === null && !isKnown) throw unauthorized(c, deps)
-    if (body === null) throw new Refusal(413, 'The request is too large')
+    if (body === null) throw new HttpError(413, 'The request is too large')
     const sent = await readForm(c.req.header('content-type'), body)
     const query = await readUrlencoded(Buffer.from(new URL(c.req.url).search.slice(1)))
     const form: Form = new Map([...query, ...(sent ?? [])])
     const name = textOf(form, 'method')
     const method = Object.hasOwn(methods, name) ? methods[name] : undefined
-    if (!method) throw new Refusal(400, "Unknown 'method' parameter")
+    if (!method) throw new HttpError(400, "Unknown 'method' parameter")
     if (!isKnown) throw unauthorized(c, deps)
     const missing = method.required.find(
       (field) => !form.has(field) || (field !== 'contents' && textOf(form, field) === ''),
     )
-    if (missing !== undefined) throw new Refusal(400, `Missing ${missing}`)
+    if (missing !== undefined) throw new HttpError(400, `Missing ${missing}`)
     return await method.run({ hub, form, deps }, c)
   } catch (error) {
-    if (error instanceof Refusal) return refuse(c, error)
-    if (error instanceof TooManyFields) return refuse(c, new Refusal(400, 'Too many fields'))
+    if (error instanceof HttpError) return refuse(c, error)
+    if (error instanceof TooManyFields) return refuse(c, new HttpError(400, 'Too many fields'))
     logFailed(c, deps, error)
-    if (error instanceof OwnerLost) return refuse(c, new Refusal(503, notServed))
+    if (error instanceof OwnerLost) return refuse(c, new HttpError(503, notServed))
     // The cause is the input (400) or the schema (500). Retrying helps with neither.
     if (isRefused(error))
-      return refuse(c, new Refusal(isSchemaFault(error) ? 500 : 400, explainRefusal(error)))
-    return refuse(c, new Refusal(500, 'The database does not answer'))
+      return refuse(c, new HttpError(isSchemaFault(error) ? 500 : 400, explainRefusal(error)))
+    return refuse(c, new HttpError(500, 'The database does not answer'))
   }
 }
 
@@ -161,12 +152,12 @@ function logFailed(c: Context, { log, callerOf }: ManagementDeps, error: unknown
   log({ level: 'warn', event: 'documentRequestFailed', error: describeError(error), ...callerOf(c) })
 }
 
-function unauthorized(c: Context, { callerOf, log }: ManagementDeps): Refusal {
+function unauthorized(c: Context, { callerOf, log }: ManagementDeps): HttpError {
   log({ level: 'warn', event: 'documentUnauthorized', ...callerOf(c) })
-  return new Refusal(401, 'Unauthorized')
+  return new HttpError(401, 'Unauthorized')
 }
 
-const refuse = (c: Context, { status, message }: Refusal): Response =>
+const refuse = (c: Context, { status, message }: HttpError): Response =>
   c.body(null, status, { status: message })
 
 /**
@@ -181,7 +172,7 @@ function authenticate(c: Context, { credentials, authThrottle, callerOf }: Manag
   if (lockedMs !== null) {
     const seconds = Math.ceil(lockedMs / 1000)
     c.header('retry-after', String(seconds))
-    throw new Refusal(429, `Too many wrong passwords from this address: wait ${seconds} seconds`)
+    throw new HttpError(429, `Too many wrong passwords from this address: wait ${seconds} seconds`)
   }
   const isRight = isSame(Buffer.from(given, 'base64'), `${credentials.user}:${credentials.password}`)
   if (isRight) authThrottle.proven('password', address)
@@ -225,19 +216,19 @@ const textOf = (form: Form, field: string): string => form.get(field)?.toString(
 
 function readId(form: Form): string {
   const id = documentId(form.get('documentID') ?? Buffer.alloc(0))
-  if (id === null) throw new Refusal(400, 'Incorrect documentID')
+  if (id === null) throw new HttpError(400, 'Incorrect documentID')
   return id
 }
 
 function readText(form: Form, field: string): string {
   const text = textOf(form, field)
   if (text.includes('\0') || Buffer.byteLength(text) > maxNameLength)
-    throw new Refusal(400, `Incorrect ${field}`)
+    throw new HttpError(400, `Incorrect ${field}`)
   return text
 }
 
 function readContents(form: Form, { maxSize }: ManagementDeps): Buffer | null {
   const contents = form.get('contents') ?? null
-  if (contents && contents.length > maxSize) throw new Refusal(413, 'The document is too large')
+  if (contents && contents.length > maxSize) throw new HttpError(413, 'The document is too large')
   return contents
 }

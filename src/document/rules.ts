@@ -10,7 +10,7 @@ import {
   type TooLong,
   tooLongFault,
 } from './protocol.ts'
-import type { Fact, Refusal, View } from './view.ts'
+import type { Fact, ErrorReply, View } from './view.ts'
 
 /** The client that sent a command. */
 export type Sender = {
@@ -20,7 +20,7 @@ export type Sender = {
   answered: (cost: number) => void
 }
 
-/** `cost`: the memory that it takes while it waits, in bytes. */
+/** `cost`: its memory use while it is queued, in bytes. */
 export type CommandJob = Readonly<{
   type: 'command'
   subscriber: number
@@ -46,7 +46,7 @@ export type Write = Readonly<{
 export type Answer =
   /** The command's memory cost can be released. */
   | Readonly<{ type: 'answered'; job: CommandJob }>
-  /** There are more keys to be taken away. */
+  /** More keys remain to be removed. */
   | Readonly<{ type: 'leaving'; subscriber: number }>
 
 /** The configured limits, and the remaining quota (`left`). */
@@ -94,7 +94,7 @@ function writeOf(draft: Draft): Write | null {
 
 function decideCommand(draft: Draft, { subscriber, sender, command }: CommandJob, limits: Limits): void {
   const { permissions } = sender
-  const refuse = (refusal: Refusal): void =>
+  const refuse = (refusal: ErrorReply): void =>
     void draft.facts.push({ type: 'refused', to: subscriber, refusal })
   const refuseAppend = (result: 'refused' | 'notPermitted', fault: Fault | null): void =>
     refuse({ fault, answer: { type: 'append', result, length: draft.length } })
@@ -123,12 +123,12 @@ function decideCommand(draft: Draft, { subscriber, sender, command }: CommandJob
   }
 }
 
-/** The facts that reject commands which the database refused for good. `length`: the document's size in bytes. */
+/** The facts that reject commands which the database permanently refused. `length`: the document's size in bytes. */
 export function refusedBy(jobs: readonly Job[], fault: Fault, length: number): Fact[] {
   return jobs.flatMap((job): Fact[] => {
     if (job.type !== 'command') return []
     const { command, subscriber: to } = job
-    const answer: Refusal['answer'] =
+    const answer: ErrorReply['answer'] =
       command.type === 'append'
         ? { type: 'append', result: 'notPermitted', length }
         : command.type === 'setKey'
@@ -141,7 +141,7 @@ export function refusedBy(jobs: readonly Job[], fault: Fault, length: number): F
 export const tooLargeFault = (maxSize: number): Fault =>
   fault(`a document of more than ${maxSize} bytes is not taken`)
 
-/** It is no use to try again: somebody has to delete documents, or to raise the quota. */
+/** Retrying does not help: somebody has to delete documents or raise the quota. */
 export const fullFault = (maxTotal: number): Fault =>
   fault(
     `documents that were made without a token or JWT have ${maxTotal} bytes at most in all: no more is taken`,

@@ -11,7 +11,7 @@ export type HeldKey = Key & Readonly<{ encoded: Buffer; owner: number | null }>
 export type View = {
   /** The document's primary key in the database. */
   readonly number: string
-  /** Whether its bytes count for the quota. */
+  /** Whether its bytes count toward the quota. */
   readonly counted: boolean
   length: number
   keyBytes: number
@@ -20,8 +20,8 @@ export type View = {
   readonly owned: Map<number, Set<string>>
 }
 
-/** The response to a rejected command. */
-export type Refusal = Readonly<{
+/** The protocol's reply to a rejected command. It has codes where the hub's `Rejection` has a text. */
+export type ErrorReply = Readonly<{
   /** Null if the answer alone is enough. */
   fault: Fault | null
   answer:
@@ -38,7 +38,7 @@ export type Fact =
   /** Removed keys. Clients receive them with these versions and an empty value. */
   | Readonly<{ type: 'keysRemoved'; keys: readonly Pick<Key, 'name' | 'version'>[] }>
   | Readonly<{ type: 'broadcast'; by: number; data: Buffer }>
-  | Readonly<{ type: 'refused'; to: number; refusal: Refusal }>
+  | Readonly<{ type: 'refused'; to: number; refusal: ErrorReply }>
   | Readonly<{ type: 'deleted' }>
 
 /** Whether the fact sets or removes keys. */

@@ -58,7 +58,7 @@ export function notice(
   return beginning(language, title, styleFor(brand)) + body.text + ending
 }
 
-/** The way back to the meeting and, once there is something to print, a button for that. */
+/** The link back to the meeting and, once there is something to print, a print button. */
 export const tools = ({ opened }: RecordHead, words: Words): Markup =>
   markup`<a href="./">${words.back}</a>${opened === null ? null : markup`<button type="button" id="print" hidden>${words.print}</button>`}`
 
@@ -167,9 +167,9 @@ function resultTable(
   const all = decision?.election
     ? (decision.outcome?.of ?? voters)
     : tally.reduce((sum, votes) => sum + votes, 0)
-  const most = Math.max(...tally)
+  const maxVotes = Math.max(...tally)
   // Under an assembly's rules a plurality may not be enough, so no answer is highlighted.
-  const leads = (votes: number): boolean => !decision && votes > 0 && votes === most
+  const leads = (votes: number): boolean => !decision && votes > 0 && votes === maxVotes
   const leading = ended === null ? null : tally.filter(leads).length > 1 ? words.tied : words.most
   const rows = answers.map((answer, index) => {
     const votes = tally[index] ?? 0

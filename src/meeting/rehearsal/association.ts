@@ -90,7 +90,7 @@ export type Person = Readonly<{
   proxyName: string | null
 }>
 
-export interface Seat {
+export interface SampleMember {
   memberId: number
   name: string
   key: string
@@ -102,10 +102,10 @@ export interface SampleMeeting {
   id: number
   name: string
   /** The chair comes first. */
-  seats: Seat[]
+  members: SampleMember[]
 }
 
-/** A key as pgeu-system makes them: 40 random bytes in URL-safe base64 are 54 characters. */
+/** Generates a key as pgeu-system does: 40 random bytes in URL-safe base64, or 54 characters. */
 export function newKey(): string {
   return randomBytes(40).toString('base64url')
 }
@@ -159,7 +159,7 @@ export async function ensureMeeting(
       from jsonb_to_recordset(${tx.json(keyed)}) as p (username text, key text, "proxyName" text)
       join auth_user u using (username)
       on conflict do nothing`
-    const seats = await tx<Seat[]>`
+    const members = await tx<SampleMember[]>`
       select m.user_id as "memberId", m.fullname as name, k.key, a.id is not null as "isChair",
         k.proxyname as "proxyName"
       from membership_membermeetingkey k
@@ -167,6 +167,6 @@ export async function ensureMeeting(
       left join membership_meeting_meetingadmins a on a.meeting_id = k.meeting_id and a.member_id = k.member_id
       where k.meeting_id = ${id}
       order by a.id nulls last, k.id`
-    return { id, name, seats: [...seats] }
+    return { id, name, members: [...members] }
   })
 }

@@ -3,7 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { WebSocket } from 'ws'
 import type { AssemblyData, BallotData, PaperData, VotesData } from '../assembly/data.ts'
 import { subprotocol } from '../protocol.ts'
-import type { Seat } from './association.ts'
+import type { SampleMember } from './association.ts'
 import { Fault } from './fault.ts'
 import type { Figures } from './figures.ts'
 import { type Front, openSocket, Refused } from './front.ts'
@@ -44,7 +44,7 @@ const againMs = 300
  * commands; otherwise it behaves like pgeu-system's page.
  */
 export class Attendee {
-  readonly seat: Seat
+  readonly member: SampleMember
   readonly isV1: boolean
   readonly #attendeeDeps: AttendeeDeps
   #socket: WebSocket | null = null
@@ -52,7 +52,7 @@ export class Attendee {
   #isIn = false
   /** The reason for a final disconnect. */
   #gone: string | null = null
-  /** How often each line has come, by its id. */
+  /** How often each line was received, by id. */
   readonly heard = new Map<number, number>()
   readonly papers = new Map<number, string>()
   poll: ShownPoll | null = null
@@ -60,8 +60,8 @@ export class Attendee {
   assembly: AssemblyData | null = null
   votes: VotesData | null = null
 
-  constructor(seat: Seat, isV1: boolean, attendeeDeps: AttendeeDeps) {
-    this.seat = seat
+  constructor(member: SampleMember, isV1: boolean, attendeeDeps: AttendeeDeps) {
+    this.member = member
     this.isV1 = isV1
     this.#attendeeDeps = attendeeDeps
   }
@@ -70,7 +70,7 @@ export class Attendee {
     return this.#isIn
   }
 
-  /** Why the server has sent them away; null while it has not. */
+  /** Why the server disconnected this member; null if it has not. */
   get gone(): string | null {
     return this.#gone
   }
@@ -79,12 +79,12 @@ export class Attendee {
   async join(): Promise<void> {
     const begun = performance.now()
     await this.#connect().catch((error: unknown) => {
-      throw this.#gone === null ? error : new Fault(`${this.seat.name} was not let in: ${this.#gone}`)
+      throw this.#gone === null ? error : new Fault(`${this.member.name} was not let in: ${this.#gone}`)
     })
     this.#attendeeDeps.figures.entry.add(performance.now() - begun)
   }
 
-  /** Sends a command of `plenum.v1`. Resolves when it is done; throws `Fault` where the server refuses it. */
+  /** Sends a `plenum.v1` command. Resolves when it is done; throws `Fault` if the server refuses it. */
   ask(command: object): Promise<void> {
     const id = randomUUID()
     const text = JSON.stringify({ ...command, id })
@@ -115,11 +115,11 @@ export class Attendee {
     }
     const { poll, votes } = this.votes ?? { poll: 0, votes: [] }
     for (const { for: member } of votes)
-      await this.ask({ ...vote, poll, ...(member === this.seat.memberId ? {} : { for: member }) })
+      await this.ask({ ...vote, poll, ...(member === this.member.memberId ? {} : { for: member }) })
     return votes.length
   }
 
-  /** Loses the line, without a word. */
+  /** Drops the connection without notice. */
   async lose(): Promise<void> {
     const socket = this.#socket
     if (!socket) return
@@ -128,17 +128,17 @@ export class Attendee {
     await closed
   }
 
-  /** Leaves for good. */
+  /** Leaves permanently. */
   leave(): void {
     this.#gone ??= 'left'
     this.#socket?.close(1000)
   }
 
-  /** Resolves when they are in. */
+  /** Resolves once the member has joined. */
   async #connect(): Promise<void> {
     const { front, meeting } = this.#attendeeDeps
     const last = Math.max(0, ...this.heard.keys())
-    const url = front.socketUrl(`/ws/meeting/${meeting}/${this.seat.key}/${last}`)
+    const url = front.socketUrl(`/ws/meeting/${meeting}/${this.member.key}/${last}`)
     await new Promise<void>((resolve, reject) => {
       const prepare = (socket: WebSocket): void => {
         this.#socket = socket
@@ -240,6 +240,6 @@ export class Attendee {
       setTimeout(() => this.#pending.has(id) && this.#isIn && this.#socket?.send(pending.text), againMs)
       return
     }
-    this.#settle(id)?.reject(new Fault(`${this.seat.name} was refused by the server: ${msg}`))
+    this.#settle(id)?.reject(new Fault(`${this.member.name} was refused by the server: ${msg}`))
   }
 }

@@ -9,7 +9,7 @@ import { secretQuestion } from './secret.ts'
 import { Talk } from './talk.ts'
 import { until } from './wait.ts'
 
-/** Half have to be there; a proxy and secret votes are allowed. */
+/** The quorum is one half; a proxy and secret votes are allowed. */
 const rules: Rules = {
   version: 1,
   preset: null,
@@ -30,8 +30,8 @@ const answers = 3
 /** Runs an evening from joining to the record. Throws `Fault` on any problem. */
 export async function playEvening(evening: Evening): Promise<void> {
   const { meeting, attendeeDeps, ms } = evening
-  const present = meeting.seats.slice(0, -1)
-  const people = present.map((seat, index) => new Attendee(seat, index % 2 === 0, attendeeDeps))
+  const present = meeting.members.slice(0, -1)
+  const people = present.map((member, index) => new Attendee(member, index % 2 === 0, attendeeDeps))
   const [chair] = people
   if (!chair) throw new Error('nobody comes')
   const pass = async (share: number): Promise<void> => {
@@ -88,19 +88,22 @@ async function openMeeting({ chair, people, meeting, attendeeDeps, done }: Play)
   await until('there is a quorum', () => chair.assembly?.quorate === true, attendeeDeps.signal)
   const { needed = 0, entitled = 0 } = chair.assembly ?? {}
   done('quorum', `there was no quorum, and there is one now: ${needed} of ${entitled} are needed`)
-  const [absent, holder] = [meeting.seats.at(-1), people[2]]
+  const [absent, holder] = [meeting.members.at(-1), people[2]]
   if (!absent || !holder) throw new Error('too few came')
   await chair.ask({
     type: 'mandate',
     principal: absent.memberId,
-    holder: holder.seat.memberId,
+    holder: holder.member.memberId,
     note: 'a letter',
   })
   await chair.ask({ type: 'open' })
-  done('proxy', `the meeting is open; ${holder.seat.name} votes for ${absent.name}, who is absent`)
+  done('proxy', `the meeting is open; ${holder.member.name} votes for ${absent.name}, who is absent`)
 }
 
-/** Puts a question to the vote, and has everybody vote. While votes are hidden a tenth of the members lose the line. */
+/**
+ * Puts a question to the vote, and has everybody vote. While votes are hidden, a tenth of the members lose
+ * their connection.
+ */
 async function openQuestion(play: Play, mode: 'named' | 'hidden'): Promise<void> {
   const { people, chair, attendeeDeps, ms, sent, done } = play
   const question = `A ${mode} question of the rehearsal?`
@@ -113,7 +116,7 @@ async function openQuestion(play: Play, mode: 'named' | 'hidden'): Promise<void>
   await Promise.all(
     people.map(async (one, index) => {
       await wait((index / people.length) * ms * 0.1, undefined, { signal: attendeeDeps.signal })
-      await until(`${one.seat.name} can vote`, () => one.isIn && one.canVote(question), attendeeDeps.signal)
+      await until(`${one.member.name} can vote`, () => one.isIn && one.canVote(question), attendeeDeps.signal)
       const answer = index % answers
       const votes = await one.vote(question, answer)
       tally[answer] = (tally[answer] ?? 0) + votes
@@ -128,7 +131,7 @@ async function openQuestion(play: Play, mode: 'named' | 'hidden'): Promise<void>
 async function removeOne({ people, chair, attendeeDeps, done }: Play): Promise<void> {
   const [one] = people.splice(1, 1)
   if (!one) return
-  await chair.ask({ type: 'kick', user: one.seat.memberId, canrejoin: false })
-  await until(`${one.seat.name} is removed`, () => one.gone !== null, attendeeDeps.signal)
-  done('removal', `${one.seat.name} was removed by the chair, for good`)
+  await chair.ask({ type: 'kick', user: one.member.memberId, canrejoin: false })
+  await until(`${one.member.name} is removed`, () => one.gone !== null, attendeeDeps.signal)
+  done('removal', `${one.member.name} was removed by the chair, for good`)
 }

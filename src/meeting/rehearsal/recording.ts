@@ -10,13 +10,13 @@ type StoredRecord = {
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0)
 
-/** Finishes the meeting, and compares its record with what was sent and what came to each screen. */
+/** Finishes the meeting, and compares its record with what was sent and what each screen received. */
 export async function checkRecord(play: Play): Promise<void> {
   const { chair, people, meeting, attendeeDeps, server, sql, talk, sent, done } = play
   await server.measure()
   await chair.ask({ type: 'finish' })
   const { status, body } = await attendeeDeps.front.ask(
-    `/meeting/${meeting.id}/${chair.seat.key}/record.json`,
+    `/meeting/${meeting.id}/${chair.member.key}/record.json`,
   )
   if (status !== 200) throw new Fault(`the record cannot be read: ${status} ${body.trim().slice(0, 200)}`)
   const { polls, lines } = JSON.parse(body) as StoredRecord
@@ -50,7 +50,7 @@ export async function checkRecord(play: Play): Promise<void> {
   const unlike = people.filter(({ heard }) => lines.some(({ id }) => heard.get(id) !== 1))
   if (unlike.length > 0)
     throw new Fault(
-      `${unlike.length} members have not seen each line of the record once, ${unlike[0]?.seat.name} among them`,
+      `${unlike.length} members have not seen each line of the record once, ${unlike[0]?.member.name} among them`,
     )
   done(
     'record',
@@ -61,7 +61,7 @@ export async function checkRecord(play: Play): Promise<void> {
 /** Fetches the minutes of the finished meeting as a member does, and checks them as "plenum verify" does. */
 export async function verifyMinutes({ chair, meeting, attendeeDeps, done }: Play): Promise<void> {
   const { status, body } = await attendeeDeps.front.ask(
-    `/meeting/${meeting.id}/${chair.seat.key}/minutes.json`,
+    `/meeting/${meeting.id}/${chair.member.key}/minutes.json`,
   )
   const checks = status === 200 ? await checkMinutes(JSON.parse(body), null) : null
   if (!checks) throw new Fault(`the minutes cannot be read: ${status} ${body.trim().slice(0, 200)}`)

@@ -6,19 +6,19 @@ import { lockSpace, locks, quoteName } from '../../db/schema.ts'
 import { pgeuSchema } from './association.ts'
 import { Fault } from './fault.ts'
 
-/** A database that is there for one rehearsal. */
+/** A temporary database for one rehearsal. */
 export type Scratch = Readonly<{
   name: string
   /** A single connection to the scratch database. */
   sql: Sql
-  /** Removes all that a rehearsal has made there, and the database itself unless it was given. */
+  /** Removes everything the rehearsal created, and the database itself unless the operator supplied it. */
   remove(): Promise<void>
 }>
 
 const prefix = 'plenum_rehearsal_'
 /** Longer than any rehearsal takes. */
 const staleSeconds = 3600
-/** Making or removing a database copies or syncs files. */
+/** Creating or dropping a database copies or syncs files. */
 const statementTimeoutMs = 60_000
 /** This marks the contents of an operator-supplied database as a rehearsal's. */
 const mark = 'plenum_rehearsal'
@@ -30,7 +30,10 @@ const siteTables = Array.from(
 const open = (options: DatabaseOptions): Sql =>
   openPool(options, { max: 1, timezone: null, statementTimeoutMs })
 
-/** Opens the site's own database for `work`, which only reads there or speaks of other databases. */
+/**
+ * Opens the site's own database for `work`, which only reads from it or runs statements about other
+ * databases.
+ */
 export async function withSite<T>(options: DatabaseOptions, work: (sql: Sql) => Promise<T>): Promise<T> {
   const sql = open(options)
   try {
@@ -49,30 +52,28 @@ export async function openMeetings(sql: Sql): Promise<string[]> {
   return rows.map(({ name }) => name)
 }
 
-/** Throws `Fault` where PostgreSQL has less than `wanted` connections left for this role. */
+/** Throws `Fault` if PostgreSQL has fewer than `wanted` connections left for this role. */
 export async function checkConnections(sql: Sql, wanted: number): Promise<void> {
-  const [row] = await sql<{ role: string; most: number; used: number; limit: number; own: number }[]>`
+  const [row] = await sql<{ role: string; max: number; used: number; limit: number; own: number }[]>`
     select current_user as role,
       current_setting('max_connections')::integer - current_setting('superuser_reserved_connections')::integer
-        - coalesce(current_setting('reserved_connections', true), '0')::integer most,
+        - coalesce(current_setting('reserved_connections', true), '0')::integer as max,
       (select sum(numbackends)::integer from pg_stat_database) used,
       (select rolconnlimit from pg_roles where rolname = current_user) as limit,
       (select count(*)::integer from pg_stat_activity where usename = current_user) own`
   if (!row) return
-  const { role, most, used, limit, own } = row
+  const { role, max, used, limit, own } = row
   if (limit >= 0 && limit - own < wanted)
     throw new Fault(
       `the role ${role} may have ${limit} connections to PostgreSQL and has ${own}; the rehearsal needs ${wanted} more: ALTER ROLE ${quoteName(role)} CONNECTION LIMIT ${own + wanted};`,
     )
-  if (most - used < wanted)
+  if (max - used < wanted)
     throw new Fault(
-      `PostgreSQL takes ${most} connections and has ${used}; the rehearsal needs ${wanted} more: raise max_connections in postgresql.conf and restart it, or end some`,
+      `PostgreSQL takes ${max} connections and has ${used}; the rehearsal needs ${wanted} more: raise max_connections in postgresql.conf and restart it, or end some`,
     )
 }
 
-/**
- * Makes the database for a rehearsal, or takes the empty one that is given. Throws `Fault` where there can be none.
- */
+/** Creates the rehearsal's database, or uses the given empty one. Throws `Fault` if that is not possible. */
 export async function openScratch(options: DatabaseOptions, given: string | null): Promise<Scratch> {
   const name = given ?? (await withSite(options, createDatabase))
   const sql = open({ ...options, database: name })
@@ -112,7 +113,7 @@ export async function removeStale(site: Sql, now = Date.now()): Promise<string[]
   return stale.map(({ name }) => name)
 }
 
-/** The name says when it was made: seconds since 1970 are eight hexadecimal digits until 2106. */
+/** The name encodes the creation time: seconds since 1970 take eight hexadecimal digits until 2106. */
 export const databaseName = (seconds: number): string => `${prefix}${seconds.toString(16).padStart(8, '0')}`
 
 async function createDatabase(site: Sql): Promise<string> {
@@ -122,7 +123,7 @@ async function createDatabase(site: Sql): Promise<string> {
       await site.unsafe(`create database ${name} template template0`)
       return name
     } catch (error) {
-      // Another rehearsal began in this second, or in this moment.
+      // Another rehearsal started in the same second, or is starting concurrently.
       if (/^(42P04|23505)$/.test(codeOf(error) ?? '')) continue
       if (codeOf(error) !== '42501') throw error
       const role = await roleOf(site)

@@ -11,7 +11,7 @@ import { until } from './wait.ts'
 
 const question = 'A secret question of the rehearsal?'
 const againMs = 500
-/** Ballots on their way. */
+/** Maximum number of ballots in flight. */
 const atOnce = 20
 
 /** Runs a secret vote and kills the server in the middle. Only `plenum.v1` members can vote. */
@@ -98,7 +98,9 @@ async function crash({ people, attendeeDeps, server, done }: Play): Promise<void
 }
 
 async function checkList({ chair, meeting, attendeeDeps }: Play, poll: number): Promise<void> {
-  const answer = await attendeeDeps.front.ask(`/meeting/${meeting.id}/${chair.seat.key}/ballots/${poll}.json`)
+  const answer = await attendeeDeps.front.ask(
+    `/meeting/${meeting.id}/${chair.member.key}/ballots/${poll}.json`,
+  )
   const checked = await checkBallots(answer.body)
   const wrong = checked?.checks.filter(({ ok }) => ok === false) ?? [{ text: `${answer.status}` }]
   if (wrong.length > 0)

@@ -1,10 +1,11 @@
 import { RESPONSE_ALREADY_SENT } from '@hono/node-server/utils/response'
 import { Hono } from 'hono'
 import { type EventStream, openEventStream } from '../../edge/event-stream.ts'
+import { HttpError } from '../../edge/http-error.ts'
 import { readBounds, readEvents } from '../store/log.ts'
 import type { PresenceEvent } from '../store/store.ts'
 import { toldEvent } from '../webhook.ts'
-import { type ApiDeps, type ApiEnv, Refusal } from './request.ts'
+import type { ApiDeps, ApiEnv } from './request.ts'
 
 const tickMs = 20_000
 /** The client's reconnect delay, in milliseconds. */
@@ -23,14 +24,14 @@ export function eventRoutes(deps: ApiDeps): Hono<ApiEnv> {
     // On an automatic reconnect, Last-Event-ID is newer than the original `after`.
     const given = c.req.header('last-event-id') || c.req.query('after')
     if (given !== undefined && !/^\d{1,15}$/.test(given))
-      throw new Refusal(400, 'after is the number of an event')
+      throw new HttpError(400, 'after is the number of an event')
     const { first, last } = await readBounds(sql, domain)
     const after = given === undefined ? last : Number(given)
     const stream: EventStream | null = openEventStream(c, {}, deps, () => {
       clearInterval(ticking)
       end()
     })
-    if (!stream) throw new Refusal(400, 'One request at a time')
+    if (!stream) throw new HttpError(400, 'One request at a time')
     const write = (text: string): void => stream.write([Buffer.from(text)])
     write(`retry: ${retryMs}\n\n`)
     // A position beyond the end must come from another log.

@@ -1,8 +1,9 @@
 import { Hono } from 'hono'
 import * as v from 'valibot'
+import { HttpError } from '../../edge/http-error.ts'
 import { isShallow } from '../protocol.ts'
 import { connect, tooManyLinks } from '../store/links.ts'
-import { type ApiDeps, type ApiEnv, bodyOf, Domain, Name, Refusal } from './request.ts'
+import { type ApiDeps, type ApiEnv, bodyOf, Domain, Name } from './request.ts'
 
 const maxInfo = 8192
 const Info = v.optional(
@@ -25,13 +26,13 @@ export function linkRoutes({ sql }: ApiDeps): Hono<ApiEnv> {
   app.post('/links', async function link(c) {
     const { domain, a, b, aInfo = { user: a.user }, bInfo = { user: b.user } } = await bodyOf(c, Draft)
     if ((a.client === null) !== (b.client === null))
-      throw new Refusal(400, 'People are linked with people, and devices with devices')
-    if (a.user === b.user && a.client === b.client) throw new Refusal(400, 'Both are the same')
+      throw new HttpError(400, 'People are linked with people, and devices with devices')
+    if (a.user === b.user && a.client === b.client) throw new HttpError(400, 'Both are the same')
     // Each side's query is the other side's info.
     const queries = [JSON.stringify(bInfo), JSON.stringify(aInfo)] as const
     const made = await connect(sql, c.var.domainOf(domain), [a, b], queries, false)
-    if (made === 'OFFLINE') throw new Refusal(409, 'Both have to be online')
-    if (made === 'LIMIT') throw new Refusal(409, tooManyLinks(a))
+    if (made === 'OFFLINE') throw new HttpError(409, 'Both have to be online')
+    if (made === 'LIMIT') throw new HttpError(409, tooManyLinks(a))
     c.var.service.links.linked(made.link, null)
     return c.json({ token: made.link.token }, 201)
   })
@@ -39,7 +40,7 @@ export function linkRoutes({ sql }: ApiDeps): Hono<ApiEnv> {
     const domain = c.var.domainOf(c.req.query('domain'))
     const token = c.req.param('token')
     const isDone = !token.includes('\0') && (await c.var.service.links.unlink(domain, token))
-    if (!isDone) throw new Refusal(404, 'There is no such link')
+    if (!isDone) throw new HttpError(404, 'There is no such link')
     return c.json({})
   })
   return app

@@ -1,8 +1,9 @@
 import { Hono } from 'hono'
 import * as v from 'valibot'
+import { HttpError } from '../../edge/http-error.ts'
 import { isName, nameLimits } from '../protocol.ts'
 import { type Device, findDevices, findUsers } from '../store/people.ts'
-import { type ApiDeps, type ApiEnv, bodyOf, Domain, Name, Refusal } from './request.ts'
+import { type ApiDeps, type ApiEnv, bodyOf, Domain, Name } from './request.ts'
 
 const maxListed = 1000
 
@@ -28,7 +29,7 @@ export function peopleRoutes({ sql }: ApiDeps): Hono<ApiEnv> {
   const app = new Hono<ApiEnv>()
   app.get('/active', async function active(c) {
     const { domain, user, client } = c.req.query()
-    if (!isName(user, nameLimits.user)) throw new Refusal(400, 'Invalid or no user')
+    if (!isName(user, nameLimits.user)) throw new HttpError(400, 'Invalid or no user')
     const devices = await findDevices(sql, c.var.domainOf(domain), [user])
     return c.json(activityOf(devices.filter((device) => device.client === (client ?? device.client))))
   })
@@ -42,13 +43,13 @@ export function peopleRoutes({ sql }: ApiDeps): Hono<ApiEnv> {
   app.get('/users', async function users(c) {
     const { domain, after = '', limit = '100' } = c.req.query()
     if (!/^\d{1,4}$/.test(limit) || Number(limit) > maxListed)
-      throw new Refusal(400, `limit is a number up to ${maxListed}`)
-    if (after !== '' && !isName(after, nameLimits.user)) throw new Refusal(400, 'Invalid after')
+      throw new HttpError(400, `limit is a number up to ${maxListed}`)
+    if (after !== '' && !isName(after, nameLimits.user)) throw new HttpError(400, 'Invalid after')
     return c.json({ users: await findUsers(sql, c.var.domainOf(domain), after, Number(limit)) })
   })
   app.get('/connections', async function connections(c) {
     const { domain, user } = c.req.query()
-    if (!isName(user, nameLimits.user)) throw new Refusal(400, 'Invalid or no user')
+    if (!isName(user, nameLimits.user)) throw new HttpError(400, 'Invalid or no user')
     return c.json(await c.var.service.reach.connections(c.var.domainOf(domain), user))
   })
   return app

@@ -5,6 +5,7 @@ import { bodyLimit } from 'hono/body-limit'
 import * as v from 'valibot'
 import { isRefused } from '../../db/failure.ts'
 import { describeError } from '../../db/pool.ts'
+import { HttpError } from '../../edge/http-error.ts'
 import { bearerOf, hashOf } from '../../edge/secret.ts'
 import type { Edge } from '../../hub/door.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
@@ -21,16 +22,6 @@ export type ApiEnv = {
   Variables: { service: PresenceService; domainOf: (given: string | undefined) => string }
 }
 
-/** A refused request, with its response's status and message. */
-export class Refusal extends Error {
-  readonly status: 400 | 401 | 403 | 404 | 409 | 413 | 429 | 503
-
-  constructor(status: Refusal['status'], message: string) {
-    super(message)
-    this.status = status
-  }
-}
-
 export const Name = (field: keyof typeof nameLimits) =>
   v.custom<string>((text) => isName(text, nameLimits[field]), `Invalid or no ${field}`)
 export const Domain = v.optional(v.pipe(Name('domain')))
@@ -38,7 +29,7 @@ export const Domain = v.optional(v.pipe(Name('domain')))
 const maxBody = 1024 * 1024
 const measureBody = bodyLimit({
   maxSize: maxBody,
-  onError: (c) => refuse(c, new Refusal(413, `at most ${maxBody} bytes`)),
+  onError: (c) => refuse(c, new HttpError(413, `at most ${maxBody} bytes`)),
 })
 
 /**
@@ -52,29 +43,29 @@ export const limitBody: MiddlewareHandler = async function limitBody(c, next) {
   return await (isBounded(c) ? next() : measureBody(c, next))
 }
 
-/** Parses the JSON body and validates it with `schema`. Throws `Refusal`. */
+/** Parses the JSON body and validates it with `schema`. Throws `HttpError`. */
 export async function bodyOf<Schema extends v.GenericSchema>(
   c: Context,
   schema: Schema,
 ): Promise<v.InferOutput<Schema>> {
   const json = parseObject(await (isBounded(c) ? readText((c.env as HttpBindings).incoming) : c.req.text()))
   const fields = isRejection(json) ? json : readFields(schema, json)
-  if (isRejection(fields)) throw new Refusal(400, fields.text)
+  if (isRejection(fields)) throw new HttpError(400, fields.text)
   return fields
 }
 
-export const refuse = (c: Context, { status, message }: Refusal): Response =>
+export const refuse = (c: Context, { status, message }: HttpError): Response =>
   c.json({ error: message }, status)
 
 /** Turns an error into a response. */
 export function answerError(c: Context, error: Error, deps: ApiDeps): Response {
-  if (error instanceof Refusal) return refuse(c, error)
+  if (error instanceof HttpError) return refuse(c, error)
   const log: Log = deps.log
   deps.metrics.databaseFailed()
   log({ level: 'warn', event: 'presenceRequestFailed', error: describeError(error), ...deps.callerOf(c) })
-  if (isRefused(error)) return refuse(c, new Refusal(400, 'The database refuses this'))
+  if (isRefused(error)) return refuse(c, new HttpError(400, 'The database refuses this'))
   c.header('retry-after', '1')
-  return refuse(c, new Refusal(503, 'The database does not answer'))
+  return refuse(c, new HttpError(503, 'The database does not answer'))
 }
 
 /** Requires a key from -presence-keys. */
@@ -92,23 +83,23 @@ export function authenticate(deps: ApiDeps): MiddlewareHandler<ApiEnv> {
         log({ level: 'warn', event: 'presenceUnauthorized', ...caller })
         if (!(await authThrottle.refused(caller.address))) {
           c.header('retry-after', '60')
-          throw new Refusal(429, 'Too many wrong keys come from this address')
+          throw new HttpError(429, 'Too many wrong keys come from this address')
         }
       }
       c.header('www-authenticate', 'Bearer')
-      throw new Refusal(401, secret === '' ? 'A key is missing (-presence-keys)' : 'This key is not good')
+      throw new HttpError(401, secret === '' ? 'A key is missing (-presence-keys)' : 'This key is not good')
     }
     const serving = service()
     if (!serving) {
       c.header('retry-after', '1')
-      throw new Refusal(503, 'Presence is not served here now')
+      throw new HttpError(503, 'Presence is not served here now')
     }
     c.set('service', serving)
     c.set('domainOf', (given) => {
       if (given !== undefined && !isName(given, nameLimits.domain))
-        throw new Refusal(400, 'Invalid or no domain')
+        throw new HttpError(400, 'Invalid or no domain')
       if (given !== undefined && key.domain !== null && given !== key.domain)
-        throw new Refusal(403, 'This key is for another domain')
+        throw new HttpError(403, 'This key is for another domain')
       return given ?? key.domain ?? config.domain
     })
     return await next()

@@ -1,5 +1,6 @@
 import { Hono } from 'hono'
 import * as v from 'valibot'
+import { HttpError } from '../../edge/http-error.ts'
 import { isShallow } from '../protocol.ts'
 import {
   answerError,
@@ -10,7 +11,6 @@ import {
   Domain,
   limitBody,
   Name,
-  Refusal,
 } from './request.ts'
 import { eventRoutes } from './events.ts'
 import { linkRoutes } from './links.ts'
@@ -78,7 +78,7 @@ export function apiRoutes(deps: ApiDeps): Hono {
   app.post('/send', async function send(c) {
     const { domain, to, user, client, event, except = null, confirm = null } = await bodyOf(c, Send)
     const targets = to ?? (user === undefined ? null : [{ user, client }])
-    if (!targets) throw new Refusal(400, 'Invalid or no user')
+    if (!targets) throw new HttpError(400, 'Invalid or no user')
     const { service, domainOf } = c.var
     return c.json(
       await service.reach.send({ domain: domainOf(domain), targets, event, except, confirmMs: confirm }),

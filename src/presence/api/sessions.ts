@@ -1,8 +1,9 @@
 import { Hono } from 'hono'
 import { serialize } from 'hono/utils/cookie'
 import * as v from 'valibot'
+import { HttpError } from '../../edge/http-error.ts'
 import { hashOf } from '../../edge/secret.ts'
-import { type ApiDeps, type ApiEnv, bodyOf, Domain, Name, Refusal } from './request.ts'
+import { type ApiDeps, type ApiEnv, bodyOf, Domain, Name } from './request.ts'
 import {
   createSession,
   findSessions,
@@ -51,7 +52,7 @@ export function sessionRoutes({ sql, config }: ApiDeps): Hono<ApiEnv> {
     const { domain, session: token } = await bodyOf(c, Given)
     const session = await find(c.var.domainOf(domain), token)
     const secrets = session?.state === 'active' ? await renewSession(sql, session.id, token) : null
-    if (!session || !secrets) throw new Refusal(409, 'This session is not active')
+    if (!session || !secrets) throw new HttpError(409, 'This session is not active')
     const expires = new Date(Date.now() + session.leftMs).toISOString()
     return c.json({ ...answer(secrets, session.remember), expires })
   })

@@ -33,7 +33,7 @@ const released = [
   '09c41ee8ae8bc82d',
 ]
 
-test('the steps of the schema are numbered from 1 without a gap, and those that were released are what they were', () => {
+test('migrations are numbered from 1 without gaps, and released ones are unchanged', () => {
   const steps = inOrder([ownMigrations, ...doors.map(({ schema }) => schema.migrations)])
   assert.deepEqual(
     steps.map(({ version }) => version),
@@ -45,17 +45,17 @@ test('the steps of the schema are numbered from 1 without a gap, and those that 
   assert.deepEqual(hashes.slice(0, released.length), released)
 })
 
-test('no two doors take one version of the schema', () => {
+test('no two doors use the same schema version', () => {
   const taken = [ownMigrations, ...doors.map(({ schema }) => schema.migrations)]
     .flatMap((steps) => Object.keys(steps).map(Number))
-    // The first is as old as the lease and the meetings.
+    // Version 1 is shared by the lease and the meetings.
     .filter((version) => version > 1)
   assert.deepEqual([...new Set(taken)], taken)
 })
 
-/** The places where the core mentions a door, each by a part of its line. */
+/** The places where the core mentions a door, each identified by a part of its line. */
 const mentions: Record<string, readonly string[]> = {
-  // Released migrations never change, and they have named the row of the lease.
+  // Released migrations never change, and they fixed the name of the lease's row.
   'db/schema.ts': ["door = 'meetings'", "door in ('meetings',", 'serves the meetings now'],
   'db/lease.ts': ["mainRow = 'meetings'"],
   // These sentences explain a part of the core by an example. No code depends on them, and people would see a change.
@@ -95,6 +95,6 @@ test('only the replica calls the `apply` of a door', () => {
   // A definition is not a call, and neither is a private method of this name.
   const call = /(?<!#|function )\bapply\((?!.*\) \{$)|\bapply as \w+(?:,| \})/m
   const callers = sources.filter((file) => call.test(readFileSync(new URL(file, import.meta.url), 'utf8')))
-  // The meeting's own `apply` hands each fact on to the parts of an assembly.
+  // The meeting's own `apply` passes each fact on to the parts of an assembly.
   assert.deepEqual(callers, ['hub/replica.ts', 'meeting/assembly/parts.ts'])
 })

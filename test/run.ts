@@ -60,7 +60,7 @@ const quickFiles = [join('test', 'operations', 'doors.test.ts')]
 /** --quick leaves out these unit tests of tellers, whose cryptography takes a tenth of its time. */
 const notQuick = ['teller', 'sealed']
 
-/** How long a process takes to start on a quiet machine of the kind that this was written on. */
+/** The time that a process takes to start on an idle machine like the one this was written on. */
 const quietStartMs = 60
 /** The latest measurements. One is taken every five seconds, and costs a tenth of a second. */
 const measurements: number[] = []
@@ -70,8 +70,8 @@ const idleLookMs = 500
 /** Another test process starts when at least this share of CPU time is idle. */
 const enoughIdle = 0.1
 
-// --prepare checks and builds first; `npm test` gives it.
-// Arguments: [--prepare] [--quick | --all] [--runtime node|deno] [--long] [--pictures] [--concurrency N] [part of a test file's path ...]
+// --prepare checks and builds first; `npm test` passes it. Arguments: [--prepare] [--quick | --all] [--runtime
+// node|deno] [--long] [--pictures] [--concurrency N] [part of a test file's path ...]
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
 const options = readArguments()
 const jobs = await listJobs()
@@ -81,7 +81,7 @@ if (jobs.length === 0) {
   process.exit(1)
 }
 
-// The check goes on while the database is prepared, which mostly waits.
+// The check runs while the database is being prepared, which is mostly waiting.
 const checked = check()
 if (options.prepare && !(await runScript('build'))) {
   await checked
@@ -100,7 +100,7 @@ const compiled = await compileTests(
   [...new Set(jobs.flatMap(({ files }) => files)), cpuTime, sharedProcess],
   join(folder, 'compiled'),
 ).catch(async () => {
-  // esbuild has said what is wrong.
+  // esbuild has already printed the error.
   await Promise.all([checked, rm(folder, { recursive: true })])
   process.exit(1)
 })
@@ -110,7 +110,7 @@ const cluster = await openPostgres({
   settings: {
     // This zone is neither the process's nor UTC, so it exposes code that confuses them.
     timezone: 'Europe/Stockholm',
-    // Nothing is kept, and hundreds of databases would be visited for nothing.
+    // No data is kept, so vacuuming hundreds of databases would be wasted work.
     autovacuum: 'off',
     wal_level: 'minimal',
     max_wal_senders: '0',
@@ -133,10 +133,10 @@ const measuring = new AbortController()
 let measured = Promise.resolve()
 try {
   await createTemplate(cluster)
-  // Plenum makes its tables once, and not for each test.
+  // Create Plenum's tables once, rather than for each test.
   const migrate = ['migrate', '-dburl', cluster.url(templateName)]
   await promisify(execFile)(process.execPath, [builtBundle, ...migrate])
-  // Tests that stop, crash or freeze a PostgreSQL have copies of it.
+  // Tests that stop, crash or freeze PostgreSQL use copies of this cluster.
   await cluster.stop('fast')
   await copyCluster(cluster.folder, pristine)
   await cluster.start()
@@ -166,9 +166,9 @@ type Options = {
   all: boolean
   runtimes: Runtime[]
   long: boolean
-  /** Whether pages are photographed on their way, for people to look at. */
+  /** Whether to take screenshots of pages during the tests, for people to review. */
   pictures: boolean
-  /** The range of the number of files that run at once. */
+  /** The minimum and maximum number of files that run concurrently. */
   concurrency: { min: number; max: number }
   patterns: string[]
 }
@@ -216,7 +216,7 @@ async function listJobs(): Promise<Job[]> {
   for (const runtime of quick ? (['node'] as const) : runtimes)
     for (const file of blackBox)
       if (isPlayedOn(runtime, file)) jobs.push({ name: file, files: [file], runtime })
-  // A process for each of the unit tests would take longer than the tests.
+  // Starting a process for each unit test file would take longer than the tests.
   const together: string[] = []
   for (const file of units) {
     const text = await readFile(file, 'utf8')
@@ -264,7 +264,7 @@ async function testFiles(root: string): Promise<string[]> {
     .toSorted()
 }
 
-/** Most files wait more than they work: another one begins whenever a core has had nothing to do for a moment. */
+/** Most files wait more than they work, so another one starts whenever a core has been idle for a moment. */
 async function runJobs(): Promise<void> {
   const { concurrency, long } = options
   const files = new Set(jobs.flatMap(({ files }) => files)).size
@@ -356,7 +356,7 @@ async function measureSlowness(times = 1): Promise<void> {
   publishSlowness(slownessFile, slowness())
 }
 
-/** How many times slower than a quiet machine this one has been of late. */
+/** How many times slower than an idle machine this one has been recently. */
 function slowness(): number {
   return Math.max(1, ...measurements)
 }
@@ -377,7 +377,7 @@ async function removeLeftovers(): Promise<void> {
   for (const name of await readdir(tmpdir())) {
     if (!name.startsWith('plenum-test-')) continue
     const leftover = join(tmpdir(), name)
-    // No owner is written yet while another run is just making its cluster.
+    // A folder has no owner yet while another run is still creating its cluster.
     if ((await folderOwner(leftover)) === 'gone') await rm(leftover, { recursive: true, force: true })
   }
 }

@@ -29,7 +29,7 @@ function play({ ids = false, joined = true, ratePerSecond = 5 } = {}) {
   return { client, socket, said, send, join, time }
 }
 
-test('what comes before it has joined is ignored, and counts for nothing', () => {
+test('messages sent before the join are ignored and do not count toward the rate limit', () => {
   const { client, socket, said, send, join } = play({ joined: false })
   for (let n = 0; n < 50; n++) send({ message: 'early' })
   assert.equal(client.identity, null)
@@ -40,7 +40,7 @@ test('what comes before it has joined is ignored, and counts for nothing', () =>
   assert.deepEqual(socket.heard(), [])
 })
 
-test('twenty at once, then five a second: others are refused, with their id where they have one', () => {
+test('a client may send a burst of twenty, then five a second; the rest are refused, with their id if any', () => {
   for (const ids of [true, false]) {
     const { socket, said, send, time } = play({ ids })
     for (let n = 0; n < 21; n++) send({ message: 'hi', id: `n${n}` })
@@ -56,7 +56,7 @@ test('twenty at once, then five a second: others are refused, with their id wher
   }
 })
 
-test('a ping is answered at once, above the rate too, and counts for it', () => {
+test('a ping is answered immediately, even above the rate limit, and counts toward it', () => {
   const { socket, said, send } = play({ ids: true })
   for (let n = 0; n < 30; n++) send({ ping: true })
   const heard = socket.heard()
@@ -67,7 +67,7 @@ test('a ping is answered at once, above the rate too, and counts for it', () => 
   assert.deepEqual(said, [])
 })
 
-test('what is wrong is answered while there is time for it', () => {
+test('an invalid message gets its specific error while the client is within the rate limit', () => {
   const { client, socket, said, send } = play({ ids: true })
   client.frame(Buffer.from([0xff, 0xfe]), false)
   client.frame(Buffer.from('{"message":"hi"}'), true)
@@ -83,7 +83,7 @@ test('what is wrong is answered while there is time for it', () => {
   assert.equal(said.length, 17)
 })
 
-test('after its end nothing is looked at', () => {
+test('frames are ignored after the connection has ended', () => {
   const { client, socket, said, send } = play()
   client.end(4401)
   assert.deepEqual([client.open, socket.endedBy], [false, 4401])
@@ -94,7 +94,7 @@ test('after its end nothing is looked at', () => {
   assert.deepEqual([said, socket.heard(), socket.endedBy], [['dismissed 4401', 'left'], [], 4401])
 })
 
-test('clients that ask for ids are told who they are, and nothing of their key', () => {
+test('clients that ask for ids receive their identity, but not their key', () => {
   const { socket, join } = play({ ids: true, joined: false })
   join()
   const [first = ''] = socket.heard()

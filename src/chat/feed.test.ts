@@ -30,7 +30,7 @@ function play() {
     store: {} as Store,
     retry: async <T>(): Promise<T> => {
       seen.reads++
-      // What asks it goes on as if it had been asked in the meantime.
+      // Yields, so that the caller continues while the read is in progress.
       await Promise.resolve()
       const answer = answers.shift()
       assert.ok(answer, 'the log is read without need')
@@ -60,7 +60,7 @@ function play() {
   return { feed, answers, rooms, open, told, logged, seen }
 }
 
-/** A feed that has begun at the id 10, with room 7 open. */
+/** A feed that has started at id 10, with room 7 open. */
 async function begun(gaps: number[] = []) {
   const played = play()
   played.answers.push(news(10, { gaps }))
@@ -69,7 +69,7 @@ async function begun(gaps: number[] = []) {
   return played
 }
 
-test('it begins at the end of the log, when somebody comes and nobody is there', async () => {
+test('the feed starts at the end of the log when the first client joins', async () => {
   const { feed, answers, open, told } = play()
   answers.push(news(10, { gaps: [8] }))
   await feed.prepare(10)
@@ -95,7 +95,7 @@ test('it begins at the end of the log, when somebody comes and nobody is there',
   assert.deepEqual(told, [])
 })
 
-test('what is new is told to its room, once, in order', async () => {
+test('new lines are delivered to their room once, in order', async () => {
   const { feed, answers, open, told } = await begun()
   open(8)
   answers.push(news(13, { lines: [line(11), line(12, 8), line(13), line(13, 99)] }))
@@ -107,7 +107,7 @@ test('what is new is told to its room, once, in order', async () => {
   assert.equal(feed.seen, 13)
 })
 
-test('an id that nobody could see is looked for again, and told when it appears', async () => {
+test('an id that was not visible is polled for again, and delivered when it appears', async () => {
   const { feed, answers, told } = await begun()
   answers.push(news(13, { lines: [line(13)], gaps: [11, 12] }))
   await feed.look()
@@ -118,7 +118,7 @@ test('an id that nobody could see is looked for again, and told when it appears'
   assert.deepEqual(feed.missing(0, 14), [11])
 })
 
-test('after a minute an id that is missing was never written', async () => {
+test('an id that is still missing after a minute is treated as never written', async () => {
   const { feed, answers, seen } = await begun([9])
   for (const [now, missing] of [
     [60_000, [9]],
@@ -131,7 +131,7 @@ test('after a minute an id that is missing was never written', async () => {
   }
 })
 
-test('a notification is followed by a look, unless what it names has been told', async () => {
+test('a notification triggers a read, unless the line it names was already delivered', async () => {
   const { feed, answers, seen } = await begun([9])
   for (const known of [10, 8, 1]) feed.heard(known)
   await new Promise(setImmediate)
@@ -149,7 +149,7 @@ test('a notification is followed by a look, unless what it names has been told',
   }
 })
 
-test('a thousand notifications are a few looks', async () => {
+test('a thousand notifications cause only a few reads', async () => {
   const { feed, answers, seen, told } = await begun()
   answers.push(news(1010, { lines: [line(11), line(1010)] }))
   for (let id = 11; id <= 1010; id++) feed.heard(id)
@@ -158,7 +158,7 @@ test('a thousand notifications are a few looks', async () => {
   assert.deepEqual(told, ['7 takes 11 1010'])
 })
 
-test('where there is more than can be told at once each room reads by itself', async () => {
+test('if there are more new lines than one read can deliver, each room reads them itself', async () => {
   const { feed, answers, told } = await begun()
   answers.push(news(5000, { full: true }))
   await feed.look()
@@ -166,7 +166,7 @@ test('where there is more than can be told at once each room reads by itself', a
   assert.equal(feed.seen, 5000)
 })
 
-test('a room that was opened while the log was being read was not asked for', async () => {
+test('a room that is opened during a read of the log is not covered by that read', async () => {
   const { feed, answers, open, told } = await begun()
   answers.push(news(12, { lines: [line(11)] }))
   const looked = feed.look()
@@ -185,7 +185,7 @@ test('a room that was opened while the log was being read was not asked for', as
   assert.deepEqual(told, [])
 })
 
-test('nobody there: nothing is read', async () => {
+test('the log is not read while no room is open', async () => {
   const { feed, rooms, seen } = await begun()
   rooms.clear()
   feed.heard(11)
@@ -193,7 +193,7 @@ test('nobody there: nothing is read', async () => {
   assert.equal(seen.reads, 1)
 })
 
-test('a look that fails is tried again a second later, and the log says once that it failed and that it is over', async (t) => {
+test('a failed read is retried after a second, and the failure and the recovery are each logged once', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
   const { feed, answers, told, logged, seen } = await begun()
   answers.push(new Error('gone'), new Error('gone'), news(11, { lines: [line(11)] }))
@@ -209,7 +209,7 @@ test('a look that fails is tried again a second later, and the log says once tha
   assert.equal(seen.failures, 2)
 })
 
-test('who has closed it hears of nothing more', async () => {
+test('a closed feed delivers nothing more', async () => {
   const { feed, answers, told, seen } = await begun()
   answers.push(news(11, { lines: [line(11)] }))
   const looked = feed.look()

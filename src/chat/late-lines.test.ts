@@ -2,13 +2,13 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { LateLines } from './late-lines.ts'
 
-test('what was never left out is none of theirs: a page has it, or they hear it with the others', () => {
+test('a line that was never excluded is not tracked: it arrives with a page or live', () => {
   const late = new LateLines()
   assert.equal(late.appeared(5, 'five', 0), false)
   assert.deepEqual(late.completed(10), [])
 })
 
-test('what a page leaves out comes with it if it appears meanwhile, else by itself, and once', () => {
+test('an excluded line is sent once: with its page if it appears during the read, otherwise on its own', () => {
   const late = new LateLines()
   assert.deepEqual(late.hide([5, 8], 2), [5, 8])
   assert.equal(late.appeared(5, 'five', 2), false)
@@ -18,17 +18,17 @@ test('what a page leaves out comes with it if it appears meanwhile, else by itse
   assert.equal(late.appeared(8, 'eight', 8), false)
 })
 
-test('what a page has not reached is for the next one, which reads it', () => {
+test('a line beyond the end of a page is left for the next page to read', () => {
   const late = new LateLines()
   late.hide([5, 8], 2)
   late.appeared(8, 'eight', 2)
-  // The page ends before it: the next one begins there, and the line is in the log.
+  // The page ends before the line. The next page starts there and finds it in the log.
   assert.deepEqual(late.completed(6), [])
   assert.deepEqual(late.hide([], 6), [])
   assert.equal(late.appeared(5, 'five', 6), true)
 })
 
-test('what an older page left out is left out of the next one, too, only where that could have it', () => {
+test('an id excluded from an earlier page is excluded from the next one only if it is in that range', () => {
   const late = new LateLines()
   late.hide([3, 9], 2)
   late.completed(9)

@@ -19,7 +19,7 @@ function understood(text: string, ids = false): { id: string | null; command: un
 }
 const saying = (message: string) => ({ type: 'say', message })
 
-test('what is no JSON object is refused in words, with ids and without', () => {
+test('anything but a JSON object is refused with a reason, with and without ids', () => {
   for (const ids of [true, false])
     for (const [text, why] of [
       ['', 'Invalid JSON'],
@@ -40,7 +40,7 @@ test('what is no JSON object is refused in words, with ids and without', () => {
       assert.deepEqual(understood(text, ids), { id: null, command: why }, text.slice(0, 40))
 })
 
-test('what is said: a text or a number, cleaned but not trimmed', () => {
+test('a message is a string or a number, and is sanitized but not trimmed', () => {
   const cases: [message: unknown, expected: unknown][] = [
     ['hi', saying('hi')],
     ['  hi\n\tthere ', saying('  hi\n\tthere ')],
@@ -65,7 +65,7 @@ test('what is said: a text or a number, cleaned but not trimmed', () => {
     assert.deepEqual(understood(JSON.stringify({ message, session_key: 'k' })), { id: null, command })
 })
 
-test('only clients that ask for ids may give them, and ping', () => {
+test('only clients that ask for ids may send ids and pings', () => {
   const ping = '{"ping":true}'
   assert.deepEqual(understood(ping, true), { id: null, command: { type: 'ping' } })
   assert.deepEqual(understood('{"ping":true,"message":"hi","id":"a b"}', true), {
@@ -99,7 +99,7 @@ function textFrame(text: string): Buffer {
   return Buffer.concat([Buffer.from([0x81, payload.length]), payload])
 }
 
-test('each frame, byte for byte', () => {
+test('each frame is encoded as expected, byte for byte', () => {
   const who = { user: 'Alice', room: 7, now: 1773518400000 }
   const cases: [frame: Buffer, text: string][] = [
     [authenticatedFrame(who, false), '{"authenticated":true}'],
@@ -120,7 +120,7 @@ test('each frame, byte for byte', () => {
   for (const [frame, text] of cases) assert.deepEqual(frame, textFrame(text), text)
 })
 
-test('a line is a frame, with its id for those who ask for it', () => {
+test('a line is one frame, which includes its id for clients that ask for ids', () => {
   const bare = '{"time":"2016-08-08T17:20:32.421Z","user":"Bob","message":"hi"}'
   const tricky = `{"time":"2016-08-08T17:20:32.421Z","user":"B","message":"a,\\"id\\":1}"}`
   const withId = (line: string, id: number): string => `${line.slice(0, -1)},"id":${id}}`
@@ -131,7 +131,7 @@ test('a line is a frame, with its id for those who ask for it', () => {
   assert.deepEqual(lineFrames([], true), Buffer.alloc(0))
 })
 
-test('what may be tried again is known, and how connections end', () => {
+test('refusals state whether they can be retried, and the close codes are as expected', () => {
   assert.deepEqual(
     Object.values(refusals).map(({ text, again }) => [text, again]),
     [

@@ -11,7 +11,7 @@ function parsed(text: string): unknown {
   return isRejection(query) ? query.text : query
 }
 
-test('a key alone, with ids, and without anything', () => {
+test('a query is parsed with only a key, with ids, and when it is empty', () => {
   assert.deepEqual(parsed('session_key=k'), nothing)
   assert.deepEqual(parsed('session_key=k&ids=1'), { ...nothing, ids: true })
   assert.deepEqual(parsed('session_key=k&ids=0'), nothing)
@@ -21,7 +21,7 @@ test('a key alone, with ids, and without anything', () => {
     assert.equal(parsed(`session_key=k&ids=${ids}`), 'Invalid ids, 0 or 1 is expected')
 })
 
-test('after and limit are whole numbers; what is beyond all ids is the highest', () => {
+test('after and limit are whole numbers; a value beyond all ids is clamped to the maximum', () => {
   for (const name of ['after', 'limit']) {
     for (const [digits, number] of [
       ['0', 0],
@@ -40,7 +40,7 @@ test('after and limit are whole numbers; what is beyond all ids is the highest',
   }
 })
 
-test('since is a time in ISO 8601, UTC unless it says otherwise', () => {
+test('since is an ISO 8601 time, in UTC unless it has an offset', () => {
   for (const [text, since] of [
     ['2016-08-08', '2016-08-08T00:00:00.000Z'],
     ['2016-08-08T17:20', '2016-08-08T17:20:00.000Z'],
@@ -62,7 +62,7 @@ test('since is a time in ISO 8601, UTC unless it says otherwise', () => {
     assert.deepEqual(parsed(`session_key=k&since=${text}`), { ...nothing, since }, text)
 })
 
-test('what is no such time is refused, and so is what no time of the log can be', () => {
+test('an invalid time is refused, and so is one outside the range of the log', () => {
   for (const wrong of [
     '',
     'yesterday',
@@ -82,7 +82,7 @@ test('what is no such time is refused, and so is what no time of the log can be'
     '2016-00-10',
     '+12016-08-08',
     "2016-08-08'",
-    // PostgreSQL has no year 0, and writes one of five digits otherwise.
+    // PostgreSQL has no year 0, and formats five-digit years differently.
     '0000-01-01',
     '0001-01-01T00:00%2B14:00',
     '9999-12-31T23:59-12:00',
@@ -90,7 +90,7 @@ test('what is no such time is refused, and so is what no time of the log can be'
     assert.equal(parsed(`session_key=k&since=${wrong}`), 'Invalid since, an ISO 8601 time is expected', wrong)
 })
 
-test('all of them narrow what the others leave', () => {
+test('after, limit and since can be combined, each narrowing the result', () => {
   assert.deepEqual(parsed('session_key=k&ids=1&after=5&limit=10&since=2016-08-08'), {
     key: 'k',
     ids: true,

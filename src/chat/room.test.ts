@@ -17,7 +17,7 @@ const json = (id: number): string => `{"time":"t","user":"u","message":"m${id}",
 const line = (id: number): Line => ({ id, room: 7, json: json(id) })
 const bare = (id: number): string => `{"time":"t","user":"u","message":"m${id}"}`
 
-/** An error as the driver throws it for PostgreSQL. */
+/** A PostgreSQL error, as the driver throws it. */
 function refusedBy(code: string): Error {
   const error = Object.create(postgres.PostgresError.prototype) as Error
   return Object.assign(error, { message: 'refused', severity: 'ERROR', code })
@@ -99,7 +99,7 @@ async function play() {
   return { room, take, feed, news, commits, pages, logged, seen, join, rooms }
 }
 
-test('who has all gets nothing but what is said, in the form they asked for', async () => {
+test('a client that is up to date gets only new lines, in the format it asked for', async () => {
   const { take, join } = await play()
   const old = join('Alice')
   const v1 = join('Bob', { ids: true })
@@ -115,7 +115,7 @@ test('who has all gets nothing but what is said, in the form they asked for', as
   assert.deepEqual(v1.socket.heard(), [json(11), json(12)])
 })
 
-test('who has nearly all gets the rest from memory; who lacks more, page by page', async () => {
+test('a client that is slightly behind catches up from memory; one further behind, page by page', async () => {
   const { take, feed, news, pages, join } = await play()
   join('Alice')
   news.push({ lines: [line(11), line(12)], top: 12, gaps: [], full: false })
@@ -133,7 +133,7 @@ test('who has nearly all gets the rest from memory; who lacks more, page by page
   assert.deepEqual(far.socket.heard().slice(1), [json(3), json(5), json(8), json(13), live])
 })
 
-test('an id higher than all there is: they get what comes', async () => {
+test('a client that asks for an id beyond the newest gets new lines as they arrive', async () => {
   const { take, join } = await play()
   const { socket } = join('Alice', { after: 4711, ids: true })
   take([line(11)])
@@ -141,7 +141,7 @@ test('an id higher than all there is: they get what comes', async () => {
   assert.deepEqual(socket.heard().slice(1), [live, json(11)])
 })
 
-test('a limit or a time is looked up first, and history begins there', async () => {
+test('for a limit or a time, the starting id is looked up first, and history begins there', async () => {
   for (const query of [{ limit: 2 }, { since: '2016-08-08T00:00:00.000Z' }]) {
     const { pages, join } = await play()
     pages.push(
@@ -155,7 +155,7 @@ test('a limit or a time is looked up first, and history begins there', async () 
   }
 })
 
-test('a line that appears while older ones are being read comes once, whether its page has passed or not', async () => {
+test('a line that appears while older ones are being read is sent once, whether its page has passed or not', async () => {
   const { feed, news, pages, join } = await play()
   join('Alice')
   news.push({ lines: [], top: 12, gaps: [11, 12], full: false })
@@ -165,12 +165,12 @@ test('a line that appears while older ones are being read comes once, whether it
   pages.push(later, later)
   const { socket } = join('Bob', { ids: true, after: 2 })
   await turns()
-  // 11 appears while the page is being read that it belongs to, and may be in it or not: it was left out.
+  // 11 appears while its page is being read. The read may or may not see it, so it was excluded.
   news.push({ lines: [line(11)], top: 12, gaps: [], full: false })
   await feed.look()
   answer({ lines: [json(3)], last: 11, full: true })
   await turns()
-  // 12 belongs to the next one.
+  // 12 belongs to the next page.
   news.push({ lines: [line(12)], top: 12, gaps: [], full: false })
   await feed.look()
   answer({ lines: [], last: 12, full: false })
@@ -178,7 +178,7 @@ test('a line that appears while older ones are being read comes once, whether it
   assert.deepEqual(socket.heard().slice(1), [json(3), json(11), json(12), live])
 })
 
-test('lines come before the word that they are stored, to the sender too', async () => {
+test('lines are sent before their acknowledgement, to the sender too', async () => {
   const { news, join } = await play()
   const alice = join('Alice', { ids: true })
   const bob = join('Bob', { ids: true })
@@ -193,12 +193,12 @@ test('lines come before the word that they are stored, to the sender too', async
   assert.deepEqual(bob.socket.heard(), [json(11), json(12)])
 })
 
-test('what the database refuses of one is told to them alone, in its own words; the others are stored', async () => {
+test('if the database refuses a line, only its sender gets the specific error, and the other lines are stored', async () => {
   const { commits, seen, logged, join } = await play()
   const people = ['Alice', 'Bob', 'Eve', 'Dan'].map((user) => join(user, { ids: true }))
   await turns()
   for (const { socket } of people) socket.heard()
-  // The first one goes alone. Then three, two, one of them; then the next one, and the last.
+  // The first line is committed alone. Then come batches of three, two and one; then the next, and the last.
   const refused = refusedBy('22021')
   commits.push(null, refused, refused, refused, null, null)
   for (const [n, { send }] of people.entries()) send('text', `i${n}`)
@@ -214,7 +214,7 @@ test('what the database refuses of one is told to them alone, in its own words; 
   assert.equal(seen.commits, 6)
 })
 
-test('where the database is lost nobody knows, and they may try again', async () => {
+test('if the database connection is lost, the outcome is unknown and the sender may retry', async () => {
   const { commits, join } = await play()
   const { socket, send } = join('Alice', { ids: true })
   await turns()
@@ -227,7 +227,7 @@ test('where the database is lost nobody knows, and they may try again', async ()
   ])
 })
 
-test('sessions that were deleted, or are somebody else’s now, end; those that were not asked for stay', async () => {
+test('sessions that were deleted or reassigned are ended; those that were not checked stay', async () => {
   const { room, join, seen } = await play()
   const [alice, bob, eve, dan, tim] = ['Alice', 'Bob', 'Eve', 'Dan', 'Tim'].map((user) => join(user))
   const key = (user: string): string => `key of ${user}`
@@ -247,7 +247,7 @@ test('sessions that were deleted, or are somebody else’s now, end; those that 
   assert.deepEqual(room.identities(), [])
 })
 
-test('a room without anyone is given up, once what was said there is stored', async () => {
+test('an empty room is released once its lines are stored', async () => {
   const { join, seen } = await play()
   const { client, send } = join('Alice')
   await turns()
@@ -258,7 +258,7 @@ test('a room without anyone is given up, once what was said there is stored', as
   assert.deepEqual([seen.idle, seen.commits], [1, 1])
 })
 
-test('at the end what was said is stored, nothing more is taken, and everyone is told when to come back', async () => {
+test('on shutdown pending lines are stored, new ones are not accepted, and clients are asked to reconnect', async () => {
   const { room, join, seen } = await play()
   const { socket, send } = join('Alice')
   await turns()
@@ -270,7 +270,7 @@ test('at the end what was said is stored, nothing more is taken, and everyone is
   assert.deepEqual([seen.commits, socket.endedBy], [1, 1012])
 })
 
-test('who has fallen behind reads from there, and misses nothing that is said meanwhile', async () => {
+test('a client that has fallen behind reads on from its position, and misses no line sent meanwhile', async () => {
   const { take, feed, news, pages, join } = await play()
   const { socket } = join('Alice', { ids: true })
   await turns()

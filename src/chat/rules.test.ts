@@ -30,7 +30,7 @@ test('up to five hundred lines share a commit', () => {
     assert.equal(rules.batch(Array.from({ length: queued }, (_, n) => job(n))), share)
 })
 
-test('all that is said is written as it came; those are answered who gave an id', () => {
+test('all lines are written as they arrived, and those with an id are acknowledged', () => {
   const run = [job(1, 'a'), job(2), job(1, 'b')]
   const decision = rules.decide({ seen: 10 }, run, 0)
   assert.deepEqual(decision, {
@@ -48,7 +48,7 @@ test('all that is said is written as it came; those are answered who gave an id'
   assert.deepEqual([rules.due({ seen: 10 }, 0, new Map(), { of: (all) => all }), decision.facts], [null, []])
 })
 
-test('facts say how far the log was told', () => {
+test('facts record how far the log has been delivered', () => {
   const view: View = { seen: 10 }
   const facts: Fact[] = [
     { type: 'said', lines: [{ id: 11, room: 7, json: json(11) }], seen: 12 },
@@ -62,7 +62,7 @@ test('facts say how far the log was told', () => {
   )
 })
 
-test('lines are told in their order, in both forms; what is missed is read', () => {
+test('lines are broadcast in order, in both formats; missed lines are read from the log', () => {
   const lines = [11, 9, 12].map((id) => ({ id, room: 7, json: json(id) }))
   const tellings = tell({ type: 'said', lines, seen: 12 })
   const texts = (frame: unknown): string => (frame as Buffer).subarray(2).toString()
@@ -83,7 +83,7 @@ test('lines are told in their order, in both forms; what is missed is read', () 
   assert.deepEqual(tell({ type: 'missed', after: 10, seen: 5000 }), [{ type: 'missed', after: 10 }])
 })
 
-test('who joins begins where they ask for, and reads from memory what is there', () => {
+test('a joining client starts where it asks to, and reads from memory if the lines are available there', () => {
   const query = { after: null, since: null, limit: null }
   const none = (): boolean => false
   const recent = (after: number): boolean => after >= 8
@@ -94,14 +94,14 @@ test('who joins begins where they ask for, and reads from memory what is there',
     [{ after: 8 }, none, { behind: 8, upTo: 10 }],
     // Lines that do not exist yet will arrive live.
     [{ after: 4711 }, recent, { behind: 10, upTo: 10 }],
-    // It is looked up where these begin.
+    // For these, the starting id is looked up.
     [{ after: 9, limit: 2 }, recent, { behind: 9, upTo: 10 }],
     [{ after: 9, since: '2016-08-08T00:00:00.000Z' }, recent, { behind: 9, upTo: 10 }],
   ] as const)
     assert.deepEqual(startOf({ ...query, ...given }, 10, isAtHand), start, JSON.stringify(given))
 })
 
-test('a session is gone where its key is, or stands for another user or room; of others nobody knows', () => {
+test('a checked session is gone if its key is missing or maps to another user or room; unchecked ones stay', () => {
   const alice: Identity = { key: 'k', user: 'Alice', room: 7 }
   const asked = new Set(['k'])
   for (const [found, gone] of [

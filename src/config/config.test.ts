@@ -27,7 +27,7 @@ function refusal(args: readonly string[], env: Env = {}): string {
   return assert.fail(`was taken: ${args.join(' ')}`)
 }
 
-test('what is not given has the documented defaults', () => {
+test('settings that are not given have the documented defaults', () => {
   assert.deepEqual(config([]), {
     origins: { type: 'list', origins: new Set(['https://a.example:443']) },
     behindProxy: false,
@@ -93,7 +93,7 @@ test('flags are written as for Go: one dash or two, value after a space or =', (
   assert.equal(config(['-dburl=host=/x dbname=a=b']).database?.database, 'a=b')
 })
 
-test('a flag that is on or off takes its value after = only', () => {
+test('a boolean flag takes its value only after =', () => {
   for (const on of ['-behindproxy', '--behindproxy', '-behindproxy=true', '-behindproxy=1', '-behindproxy=T'])
     assert.equal(config([on]).behindProxy, true, on)
   for (const off of ['-behindproxy=false', '-behindproxy=0', '-behindproxy=f', '-behindproxy=FALSE'])
@@ -103,7 +103,7 @@ test('a flag that is on or off takes its value after = only', () => {
   assert.match(refusal(['-origin', '*', '-behindproxy=yes']), /^-behindproxy takes true or false/)
 })
 
-test('the flag wins over its environment twin, and an empty twin is none', () => {
+test('a flag overrides its environment variable, and an empty variable counts as unset', () => {
   assert.equal(config([], { PLENUM_GRACE: '4' }).doors.meeting.graceMs, 4000)
   assert.equal(config(['-grace', '3'], { PLENUM_GRACE: '4' }).doors.meeting.graceMs, 3000)
   assert.equal(config(['-grace', '3'], { PLENUM_GRACE: 'nonsense' }).doors.meeting.graceMs, 3000)
@@ -118,7 +118,7 @@ test('the flag wins over its environment twin, and an empty twin is none', () =>
   )
 })
 
-test('the values that are taken', () => {
+test('valid values are accepted', () => {
   assert.deepEqual(config(['-listen', ':80']).listen, { type: 'tcp', host: '', port: 80 })
   assert.deepEqual(config(['-listen', '/run/p']).listen, { type: 'unix', path: '/run/p' })
   assert.deepEqual(config(['-adminlisten', '[::1]:1']).adminListen, { type: 'tcp', host: '::1', port: 1 })
@@ -148,7 +148,7 @@ test('the values that are taken', () => {
   assert.equal(config(['-dburl', ''], { PGDATABASE: 'd' }).database?.database, 'd')
 })
 
-test('a value that cannot be used is refused in one line that names the flag and what it takes', () => {
+test('an invalid value is refused in one line that names the flag and what it accepts', () => {
   const table: Record<string, string[]> = {
     origin: ['', 'www.example.org', 'wss://a.example', '-behindproxy'],
     behindproxy: ['perhaps'],
@@ -185,7 +185,7 @@ test('a value that cannot be used is refused in one line that names the flag and
   }
 })
 
-test('what was given is repeated, unless it may be a secret', () => {
+test('an error quotes the given value, unless it may be a secret', () => {
   assert.match(refusal(['-origin', '*', '-rate', 'fast']), /^-rate takes .*; "fast" was given$/)
   assert.match(refusal(['-origin', '*', '-listen', '\u202E\u001b[2J']), /; "\\u202e\\u001b\[2J" was given$/)
   assert.ok(refusal(['-origin', '*', '-listen', `/${'x'.repeat(5000)}`]).length < 300)
@@ -193,7 +193,7 @@ test('what was given is repeated, unless it may be a secret', () => {
     assert.doesNotMatch(refusal(['-origin', '*', '-document', `-${flag}`, 's3cret:']), /s3cret/)
 })
 
-test('no password is repeated', () => {
+test('passwords are never echoed', () => {
   for (const args of [
     ['-dburl', 'postgres://u:s3cret@h:port/d'],
     ['-dburl', 'postgres://u:s3cret@h/d?sslmode=s3cret'],
@@ -216,7 +216,7 @@ test('no password is repeated', () => {
   assert.doesNotMatch(refusal(['-origin', '*'], { PLENUM_DBURL: 'postgres://u:s3cret@h:x' }), /s3cret/)
 })
 
-test('unknown flags and arguments too many are refused', () => {
+test('unknown flags and surplus arguments are refused', () => {
   assert.equal(refusal(['-orign', '*']), '-orign is not a flag: did you mean -origin?')
   assert.equal(refusal(['--adminlistn=1']), '-adminlistn is not a flag: did you mean -adminlisten?')
   assert.equal(refusal(['--unknown=1']), '-unknown is not a flag: "plenum help" lists them')
@@ -234,7 +234,7 @@ test('unknown flags and arguments too many are refused', () => {
   assert.match(refusal(['']), /a command/)
 })
 
-test('only serving, and checking for it, needs an origin', () => {
+test('only serve and check need an origin', () => {
   for (const args of [[], ['serve'], ['check'], ['-behindproxy']])
     assert.match(refusal(args), /^-origin is required and takes an origin like https:/)
   for (const command of ['migrate', 'health'] as const) {
@@ -278,7 +278,7 @@ test('unban takes a meeting and a member, before or after the flags', () => {
   }
 })
 
-test('version and help are asked for in every usual way, whatever else is missing', () => {
+test('version and help can be requested in all the usual ways, even if other settings are missing', () => {
   for (const args of [['version'], ['-version'], ['--version'], ['serve', '--version']])
     assert.deepEqual(parse(args), { command: 'version' })
   for (const args of [
@@ -294,7 +294,7 @@ test('version and help are asked for in every usual way, whatever else is missin
   assert.match(refusal(['--', '-h'], { PLENUM_ORIGIN: '*' }), /only flags/)
 })
 
-test('two listeners do not take one address', () => {
+test('two listeners cannot share an address', () => {
   assert.match(refusal(['-origin', '*', '-adminlisten', '127.0.0.1:8199']), /^-listen and -adminlisten/)
   assert.match(refusal(['-origin', '*', '-profilelisten', ':8199']), /^-listen and -profilelisten/)
   assert.match(
@@ -316,7 +316,7 @@ function settingsOf(text: string, args: readonly string[] = []): Settings {
   return invocation.settings
 }
 
-test('a file has what neither the flags nor the environment say', () => {
+test('a config file supplies the settings that neither flags nor the environment give', () => {
   const text =
     'PLENUM_ORIGIN="https://f.example"\nPLENUM_GRACE=1\nPLENUM_PING=2\nPLENUM_POLL=3\nPGUSER=file\n'
   const invocation = withFile(text, ['-grace', '7'], { PLENUM_PING: '8', PLENUM_POLL: '', PGUSER: '' })
@@ -342,7 +342,7 @@ test('a file has what neither the flags nor the environment say', () => {
   assert.ok('config' in byTwin && byTwin.config.database?.hosts[0]?.port === 1)
 })
 
-test('a file that cannot be used is refused in one line, without its values', () => {
+test('an invalid config file is refused in one line that omits its values', () => {
   const refused = (text: string, args: readonly string[] = [], env: Env = {}): string => {
     try {
       withFile(text, args, env)
@@ -373,7 +373,7 @@ test('a file that cannot be used is refused in one line, without its values', ()
   assert.match(refused(''), /^-origin is required/)
 })
 
-test('TLS takes a certificate and a key, or neither', () => {
+test('TLS needs both a certificate and a key, or neither', () => {
   assert.deepEqual(config(['-tlscert', '/c', '-tlskey', '/k']).tls, { cert: '/c', key: '/k' })
   assert.equal(
     config(['-tlscert', '', '-tlskey', ''], { PLENUM_TLSCERT: '/c', PLENUM_TLSKEY: '/k' }).tls,
@@ -389,7 +389,7 @@ test('TLS takes a certificate and a key, or neither', () => {
   )
 })
 
-test('of two readings only what a running server can take is taken', () => {
+test('a reload applies only the settings that a running server can change', () => {
   const tls = 'PLENUM_TLSCERT=/c\nPLENUM_TLSKEY=/k\n'
   const before = settingsOf('PLENUM_ORIGIN=https://a.example')
   assert.deepEqual(compareSettings(before, settingsOf('PLENUM_ORIGIN=https://a.example/\nPLENUM_RATE=5.0')), {
@@ -432,14 +432,14 @@ test('of two readings only what a running server can take is taken', () => {
     )
 })
 
-test('the chat is served where it is asked for, from the schema that is named', () => {
+test('the chat is served on request, from the named schema', () => {
   assert.deepEqual(config(['-chat']).doors.chat, { schema: 'chat' })
   assert.deepEqual(config(['-chat'], { PLENUM_CHAT_SCHEMA: 'public' }).doors.chat, { schema: 'public' })
   assert.equal(config(['-chat-schema', 'public']).doors.chat, null)
   assert.match(refusal(['-chat', '-chat-schema', 'plenum']), /-chat-schema.*this one is taken/)
 })
 
-test('the usage text has every flag, its twin and its default', () => {
+test('the usage text lists every flag with its environment variable and its default', () => {
   const text = usage()
   for (const { name, env, value, default: normal, help } of flags) {
     assert.equal(env, `PLENUM_${name.toUpperCase().replaceAll('-', '_')}`)
@@ -450,7 +450,7 @@ test('the usage text has every flag, its twin and its default', () => {
   assert.ok(text.endsWith('\n') && text.split('\n').every((line) => line.length <= 110))
 })
 
-test('documents: off unless asked for; name and password go together, the key is text or Base64', () => {
+test('documents: off by default; name and password go together, and the key is text or Base64', () => {
   const { document } = config(['-document']).doors
   assert.deepEqual(document, {
     origins: { type: 'any' },
@@ -474,7 +474,7 @@ test('documents: off unless asked for; name and password go together, the key is
   assert.equal(config(given).doors.document, null)
 })
 
-test('documents: a password or a key that can be guessed, or is empty, is refused in words that do not repeat it', () => {
+test('documents: a guessable or empty password or key is refused without being echoed', () => {
   const short = 'k'.repeat(31)
   for (const [flags, expected] of [
     [
@@ -503,7 +503,7 @@ test('documents: a password or a key that can be guessed, or is empty, is refuse
     )
 })
 
-test('documents that anybody may create are told of', () => {
+test('documents: there is a warning if anybody may create them', () => {
   const key = ['-document-jwtkey', 'k'.repeat(32)]
   assert.equal(anonymousDocuments(config([]).doors.document), null)
   assert.equal(anonymousDocuments(config(['-document', ...key]).doors.document), null)
@@ -513,7 +513,7 @@ test('documents that anybody may create are told of', () => {
   )
 })
 
-test('nodes have a bus by which they tell each other, and a name', () => {
+test('nodes have a name, and a bus to communicate over', () => {
   assert.equal(config(['-bus', 'postgres']).bus, 'postgres')
   assert.match(refusal(['-node', 'a b']), /^-node takes/)
   assert.deepEqual(config(['-bus', 'tls://a:b%40c@one.example,[::1]:7']).bus, {
@@ -531,7 +531,7 @@ test('nodes have a bus by which they tell each other, and a name', () => {
   assert.doesNotMatch(wrong, /secret/)
 })
 
-test('the server of a rehearsal has the settings of the service, but for its places, its bus and other doors', () => {
+test('a rehearsal server has the service’s settings, except for addresses, the bus and other doors', () => {
   const given = ['-grace', '3', '-listen', '/run/a', '-adminlisten', ':81', '-bus', 'postgres', '-chat']
   const env = { PLENUM_RATE: '7', PLENUM_DBURL: 'dbname=d', PGHOST: '/run' }
   const invocation = parse(['rehearse', '-members', '12', ...given], env)

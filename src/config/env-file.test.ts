@@ -5,7 +5,7 @@ import { parseEnvFile } from './env-file.ts'
 const values = (text: string): Record<string, string> =>
   Object.fromEntries(parseEnvFile(text).map(({ name, value }) => [name, value]))
 
-test('a line is a name and a value; comments and empty lines are none', () => {
+test('a line assigns a value to a name; comments and empty lines are skipped', () => {
   assert.deepEqual(values('# one\n; two\n\n  A=1\nB = two words  \r\nC=\n\tD=a#b;c=d\n'), {
     A: '1',
     B: 'two words',
@@ -16,7 +16,7 @@ test('a line is a name and a value; comments and empty lines are none', () => {
   assert.deepEqual(values('A=1\nA=2'), { A: '2' })
 })
 
-test('a value may stand in quotes', () => {
+test('a value may be quoted', () => {
   assert.deepEqual(values(`A="a b "\nB=' c "d" '\nC="e \\"f\\" \\\\ \\$g \\n"\nD='\\'\nE="#"\nF=it's`), {
     A: 'a b ',
     B: ' c "d" ',
@@ -27,7 +27,7 @@ test('a value may stand in quotes', () => {
   })
 })
 
-test('a backslash takes what follows as it stands, and goes on behind the end of a line', () => {
+test('a backslash escapes the next character, and at the end of a line continues that line', () => {
   assert.deepEqual(values('A=a\\ b\\\\\nB=one,\\\ntwo,\\\nthree\nC="x\\\ny"\nD=4'), {
     A: 'a b\\',
     B: 'one,two,three',
@@ -36,7 +36,7 @@ test('a backslash takes what follows as it stands, and goes on behind the end of
   })
 })
 
-test('what says nothing is refused, by its line and without its words', () => {
+test('a malformed line is refused by its number, without quoting it', () => {
   for (const [text, pattern] of [
     ['A=1\ns3cret', /^line 2 is not NAME=value$/],
     ['export A=s3cret', /^line 1 is not NAME=value$/],
@@ -51,7 +51,7 @@ test('what says nothing is refused, by its line and without its words', () => {
     )
 })
 
-test('the line is where an assignment begins', () => {
+test('an assignment has the number of the line on which it begins', () => {
   assert.deepEqual(
     parseEnvFile('A=1\\\n2\nB=3').map(({ name, line }) => [name, line]),
     [

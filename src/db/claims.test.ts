@@ -13,7 +13,7 @@ before(async () => {
 })
 after(() => db.drop())
 
-test('a copy of the database has a name and a key of its own on the bus: its nodes do not hear those of the first', async (t) => {
+test('a copy of the database has its own bus name and key, so its nodes receive nothing from those of the original', async (t) => {
   const copy = await createDatabase({ isNew: true })
   t.after(() => copy.drop())
   await migrate(copy.sql)
@@ -31,8 +31,8 @@ test('a copy of the database has a name and a key of its own on the bus: its nod
   assert.notDeepEqual(other.secret, first.secret)
 })
 
-test('a room is whose who has claimed it, as long as that node lives; by force it is anybody else’s', async () => {
-  // Two nodes of one name are two.
+test('a room belongs to the node that claimed it while that node is alive, unless another takes it by force', async () => {
+  // Two nodes with the same name are distinct.
   const [first, second] = [await registerNode(db.sql, 'twin'), await registerNode(db.sql, 'twin')]
   assert.notEqual(first, second)
   const [ours, theirs] = [new Claims(db.sql, first), new Claims(db.sql, second)]
@@ -59,7 +59,7 @@ test('a room is whose who has claimed it, as long as that node lives; by force i
   session.release()
 })
 
-test('rooms that are released together share a commit, and a claim waits for it', async () => {
+test('rooms that are released together share a commit, and a claim waits for that commit', async () => {
   const node = await registerNode(db.sql, 'stopping')
   const claims = new Claims(db.sql, node)
   const rooms = Array.from({ length: 20 }, (_, n) => `many.${n}`)
@@ -73,7 +73,7 @@ test('rooms that are released together share a commit, and a claim waits for it'
   assert.equal(commits.count, 1)
 })
 
-test('a room that a write has locked is released later, and the others do not wait for it', async () => {
+test('a room locked by a write is released later, without delaying the others', async () => {
   const claims = new Claims(db.sql, await registerNode(db.sql, 'stopping'))
   const rooms = ['some.free', 'some.locked']
   for (const room of rooms) await claims.claim(room, false)

@@ -20,7 +20,7 @@ const place = (text: string, env: Env = {}): unknown => {
 
 const socketFolder = '/var/run/postgresql'
 
-test('what is not given comes from the operating system', () => {
+test('parameters that are not given come from the operating system', () => {
   assert.deepEqual(parse('postgres:///postgresqleu'), {
     hosts: [{ host: socketFolder, port: 5432 }],
     database: 'postgresqleu',
@@ -83,7 +83,7 @@ test('a URL gives user, password, host, port and database, each percent-encoded'
   for (const [text, expected] of Object.entries(table)) assert.deepEqual(place(text), expected, text)
 })
 
-test('keywords are quoted as libpq has it', () => {
+test('keyword values are quoted as in libpq', () => {
   const table: Record<string, unknown> = {
     'host=/var/run/postgresql dbname=pgeu': { hosts: `${socketFolder}:5432`, database: 'pgeu' },
     "dbname = 'two words'\n user\t=\tu": { database: 'two words', user: 'u' },
@@ -104,7 +104,7 @@ test('keywords are quoted as libpq has it', () => {
   }
 })
 
-test('the string wins over the environment, and the environment over defaults', () => {
+test('the connection string overrides the environment, and the environment overrides the defaults', () => {
   const env = {
     PGHOST: 'e',
     PGPORT: '1111',
@@ -159,7 +159,7 @@ test('other keywords are run-time parameters, except those that tune other libra
   assert.equal(applicationName, 'f')
 })
 
-test('a password is looked for in the password file', () => {
+test('a password is looked up in the password file', () => {
   const text = [
     '# host:port:db:user:password',
     '',
@@ -186,7 +186,7 @@ test('a password is looked for in the password file', () => {
   assert.throws(() => password('host=h passfile=/missing'), /^Error: passfile: \/missing cannot be read$/)
 })
 
-test('TLS is what sslmode and the files say', () => {
+test('TLS is configured by sslmode and the files', () => {
   const files = {
     '/root.crt': pem,
     '/c.crt': 'certificate',
@@ -225,7 +225,7 @@ test('TLS is what sslmode and the files say', () => {
   assert.equal(parse('host=/run/pg,h sslmode=verify-full').tls.type, 'verify-full')
 })
 
-test('what cannot be used is named, and its value is not repeated', () => {
+test('an error names the invalid parameter without echoing its value', () => {
   const table: Record<string, RegExp> = {
     'mysql://u:s3cret@h/d': /begins with postgres:\/\//,
     s3cret: /neither a URL .* nor made of keyword=value/,
@@ -281,7 +281,7 @@ test('a database is described without its password', () => {
   )
 })
 
-test('a connection string leads to another database of the same cluster', () => {
+test('a connection string can be redirected to another database of the same cluster', () => {
   for (const text of [
     '',
     'postgres://u:p%3Fw@h:1/d',

@@ -5,14 +5,14 @@ import { Contention } from './contention.ts'
 const locked = (): Error =>
   Object.assign(new Error('canceling statement due to lock timeout'), { code: '55P03' })
 
-/** Somebody's lock, and transactions that need it. */
+/** A lock held by somebody else, and transactions that need it. */
 function lock() {
   let held = true
   let trying = 0
   let max = 0
   return {
     release: () => (held = false),
-    /** How many tried at the same time, at most, since this was last asked. */
+    /** The maximum number of concurrent attempts since the last call. */
     maxAtOnce: (): number => {
       const found = max
       max = 0
@@ -28,7 +28,7 @@ function lock() {
   }
 }
 
-test('who has met a lock tries again, one of all who have at a time, until it is free', async () => {
+test('transactions that hit a lock retry one at a time until it is free', async () => {
   const contention = new Contention(60_000, () => performance.now())
   const { release, maxAtOnce, transaction } = lock()
   const rooms = Array.from({ length: 5 }, () => contention.retrier())
@@ -49,7 +49,7 @@ test('who has met a lock tries again, one of all who have at a time, until it is
   assert.equal(maxAtOnce(), 5, 'who is through is free again')
 })
 
-test('it is given up when the time is over, and goes on to be tried in turn', async () => {
+test('a transaction is given up when the time limit is reached', async () => {
   let now = 0
   const contention = new Contention(1000, () => now)
   const retry = contention.retrier()
@@ -63,7 +63,7 @@ test('it is given up when the time is over, and goes on to be tried in turn', as
   assert.equal(tries, 3)
 })
 
-test('what failed for another reason is not tried again', async () => {
+test('a transaction that failed for another reason is not retried', async () => {
   const retry = new Contention(1000, () => 0).retrier()
   let tries = 0
   const transaction = async (): Promise<void> => {

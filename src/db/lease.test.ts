@@ -32,7 +32,7 @@ after(async () => {
 
 type Event = ['gained', string] | ['lost'] | ['waits', string]
 
-/** A process, as far as the lease goes. Its first `failures` attempts to serve fail. */
+/** A process, reduced to its lease. Its first `failures` attempts to serve fail. */
 function start(t: TestContext, failures = 0, holder: LeaseHolder = { type: 'alone', what: 'the meetings' }) {
   const events: Event[] = []
   const told = {
@@ -61,7 +61,7 @@ const holders = async (): Promise<number> => {
   return rows.length
 }
 
-test('who cannot begin to serve gives the lock back and says why; later it serves, with an epoch of its own', async (t) => {
+test('a process that cannot start serving releases the lock and reports why; later it serves with its own epoch', async (t) => {
   const { lease, events, epochs } = start(t, 2)
   await until('it says why', () => events.some(([type]) => type === 'waits'))
   assert.equal(lease.waitsFor, 'the meetings cannot be served: injected')
@@ -72,7 +72,7 @@ test('who cannot begin to serve gives the lock back and says why; later it serve
   assert.equal(events.filter(([type]) => type === 'lost').length, 0)
 })
 
-test('while one fails to begin another one can serve', async (t) => {
+test('while one process fails to start, another can serve', async (t) => {
   const failing = start(t, Infinity)
   await until('it has tried', () => failing.events.some(([type]) => type === 'waits'))
   const other = start(t)
@@ -80,12 +80,12 @@ test('while one fails to begin another one can serve', async (t) => {
   const tries = failing.epochs().length
   await until('the first one waits for it', () => /another Plenum process/.test(failing.lease.waitsFor ?? ''))
   assert.ok(failing.epochs().length - tries <= 1)
-  // It may wait first, for the lock that the first one has while it tries.
+  // It may have to wait first for the lock, which the first process holds during its attempts.
   assert.equal(other.epochs().length, 1)
   assert.equal(other.events.at(-1)?.[0], 'gained')
 })
 
-test('what is left of an older epoch takes nothing away from the one that is held', async (t) => {
+test('a fenced write from an older epoch does not affect the current epoch', async (t) => {
   const { lease, events, epochs } = start(t, 1)
   await until('it serves', () => lease.waitsFor === null)
   const [old = '', held = ''] = epochs()
@@ -99,7 +99,7 @@ test('what is left of an older epoch takes nothing away from the one that is hel
   assert.equal(events.filter(([type]) => type === 'lost').length, 1, 'it is told once')
 })
 
-test('nodes serve together, with one epoch; those of another version begin when the last of them has ended', async (t) => {
+test('nodes serve together under one epoch; nodes of another version start when the last of them has stopped', async (t) => {
   const node = (number: number, wire: number) =>
     start(t, 0, { type: 'node', what: 'the meetings', number, wire })
   const older = [node(1, 1), node(2, 1)] as const

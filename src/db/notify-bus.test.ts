@@ -54,7 +54,7 @@ busContract('NOTIFY', async () => {
   }
 })
 
-test('what another program notifies of is heard, with its number or without one', async (t) => {
+test('notifications from another program are received, with or without a sequence number', async (t) => {
   const bus = open()
   t.after(() => bus.close())
   const heard: ReceivedMessage[] = []
@@ -81,7 +81,7 @@ test('what another program notifies of is heard, with its number or without one'
   )
 })
 
-test('it listens to what somebody subscribes to, on one connection, and to nothing else', async (t) => {
+test('the bus listens only to subscribed topics, on one connection', async (t) => {
   const bus = open()
   t.after(() => bus.close())
   const told: string[] = []
@@ -103,7 +103,7 @@ test('it listens to what somebody subscribes to, on one connection, and to nothi
   await until('one is left', async () => (await listening())[0]?.query === 'listen "two";unlisten "one"')
 })
 
-test('a connection that the server ends is made again at once', async (t) => {
+test('the bus reconnects immediately when the server ends its connection', async (t) => {
   const bus = open()
   t.after(() => bus.close())
   const told: string[] = []
@@ -119,7 +119,7 @@ test('a connection that the server ends is made again at once', async (t) => {
   await until('it listens again', () => told.length === 3)
   await bus.publish('room', { seq: 5, body: '' })
   await until('it hears', () => told.length === 4)
-  // Nothing follows of the first connection.
+  // No further events come from the first connection.
   await wait(50)
   assert.deepEqual(told, ['back', 'lost', 'back', '5'])
 })

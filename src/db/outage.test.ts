@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Outage } from './outage.ts'
 
-test('that the database is lost is said once, and that it is back; each failure is counted', () => {
+test('the loss of the database and its return are each reported once; every failure is counted', () => {
   const said: string[] = []
   let failures = 0
   const outage = new Outage({

@@ -57,7 +57,7 @@ const failure = async (sql: Sql): Promise<unknown> =>
 
 const password = (): string => new URL(pg.url('postgres')).password
 
-test('arrays are sent and read as the numbers of their types say, which are PostgreSQL’s', async () => {
+test('arrays are sent and read by their type OIDs, which match PostgreSQL’s', async () => {
   const sql = open(pg.url('postgres'))
   const types = await sql<{ type: number; array: number }[]>`
     select oid::int as type, typarray::int as array from pg_type where oid = any(${arrayTypes.map(([type]) => type)}::int[])
@@ -98,14 +98,14 @@ test('a session over the Unix socket needs no password and no TLS', async () => 
   assert.equal(session?.local, true)
 })
 
-test('the connection string overrules the limits, in any spelling of the names', async () => {
+test('the connection string overrides the limits, however their names are spelled', async () => {
   const sql = open(`${pg.url('postgres')}&Statement_Timeout=0&timezone=Asia/Tokyo`)
   const [session] = await sql`
     select current_setting('statement_timeout') statements, current_setting('TimeZone') zone`
   assert.deepEqual({ ...session }, { statements: '0', zone: 'Asia/Tokyo' })
 })
 
-test('what a session begins with is said where it is wrong, and then no session is used without it', async () => {
+test('an invalid session setting is reported, and no session is used without it', async () => {
   const wrong = open(`${pg.url('postgres')}&work_mem=much`)
   for (let attempt = 0; attempt < 3; attempt++)
     assert.match(describeError(await failure(wrong)), /22023: invalid value for parameter "work_mem"/)
@@ -113,19 +113,19 @@ test('what a session begins with is said where it is wrong, and then no session 
   assert.match(describeError(await failure(unknown)), /42704: unrecognized configuration parameter/)
 })
 
-test('a machine that is gone without a word loses its locks after seconds', async () => {
+test('a machine that silently disappears loses its locks within seconds', async () => {
   const [row] = await open(pg.url('postgres'))`
     select current_setting('tcp_user_timeout')::int lost, current_setting('tcp_keepalives_idle')::int idle`
   assert.deepEqual({ ...row }, { lost: 8000, idle: 4 })
 })
 
-test('values of settings are taken as they are', async () => {
+test('setting values are passed verbatim', async () => {
   const odd = `it's a \\ "b"`
   const sql = open(`${pg.url('postgres')}&plenum.odd=${encodeURIComponent(odd)}`)
   assert.equal((await sql`select current_setting('plenum.odd') odd`)[0]?.odd, odd)
 })
 
-test('what changes the meaning of values is set, whatever role, database and connection string say', async () => {
+test('settings that change the meaning of values are enforced, regardless of role, database and connection string', async () => {
   const perverse = {
     bytea_output: 'escape',
     datestyle: 'German, DMY',
@@ -170,14 +170,14 @@ test('what changes the meaning of values is set, whatever role, database and con
   )
 })
 
-test('dates can be read whatever the role is set to', async () => {
+test('dates can be read regardless of the role’s settings', async () => {
   await pg.exec('postgres', `alter role postgres set datestyle = 'German'`)
   const [row] = await open(pg.url('postgres'))`select '2026-02-01 00:00:00+00'::timestamptz as at`
   assert.deepEqual(row?.at, new Date('2026-02-01T00:00:00Z'))
   await pg.exec('postgres', `alter role postgres reset datestyle`)
 })
 
-test('a transaction sees what is done meanwhile, whatever the role is set to', async () => {
+test('a transaction sees concurrent commits regardless of the role’s settings', async () => {
   await pg.exec('postgres', `alter role postgres set default_transaction_isolation = 'repeatable read'`)
   const [row] = await open(pg.url('postgres'))`select current_setting('transaction_isolation') isolation`
   assert.equal(row?.isolation, 'read committed')
@@ -190,7 +190,7 @@ test('notices are not printed', async (context) => {
   assert.equal(log.mock.callCount(), 0)
 })
 
-test('a password is the same as for psql, whatever is typed', async () => {
+test('a password works as it does in psql, whatever characters it contains', async () => {
   const role = 'typist'
   await pg.exec('postgres', `create role ${role} login`)
   const passwords = {
@@ -236,21 +236,21 @@ test('a password can come from the password file', async () => {
   assert.equal((await sql`select 1`).length, 1)
 })
 
-test('a wrong password is an error that does not contain it, and not a database that is down', async () => {
+test('a wrong password gives an error that omits the password and does not count as an outage', async () => {
   const error = await failure(open(pg.url('postgres').replace(password(), 'my-secret')))
   assert.equal(isUnavailable(error), false)
   assert.match(describeError(error), /^28P01: password authentication failed/)
   assert.doesNotMatch(describeError(error), /my-secret/)
 })
 
-test('of several hosts the first one that answers is used', async () => {
+test('with several hosts, the first one that answers is used', async () => {
   const sql = open(
     `host=127.0.0.1,/nowhere,${pg.socketDir} port=1,2,${pg.port} user=postgres dbname=postgres sslmode=disable`,
   )
   assert.equal((await sql`select 1`).length, 1)
 })
 
-test('where no host answers every statement fails at once, however many there were', async () => {
+test('if no host answers, every statement fails immediately, however many came before', async () => {
   const sql = open(`host=127.0.0.1,/nowhere port=1,2 user=postgres dbname=postgres sslmode=disable`)
   for (let attempt = 0; attempt < 5; attempt++) {
     const error = await failure(sql)
@@ -262,7 +262,7 @@ test('where no host answers every statement fails at once, however many there we
   }
 })
 
-test('only a server of the wanted kind is used', async () => {
+test('only a server of the requested kind is used', async () => {
   const place = `host=${pg.socketDir},${pg.socketDir} port=${pg.port} user=postgres dbname=postgres`
   for (const wanted of ['primary', 'read-write', 'prefer-standby'])
     assert.equal((await open(`${place} target_session_attrs=${wanted}`)`select 1`).length, 1)
@@ -281,7 +281,7 @@ const tick = async (ms: number): Promise<void> => {
 
 // This is the reason for patches/postgres+3.4.9.patch.
 test(
-  'a database that restarts costs the transactions that run, and nothing after them',
+  'a database restart fails the running transactions, but no later ones',
   { timeout: scaledTimeout(30_000) },
   async () => {
     const sql = open(pg.url('postgres'), { max: 3 })
@@ -325,7 +325,7 @@ test(
   },
 )
 
-test('a server that does not answer any more is given up, and used again when it answers', async () => {
+test('a server that stops answering is abandoned, and used again once it answers', async () => {
   const sql = open(pg.url('postgres'), { max: 1, statementTimeoutMs: 400 })
   await sql`select 1`
   await pg.freeze()
@@ -360,7 +360,7 @@ function serverCertificate(root: string): void {
   for (const file of [`${path}.key`, `${path}.crt`]) chownSync(file, uid, gid)
 }
 
-test('TLS is asked for, and the certificate is checked, as sslmode says', async (context) => {
+test('TLS is requested, and the certificate is checked, according to sslmode', async (context) => {
   const root = authority('root')
   serverCertificate(root)
   const wrong = authority('wrong')
@@ -371,7 +371,7 @@ test('TLS is asked for, and the certificate is checked, as sslmode says', async 
   const encrypted = async (sql: Sql): Promise<unknown> =>
     (await sql`select ssl from pg_stat_ssl where pid = pg_backend_pid()`)[0]?.ssl
 
-  await context.test('a server without TLS is refused, except by prefer', async () => {
+  await context.test('a server without TLS is refused, except with prefer', async () => {
     assert.equal(await encrypted(at('127.0.0.1', 'sslmode=prefer')), false)
     const error = await failure(at('127.0.0.1', 'sslmode=require'))
     assert.match(describeError(error), /TLS_NOT_OFFERED: 127.0.0.1:\d+ does not offer TLS/)
@@ -386,7 +386,7 @@ test('TLS is asked for, and the certificate is checked, as sslmode says', async 
   await pg.exec('postgres', 'select pg_reload_conf()')
   await tick(500)
 
-  await context.test('TLS is used, except by disable', async () => {
+  await context.test('TLS is used, except with disable', async () => {
     assert.equal(await encrypted(at('127.0.0.1', 'sslmode=disable')), false)
     for (const mode of ['allow', 'prefer', 'require'])
       assert.equal(await encrypted(at('127.0.0.1', `sslmode=${mode}`)), true, mode)
@@ -401,7 +401,7 @@ test('TLS is asked for, and the certificate is checked, as sslmode says', async 
     assert.match(describeError(error), /ERR_TLS_CERT_ALTNAME_INVALID: TLS with 127.0.0.1:\d+: .*127.0.0.1/)
   })
 
-  await context.test('a certificate of somebody else is refused', async () => {
+  await context.test('somebody else’s certificate is refused', async () => {
     for (const rest of [
       `sslmode=verify-full sslrootcert=${wrong}.crt`,
       `sslmode=verify-ca sslrootcert=${wrong}.crt`,
@@ -415,7 +415,7 @@ test('TLS is asked for, and the certificate is checked, as sslmode says', async 
   })
 })
 
-test('errors that may go away count as unavailable', () => {
+test('errors that may be transient count as unavailable', () => {
   const withCode = (code: string): Error => Object.assign(new Error('x'), { code })
   const temporary =
     '08006 08P01 53300 57P01 57P03 57014 55P03 25006 40001 40P01 ECONNREFUSED ECONNRESET EPIPE ENOENT ' +
@@ -443,7 +443,7 @@ test('an error is described in one line, by its code and message only', () => {
   assert.equal(describeError('secret'), 'an unknown error')
 })
 
-test('bytes are the same at the first use of a statement, as text, and at later ones, in binary', async () => {
+test('bytes are the same on a statement’s first use (as text) and on later uses (in binary)', async () => {
   const sql = open(pg.url('postgres'), { max: 1 })
   const all = Buffer.from(Array.from({ length: 256 }, (_, n) => n))
   for (const bytes of [all, all, Buffer.alloc(0), Buffer.from('\\x00'), null]) {

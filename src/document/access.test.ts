@@ -5,7 +5,7 @@ import type { ISql } from 'postgres'
 import { importKey } from '../edge/jwt.ts'
 import { documentId, permissionsOf, resolveAccess } from './access.ts'
 
-test('letters are rights, others mean nothing', () => {
+test('the letters r, w and a grant permissions, and other characters are ignored', () => {
   const [none, all] = [
     { read: false, write: false, admin: false },
     { read: true, write: true, admin: true },
@@ -36,7 +36,7 @@ test('a document’s id is 1 to 1,024 bytes of UTF-8 without NUL', () => {
     [Buffer.from([0xff]), null],
     [Buffer.from([0xc3]), null],
     [Buffer.from([0xc0, 0x80]), null],
-    // A surrogate, and the character that stands for what is broken.
+    // A surrogate, and the replacement character.
     [Buffer.from([0xed, 0xa0, 0x80]), null],
     [Buffer.from('\ufffd'), '\ufffd'],
   ] as const)
@@ -56,7 +56,7 @@ async function resolve(ids: string[], jwtKey: Buffer | null) {
   )
 }
 
-test('without a key for JWTs ids are documents, for reading and writing; with one they are unknown', async () => {
+test('without a JWT key, ids name documents with read and write access; with a key, they are unknown', async () => {
   const everyone = { read: true, write: true, admin: false }
   const open = { type: 'access', user: null, permissions: everyone, leftMs: null }
   assert.deepEqual(await resolve(['d', 'a\0b', 'e'], null), [
@@ -71,7 +71,7 @@ test('without a key for JWTs ids are documents, for reading and writing; with on
   assert.deepEqual(await resolve([], null), [])
 })
 
-test('a JWT that is signed with the key, HS256, and good now, stands for its document, user and letters', async () => {
+test('a currently valid JWT, signed with the key using HS256, yields its document, user and permissions', async () => {
   const good = { sub: 'plan', u: '7', p: 'rw', exp: inAnHour() }
   const [access] = await resolve([await sign(good, key.toString(), 'HS256')], key)
   assert.ok(access?.type === 'access' && access.leftMs !== null)
@@ -88,7 +88,7 @@ test('a JWT that is signed with the key, HS256, and good now, stands for its doc
   )
 })
 
-test('any other JWT is unknown; one without the right to read is denied', async () => {
+test('any other JWT is unknown; one without read permission is denied', async () => {
   const good = { sub: 'plan', u: '7', p: 'rw', exp: inAnHour() }
   const { sub, u, p, exp } = good
   const withKey = (claims: object) => sign({ ...claims }, key.toString(), 'HS256')

@@ -10,7 +10,7 @@ const [ann, bob] = [1, 2]
 const opened = (length = 0, keys: readonly Key[] = []): View =>
   viewOf({ number: '7', counted: true, length, keys })
 
-/** The messages in a frame of the broadcaster, for a client that takes frames of up to 4096 bytes. */
+/** The messages in a broadcaster frame, for a client that accepts frames of up to 4096 bytes. */
 function heard(frame: Buffer | ((maxFrameBytes: number) => Buffer) | null) {
   const bytes = typeof frame === 'function' ? frame(4096) : (frame ?? Buffer.alloc(0))
   const { frames } = readServerFrames(bytes)
@@ -32,7 +32,7 @@ function toldToAll(view: View, fact: Fact) {
   return told
 }
 
-test('an append is told in the form of each version, and answered to its sender; it is a part of the record', () => {
+test('an append is broadcast in each version’s format, acknowledged to its sender, and part of the record', () => {
   const told = toldToAll(opened(3), { type: 'appended', by: ann, at: 3, data: Buffer.from('abc') })
   assert.deepEqual([told.type, told.type === 'line' && told.id], ['line', 6])
   assert.deepEqual(heard(told.stock), [{ kind: 2, type: 'append', offset: 3, data: Buffer.from('abc') }])
@@ -42,13 +42,13 @@ test('an append is told in the form of each version, and answered to its sender;
   assert.equal(told.long, undefined)
 })
 
-test('an append of nothing is told, and is no part of the record', () => {
+test('an empty append is broadcast, but is not part of the record', () => {
   const told = toldToAll(opened(3), { type: 'appended', by: ann, at: 3, data: Buffer.alloc(0) })
   assert.equal(told.type, 'all')
   assert.deepEqual(heard(told.except?.frame ?? null), [{ kind: 0x81, type: 'answer', status: 1, length: 3 }])
 })
 
-test('of a key its newest value is enough; that it is gone is told as it was', () => {
+test('only a key’s newest value needs to be sent; its removal is always sent unchanged', () => {
   const view = opened()
   const key = { name: Buffer.from('k'), value: Buffer.from('new'), version: 4 }
   const set = toldToAll(view, { type: 'keySet', by: bob, request: 9, key, stored: false })
@@ -68,7 +68,7 @@ test('of a key its newest value is enough; that it is gone is told as it was', (
   ])
 })
 
-test('a broadcast is told to all but its sender; what is refused to its sender, the reason first', () => {
+test('a broadcast goes to all but its sender; a refusal goes to the sender, with the reason first', () => {
   const told = toldToAll(opened(), { type: 'broadcast', by: ann, data: Buffer.from('here') })
   assert.deepEqual(told.except, { subscriber: ann, frame: null })
   const refusal = { fault: fault('no'), answer: { type: 'append', result: 'refused', length: 3 } } as const
@@ -83,13 +83,13 @@ test('a broadcast is told to all but its sender; what is refused to its sender, 
   assert.deepEqual(tell(opened(), { type: 'deleted' }), [{ type: 'gone' }])
 })
 
-test('who still gets the document hears of nothing else', () => {
+test('a client that is still downloading the document receives nothing else', () => {
   const behind = (position: number | null) => ({ behind: position }) as Listener
   assert.deepEqual(announcer.audiences(opened(), behind(0)), [])
   assert.deepEqual(announcer.audiences(opened(), behind(null)), ['live'])
 })
 
-test('what is long is made ready for those who are to get it, in their form, and is told as it was made', async () => {
+test('a long message is prepared in advance in its recipients’ format, and is sent as prepared', async () => {
   const data = Buffer.alloc(300 * 1024, 'x')
   const fact: Fact = { type: 'appended', by: ann, at: 0, data }
   const one = (id: number, version: 2 | 3, behind: number | null) =>

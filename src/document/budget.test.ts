@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Budget, type Holder } from './budget.ts'
 
-test('where too much is kept, who keeps the most has to go: once, and nobody else', () => {
+test('when the budget is exceeded, only the largest holder is shed, and only once', () => {
   const budget = new Budget(100)
   const gone: string[] = []
   const holders = ['small', 'large', 'late'].map((name): Holder => ({

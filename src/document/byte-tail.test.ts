@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ByteTail } from './byte-tail.ts'
 
-test('from each position in memory on, the bytes that are behind it', () => {
+test('the tail returns the bytes after any position that it has in memory', () => {
   const tail = new ByteTail()
   tail.restart(10)
   let end = 10
@@ -17,7 +17,7 @@ test('from each position in memory on, the bytes that are behind it', () => {
   assert.deepEqual([tail.covers(29), tail.covers(30)], [false, true])
 })
 
-test('only so much is kept, and it says from where on', () => {
+test('the tail keeps a bounded number of bytes, and reports which positions it covers', () => {
   const tail = new ByteTail()
   const all = Buffer.from(Array.from({ length: 700_000 }, (_, at) => at % 251))
   for (let at = 0; at < all.length; at += 1000) tail.append(at + 1000, all.subarray(at, at + 1000))
@@ -26,7 +26,7 @@ test('only so much is kept, and it says from where on', () => {
   assert.ok(Buffer.concat(tail.since(from)).equals(all.subarray(from)))
 })
 
-test('what is longer than all that is kept leaves nothing but where it ends', () => {
+test('an append larger than the tail’s capacity leaves only its end position', () => {
   const tail = new ByteTail()
   tail.append(3, Buffer.from('abc'))
   const end = 3 + 600 * 1024

@@ -9,7 +9,7 @@ import { DocumentClient } from './client.ts'
 
 const megabyte = 2 ** 20
 
-/** A client, and what came of it. */
+/** Creates a client and records its effects. */
 function play() {
   const told: string[] = []
   const seen = { paused: false, ended: false, joined: 0 }
@@ -46,7 +46,7 @@ function play() {
   return { client, told, seen, budget, grant }
 }
 
-test('who comes is asked who they are before more than the beginning of their init message is read', (t) => {
+test('a new client is authenticated before more than the start of its init message is read', (t) => {
   mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'] })
   t.after(() => mock.timers.reset())
   const { client, seen, budget, grant } = play()
@@ -65,7 +65,7 @@ test('who comes is asked who they are before more than the beginning of their in
   assert.equal(budget.bytes, 0)
 })
 
-test('a message has a minute, and another for each MiB of it; what is more than the pace waits', (t) => {
+test('a message may take a minute, plus a minute per MiB; reading pauses above the rate limit', (t) => {
   mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'] })
   t.after(() => mock.timers.reset())
   const { client, seen, told, budget, grant } = play()
@@ -90,7 +90,7 @@ test('a message has a minute, and another for each MiB of it; what is more than 
   assert.equal(budget.bytes, 0)
 })
 
-test('messages that wait are counted with what they cost', (t) => {
+test('queued messages are counted at their real cost', (t) => {
   mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'] })
   t.after(() => mock.timers.reset())
   const { client, seen, told, budget } = play()

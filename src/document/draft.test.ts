@@ -17,12 +17,12 @@ const opened = (length: number, keys: readonly Key[] = []): View =>
 const empty = (): View => opened(0)
 const draftOf = (view: View, left = Infinity): Draft => new Draft(view, { maxSize: 100, left })
 
-/** Makes the view what was decided. */
+/** Applies the draft's facts to the view. */
 function applyTo(view: View, { facts }: Draft): void {
   for (const fact of facts) apply(view, fact)
 }
 
-/** The keys that a subscriber takes along, so many at most, as others are told. */
+/** Removes up to `max` keys of a leaving subscriber, and returns them as they are sent to others. */
 function leave(draft: Draft, by: number, max?: number) {
   const { count, more } = draft.leave(by, max)
   const fact = draft.facts.at(-1)
@@ -39,7 +39,7 @@ function setting(name: string, oldVersion: number, newVersion: number, stored = 
   return { type: 'setKey', request: 1, stored, oldVersion, newVersion, ...texts }
 }
 
-test('of two appends at one offset one is accepted, and nothing counts before it is applied', () => {
+test('one of two appends at the same offset is accepted, and the view changes only when the draft is applied', () => {
   const view = empty()
   const draft = draftOf(view)
   assert.equal(draft.append(append(0, 'abc'), writer, ann), 'accepted')
@@ -50,7 +50,7 @@ test('of two appends at one offset one is accepted, and nothing counts before it
   assert.equal(view.length, 3)
 })
 
-test('who may not write is told so at the right offset only; a document has an end', () => {
+test('missing write permission is reported only at the correct offset; a document has a maximum size', () => {
   const draft = draftOf(empty())
   assert.equal(draft.append(append(5, 'x'), reader, ann), 'refused')
   assert.equal(draft.append(append(0, 'x'), reader, ann), 'notPermitted')
@@ -59,7 +59,7 @@ test('who may not write is told so at the right offset only; a document has an e
   assert.equal(draft.append(append(Infinity, 'x'), writer, ann), 'refused')
 })
 
-test('a key is set by whoever knows its version, and a missing one at version 0', () => {
+test('setting a key requires its current version, which is 0 for a missing key', () => {
   const view = empty()
   const draft = draftOf(view)
   assert.equal(draft.setKey(setting('k', 1, 2), writer, ann), 'refused')
@@ -77,7 +77,7 @@ test('a key is set by whoever knows its version, and a missing one at version 0'
   assert.equal(view.keyBytes, 2)
 })
 
-test('rights: readers have keys of their own only, admin: is for admins, a name has one lifetime', () => {
+test('readers may set only connection keys, admin: keys are for admins, and a name has one lifetime', () => {
   const draft = draftOf(empty())
   assert.equal(draft.setKey(setting('k', 0, 1), reader, ann), 'refused')
   assert.equal(draft.setKey(setting('cursor', 0, 1, false), reader, ann), 'set')
@@ -88,7 +88,7 @@ test('rights: readers have keys of their own only, admin: is for admins, a name 
   }
 })
 
-test('keys end with the connection that set them last', () => {
+test('connection keys are removed when the connection that last set them ends', () => {
   const view = empty()
   const first = draftOf(view)
   first.setKey(setting('a', 0, 1, false), writer, ann)
@@ -114,7 +114,7 @@ test('the keys of a document are bounded in number and bytes', () => {
   assert.equal(draft.setKey(setting('7', 1, 2, true, 'longer'), writer, ann), 'set')
 })
 
-test('what counts for the quota: bytes, a row for all that is appended, one for each stored key', () => {
+test('the quota counts bytes, one row for all appends, and one row per stored key', () => {
   const view = empty()
   const first = draftOf(view, 600)
   assert.equal(first.append(append(0, 'abc'), writer, ann), 'accepted')
@@ -133,7 +133,7 @@ test('what counts for the quota: bytes, a row for all that is appended, one for 
   assert.equal(second.setKey(setting('cursor', 0, 1, false), writer, ann), 'set')
 })
 
-test('the keys of a connection go so many at a time, those among them that were set just now', () => {
+test('a connection’s keys are removed in batches, including those that were just set', () => {
   const view = empty()
   const first = draftOf(view, 10_000)
   for (const name of ['a', 'b', 'c', 'd']) first.setKey(setting(name, 0, 1, false), writer, ann)
@@ -157,7 +157,7 @@ test('the keys of a connection go so many at a time, those among them that were 
   )
 })
 
-test('appends: by offset, right and length', () => {
+test('an append is decided by its offset, permission and length', () => {
   const right = writer
   const cases: [what: string, offset: number, length: number, who: Permissions, left: number, string][] = [
     ['at the end', 10, 3, right, Infinity, 'accepted'],
@@ -191,7 +191,7 @@ test('appends: by offset, right and length', () => {
   }
 })
 
-test('keys: by version, lifetime, name and right', () => {
+test('setting a key is decided by its version, lifetime, name and permission', () => {
   const admin: Permissions = { read: true, write: true, admin: true }
   const stored = { name: Buffer.from('stored'), value: Buffer.from('old'), version: 5 }
   const special = { name: Buffer.from('admin:x'), value: Buffer.from('old'), version: 1 }
@@ -232,7 +232,7 @@ test('keys: by version, lifetime, name and right', () => {
   }
 })
 
-test('a key as it is told: the same bytes when it was stored, set just now, and among all', () => {
+test('a key is encoded to the same bytes whether it was stored, was just set, or is one of several', () => {
   const bytes = '00000005 00000001 6b 00000003 6f6c64'.replaceAll(' ', '')
   const key = { name: Buffer.from('k'), value: Buffer.from('old'), version: 5 }
   const view = opened(0, [key, { ...key, name: Buffer.from('l') }])
@@ -248,7 +248,7 @@ test('a key as it is told: the same bytes when it was stored, set just now, and 
   assert.equal(other.keys.get('k')?.encoded.toString('hex'), bytes)
 })
 
-test('names of keys are bytes, whatever they are', () => {
+test('key names are arbitrary bytes', () => {
   const view = empty()
   const draft = draftOf(view)
   for (const name of [Buffer.from([0xff]), Buffer.from([0xfe]), Buffer.from([0xc3, 0xa9]), Buffer.from([0])])
@@ -257,7 +257,7 @@ test('names of keys are bytes, whatever they are', () => {
   assert.equal(view.keys.size, 4)
 })
 
-test('keys up to the last byte and the last piece of the quota, and again what those had that are gone', () => {
+test('keys can fill the size limit and the quota exactly, and removed keys free their space', () => {
   const megabyte = 1024 * 1024
   const whole = draftOf(empty())
   assert.equal(whole.setKey(setting('k', 0, 1, true, '.'.repeat(megabyte - 1)), writer, ann), 'set')

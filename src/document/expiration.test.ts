@@ -4,7 +4,7 @@ import { readExpiration } from './expiration.ts'
 
 const read = (text: string): string | null => readExpiration(text)?.toISOString() ?? null
 
-test('what the standard formatters of PHP, Python, Go, Ruby and Java write is taken', () => {
+test('the output of the standard formatters of PHP, Python, Go, Ruby and Java is accepted', () => {
   for (const text of [
     'Fri, 01 Jan 2100 00:00:00 GMT',
     'Fri, 01 Jan 2100 00:00:00 UTC',
@@ -31,7 +31,7 @@ test('what the standard formatters of PHP, Python, Go, Ruby and Java write is ta
   assert.equal(read('Tue, 29 Feb 2028 23:59:59 GMT'), '2028-02-29T23:59:59.000Z')
 })
 
-test('what is no moment is refused', () => {
+test('text that is not a valid timestamp is refused', () => {
   for (const text of [
     '',
     'tomorrow',

@@ -15,7 +15,7 @@ const payloads = (frames: Buffer): Buffer[] => readServerFrames(frames).frames.m
 const joined = (frames: readonly Buffer[]): Buffer =>
   Buffer.concat(frames.map((frame, index) => (index === 0 ? frame : frame.subarray(2))))
 
-test('a message is joined again, wherever it was cut: at every border, and byte by byte', () => {
+test('a message is reassembled wherever it was split: at every position, and byte by byte', () => {
   const message = initMessage('doc1', { data: 'Hi' })
   for (let at = 2; at <= message.length; at++) {
     const reassembler = new Reassembler(megabyte)
@@ -37,7 +37,7 @@ test('a message is joined again, wherever it was cut: at every border, and byte 
   assert.equal(reassembler.heldBytes, 0)
 })
 
-test('what breaks the rules of continuation is a fault, and so is a frame of one byte or none', () => {
+test('a frame that breaks the continuation rules is a fault, and so is a frame of one byte or none', () => {
   for (const frames of [
     [Buffer.from([0xff, 0])],
     [Buffer.from([4, 1]), Buffer.from([4, 0])],
@@ -49,7 +49,7 @@ test('what breaks the rules of continuation is a fault, and so is a frame of one
   }
 })
 
-test('a message that is too long is told of once, at its end, and nothing of it is kept', () => {
+test('a message that is too long is reported once, at its end, and none of it is kept', () => {
   const reassembler = new Reassembler(100)
   const frames = cut(appendMessage(0, Buffer.alloc(500)), 64)
   const results = frames.map((frame) => reassembler.push(frame))
@@ -60,7 +60,7 @@ test('a message that is too long is told of once, at its end, and nothing of it 
   assert.equal(reassembler.push(appendMessage(0, Buffer.alloc(100))).type, 'tooLong')
 })
 
-test('no frame is longer than the client takes, and together they are the message', () => {
+test('no frame exceeds the client’s limit, and together the frames form the message', () => {
   fc.assert(
     fc.property(
       fc.uint8Array({ minLength: 2, maxLength: 700 }),
@@ -82,7 +82,7 @@ test('no frame is longer than the client takes, and together they are the messag
   )
 })
 
-test('a message that comes in pages is cut as if it had come at once', () => {
+test('a message supplied in pages is fragmented as if it had been supplied whole', () => {
   const head = Buffer.from([5, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0])
   const data = Buffer.from(Array.from({ length: 1000 }, (_, index) => index % 256))
   for (const page of [1, 7, 50, 64, 98, 100, 999, 1000]) {
@@ -94,7 +94,7 @@ test('a message that comes in pages is cut as if it had come at once', () => {
   }
 })
 
-test('a broadcast has 64 KiB at most, whatever other messages may have', () => {
+test('a broadcast is limited to 64 KiB, whatever the limit for other messages', () => {
   const reassembler = new Reassembler(megabyte)
   const full = Buffer.concat([hex('04 00 00010000'), Buffer.alloc(64 * 1024)])
   assert.equal(reassembler.push(full).type, 'message')
@@ -109,7 +109,7 @@ test('a broadcast has 64 KiB at most, whatever other messages may have', () => {
   assert.deepEqual(new Reassembler(100).push(full), { type: 'tooLong', kind: 4, limit: 100 })
 })
 
-test('a frame that comes in parts is that frame, wherever it was parted', () => {
+test('a frame that arrives in parts is reassembled, wherever it was split', () => {
   const message = setKeyMessage({ old: 1, version: 2, name: 'name', value: 'value' })
   for (let first = 0; first <= message.length; first++)
     for (const second of [0, 1, 5]) {
@@ -123,7 +123,7 @@ test('a frame that comes in parts is that frame, wherever it was parted', () => 
     }
 })
 
-test('parts too are refused that break the rules, and what is given up is kept no more', () => {
+test('parts that break the rules are refused too, and a discarded message is released', () => {
   assert.equal(new Reassembler(megabyte).part(hex('ff 00 64'))?.text, 'a continuation of no message')
   const reassembler = new Reassembler(megabyte)
   reassembler.push(hex('02 01 00'))

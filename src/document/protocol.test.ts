@@ -20,7 +20,7 @@ import {
 
 const bytes = fc.uint8Array({ maxLength: 300 }).map((array) => Buffer.from(array))
 
-test('there are few lengths of frames: a client gets the longest that it takes', () => {
+test('there are only a few frame sizes: a client gets the largest that it accepts', () => {
   const asked = [0, 1, 64, 4096, 16_383, 16_384, 102_399, 102_400, 262_143, 262_144, 2 ** 32 - 1]
   assert.deepEqual(
     asked.map((maxFrameBytes) => {
@@ -31,7 +31,7 @@ test('there are few lengths of frames: a client gets the longest that it takes',
   )
 })
 
-test('init is read as it was written, in both versions', () => {
+test('init is parsed as it was written, in both versions', () => {
   const cases = fc.record({
     id: fc.uint8Array({ minLength: 1, maxLength: 255 }),
     version: fc.constantFrom(2, 3),
@@ -52,7 +52,7 @@ test('init is read as it was written, in both versions', () => {
   )
 })
 
-test('whatever bytes come, they are a command or a fault', () => {
+test('arbitrary bytes parse as either a command or a fault', () => {
   fc.assert(
     fc.property(fc.uint8Array({ minLength: 2, maxLength: 60 }), (array) => {
       const message = Buffer.from(array)
@@ -69,7 +69,7 @@ test('whatever bytes come, they are a command or a fault', () => {
   assert.deepEqual([parsed.newVersion, parsed.value.toString()], [2 ** 32 - 1, 'value'])
 })
 
-test('keys are written one behind the other', () => {
+test('keys are encoded one after another', () => {
   const keys = ['a', 'bc'].map((name, index) => ({
     name: Buffer.from(name),
     value: Buffer.from(name.repeat(index)),
@@ -84,10 +84,10 @@ test('keys are written one behind the other', () => {
   })
 })
 
-/** A frame of a client or a message of ours, as the hex that stands in docs/document.md. */
+/** A client frame or server message in hex, as shown in docs/document.md. */
 const said = (message: Buffer): string => message.toString('hex')
 
-test('the worked examples, from the client: understood byte for byte', () => {
+test('the worked examples of client messages are parsed byte for byte', () => {
   const init = { type: 'init', maxFrameBytes: 102_400, mode: 'openOrCreate', offset: 0, id: Buffer.from('d') }
   assert.deepEqual(parseInit(hex('01 00 0002 00000000 00 0000000000000000 01 64')), {
     ...init,
@@ -124,7 +124,7 @@ test('the worked examples, from the client: understood byte for byte', () => {
     assert.deepEqual(parseCommand(hex(`04 00 ${length} 78`)), { type: 'broadcast', data: Buffer.from('x') })
 })
 
-test('the worked examples, from the server: byte for byte', () => {
+test('the worked examples of server messages are encoded byte for byte', () => {
   const cases: [message: Buffer, bytes: string][] = [
     [appendHead(2, 0), '02 00 0000000000000000'],
     [appendHead(3, 2), '05 00 00000000 0000000000000002'],
@@ -154,7 +154,7 @@ test('the worked examples, from the server: byte for byte', () => {
   for (const [message, bytes] of cases) assert.equal(said(message), said(hex(bytes)))
 })
 
-test('init: what is wrong is said, and creation modes beyond the known ones are the first', () => {
+test('an invalid init is refused with a reason, and unknown creation modes are treated as the first mode', () => {
   const faulty = (bytes: string): string => {
     const init = parseInit(hex(bytes))
     return init.type === 'fault' ? `${init.code} ${init.text}` : init.type
@@ -197,7 +197,7 @@ test('init: what is wrong is said, and creation modes beyond the known ones are 
   assert.equal(init.type === 'init' && init.id.length, 1024)
 })
 
-test('the beginning of init is understood as soon as its id is there, and its data is not waited for', () => {
+test('the head of init is parsed as soon as its id has arrived, without waiting for its data', () => {
   for (const version of [2, 3]) {
     const message = initMessage('doc', { version, data: 'the data of it' })
     const end = message.length - 'the data of it'.length
@@ -211,7 +211,7 @@ test('the beginning of init is understood as soon as its id is there, and its da
   }
 })
 
-test('commands: what is too short for its fields, unknown, or out of place', () => {
+test('a command that is too short for its fields, unknown, or out of place is a fault', () => {
   const short = 'the message is shorter than its fields'
   const unknown = 'a message of an unknown type'
   const cases: [bytes: string, why: string][] = [

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { costOf, Quota } from './quota.ts'
 
-test('what is taken is settled: stored, given back, or in doubt until it is counted anew', async () => {
+test('reserved bytes are settled as stored, released, or in doubt until the next recount', async () => {
   const quota = new Quota(1000)
   await quota.recount(() => Promise.resolve(300))
   assert.equal(quota.left, 700)
   assert.equal(quota.take(600), true)
-  // Both are under way, and together they would be too much.
+  // Both are in flight, and together they would exceed the quota.
   assert.equal(quota.take(101), false)
   assert.equal(quota.take(100), true)
   assert.equal(quota.left, 0)
@@ -26,7 +26,7 @@ test('what is taken is settled: stored, given back, or in doubt until it is coun
   assert.equal(quota.left, 600)
 })
 
-test('what is written while it is counted is never counted too little', async () => {
+test('writes during a recount are never undercounted', async () => {
   const quota = new Quota(1000)
   quota.take(200)
   let tell = (_sum: number): void => undefined
@@ -36,13 +36,13 @@ test('what is written while it is counted is never counted too little', async ()
   quota.settle(300, 'stored')
   tell(200)
   await counted
-  // The first one is in the sum; whether it is could not be known.
+  // The first write is included in the sum, but the quota cannot know that.
   assert.deepEqual([quota.left, quota.doubtful], [300, true])
   await quota.recount(() => Promise.resolve(500))
   assert.deepEqual([quota.left, quota.doubtful], [500, false])
 })
 
-test('more than may be, as after a smaller limit was set, leaves nothing', async () => {
+test('usage above the limit, as after the limit was lowered, leaves no quota', async () => {
   const quota = new Quota(1000)
   await quota.recount(() => Promise.resolve(5000))
   assert.equal(quota.left, 0)
@@ -50,5 +50,5 @@ test('more than may be, as after a smaller limit was set, leaves nothing', async
   assert.equal(quota.take(-10), true)
 })
 
-test('a document costs 1 KiB, and what is in it 128 bytes more than its length', () =>
+test('a document costs 1 KiB, and its content costs its length plus 128 bytes', () =>
   assert.deepEqual([0, 1, 1000].map(costOf), [1024, 1153, 2152]))

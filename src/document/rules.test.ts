@@ -72,7 +72,7 @@ const isBuffer = (value: unknown): value is { data: number[] } =>
 const refusals = (facts: readonly Fact[]) =>
   facts.flatMap((fact) => (fact.type === 'refused' ? [[fact.to, fact.refusal] as const] : []))
 
-test('an append is written behind the end, and told with its place', () => {
+test('an append is written at the end, and broadcast with its offset', () => {
   const { write, facts, answers, taken } = decide(
     opened(3),
     [job(ann, append(3, 'abc')), job(bob, append(6, 'de'))],
@@ -90,7 +90,7 @@ test('an append is written behind the end, and told with its place', () => {
   )
 })
 
-test('each append that is not done: what its sender is told, and nothing is written', () => {
+test('a refused append writes nothing, and its sender gets the matching refusal', () => {
   const cases: [what: string, CommandJob, left: number, refusal: object][] = [
     [
       'at another offset',
@@ -142,7 +142,7 @@ test('each append that is not done: what its sender is told, and nothing is writ
   }
 })
 
-test('keys: those that are stored are written, all are told; what is refused is answered by its request', () => {
+test('stored keys are written, all keys are broadcast, and a refusal carries its request id', () => {
   const { write, facts } = decide(
     opened(),
     [
@@ -169,7 +169,7 @@ test('keys: those that are stored are written, all are told; what is refused is 
   ])
 })
 
-test('a broadcast is kept nowhere; of one that was too long its sender hears', () => {
+test('a broadcast is not stored; if it is too long, its sender gets an error', () => {
   const { write, facts } = decide(
     opened(),
     [job(ann, broadcast('here')), job(ann, tooLong(types.broadcast))],
@@ -182,7 +182,7 @@ test('a broadcast is kept nowhere; of one that was too long its sender hears', (
   ])
 })
 
-test('who has gone takes their keys along, 250 at a time', () => {
+test('the keys of a client that has left are removed, 250 at a time', () => {
   const view = opened()
   const set = decide(
     view,
@@ -202,7 +202,7 @@ test('who has gone takes their keys along, 250 at a time', () => {
   assert.deepEqual(decide(view, [leave], limits).facts, [])
 })
 
-test('what shares a commit is bounded in number and in cost, and is one job at least', () => {
+test('a commit’s batch is bounded in number and in cost, and has at least one job', () => {
   const many = Array.from({ length: 1000 }, () => job(ann, broadcast('x'), { cost: 400_000 }))
   assert.equal(batch(many), 250)
   assert.equal(batch(many.slice(0, 3)), 3)
@@ -210,7 +210,7 @@ test('what shares a commit is bounded in number and in cost, and is one job at l
   assert.equal(decide(opened(), [job(ann, broadcast('x'), { cost: 1e9 }), ...many], limits).taken, 1)
 })
 
-test('what the database refuses for good is refused to each sender in the form of their command', () => {
+test('a permanent database refusal is reported to each sender in the answer format of their command', () => {
   const why = fault('no')
   const jobs: Job[] = [
     job(ann, append(0, 'x')),
@@ -237,7 +237,7 @@ const step = fc.record({
   who: fc.constantFrom(writer, reader),
 })
 
-test('whatever happens: a replica that hears the facts as JSON has what the owner and the database have', () => {
+test('for any actions, a replica that receives the facts as JSON matches the owner and the database', () => {
   fc.assert(
     fc.property(fc.array(fc.array(step, { minLength: 1, maxLength: 4 }), { maxLength: 20 }), (runs) => {
       const [owner, replica] = [opened(), opened()]

@@ -48,7 +48,7 @@ after(async () => {
   await pg?.remove()
 })
 
-/** Everything of the documents but when they were used. */
+/** All stored document data except the times of last use. */
 const picture = async (): Promise<unknown> =>
   sql`
     select (select json_agg(json_build_array(number, id, length) order by number) from plenum.document) documents,
@@ -72,7 +72,7 @@ const long = randomBytes(3 * 1024 * 1024)
 const key = { name: Buffer.from('name'), value: Buffer.from('value'), version: 1 }
 const isPart = 'insert on plenum.document_part'
 
-test('what a trigger leaves out of a document is a refusal, and all of the write is undone', async () => {
+test('a document row that a trigger skips counts as a refusal, and the whole write is rolled back', async () => {
   const data = Buffer.from('text')
   const lengthOf = async (id: string): Promise<number | undefined> => (await findDocument(sql, id))?.length
   await isRefusedWhole('insert on plenum.document', () => createDocument(store, 'a', data, null))
@@ -101,7 +101,7 @@ test('what a trigger leaves out of a document is a refusal, and all of the write
   assert.equal(await deleteDocument(store, 'a'), 0)
 })
 
-test('so is what it leaves out of tokens and of what users may do', async () => {
+test('a token or user permission row that a trigger skips counts as a refusal too', async () => {
   const expiresAt = new Date(Date.now() + 60_000)
   const token = { token: Buffer.from('t'), document: 'b', user: 'u', permissions: 'rw', expiresAt }
   const add = () => addToken(store, { ...token, contents: Buffer.from('text') })
@@ -115,7 +115,7 @@ test('so is what it leaves out of tokens and of what users may do', async () => 
   await change()
 })
 
-test('so is what it leaves out of a purge, of what is used, and of who is to be called', async () => {
+test('a row that a trigger skips in a purge, a usage update or a pending webhook counts as a refusal too', async () => {
   await createDocument(store, 'old', Buffer.alloc(0), 7)
   await createDocument(store, 'used', Buffer.alloc(0), null)
   const expiry = { olderThanMs: -1000, used: ['used', 'b'] }
@@ -138,7 +138,7 @@ test('so is what it leaves out of a purge, of what is used, and of who is to be 
   await deleteDocument(store, 'used')
 })
 
-test('an application is called once for a document of which the database takes no note, and for all others', async (t) => {
+test('the webhook is called once for a document whose call cannot be recorded, and for all other documents', async (t) => {
   const calls: string[] = []
   const application = createServer((request, response) => {
     let body = ''

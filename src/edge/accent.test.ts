@@ -3,14 +3,14 @@ import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { accentsOf, contrast, difference, minContrast, minDifference, schemes } from './accent.ts'
 
-test('the contrast of two colors is that of WCAG', () => {
+test('the contrast of two colors follows WCAG', () => {
   assert.equal(contrast('#000000', '#ffffff'), 21)
   assert.equal(contrast('#777777', '#777777'), 1)
   assert.ok(Math.abs(contrast('#ffffff', '#767676') - 4.54) < 0.005)
   assert.equal(contrast('#1f63c4', '#ffffff'), contrast('#ffffff', '#1f63c4'))
 })
 
-test('whatever the color, text in it and on it can be read, on light and on dark screens', () => {
+test('for any accent color, text in it and on it is readable on light and dark screens', () => {
   const parts = ['00', '33', '66', '99', 'cc', 'ff']
   for (const red of parts)
     for (const green of parts)
@@ -29,26 +29,26 @@ test('whatever the color, text in it and on it can be read, on light and on dark
       }
 })
 
-test('the difference of two colors is that of Oklab', () => {
+test('the difference of two colors is their Oklab distance', () => {
   assert.ok(Math.abs(difference('#000000', '#ffffff') - 1) < 0.001)
   assert.equal(difference('#a3201c', '#a3201c'), 0)
   assert.ok(Math.abs(difference('#ff0000', '#00ff00') - 0.52) < 0.005)
 })
 
-test('a red accent stays, but buttons that do no harm are not red', () => {
+test('a red accent is kept, but harmless buttons are not red', () => {
   const { accent, main, onMain } = accentsOf('#b5171f').light
   assert.deepEqual([accent, main, onMain], ['#b5171f', schemes.light.ink, schemes.light.paper])
   assert.equal(accentsOf('#175c4c').light.main, '#175c4c')
 })
 
-test('a color that can be read stays what it is', () => {
+test('a readable color is left unchanged', () => {
   assert.equal(accentsOf('#175c4c').light.accent, '#175c4c')
   assert.equal(accentsOf('#ffcc00').dark.accent, '#ffcc00')
   assert.notEqual(accentsOf('#ffcc00').light.accent, '#ffcc00')
   assert.notEqual(accentsOf('#175c4c').dark.accent, '#175c4c')
 })
 
-test('what it is measured against is what the pages have', () => {
+test('the reference colors match those that the pages use', () => {
   const css = readFileSync(new URL('../page/client/kit/tokens.css', import.meta.url), 'utf8')
   const [light = '', dark = ''] = css.split('@media (prefers-color-scheme: dark)')
   for (const [part, { paper, card, ink, danger }] of [

@@ -11,14 +11,14 @@ test('an address is host and port, or the path of a socket', () => {
   assert.deepEqual(parseAddress('/run/plenum/socket'), { type: 'unix', path: '/run/plenum/socket' })
 })
 
-test('everything else is none', () => {
+test('anything else is not an address', () => {
   const none =
     '8199 localhost localhost: localhost:http localhost:65536 ::1:8199 [::1] [x]:1 http://localhost:1 run/socket :-1'
   for (const text of [...none.split(' '), '', 'a b:1', `/${'x'.repeat(103)}`])
     assert.equal(parseAddress(text), null, text)
 })
 
-test('two listeners collide where the system would refuse the second one', () => {
+test('two listeners collide if the system would refuse the second one', () => {
   const collides = (one: string, other: string): boolean => {
     const [a, b] = [parseAddress(one), parseAddress(other)]
     assert.ok(a && b)

@@ -9,7 +9,7 @@ function stage() {
     () => now,
     (secret, address) => many.push(`${secret} ${address}`),
   )
-  /** How many of so many wrong ones are looked at, one after the other. */
+  /** Makes `times` wrong guesses in a row, and returns how many of them were checked. */
   const guess = (address: string, times: number): number => {
     let looked = 0
     for (let n = 0; n < times; n++) {
@@ -22,7 +22,7 @@ function stage() {
   return { authThrottle, guess, many, pass: (ms: number) => (now += ms) }
 }
 
-test('what can be guessed is looked at ten times a minute for each network, kinds apart', () => {
+test('a guessable secret is checked ten times a minute per network, separately for each kind', () => {
   const { authThrottle, guess, many, pass } = stage()
   assert.equal(guess('192.0.2.1', 400), 10)
   pass(20_000)
@@ -36,7 +36,7 @@ test('what can be guessed is looked at ten times a minute for each network, kind
   assert.equal(guess('192.0.2.1', 400), 10)
 })
 
-test('of many networks each is heard once a minute, past a hundred failures in all', () => {
+test('after a hundred failures in total, each network gets one attempt a minute', () => {
   const { authThrottle, guess } = stage()
   const looked = Array.from({ length: 400 }, (_, n) => guess(`198.51.${n >> 8}.${n & 255}`, 10))
   assert.deepEqual(
@@ -46,7 +46,7 @@ test('of many networks each is heard once a minute, past a hundred failures in a
   assert.equal(authThrottle.lockedMs('password', '203.0.113.1'), null, 'who knows it is let in at once')
 })
 
-test('where somebody knows it others who guess do not lock them out', () => {
+test('wrong guesses by others do not lock out a network that has supplied the correct secret', () => {
   const { authThrottle, guess, pass } = stage()
   authThrottle.proven('password', '192.0.2.1')
   assert.equal(guess('192.0.2.1', 200), 200)
@@ -56,7 +56,7 @@ test('where somebody knows it others who guess do not lock them out', () => {
   assert.equal(guess('192.0.2.1', 5), 5)
 })
 
-test('what cannot be guessed is told late and one after the other, at most forty-one of one network', async (t) => {
+test('refusals of unguessable keys are delayed and spaced out, with at most forty-one waiting per network', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
   const { authThrottle, pass, many } = stage()
   const told: number[] = []
@@ -83,7 +83,7 @@ test('what cannot be guessed is told late and one after the other, at most forty
   assert.equal(await authThrottle.refused('192.0.2.2'), true)
 })
 
-test('22 characters are too many to be tried', () => {
+test('a secret of 22 characters is too long to guess', () => {
   assert.equal(isGuessable('6aa8b'), true)
   assert.equal(isGuessable('x'.repeat(21)), true)
   assert.equal(isGuessable('x'.repeat(22)), false)

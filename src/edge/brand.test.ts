@@ -45,7 +45,7 @@ function refusal(file: unknown, logo?: string | Uint8Array): string {
   return assert.fail(`was taken: ${JSON.stringify(file)}, ${String(logo)}`)
 }
 
-test('a name is enough; a logo is looked for beside the file', () => {
+test('a name is enough; a logo’s path is relative to the file', () => {
   assert.deepEqual(read({ name: ' Föreningen ' }), { name: 'Föreningen', logo: null, accents: null })
   const brand = read({ name: 'F', logo: 'logo', accent: '#FC0' }, svg)
   assert.deepEqual([brand.logo?.type, brand.logo?.bytes], ['image/svg+xml', svg.length])
@@ -55,7 +55,7 @@ test('a name is enough; a logo is looked for beside the file', () => {
   assert.equal(read(`\ufeff{"name":"F"}`).name, 'F')
 })
 
-test('a file that cannot be used is refused in words that say what to do', () => {
+test('an unusable file is refused with a message that says what to do', () => {
   for (const [file, words] of [
     ['{', /brand\.json is not JSON: it is to be like \{ "name"/],
     ['[]', /needs|has to hold one object/],
@@ -80,7 +80,7 @@ test('a file that cannot be used is refused in words that say what to do', () =>
     assert.match(refusal(file), words)
 })
 
-test('a logo that pages could not show is refused in words that say what to do', () => {
+test('a logo that pages could not show is refused with a message that says what to do', () => {
   const file = { name: 'F', logo: 'logo' }
   const big = Buffer.from(png)
   big.writeUInt32BE(5000, 16)
@@ -100,7 +100,7 @@ test('a logo that pages could not show is refused in words that say what to do',
     [png.subarray(0, -4), /PNG that is not complete/],
     [big, /has 5000 by 1 pixels: 2048 a side at most/],
     [Buffer.concat([png, Buffer.alloc(maxLogoBytes)]), /has more than 32 KiB/],
-    // Noise is as long compressed as it was.
+    // Random bytes do not compress.
     [
       Buffer.concat([png.subarray(0, 33), randomBytes(16 * 1024), png.subarray(-12)]),
       /adds 16\.\d KiB to each page/,
@@ -109,7 +109,7 @@ test('a logo that pages could not show is refused in words that say what to do',
     assert.match(refusal(file, logo), words)
 })
 
-test('an SVG as programs write them is taken', () => {
+test('an SVG as programs typically write it is accepted', () => {
   const file = { name: 'F', logo: 'logo' }
   for (const logo of [
     `<?xml version="1.0" encoding="UTF-8"?>\n<!-- by a program -->\n<!DOCTYPE svg PUBLIC "-//W3C//DTD SVG 1.1//EN" "http://www.w3.org/Graphics/SVG/1.1/DTD/svg11.dtd">\n${svg}\n`,
@@ -119,7 +119,7 @@ test('an SVG as programs write them is taken', () => {
     assert.equal(read(file, logo).logo?.type, 'image/svg+xml', logo)
 })
 
-test('whoever checks it reads what pages show', () => {
+test('the description of a brand states what pages show', () => {
   const brand = read({ name: 'F', logo: 'logo', accent: '#ffcc00' }, png)
   assert.match(
     describeBrand(brand),

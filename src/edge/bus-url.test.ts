@@ -9,7 +9,7 @@ const forms = {
 }
 const read = (text: string) => readSourceUrl(text, forms)
 
-test('a URL says where the bus is, who asks, and what for', () => {
+test('a URL gives the address of the bus, the credentials and the parameters', () => {
   const url = read('amqp://fedora:p%40%2Fss:w@[::1]:5671,b.example.org/%2Fpublic?bind=#&queue=a+b')
   assert.deepEqual(url, {
     scheme: 'amqp',
@@ -33,7 +33,7 @@ test('a URL says where the bus is, who asks, and what for', () => {
   assert.deepEqual([listener, endpoints, read('zmq://?bind=:1').endpoints], ['u', [], []])
 })
 
-test('what cannot be read is refused in words that repeat nothing of it', () => {
+test('an invalid URL is refused with a message that does not quote it', () => {
   for (const [text, reason] of [
     ['secret://host', /^the URL has to begin with local:, amqp:\/\/, zmq:\/\/$/],
     ['local:secret', /nothing but parameters/],

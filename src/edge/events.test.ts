@@ -11,7 +11,7 @@ const events = {
   failed: warn({}),
 } as const satisfies EventTable
 
-test('the type check lets only entries of a table be logged', () => {
+test('the type check allows only entries of a table to be logged', () => {
   const logged: unknown[] = []
   const log: Log<EntryOf<typeof events>> = (entry) => logged.push(entry)
   log({ level: 'info', event: 'came', room: 1, names: ['a'] })
@@ -30,12 +30,12 @@ test('the type check lets only entries of a table be logged', () => {
   assert.equal(logged.length, 8)
 })
 
-test('no two doors, and no door and the server, have an event of one name', () => {
+test('event names are unique across the doors and the server', () => {
   const names = [serverEvents, ...doors.map(({ events }) => events)].flatMap((table) => Object.keys(table))
   assert.deepEqual([...new Set(names)], names)
 })
 
-test('what the source of a door logs is in its table or in the one of the server', () => {
+test('every event that a door’s source code logs is in its own table or the server’s', () => {
   for (const { name, events } of doors) {
     const folder = fileURLToPath(new URL(`../${name}`, import.meta.url))
     const logged = readdirSync(folder, { recursive: true, encoding: 'utf8' })

@@ -4,7 +4,7 @@ import { readForm, readUrlencoded, TooManyFields } from './form.ts'
 
 const bytes = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte))
 
-test('an urlencoded form keeps its bytes, and of fields of one name the first', async () => {
+test('a urlencoded form keeps its bytes, and the first of several fields with the same name wins', async () => {
   const encoded = Array.from(bytes, (byte) => `%${byte.toString(16).padStart(2, '0')}`).join('')
   const form = await readForm(
     undefined,
@@ -17,7 +17,7 @@ test('an urlencoded form keeps its bytes, and of fields of one name the first', 
   assert.equal((await readUrlencoded(Buffer.alloc(0))).size, 0)
 })
 
-test('a multipart form as the platform writes it, with a file', async () => {
+test('a multipart form with a file is read as the platform writes it', async () => {
   const sent = new FormData()
   sent.set('method', 'createDocument')
   sent.set('contents', new Blob([bytes]), 'a name.bin')
@@ -33,13 +33,13 @@ test('a multipart form as the platform writes it, with a file', async () => {
     assert.equal(await readForm(type, body.subarray(0, length)), null)
 })
 
-test('what is no form is none', async () => {
+test('a body that is not a form yields null', async () => {
   assert.equal(await readForm('application/json', Buffer.from('{}')), null)
   assert.equal(await readForm('multipart/form-data', Buffer.from('--x--')), null)
   assert.equal(await readForm('multipart/form-data; boundary=x', Buffer.from('--x\r\n\r\n\r\n--x--')), null)
 })
 
-test('a form of more than 100 fields is not read, and others have their turn while a long one is', async () => {
+test('a form of more than 100 fields is refused, and reading a long form yields to the event loop', async () => {
   const part = '--x\r\ncontent-disposition: form-data; name="a"\r\n\r\n\r\n'
   await assert.rejects(readForm(undefined, Buffer.from('a&'.repeat(101))), TooManyFields)
   await assert.rejects(readForm(undefined, Buffer.from('&'.repeat(101))), TooManyFields)

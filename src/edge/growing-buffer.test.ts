@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { GrowingBuffer, owned } from './growing-buffer.ts'
 
-test('parts of any size are joined, in no more than twice the memory and never more than there may be', () => {
+test('parts of any size are joined, using at most twice their memory and never more than the limit', () => {
   const growing = new GrowingBuffer(100_000)
   let text = ''
   for (let n = 0; text.length < 90_000; n++) {
@@ -18,7 +18,7 @@ test('parts of any size are joined, in no more than twice the memory and never m
   assert.equal(growing.take().toString(), 'x')
 })
 
-test('what is kept does not keep a larger buffer', () => {
+test('a retained slice does not keep a larger buffer alive', () => {
   const large = Buffer.alloc(64 * 1024, 'x')
   assert.equal(owned(large.subarray(0, 10)).buffer.byteLength, 10)
   assert.equal(owned(large.subarray(0, 10)).toString(), 'xxxxxxxxxx')

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Histogram } from './histogram.ts'
 
-test('quantiles are right to a hundredth, and none without durations', () => {
+test('quantiles are accurate to one percent, and null when there are no durations', () => {
   const histogram = new Histogram()
   assert.equal(histogram.quantile(0.5), null)
   for (let n = 1; n <= 1000; n++) histogram.add(n / 10)
@@ -19,7 +19,7 @@ test('quantiles are right to a hundredth, and none without durations', () => {
   assert.equal(histogram.quantile(0.99), null)
 })
 
-test('whatever comes is counted', () => {
+test('every value is counted, however odd', () => {
   const histogram = new Histogram()
   for (const odd of [0, -1, 1e12, Number.NaN]) histogram.add(odd)
   assert.equal(
@@ -29,7 +29,7 @@ test('whatever comes is counted', () => {
   assert.ok((histogram.quantile(0.5) ?? -1) >= 0)
 })
 
-test('what two processes have counted is counted together', () => {
+test('the histograms of two processes can be merged', () => {
   const [one, other] = [new Histogram(), new Histogram()]
   for (let n = 1; n <= 100; n++) (n % 2 ? one : other).add(n)
   const all = new Histogram(JSON.parse(JSON.stringify(one.counts)) as number[])

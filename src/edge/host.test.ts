@@ -31,7 +31,7 @@ test('addresses, localhost and configured names are known hosts', () => {
     assert.equal(isKnownHost(host, names), true, host)
 })
 
-test('any other name is not, whatever it looks like', () => {
+test('any other name is unknown, however similar it looks', () => {
   for (const host of [
     'evil.example',
     'evil.example:8198',
@@ -59,11 +59,11 @@ test('any other name is not, whatever it looks like', () => {
     assert.equal(isKnownHost(host, names), false, host)
 })
 
-test('an origin that is any page names no host', () => {
+test('the wildcard origin adds no known host', () => {
   assert.equal(isKnownHost('evil.example', ownNames([], parseOrigins('*'), [])), false)
 })
 
-test('a request of another site is known by what the browser says; a link is none where it may lead here', () => {
+test('a cross-site request is recognized by the browser’s headers; a link is exempt where links are allowed', () => {
   const host = '127.0.0.1:8198'
   const link = {
     host,

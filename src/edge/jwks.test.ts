@@ -17,7 +17,7 @@ const pairs: Record<Algorithm, { publicKey: KeyObject; privateKey: KeyObject }> 
 }
 const inAMinute = (): number => Math.floor(Date.now() / 1000) + 60
 
-/** A JWT by one of the keys, which it names `kid`. */
+/** A JWT signed with one of the keys, which it identifies as `kid`. */
 async function tokenBy(algorithm: Algorithm, claims: object, kid: string = algorithm): Promise<string> {
   const key = { ...pairs[algorithm].privateKey.export({ format: 'jwk' }), alg: algorithm, kid }
   return await sign({ exp: inAMinute(), ...claims }, key as Parameters<typeof sign>[1], algorithm)
@@ -29,7 +29,7 @@ const published = (algorithm: Algorithm, more: object = {}): JsonWebKey => ({
   ...more,
 })
 
-/** Somebody who publishes what `answer` gives; and how often it was asked for. */
+/** Starts a server that publishes the result of `answer`, and counts its requests. */
 async function publish(t: TestContext, answer: () => { status?: number; body: unknown }) {
   const asked = { times: 0 }
   const server = createServer((_request, response) => {
@@ -42,7 +42,7 @@ async function publish(t: TestContext, answer: () => { status?: number; body: un
   return { asked, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/` }
 }
 
-test('JWTs are verified by the published key that they name, of each kind', async (t) => {
+test('JWTs are verified with the published key that they name, for each algorithm', async (t) => {
   const keys = [published('EdDSA'), published('ES256', { use: 'sig' }), published('RS256', { alg: 'RS256' })]
   const { url, asked } = await publish(t, () => ({ body: { keys } }))
   const jwks = new Jwks({ url, audience: 'us', clock: () => 0, onFailed: assert.fail })
@@ -55,7 +55,7 @@ test('JWTs are verified by the published key that they name, of each kind', asyn
     'for others': await tokenBy('EdDSA', { aud: 'them' }),
     'for nobody': await tokenBy('EdDSA', {}),
     'by another key': await tokenBy('ES256', { aud: 'us' }, 'EdDSA'),
-    // A public key is no secret: anybody could sign with it.
+    // A public key is not a secret: anybody could sign with it.
     'by the public key as a secret': await sign(
       { exp: inAMinute(), aud: 'us' },
       { kty: 'oct', k: published('RS256').n, alg: 'HS256', kid: 'RS256' } as Parameters<typeof sign>[1],
@@ -66,7 +66,7 @@ test('JWTs are verified by the published key that they name, of each kind', asyn
   for (const [what, token] of Object.entries(refused)) assert.equal(await jwks.verify(token), null, what)
 })
 
-test('for a key that is not known it is asked again, now and then, and what was had stays while nobody answers', async (t) => {
+test('an unknown key triggers a rate-limited refetch, and cached keys stay valid while the issuer is down', async (t) => {
   let now = 0
   let answer: { status?: number; body: unknown } = { body: { keys: [published('EdDSA')] } }
   const { url, asked } = await publish(t, () => answer)
@@ -97,7 +97,7 @@ test('for a key that is not known it is asked again, now and then, and what was 
   assert.ok(await jwks.verify(await tokenBy('RS256', {})))
 })
 
-test('an old set is fetched anew before it is used, but nobody waits for an issuer that has just failed', async (t) => {
+test('a stale key set is refetched before use, but nobody waits for an issuer that has just failed', async (t) => {
   let now = 0
   let answer: { status?: number; body: unknown } = {
     body: { keys: [published('EdDSA'), published('ES256')] },
@@ -114,7 +114,7 @@ test('an old set is fetched anew before it is used, but nobody waits for an issu
   now += 601_000
   answer = { status: 500, body: null }
   assert.ok(await isGood(second))
-  // A failure of long ago is no reason to trust the old set.
+  // An old failure is no reason to trust the stale set.
   now += 601_000
   answer = { body: { keys: [published('EdDSA')] } }
   assert.equal(await isGood(second), false)
@@ -124,12 +124,12 @@ test('an old set is fetched anew before it is used, but nobody waits for an issu
   assert.ok(await isGood(first))
   now += 6000
   answer = { body: { keys: [] } }
-  // It would be refused if it waited for the fetch that it starts.
+  // The token would be refused if verification waited for the fetch that it starts.
   assert.ok(await isGood(first))
   await until('that fetch has withdrawn the key', async () => !(await isGood(first)))
 })
 
-test('an Ed25519 key in PEM verifies what is signed by it, and nothing by a secret', async () => {
+test('an Ed25519 key in PEM verifies tokens signed with it, but none signed with a secret', async () => {
   const pem = pairs.EdDSA.publicKey.export({ format: 'pem', type: 'spki' }).toString()
   const jwk = readEd25519(pem)
   assert.ok(jwk)
@@ -142,7 +142,7 @@ test('an Ed25519 key in PEM verifies what is signed by it, and nothing by a secr
   assert.equal(readEd25519('no key'), null)
 })
 
-test('a JWT may be issued by a clock that is a little ahead, and not by one that is far from ours', async () => {
+test('a JWT is accepted if the issuer’s clock is slightly ahead, but not if it is far from ours', async () => {
   const secret = 'x'.repeat(32)
   const key = await importKey(Buffer.from(secret))
   const now = Math.floor(Date.now() / 1000)
@@ -160,7 +160,7 @@ test('a JWT may be issued by a clock that is a little ahead, and not by one that
     )
 })
 
-test('a JWT of the second in which rights were changed has been issued after that, where it says the second only', () => {
+test('a JWT with a whole-second issue time in the same second as a rights change counts as issued after it', () => {
   const changedAt = 1_800_000_000.7
   assert.deepEqual(
     [0, 1_799_999_999, 1_800_000_000, 1_800_000_001, 1_800_000_000.6, 1_800_000_000.8].map((issuedAt) =>

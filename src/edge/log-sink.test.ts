@@ -12,7 +12,7 @@ const { O_RDONLY, O_WRONLY, O_NONBLOCK } = constants
 /** The log is flushed at the end of the turn. */
 const turnEnd = (): Promise<void> => Promise.resolve()
 
-/** A pipe with a name, whose reader can come and go, and a sink that writes to it. */
+/** Creates a named pipe whose reader can close and reopen it, and a sink that writes to it. */
 function pipe(t: TestContext, maxBytes?: number) {
   const folder = mkdtempSync(join(tmpdir(), 'plenum-sink-'))
   const path = join(folder, 'pipe')
@@ -56,7 +56,7 @@ function pipe(t: TestContext, maxBytes?: number) {
 }
 
 suite('log sink', () => {
-  test('what its reader is there for is written before anything else happens, in its order', async (t) => {
+  test('while there is a reader, lines are written in order before anything else happens', async (t) => {
     const { sink, read } = pipe(t)
     for (const line of ['one\n', 'two\n', 'three\n']) sink.write(line)
     await turnEnd()
@@ -64,7 +64,7 @@ suite('log sink', () => {
     assert.equal(sink.lost, 0)
   })
 
-  test('what is written in one turn is not lost because it is much', async (t) => {
+  test('a large amount written in one turn is not lost', async (t) => {
     const { sink, read } = pipe(t, 10_000)
     const line = `${'x'.repeat(99)}\n`
     for (let n = 0; n < 500; n++) sink.write(line)
@@ -73,7 +73,7 @@ suite('log sink', () => {
     assert.equal(sink.lost, 0)
   })
 
-  test('what a reader that is gone has missed is told to the next one', async (t) => {
+  test('lines lost while the reader was gone are reported to the next reader', async (t) => {
     const { sink, gaps, read, close, open } = pipe(t)
     close()
     sink.write('one\n')
@@ -88,7 +88,7 @@ suite('log sink', () => {
     assert.equal(sink.lost, 2)
   })
 
-  test('a reader that does not read has so much kept for it, and no more', async (t) => {
+  test('only a bounded amount is buffered for a reader that does not read', async (t) => {
     const { sink, gaps, read } = pipe(t, 100_000)
     const line = `${'x'.repeat(999)}\n`
     for (let n = 0; n < 300; n++) sink.write(line)
@@ -106,7 +106,7 @@ suite('log sink', () => {
     assert.equal(got.replace(`gap of ${lost}\n`, ''), line.repeat(300 - lost))
   })
 
-  test('a line that was cut off is ended before the next one', async (t) => {
+  test('a truncated line is terminated before the next one', async (t) => {
     const { sink, read, close, open } = pipe(t)
     // More than the pipe holds: its first part is written, the rest is lost with the reader.
     sink.write(`${'x'.repeat(200_000)}\n`)
@@ -124,7 +124,7 @@ suite('log sink', () => {
     assert.match(read(), /^\nwhole\ngap of [12]\n$/)
   })
 
-  test('a word that cannot be stored is a failure; one that nobody reads is none', (t) => {
+  test('output that cannot be stored is a failure; output that nobody reads is not', (t) => {
     assert.equal(print(openSync('/dev/full', 'w'), 'word\n'), 'ENOSPC')
     const folder = mkdtempSync(join(tmpdir(), 'plenum-print-'))
     t.after(() => rmSync(folder, { recursive: true }))

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { LogThrottle } from './log-throttle.ts'
 
-test('it is said at once, then at most as often as it may be, with what was left out', () => {
+test('the first event is logged immediately, later ones at most once per interval, with the number skipped', () => {
   let now = 0
   const throttle = new LogThrottle(10, () => now)
   assert.equal(throttle.record(), 1)

@@ -13,7 +13,7 @@ function journal(entry: LogEntry): string {
   return said
 }
 
-test('words are a name and its value, also of a reload', () => {
+test('fields are written as name=value, including those of a reload', () => {
   const settings = { origin: 'https://one.example', rate: '1' }
   const certificate = 'valid until 2030'
   assert.equal(
@@ -27,7 +27,7 @@ test('words are a name and its value, also of a reload', () => {
   )
 })
 
-test('what a client says is one short line, and no key', () => {
+test('text from a client is logged as one short line, without any key', () => {
   assert.equal(shortHeader(`https://${'k'.repeat(54)}.example`), 'https://….example')
   const entry = { level: 'warn', event: 'originRefused', address: '::1', request: 'r' } as const
   assert.equal(

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Markup, markup } from './markup.ts'
 
-test('what is put in is text, pieces stay pieces, null is nothing', () => {
+test('interpolated values are escaped, nested markup is kept, and null renders as nothing', () => {
   const hostile = `<a href="x" title='y'>&amp;</a>`
   assert.equal(
     markup`<p title="${hostile}">${hostile}</p>`.text,

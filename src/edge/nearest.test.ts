@@ -4,7 +4,7 @@ import { nearest } from './nearest.ts'
 
 const known = ['origin', 'listen', 'adminlisten', 'ping', 'poll', 'document', 'document-origin']
 
-test('what was probably meant is found, and nothing that is far away', () => {
+test('the probably intended name is found, and no name that is too different', () => {
   for (const [given, meant] of [
     ['orign', 'origin'],
     ['Origin', 'origin'],

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { Hono } from 'hono'
 import { refuseRequest } from './notice.ts'
 
-test('who follows a link reads why it leads nowhere in their language, a program gets a word', async () => {
+test('a person who follows a dead link gets an explanation in their language; a program gets a short text', async () => {
   const app = new Hono()
   app.notFound((c) => refuseRequest(c, 404, 'not found'))
   app.get('/guessed', (c) => refuseRequest(c, 429, 'too many', { 'cache-control': 'no-store' }))

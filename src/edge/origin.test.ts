@@ -23,7 +23,7 @@ test('an origin is compared by scheme, host and port, not by its spelling', () =
   }
 })
 
-test('a port that is not the default one counts', () => {
+test('a non-default port is significant', () => {
   assert.equal(allows('http://localhost:3000', 'http://localhost:3000'), true)
   assert.equal(allows('http://localhost:3000', 'http://localhost'), false)
   assert.equal(allows('http://localhost', 'http://localhost:80'), true)
@@ -37,11 +37,11 @@ test('several origins are separated by commas', () => {
   assert.equal(allows(flag, 'https://c.example'), false)
 })
 
-test('international host names compare in the form that browsers send', () => {
+test('international host names are compared in the form that browsers send', () => {
   assert.equal(allows('https://bücher.example', 'https://xn--bcher-kva.example'), true)
 })
 
-test('schemes of native applications compare too', () => {
+test('schemes of native applications are compared too', () => {
   assert.equal(allows('capacitor://LOCALHOST', 'capacitor://localhost'), true)
   assert.equal(allows('capacitor://localhost', 'ionic://localhost'), false)
 })
@@ -69,7 +69,7 @@ test('a star stands for exactly one label, the first', () => {
     assert.equal(allows(flag, header), false, header)
 })
 
-test('an origin that no page can have is refused in words', () => {
+test('an origin that no page can have is refused with a reason', () => {
   for (const flag of [
     'https://a.example;https://b.example',
     'https://a.example;b.example',
@@ -93,7 +93,7 @@ test('a request without Origin is allowed', () => {
   assert.equal(isAllowedOrigin(noOrigins, 'https://a.example'), false)
 })
 
-test('what no browser sends is refused', () => {
+test('an Origin header that no browser would send is refused', () => {
   for (const header of [
     'null',
     '',

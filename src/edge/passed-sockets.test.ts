@@ -15,7 +15,7 @@ const take = (fds: string, names?: string, open = 100) =>
   )
 
 suite('passed sockets', () => {
-  test('all of them are taken, by their names', () => {
+  test('all sockets are taken, and assigned by name', () => {
     assert.deepEqual(take('0'), { listen: [], admin: [], profile: [] })
     assert.deepEqual(take('2'), { listen: [3, 4], admin: [], profile: [] })
     assert.deepEqual(take('2', 'plenum.socket:plenum.socket'), { listen: [3, 4], admin: [], profile: [] })
@@ -27,7 +27,7 @@ suite('passed sockets', () => {
     })
   })
 
-  test('those of another process are not, and nobody else gets the variables', () => {
+  test('sockets meant for another process are not taken, and the variables are not passed on', () => {
     const others = { LISTEN_PID: '41', LISTEN_FDS: '2', LISTEN_FDNAMES: 'nobody:knows' }
     assert.deepEqual(takePassedSockets(others, pid).listen, [])
     assert.deepEqual(takePassedSockets({ LISTEN_FDS: '2' }, pid).listen, [])
@@ -36,7 +36,7 @@ suite('passed sockets', () => {
     assert.deepEqual(ours, { HOME: '/' })
   })
 
-  test('what cannot be used is refused in words', () => {
+  test('unusable sockets are refused with a reason', () => {
     for (const [fds, names, words] of [
       ['1', 'status', /has the name "status": FileDescriptorName= takes listen, admin, profile$/],
       ['1', 'Admin', /has the name "Admin"/],

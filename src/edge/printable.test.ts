@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { printable } from './printable.ts'
 
-test('names do nothing in a terminal, and can still be read', () => {
+test('names cannot control a terminal, and stay readable', () => {
   assert.equal(printable('Zoë Šimková 漢字'), '"Zoë Šimková 漢字"')
   assert.equal(printable('a "quoted" \\ name'), String.raw`"a \"quoted\" \\ name"`)
   assert.equal(printable('\u001b[31mred\u0007\n'), String.raw`"\u001b[31mred\u0007\n"`)

@@ -7,7 +7,7 @@ import { WebSocketServer } from 'ws'
 import { clientFrame, opcodes, openRaw, upgradeRequest } from '../../test/support/raw-connection.ts'
 import { receiverOf, takeInParts } from './receiver.ts'
 
-test('long frames and fragments come in parts, a part in a turn; whole ones, pings and their order are as ever', async (t) => {
+test('long frames and fragments arrive in parts, one per turn; whole frames, pings and their order are unaffected', async (t) => {
   const server = new WebSocketServer({ port: 0, host: '127.0.0.1' })
   t.after(() => {
     for (const ws of server.clients) ws.terminate()
@@ -43,7 +43,7 @@ test('long frames and fragments come in parts, a part in a turn; whole ones, pin
     binary(small),
     binary(large),
     binary(Buffer.alloc(0)),
-    // A message of four fragments, one of them empty, with a ping in it; then many of one byte.
+    // A message of four fragments, one of them empty, with a ping in between; then many one-byte fragments.
     binary(long, false),
     ping,
     binary(Buffer.alloc(0), false, continuation),

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { RecentEntries } from './recent.ts'
 
-test('warnings and errors, the newest first, those that are alike as one, and fifty at most', () => {
+test('warnings and errors are listed newest first, with similar ones merged, and at most fifty', () => {
   let seconds = 0
   const recent = new RecentEntries(() => new Date(1000 * ++seconds))
   recent.add({ level: 'info', event: 'databaseBack', door: 'meetings' })

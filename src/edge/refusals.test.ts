@@ -3,7 +3,7 @@ import { mock, test } from 'node:test'
 import type { LogEntry } from './log.ts'
 import { Refusals } from './refusals.ts'
 
-test('of what strangers cause the first is logged at once, the others by their number, a line a minute', (t) => {
+test('the first refusal of a stranger is logged immediately, later ones as a count, one line a minute', (t) => {
   mock.timers.enable({ apis: ['setTimeout'] })
   t.after(() => mock.timers.reset())
   const logged: LogEntry[] = []
@@ -45,7 +45,7 @@ test('of what strangers cause the first is logged at once, the others by their n
   assert.equal(counted.length, 1000 + 2 + 5 + 2)
 })
 
-test('a name that a client gives is logged without what could be a key', () => {
+test('a host name from a client is logged without anything that could be a key', () => {
   const logged: LogEntry[] = []
   const refusals = new Refusals({ log: (entry) => logged.push(entry), count: () => undefined })
   refusals.refused('foreign host', { listener: 'listen', peer: '::1', host: `${'k'.repeat(54)}.example` })

@@ -4,7 +4,7 @@ import { clientAddress, clientNetwork } from './remote.ts'
 
 const proxied = { behindProxy: true, trustedHops: 1 }
 
-test('without a proxy the header is not looked at', () => {
+test('without a proxy the header is ignored', () => {
   assert.equal(
     clientAddress('192.0.2.1', '198.51.100.9', { behindProxy: false, trustedHops: 1 }),
     '192.0.2.1',
@@ -16,20 +16,20 @@ test('behind a proxy the last entry is the client', () => {
   assert.equal(clientAddress('127.0.0.1', '10.6.6.6, 198.51.100.9', proxied), '198.51.100.9')
 })
 
-test('with several proxies the entry that the outermost wrote is the client', () => {
+test('with several proxies the entry written by the outermost one is the client', () => {
   const trust = { behindProxy: true, trustedHops: 2 }
   assert.equal(clientAddress('127.0.0.1', '6.6.6.6,198.51.100.9 , 203.0.113.1', trust), '198.51.100.9')
   assert.equal(clientAddress('127.0.0.1', '203.0.113.1', trust), '127.0.0.1')
 })
 
-test('ports and brackets are taken off', () => {
+test('ports and brackets are stripped', () => {
   assert.equal(clientAddress('127.0.0.1', '198.51.100.9:1234', proxied), '198.51.100.9')
   assert.equal(clientAddress('127.0.0.1', '[2001:DB8::7]:1234', proxied), '2001:db8::7')
   assert.equal(clientAddress('127.0.0.1', '[2001:db8::7]', proxied), '2001:db8::7')
   assert.equal(clientAddress('127.0.0.1', '2001:db8::7', proxied), '2001:db8::7')
 })
 
-test('an IPv4 address is shown as one, however the socket saw it', () => {
+test('an IPv4 address is shown as IPv4, however the socket reported it', () => {
   assert.equal(clientAddress('::ffff:192.0.2.1', undefined, proxied), '192.0.2.1')
   assert.equal(clientAddress('127.0.0.1', '::FFFF:192.0.2.1', proxied), '192.0.2.1')
   for (const same of ['::ffff:c000:201', '0:0:0:0:0:FFFF:C000:0201', '[::ffff:c000:201]:1234'])
@@ -37,7 +37,7 @@ test('an IPv4 address is shown as one, however the socket saw it', () => {
   assert.equal(clientAddress('127.0.0.1', '64:ff9b::192.0.2.1', proxied), '64:ff9b::192.0.2.1')
 })
 
-test('what is not an address is not repeated', () => {
+test('a header value that is not an address is not echoed', () => {
   for (const header of [
     '',
     'unknown',
@@ -59,7 +59,7 @@ test('a Unix socket has no address', () => {
   assert.equal(clientAddress(undefined, '198.51.100.9', proxied), '198.51.100.9')
 })
 
-test('a client is an IPv4 address or an IPv6 network, and this machine is none', () => {
+test('a client is identified by its IPv4 address or IPv6 network, and this machine is not a client', () => {
   for (const [address, network] of [
     ['192.0.2.1', '192.0.2.1'],
     ['2001:db8:1:2:3:4:5:6', '2001:db8:1:2::/64'],

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { isLiteralPath } from './target.ts'
 
-test('a path without steps is taken as it stands', () => {
+test('a path without dot segments is literal', () => {
   for (const target of [
     '/',
     '/livez',
@@ -17,7 +17,7 @@ test('a path without steps is taken as it stands', () => {
     assert.equal(isLiteralPath(target), true, target)
 })
 
-test('a path with steps is not, however they are written', () => {
+test('a path with dot segments is not literal, however they are written', () => {
   for (const step of ['.', '..', '%2e', '%2E%2e', '.%2e', '%2E.'])
     for (const target of [
       `/${step}`,

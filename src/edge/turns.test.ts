@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { turn } from './turns.ts'
 
-test('callers go on in their order, a few at a time, and what else there is to do comes between them', async () => {
+test('callers resume in order, a few at a time, and other work runs in between', async () => {
   const gone: number[] = []
   const seen = new Set<number>()
   const looking = setInterval(() => seen.add(gone.length))

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { UpgradePacer } from './upgrade-pacer.ts'
 
-test('the first upgrade goes at once, a crowd in batches and in its order, and after a lull the next at once', async (t) => {
+test('the first upgrade is immediate, a crowd goes in ordered batches, and after a lull the next is immediate', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
   const pacer = new UpgradePacer()
   const gone: number[] = []

@@ -8,7 +8,7 @@ import { scheduleWrite, writeTogether } from './write-scheduler.ts'
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
 
-test('each in its turn, and only so much in a turn of the event loop', async () => {
+test('writers take turns, and only a bounded amount is written per turn of the event loop', async () => {
   const order: string[] = []
   const writer = (name: string, parts: number, bytes: number) => {
     let left = parts
@@ -44,7 +44,7 @@ async function openPair(): Promise<{ ours: Socket; theirs: Socket }> {
   return { ours, theirs }
 }
 
-test('bytes keep their order when the kernel takes a part of them, or the stream holds some back', async () => {
+test('bytes keep their order when the kernel accepts only some of them, or the stream buffers some', async () => {
   const { ours, theirs } = await openPair()
   const written: Buffer[] = []
   const write = (...lengths: number[]): void => {
@@ -63,7 +63,7 @@ test('bytes keep their order when the kernel takes a part of them, or the stream
   assert.ok((await read).equals(Buffer.concat(written)))
 })
 
-test('a write to a connection that the peer has reset is an error of that connection', async () => {
+test('a write to a connection that the peer has reset raises an error on that connection', async () => {
   const { ours, theirs } = await openPair()
   await turn()
   theirs.resetAndDestroy()

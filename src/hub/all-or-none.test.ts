@@ -4,7 +4,7 @@ import { allOrNone } from './all-or-none.ts'
 
 const closable = (name: string, closed: string[]) => ({ name, close: () => void closed.push(name) })
 
-test('what was opened before one that cannot be is closed again', async () => {
+test('if one resource cannot be opened, those opened before it are closed again', async () => {
   const closed: string[] = []
   const opening = allOrNone(async (keep) => {
     keep(closable('first', closed))
@@ -16,7 +16,7 @@ test('what was opened before one that cannot be is closed again', async () => {
   assert.deepEqual(closed, ['second', 'first'])
 })
 
-test('where all could be opened, they stay open', async () => {
+test('if all resources can be opened, they stay open', async () => {
   const closed: string[] = []
   const { name } = await allOrNone(async (keep) => keep(closable('only', closed)))
   assert.deepEqual([name, closed], ['only', []])

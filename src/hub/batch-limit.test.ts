@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { BatchLimit } from './batch-limit.ts'
 
-/** Does all of `items` but those in `bad`; returns what was done, what was refused, and in how many tries. */
+/** Processes all `items` except those in `bad`; returns the done and refused items, and the try count. */
 function run(items: readonly number[], bad: ReadonlySet<number>) {
   const batchLimit = new BatchLimit()
   const done: number[] = []
@@ -23,11 +23,11 @@ function run(items: readonly number[], bad: ReadonlySet<number>) {
 
 const many = Array.from({ length: 1000 }, (_, index) => index)
 
-test('what is not refused is done at once', () => {
+test('a batch with no refused item is done in one try', () => {
   assert.deepEqual(run(many, new Set()), { done: many, refused: [], tries: 1 })
 })
 
-test('one that is refused costs the others nothing but time, wherever it stands', () => {
+test('a refused item only delays the others, wherever it is in the batch', () => {
   for (const bad of [0, 1, 499, 500, 999]) {
     const { done, refused, tries } = run(many, new Set([bad]))
     assert.deepEqual(refused, [bad])
@@ -39,13 +39,13 @@ test('one that is refused costs the others nothing but time, wherever it stands'
   }
 })
 
-test('where everything is refused that is found out by little more than a try for each', () => {
+test('if all items are refused, finding that out takes little more than one try per item', () => {
   const { done, refused, tries } = run(many, new Set(many))
   assert.deepEqual([done, refused], [[], many])
   assert.ok(tries <= 1020, `${tries} tries`)
 })
 
-test('every other one', () => {
+test('if every other item is refused, the rest are done in about two tries per item at most', () => {
   const { done, refused, tries } = run(many, new Set(many.filter((item) => item % 2 === 1)))
   assert.equal(done.length, 500)
   assert.equal(refused.length, 500)

@@ -3,14 +3,14 @@ import { test } from 'node:test'
 import postgres from 'postgres'
 import { Batcher } from './batcher.ts'
 
-/** An error by which the database refuses something for its content. */
+/** An error with which the database refuses data because of its content. */
 const refusal = Object.assign(Object.create(postgres.PostgresError.prototype) as Error, {
   severity: 'ERROR',
   code: '22021',
   message: 'no such character',
 })
 
-test('what is asked together is one question, and each gets its own answer', async () => {
+test('concurrent requests share one query, and each gets its own answer', async () => {
   const asked: (readonly number[])[] = []
   const batcher = new Batcher<number, number>(async (numbers) => {
     asked.push(numbers)
@@ -23,7 +23,7 @@ test('what is asked together is one question, and each gets its own answer', asy
   assert.deepEqual(asked, [[1, 2, 3], [4], [5]])
 })
 
-test('where two questions may be under way the first two go at once, and all others together', async () => {
+test('if two queries may be in flight, the first two requests go immediately and the rest go together', async () => {
   const asked: (readonly number[])[] = []
   const ask = async (numbers: readonly number[]): Promise<readonly number[]> => {
     asked.push(numbers)
@@ -35,7 +35,7 @@ test('where two questions may be under way the first two go at once, and all oth
   assert.deepEqual(asked, [[1], [2], [3, 4]])
 })
 
-test('what the database refuses of one concerns no other; without an answer all hear of it', async () => {
+test('a request that the database refuses does not affect the others; if it does not answer, all of them fail', async () => {
   const batcher = new Batcher<number, number>(async (numbers) => {
     if (numbers.includes(0)) throw new Error('away')
     if (numbers.includes(3)) throw refusal
@@ -51,7 +51,7 @@ test('what the database refuses of one concerns no other; without an answer all 
   assert.equal(await batcher.ask(1), 1)
 })
 
-test('with a time to gather, a lone question goes at once, and those behind it wait for more', async (t) => {
+test('with a gathering delay, a lone request goes immediately and later ones wait for more', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
   const asked: (readonly number[])[] = []
   const ask = async (numbers: readonly number[]): Promise<readonly number[]> => {

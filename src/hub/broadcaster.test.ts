@@ -34,7 +34,7 @@ const frame = (text: string): Buffer => Buffer.from(text)
 const admin = { audiences: ['admins', 'readers'], format: 'stock' } as const
 const member = { audiences: ['members', 'readers'], format: 'stock' } as const
 
-test('all frames of a turn reach each socket in one write, in their order', async () => {
+test('all frames of a turn reach each socket in one write, in order', async () => {
   const { writes, broadcaster } = room({ ann: admin, bob: member })
   broadcaster.send('everyone', frame('1'))
   broadcaster.send('admins', frame('2a'))
@@ -44,7 +44,7 @@ test('all frames of a turn reach each socket in one write, in their order', asyn
   assert.deepEqual(writes, { ann: ['12a3'], bob: ['12m3'] })
 })
 
-test('who still lacks older lines gets all but the new ones', () => {
+test('a subscriber that still lacks older lines gets everything except new lines', () => {
   const { writes, broadcaster } = room({
     ann: { ...admin, audiences: ['admins'] },
     bob: member,
@@ -58,7 +58,7 @@ test('who still lacks older lines gets all but the new ones', () => {
   assert.deepEqual(writes, { ann: ['13a'], bob: ['123m'], cid: ['13m'] })
 })
 
-test('a frame goes to those who were there when it was sent, if the room is flushed before it changes', () => {
+test('a frame goes to the subscribers present when it was sent, if the room is flushed before they change', () => {
   const { writes, seats, broadcaster } = room({ ann: admin, bob: member })
   broadcaster.send('everyone', frame('1'))
   broadcaster.flush()
@@ -68,7 +68,7 @@ test('a frame goes to those who were there when it was sent, if the room is flus
   assert.deepEqual(writes, { ann: ['1', '2'], bob: ['1'] })
 })
 
-test('nothing is written where there is nothing to say', async () => {
+test('nothing is written when there is nothing to send', async () => {
   const { writes, broadcaster } = room({
     ann: admin,
     bob: member,
@@ -83,7 +83,7 @@ test('nothing is written where there is nothing to say', async () => {
   assert.deepEqual(writes, { ann: ['a', 'r'], bob: ['r'], cid: [] })
 })
 
-test('those who speak the newer form get that, and what is for them alone', () => {
+test('v1 subscribers get the v1 form of a frame, and the frames that exist only in v1', () => {
   const { writes, broadcaster } = room({ ann: admin, bob: { ...member, format: 'v1' } })
   broadcaster.send('everyone', frame('1'))
   broadcaster.send('everyone', frame('2'), frame('2n'))
@@ -93,7 +93,7 @@ test('those who speak the newer form get that, and what is for them alone', () =
   assert.deepEqual(writes, { ann: ['124'], bob: ['12n3n'] })
 })
 
-test('one gets something else than all others, or something of their own, in the same order', () => {
+test('one subscriber can get a substitute frame or a private one, and the order is kept', () => {
   const { writes, seats, broadcaster } = room({ ann: admin, bob: { ...member, format: 'v1' }, cid: member })
   const [ann, cid] = ['ann', 'cid'].map((name) => (seats.get(name) as Subscriber<Audience>).socket) as [
     Socket,
@@ -108,7 +108,7 @@ test('one gets something else than all others, or something of their own, in the
   assert.deepEqual(writes, { ann: ['1ab4'], bob: ['IIIIIIIV'], cid: ['124'] })
 })
 
-test('what is withdrawn reaches nobody but the one who gets something else', () => {
+test('a withdrawn frame reaches nobody, but its substitute is still delivered', () => {
   const { writes, seats, broadcaster } = room({ ann: admin, bob: member })
   const { socket } = seats.get('ann') as Subscriber<Audience>
   const entry = broadcaster.sendExcept('everyone', frame('1'), frame('1'), { socket, frame: frame('a') })
@@ -118,7 +118,7 @@ test('what is withdrawn reaches nobody but the one who gets something else', () 
   assert.deepEqual(writes, { ann: ['a2'], bob: ['2'] })
 })
 
-test('a message is cut for those who take no long pieces', () => {
+test('a message is fragmented for subscribers with a frame size limit', () => {
   const cut = (maxFrameBytes: number): Buffer => frame(`<${maxFrameBytes}>`)
   const { writes, broadcaster } = room({
     ann: { ...member, maxFrameBytes: 64 },

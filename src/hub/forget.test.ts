@@ -24,7 +24,7 @@ after(async () => {
 })
 
 for (const table of ['plenum.command', 'plenum.chat_command'] as const)
-  test(`ids in ${table} that the database refuses to delete stay, all other old ones go`, async () => {
+  test(`ids in ${table} that the database refuses to delete are kept, and all other old ones are deleted`, async () => {
     await sql.unsafe(`
       create table ${table} (id text, done_at timestamptz);
       insert into ${table} select n::text, now() - interval '2 hours' from generate_series(1, 20001) n;

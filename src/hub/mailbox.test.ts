@@ -7,7 +7,7 @@ const unexpected = (error: unknown): void => {
   throw error
 }
 
-test('a lone job is taken at once, and what comes meanwhile is taken together', async () => {
+test('a lone job is taken immediately, and jobs that arrive meanwhile are taken together', async () => {
   const runs: number[][] = []
   const mailbox = new Mailbox<number>({
     async consume(jobs) {
@@ -29,7 +29,7 @@ test('a lone job is taken at once, and what comes meanwhile is taken together', 
   await mailbox.idle()
 })
 
-test('jobs that a run does not take come again, in their order', async () => {
+test('jobs that a run does not take are offered again, in order', async () => {
   const runs: number[][] = []
   const mailbox = new Mailbox<number>({
     async consume(jobs) {
@@ -46,7 +46,7 @@ test('jobs that a run does not take come again, in their order', async () => {
   assert.deepEqual(runs, [[1], [2, 3, 4, 5], [4, 5]])
 })
 
-test('it says when it is full and takes what must not be lost all the same', async () => {
+test('a mailbox reports when it is full, but still accepts jobs that must not be lost', async () => {
   let release = (): void => undefined
   const mailbox = new Mailbox<number>({
     consume: (jobs) => new Promise((resolve) => (release = () => resolve(jobs.length))),
@@ -86,7 +86,7 @@ test('a consumer that rejects is reported once and gets nothing more', async () 
   assert.equal(runs, 1)
 })
 
-test('in one turn of the event loop one portion is handed over, also where nothing has to be waited for', async () => {
+test('one batch is handed over per turn of the event loop, even if there is nothing to wait for', async () => {
   let turn = 0
   const turns: number[] = []
   const mailbox = new Mailbox<string>({
@@ -104,7 +104,7 @@ test('in one turn of the event loop one portion is handed over, also where nothi
   setImmediate(next)
   mailbox.push('a', 'b')
   await Promise.resolve()
-  // The mailbox has had time to run empty, and has something to do again in the same turn.
+  // The mailbox has had time to empty, and gets more work in the same turn.
   mailbox.push('c')
   await mailbox.idle()
   assert.equal(new Set(turns).size, 3, turns.join(' '))

@@ -27,7 +27,7 @@ const open = (options: Partial<ConstructorParameters<typeof NatsBus>[0]> = {}): 
     ...options,
   })
 
-if (!hasNats) test('a bus by NATS', { skip: 'there is no nats-server' })
+if (!hasNats) test('a NATS bus', { skip: 'there is no nats-server' })
 else {
   busContract('NATS', async () => {
     let network = await openTcpProxy(portOf())
@@ -54,7 +54,7 @@ else {
     }
   })
 
-  test('what others say under another prefix is not heard, nor what is no message of a bus', async (t) => {
+  test('messages under another prefix are ignored, and so is anything that is not a bus message', async (t) => {
     const [bus, other] = [open(), open({ prefix: 'plenum.b' })]
     t.after(() => Promise.all([bus, other].map((one) => one.close())))
     const heard: string[] = []
@@ -77,7 +77,7 @@ else {
     assert.deepEqual(heard, ['back', 'ours'])
   })
 
-  test('a wrong password is told, without itself', async (t) => {
+  test('a wrong password is reported without being revealed', async (t) => {
     const bus = open({ password: 'wrong one' })
     t.after(() => bus.close())
     const reasons: string[] = []

@@ -14,7 +14,7 @@ function cacheOf(size: number, full: (key: string) => boolean = () => true, cloc
   return { cache, reads, get }
 }
 
-test('a page is read once for all who need it, and again only if it can have grown', async () => {
+test('a page is read once for all who need it, and again only if it may have grown', async () => {
   const { reads, get } = cacheOf(10, (key) => key === 'full')
   const [one, other] = await Promise.all([get('full'), get('full')])
   assert.equal(one, other)
@@ -25,7 +25,7 @@ test('a page is read once for all who need it, and again only if it can have gro
   assert.deepEqual(reads, ['full', 'growing', 'growing'])
 })
 
-test('pages that were not asked for of late make room', async () => {
+test('pages that were not requested recently are evicted', async () => {
   const { reads, get } = cacheOf(1024 * 1024)
   for (let n = 0; n < 32; n++) await get(`page ${n}`)
   await get('page 0')
@@ -38,7 +38,7 @@ test('pages that were not asked for of late make room', async () => {
   assert.equal(reads.length, before + 1)
 })
 
-test('a read that fails is not remembered', async () => {
+test('a failed read is not cached', async () => {
   const cache = new PageCache(() => 0)
   await assert.rejects(
     cache.get('key', () => Promise.reject(new Error('away'))),
@@ -48,20 +48,20 @@ test('a read that fails is not remembered', async () => {
   assert.equal(await cache.get('key', () => Promise.resolve(page)), page)
 })
 
-test('what was read is told from memory for a few seconds only', async () => {
+test('a page is served from memory for only a few seconds', async () => {
   let now = 1
   const { reads, get } = cacheOf(10, undefined, () => now)
   await get('page')
   now += 4000
   await get('page')
   assert.equal(reads.length, 1)
-  // However often it is asked for.
+  // This holds however often it is requested.
   now += 2000
   await Promise.all([get('page'), get('page')])
   assert.equal(reads.length, 2)
 })
 
-test('a page is as old as its read was when it began, however long that took', async () => {
+test('a page’s age counts from the start of its read, however long the read took', async () => {
   let now = 1
   const { reads, get } = cacheOf(10, undefined, () => now)
   const slow = get('page')
@@ -75,7 +75,7 @@ test('a page is as old as its read was when it began, however long that took', a
   assert.equal(reads.length, 2)
 })
 
-test('whoever waits for a page gets it, also where others have made no room for it meanwhile', async () => {
+test('a caller waiting for a page gets it, even if other pages have filled the cache meanwhile', async () => {
   const { cache, reads, get } = cacheOf(1024 * 1024)
   let answer: (page: Page) => void = () => undefined
   const slow = cache.get('slow', () => new Promise((resolve) => (answer = resolve)))
@@ -87,7 +87,7 @@ test('whoever waits for a page gets it, also where others have made no room for 
   assert.equal(reads.length, 40)
 })
 
-test('pages that are told to nobody any more take no memory', async (t) => {
+test('pages that are no longer served take no memory', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
   let now = 1
   const { cache, get } = cacheOf(1000, undefined, () => now)

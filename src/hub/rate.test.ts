@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { TokenBucket, RateLimit } from './rate.ts'
 
-test('a burst passes, then as many as the rate allows', () => {
+test('a burst is allowed, and after it only as much as the rate permits', () => {
   const limit = new RateLimit(3, () => 2)
   assert.deepEqual(
     [0, 0, 0, 0, 499, 500, 500, 10_000, 10_000, 10_000, 10_000].map((now) => limit.pass(now)),
@@ -10,12 +10,12 @@ test('a burst passes, then as many as the rate allows', () => {
   )
 })
 
-test('a rate of 0 is no limit', () => {
+test('a rate of 0 means no limit', () => {
   const limit = new RateLimit(1, () => 0)
   assert.ok(Array.from({ length: 1000 }, () => limit.pass(0)).every(Boolean))
 })
 
-test('a new rate counts from then on', () => {
+test('a new rate applies from the moment it is set', () => {
   let rate = 0
   const limit = new RateLimit(1, () => rate)
   assert.ok([0, 0, 0].every((now) => limit.pass(now)))
@@ -26,7 +26,7 @@ test('a new rate counts from then on', () => {
   )
 })
 
-test('a pace: what goes beyond the burst has to wait for as long as it takes', () => {
+test('pacing: spending beyond the burst has to wait until the tokens are refilled', () => {
   const pace = new TokenBucket(100, 50)
   assert.deepEqual(
     [

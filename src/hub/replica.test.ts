@@ -9,7 +9,7 @@ import type { Listening, Telling } from './telling.ts'
 
 type Audience = 'readers'
 type View = { newest: number }
-/** `late`: told without being the newest; the others have ids of their own. */
+/** `late`: announced although it is not the newest; the others have their own ids. */
 type Fact =
   | { type: 'said'; id: number; newest?: number }
   | { type: 'set'; key: string; value: string; by?: number }
@@ -64,7 +64,7 @@ function tell(_: View, fact: Fact): Telling<Audience, string, One>[] {
   }
 }
 
-/** A room at the position 10, and the pages that are read, one after the other. */
+/** A room at position 10, and the pages that its reads return, in order. */
 function play() {
   const pages: (() => Promise<{ frame: Buffer; last: number }>)[] = []
   const seen: string[] = []
@@ -115,7 +115,7 @@ function play() {
 
 const said = (id: number): Fact => ({ type: 'said', id })
 
-test('who joins without a fact hears of what comes, in the form they take', async () => {
+test('a subscriber that joins without a fact receives later facts in its own format', async () => {
   const { replica, join, publish } = play()
   const [old, v1] = [join(null), join(null, 10, 'v1')]
   publish(said(11), said(12))
@@ -133,7 +133,7 @@ test('who joins without a fact hears of what comes, in the form they take', asyn
   assert.deepEqual([old.socket.heard(), v1.socket.heard()], [[], ['l13 v1']])
 })
 
-test('who lacks little gets it from memory in the same turn; who lacks more, page by page', async () => {
+test('a subscriber that lacks few lines gets them from memory in the same turn; one that lacks more, page by page', async () => {
   const { join, publish, pages, seen } = play()
   publish(said(11), said(12))
   const near = join(11, 11)
@@ -153,7 +153,7 @@ test('who lacks little gets it from memory in the same turn; who lacks more, pag
   assert.deepEqual(seen, ['live', 'read 3 10', `${far.socket.id} late 13`, 'live'])
 })
 
-test('what is missed is read by those who had all before it; who reads already goes on', async () => {
+test('live subscribers read missed lines from the record; those already recovering continue', async () => {
   const { join, publish, pages, seen } = play()
   const page = (text: string, last: number) => () => Promise.resolve({ frame: textFrame(text), last })
   let answer = (): void => undefined
@@ -175,7 +175,7 @@ test('what is missed is read by those who had all before it; who reads already g
   assert.deepEqual(reads, ['read 3 10', 'read 11 5000', 'read 10 10'])
 })
 
-test('a line that appears late is told, and memory begins anew behind all that is known', async () => {
+test('a late line is announced, and the in-memory tail restarts after the newest known line', async () => {
   const { join, publish, pages, seen } = play()
   const { socket } = join(null)
   publish(said(12), { type: 'said', id: 11, newest: 15 })
@@ -187,7 +187,7 @@ test('a line that appears late is told, and memory begins anew behind all that i
   assert.deepEqual(seen, ['read 14 10', 'live'])
 })
 
-test('who has fallen behind with all others reads from there', async () => {
+test('when the whole replica has fallen behind, a subscriber recovers from where it stopped', async () => {
   const { replica, join, publish, pages, seen } = play()
   const { socket } = join(null)
   pages.push(() => Promise.resolve({ frame: textFrame('page'), last: 5000 }))
@@ -201,7 +201,7 @@ test('who has fallen behind with all others reads from there', async () => {
   )
 })
 
-test('whom the record does not concern never reads what was missed', async () => {
+test('a subscriber that does not get the record never reads missed lines', async () => {
   const { replica, join, publish, seen } = play()
   const one = join(null)
   one.isOnlooker = true
@@ -212,7 +212,7 @@ test('whom the record does not concern never reads what was missed', async () =>
   assert.deepEqual([one.socket.heard(), one.behind, seen], [[], null, []])
 })
 
-test('an error of ours while somebody recovers is theirs', async () => {
+test('an internal error during a subscriber’s recovery is attributed to that subscriber', async () => {
   const { join, pages, seen } = play()
   pages.push(() => Promise.reject(new Error('ours')))
   const { socket } = join(3)
@@ -220,7 +220,7 @@ test('an error of ours while somebody recovers is theirs', async () => {
   assert.deepEqual(seen, ['read 3 10', `${socket.id} Error: ours`])
 })
 
-test('of what changes more than once in a turn the newest is told; that it is gone, always', async () => {
+test('if a value changes more than once in a turn, only the newest is sent; a removal is always sent', async () => {
   const { join, publish } = play()
   const [ann, bob] = [join(null), join(null)]
   const set = (key: string, value: string): Fact => ({ type: 'set', key, value, by: ann.socket.id })
@@ -240,7 +240,7 @@ test('of what changes more than once in a turn the newest is told; that it is go
   assert.deepEqual(bob.socket.heard(), ['b=4'])
 })
 
-test('what is long goes by itself, after all that was before it', () => {
+test('a long message is sent on its own, after everything that preceded it', () => {
   const { join, publish } = play()
   const { socket } = join(null)
   const backlogs: number[] = []

@@ -6,7 +6,7 @@ import { Room } from './room.ts'
 import { Conflict, type FailurePolicy, RoomClosed } from './room-rules.ts'
 
 const lost = Object.assign(new Error('lost'), { code: 'ECONNRESET' })
-/** An error as the driver throws it for PostgreSQL. */
+/** A PostgreSQL error as the driver throws it. */
 const refused = Object.assign(Object.create(postgres.PostgresError.prototype) as Error, {
   message: 'refused',
   severity: 'ERROR',
@@ -19,7 +19,7 @@ const turns = async (): Promise<void> => {
 }
 
 const rooms: { close: () => void }[] = []
-// A room that cannot load its view tries again for as long as it is there.
+// A room that cannot load its view keeps retrying for as long as it exists.
 after(() => rooms.forEach((room) => room.close()))
 
 /** Creates a room of words that records its writes and broadcasts, with scripted commit results. */
@@ -121,7 +121,7 @@ test('a finished job is not handed to the next owner when the room moves during 
   assert.deepEqual(seen, ['done last vote', 'dropped next'])
 })
 
-test('reload: the view is loaded anew before the next decision; a conflict is decided about once more', async () => {
+test('reload: the view is reloaded before the next decision; after a conflict the job is decided again', async () => {
   const { seen, commits, stored, replica, say, loads } = play('reload', { view: null })
   await say('a')
   commits.push(lost)
@@ -140,13 +140,13 @@ test('reload: the view is loaded anew before the next decision; a conflict is de
   await say('e')
   seen.length = 0
   loads(() => Promise.reject(lost))
-  // All wait for the same.
+  // All jobs wait for the same load.
   await say('f', 'g')
   assert.deepEqual(seen, ['load', 'database failed', 'unavailable f,g'])
   assert.deepEqual(stored, ['a', 'c', 'd'])
 })
 
-test('close: the room is closed, and gives back each job once, those under way too', async () => {
+test('close: the room is closed and returns each job once, including those in progress', async () => {
   for (const failure of [lost, new Conflict('it has changed')]) {
     const { room, seen, commits, say } = play('close')
     commits.push(failure)
@@ -170,7 +170,7 @@ test('close: the room is closed, and gives back each job once, those under way t
   }
 })
 
-test('close: nothing is loaded but by work that goes alone', async () => {
+test('close: only exclusive work loads the view', async () => {
   const { room, seen, stored, say } = play('close', { view: null })
   await say('a')
   assert.deepEqual(seen, ['absent a'])
@@ -181,7 +181,7 @@ test('close: nothing is loaded but by work that goes alone', async () => {
   assert.deepEqual(seen, ['absent a', 'load', 'done b'])
 })
 
-test('reject: who asked hears so, and the room goes on', async () => {
+test('reject: the sender is notified, and the room continues', async () => {
   const { seen, commits, say } = play('reject')
   commits.push(lost)
   await say('a')
@@ -189,7 +189,7 @@ test('reject: who asked hears so, and the room goes on', async () => {
   assert.deepEqual(seen, ['database failed', 'unavailable a', 'done b'])
 })
 
-test('what the database refuses of one does not take the others along, by any policy', async () => {
+test('a job that the database refuses does not fail the others, under any policy', async () => {
   for (const onUnknown of ['reload', 'close', 'reject'] as const) {
     const { seen, commits, say } = play(onUnknown)
     commits.push(refused, refused, refused)
@@ -198,14 +198,14 @@ test('what the database refuses of one does not take the others along, by any po
   }
 })
 
-test('where another process owns the rooms jobs are dropped without an answer', async () => {
+test('if another process owns the rooms, jobs are dropped without an answer', async () => {
   const { seen, commits, say } = play('close')
   commits.push(fenced)
   await say('a')
   assert.deepEqual(seen, ['fenced', 'dropped a'])
 })
 
-test('an error of ours ends the room', async () => {
+test('an internal error ends the room', async () => {
   const { room, seen, commits, say } = play('reject')
   commits.push(new Error('ours'))
   await say('a')
@@ -213,7 +213,7 @@ test('an error of ours ends the room', async () => {
   assert.deepEqual(seen, ['Error: ours', 'dropped a'])
 })
 
-test('work that goes alone comes after all that was before it, and before all that comes', async () => {
+test('exclusive work runs after all earlier jobs and before all later ones', async () => {
   const { room, seen, replica, say } = play('close')
   room.push('a')
   const made = room.alone(async () => {
@@ -235,7 +235,7 @@ test('work that goes alone comes after all that was before it, and before all th
   assert.deepEqual(replica.view, ['a', 'made', 'b'])
 })
 
-test('a room that is closed, or ends in order, takes no work any more; what it has given up is answered once', async () => {
+test('a closed or draining room accepts no more work; each abandoned job is answered once', async () => {
   for (const failure of [null, lost, refused]) {
     const { room, seen, commits } = play('reject')
     commits.push(failure)
@@ -258,7 +258,7 @@ test('a room that is closed, or ends in order, takes no work any more; what it h
   assert.deepEqual(seen, ['done a'])
 })
 
-test('jobs overtake where the rules say so, but never work that goes alone', async () => {
+test('jobs overtake others if the rules say so, but never overtake exclusive work', async () => {
   const { room, stored } = play('reload', { batch: 1 })
   room.push('slow', 'slow', 'quick 1', 'slow', 'quick 2')
   const alone = room.alone(async () => stored.push('alone'))

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { StallDetector } from './stall-detector.ts'
 
-test('work stalls after five ticks of its own, whatever came before it', (t) => {
+test('work counts as stalled five ticks after its own start, whatever came before it', (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
   const detector = new StallDetector()
   const after = (ticks: number): boolean => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Tail } from './tail.ts'
 
-test('what was said since the beginning is there, from any line on', () => {
+test('the tail returns the lines since its start, from any line on', () => {
   const tail = new Tail<string>(() => 0)
   tail.restart(100)
   for (const id of [103, 104, 109]) tail.append(id, `l${id}`)
@@ -20,7 +20,7 @@ test('what was said since the beginning is there, from any line on', () => {
   assert.deepEqual(tail.since(100), [])
 })
 
-test('only so much is kept, and it says from where on', () => {
+test('the tail keeps a limited amount, and reports from which line on it is complete', () => {
   const tail = new Tail<string>(() => 0)
   const long = '.'.repeat(10_000)
   for (let id = 1; id <= 1000; id++) tail.append(id, long)
@@ -32,7 +32,7 @@ test('only so much is kept, and it says from where on', () => {
   assert.ok(kept.length >= 20 && kept.length <= 60, `${kept.length} lines are kept`)
 })
 
-test('it is bounded in lines too: a short one costs more than its length', () => {
+test('the number of lines is bounded too: a short line costs more than its length', () => {
   const tail = new Tail<string>(() => 0)
   for (let id = 1; id <= 30_000; id++) tail.append(id, '.')
   let from = 29_999
@@ -42,7 +42,7 @@ test('it is bounded in lines too: a short one costs more than its length', () =>
   assert.equal(tail.newest, 30_000)
 })
 
-test('a line longer than all that is kept leaves nothing but where it ends', () => {
+test('a line longer than the whole tail leaves only its end position', () => {
   const tail = new Tail<string>(() => 0)
   tail.append(6, '.'.repeat(600 * 1024))
   assert.equal(tail.covers(5), false)
@@ -51,7 +51,7 @@ test('a line longer than all that is kept leaves nothing but where it ends', () 
   assert.deepEqual(tail.since(6), ['seven'])
 })
 
-test('what was said is told from memory for a few seconds only', () => {
+test('lines are served from memory for only a few seconds', () => {
   let now = 0
   const tail = new Tail<string>(() => now)
   tail.append(1, 'one')

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Throttle } from './throttle.ts'
 
-test('what changes often is told at once, then once in a while, and its last change always', (t) => {
+test('frequent changes are reported immediately at first, then at intervals, and the last one always', (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
   let now = 1000
   let told = 0

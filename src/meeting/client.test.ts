@@ -30,7 +30,7 @@ function play({ isV1 = false, isIn = true, ratePerSecond = 5 } = {}) {
 }
 const line = (message: string, id?: string) => ({ type: 'message', message, id })
 
-test('what comes before it has joined waits, up to 16 frames, and is done then in its order', () => {
+test('up to 16 frames that arrive before the join are queued, and then handled in order', () => {
   const { client, socket, asked, send } = play({ isIn: false })
   for (let n = 0; n < 16; n++) send(n === 3 ? { type: 'dance' } : line(`early ${n}`))
   assert.deepEqual([asked, socket.heard()], [[], []])
@@ -40,7 +40,7 @@ test('what comes before it has joined waits, up to 16 frames, and is done then i
   assert.deepEqual(socket.heard(), ['{"type":"error","msg":"Unknown command"}'])
 })
 
-test('of more than that, or than 64 KiB of it, the rest is refused in one word', () => {
+test('frames beyond 16, or beyond 64 KiB, are refused with a single error', () => {
   for (const frames of [Array(20).fill('x'), Array(12).fill('x'.repeat(9000))]) {
     const { client, socket, asked, send } = play({ isIn: false })
     for (const text of frames) send(line(text))
@@ -50,7 +50,7 @@ test('of more than that, or than 64 KiB of it, the rest is refused in one word',
   }
 })
 
-test('who is refused has said nothing', () => {
+test('the commands of a refused client are discarded', () => {
   const { client, socket, asked, send } = play({ isIn: false })
   send({ type: 'open' })
   client.disconnect('You are not allowed to enter this meeting', 0)
@@ -65,7 +65,7 @@ test('who is refused has said nothing', () => {
   assert.deepEqual(more, [])
 })
 
-test('times of a disconnect are those of the record', (t) => {
+test('a disconnect gives its time in the same time zone as the record', (t) => {
   t.mock.timers.enable({ apis: ['Date'], now: Date.UTC(2026, 2, 14, 23, 30, 1, 999) })
   for (const [utcOffset, expected] of [
     [0, ['23:30:01', '2026-03-14']],
@@ -79,7 +79,7 @@ test('times of a disconnect are those of the record', (t) => {
   }
 })
 
-test('ends: newer clients get a code, the stock page none, for good or for now', () => {
+test('on a permanent or temporary close, v1 clients get a code and the stock page gets none', () => {
   for (const [isV1, codes] of [
     [true, [4000, 1012, 4505]],
     [false, [null, null, null]],
@@ -101,7 +101,7 @@ test('ends: newer clients get a code, the stock page none, for good or for now',
   }
 })
 
-test('twenty commands at once, then five a second; newer clients are told which one was too fast', () => {
+test('a burst of twenty commands is allowed, then five a second; v1 clients are told which one was too fast', () => {
   for (const isV1 of [true, false]) {
     const { socket, asked, send, time } = play({ isV1 })
     for (let n = 0; n < 21; n++) send(line('hi', `n${n}`))
@@ -119,7 +119,7 @@ test('twenty commands at once, then five a second; newer clients are told which 
   }
 })
 
-test('what is no text is refused; what is ignored is acknowledged where it has an id', () => {
+test('a frame that is not text is refused; an ignored command is acknowledged if it has an id', () => {
   const { client, socket, asked, send } = play({ isV1: true })
   client.frame(Buffer.from([0xc3]), false)
   client.frame(Buffer.from('{"type":"open"}'), true)
@@ -132,7 +132,7 @@ test('what is no text is refused; what is ignored is acknowledged where it has a
   assert.match(heard.slice(2).join(), /^\{"type":"ack","data":\{"id":"a","now":\d{13}\}\}$/)
 })
 
-test('who waits for its being decided hears of it once: joined, refused, ended', () => {
+test('the whenDecided callback runs once, whether the client joins, is refused or ends', () => {
   const decisions = [
     (client: Client) => client.joined('joined'),
     (client: Client) => client.disconnect('This meeting no longer exists', 0),
@@ -149,7 +149,7 @@ test('who waits for its being decided hears of it once: joined, refused, ended',
   }
 })
 
-test('a rejection is answered with what it says', () => {
+test('a rejection is answered with its contents', () => {
   const { client, socket } = play({ isV1: true })
   client.reply(reject('Invalid vote'), 'a')
   client.reply(reject('Busy', { again: true }), null)

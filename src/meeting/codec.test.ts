@@ -24,7 +24,7 @@ const jobs: { [Type in Job['type']]: Extract<Job, { type: Type }> } = {
   },
 }
 
-test('each job reaches another node as it is, or does not go there', () => {
+test('each job either reaches another node unchanged or is not forwarded', () => {
   for (const job of Object.values(jobs))
     if (!codec.isForOwner(job)) assert.deepEqual(codec.jobFrom(onTheWay(codec.job(job))), job)
   assert.deepEqual(
@@ -35,7 +35,7 @@ test('each job reaches another node as it is, or does not go there', () => {
   )
 })
 
-test('lines reach another node as they are, also across midnight, and what only the owner needs does not go', () => {
+test('lines reach another node unchanged, even across midnight, without the data that only the owner needs', () => {
   const stamps = [
     ['2026-01-01', '23:59:58'],
     ['2026-01-01', '23:59:59'],
@@ -47,13 +47,13 @@ test('lines reach another node as they are, also across midnight, and what only 
       return { id, time, date, from, fromname: `Zoë ${from}`, color: `${from}`, message: `"line" ${id}` }
     }),
   )
-  // Members get the same bytes at every node, so the order of the fields counts too.
+  // Members get the same bytes at every node, so the order of the fields matters too.
   for (const fact of [{ type: 'said', lines, time: 't' }, { type: 'vanished' }] as const)
     assert.equal(JSON.stringify(codec.factFrom(onTheWay(codec.fact(fact)))), JSON.stringify(fact))
   assert.equal(codec.fact({ type: 'commandsDone', commands: [] }), null)
 })
 
-test('a command keeps its first origin, also when it is forwarded again', () => {
+test('a command keeps its first origin, even when it is forwarded again', () => {
   const { command } = jobs
   const origin = { node: 2, n: 17 }
   const marked = codec.withOrigin(command, origin)
@@ -64,7 +64,7 @@ test('a command keeps its first origin, also when it is forwarded again', () => 
   assert.deepEqual(codec.withOrigin(jobs.ended, origin), jobs.ended)
 })
 
-test('an answer crosses without the job, which is known there', () => {
+test('an answer is sent without its job, which the receiving node already has', () => {
   const job = { ...jobs.command, id: 'mine' }
   const packed = codec.answer({ type: 'done', job, id: 'mine' })
   assert.deepEqual(packed, { type: 'done', id: 'mine' })
@@ -73,7 +73,7 @@ test('an answer crosses without the job, which is known there', () => {
   assert.deepEqual(codec.answerTo(onTheWay(codec.answer(rejection)), job), rejection)
 })
 
-test('another node sees the meeting as its owner does; times are from now, as their clocks differ', () => {
+test('another node sees the meeting as its owner does; times are relative, because their clocks differ', () => {
   const meeting = meetingOf({
     attendees: [ada, away(attendeeOf(2), 60_000), eve],
     banned: [5],
@@ -89,13 +89,13 @@ test('another node sees the meeting as its owner does; times are from now, as th
   assert.deepEqual(seen, { ...expected, revision: 0 })
 })
 
-test('who is refused something elsewhere is told why in the same words', () => {
+test('a refusal from another node is explained in the same words', () => {
   const refusal = codec.refusal('The record is full')
   assert.ok(refusal instanceof RefusedElsewhere)
   assert.equal(codec.explain(refusal), 'The record is full')
 })
 
-test('a chair is told the GRANT that the roll lacks, and no other words of the database', () => {
+test('a chair is told which GRANT the roll lacks, but no other text from the database', () => {
   const text = 'The roll cannot be read: GRANT SELECT ON membership_meeting_members TO plenum'
   const told = (code: string): string => explain(Object.assign(new Error(text), { code }))
   assert.equal(told(rollState), text)

@@ -54,7 +54,7 @@ function whoMay(command: Command | V1Command, random: Random): number {
   return asked.type === 'openUrn' ? 1 : 2
 }
 
-test('whatever is said in an assembly is done or refused, in secret votes too that tellers seal and sign', () => {
+test('any command in an assembly is either done or refused, even in secret votes that tellers seal and sign', () => {
   const done = new Set<string>()
   for (let seed = 0; seed < meetings; seed++) {
     const random = new Random(seed)

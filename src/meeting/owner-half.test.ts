@@ -8,7 +8,7 @@ import { elsewhere, missing } from './owner-half.ts'
 const connectionOf = (node: number, n: number): number => node * idsOfNode + n
 const at = (id: number, subscriber: number) => attendeeOf(id, { presence: { type: 'here', subscriber } })
 
-test('who takes a meeting over believes that those are here whose nodes it hears, and no others', () => {
+test('a node that takes a meeting over treats attendees as present only if it hears from their nodes', () => {
   const [own, heard, silent] = [1, 2, 3].map((node) => connectionOf(node, 7)) as [number, number, number]
   const view = meetingOf({ attendees: [at(1, own), at(2, heard), at(3, silent), away(attendeeOf(4), 1)] })
   const nodes = { number: 1, isHeard: (node: number) => node < 3 }
@@ -16,7 +16,7 @@ test('who takes a meeting over believes that those are here whose nodes it hears
   assert.deepEqual(elsewhere(null, nodes), [])
 })
 
-test('the owner of a meeting is told who is here after all, and who has gone without its knowing', () => {
+test('a meeting’s owner is notified of attendees who are present after all, and of those who left unnoticed', () => {
   const node = 2
   const [here, gone, waiting] = [1, 2, 3].map((n) => connectionOf(node, n)) as [number, number, number]
   // Ada is connected elsewhere.

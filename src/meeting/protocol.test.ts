@@ -51,7 +51,7 @@ test('adduser, removeuser: name, color and id of a member, and nothing else', ()
   )
 })
 
-test('who is represented by a proxy is told in the newer format, and only there', () => {
+test('representation by a proxy appears only in the v1 format', () => {
   const zoe = { id: 12, name: 'Zoë', color: '0', proxyName: 'Ivan' }
   const { stock, v1 } = addUserFrame(zoe)
   told(stock, '{"type":"adduser","data":{"name":"Zoë","color":"0","id":12}}')
@@ -75,7 +75,7 @@ test('the bytes of a frame are those of an unmasked text frame', () => {
   assert.equal(errorFrame(reject('é'), null).toString('latin1'), '\x81\x1b{"type":"error","msg":"Ã©"}')
 })
 
-test('users: those who are in, away or not, in the order in which they came', () => {
+test('users: all attendees, away or not, in the order in which they joined', () => {
   told(
     usersFrame([eve, away(ada, 1), bob]).stock,
     '{"type":"users","data":{"users":[{"name":"Eve","color":"3","id":3},' +
@@ -84,7 +84,7 @@ test('users: those who are in, away or not, in the order in which they came', ()
   told(usersFrame([]).stock, '{"type":"users","data":{"users":[]}}')
 })
 
-test('status: a pending meeting has neither, nor has a closed one', () => {
+test('status: both flags are false for a pending meeting and for a closed one', () => {
   for (const [state, isopen, isfinished] of [
     ['pending', false, false],
     ['open', true, false],
@@ -97,7 +97,7 @@ test('status: a pending meeting has neither, nor has a closed one', () => {
     )
 })
 
-test('poll: admins see who has voted; newer clients its id and times, before all else', () => {
+test('poll: admins see who has voted; v1 clients get its id and times, before everything else', () => {
   const poll = teaPoll([
     [3, 1],
     [1, 1],
@@ -115,14 +115,14 @@ test('poll: admins see who has voted; newer clients its id and times, before all
   )
 })
 
-test('poll, where there is none: null, for everyone', () => {
+test('poll: null for everyone if there is no poll', () => {
   const nothing = '{"type":"poll","data":null}'
   told(noPollFrame, nothing)
   told(pollFrame(null, 'admins'), nothing)
   told(pollFrame(null, 'members', { closesAt: 1, now: 1 }), nothing)
 })
 
-test('pollend: an aborted poll has no sums', () => {
+test('pollend: an aborted poll has no totals', () => {
   const result = { id: 8, question: 'Q', answers: ['a', 'b'] }
   told(
     pollEndFrame({ ...result, tally: [40, 2], ending: 'time' }),
@@ -134,7 +134,7 @@ test('pollend: an aborted poll has no sums', () => {
   )
 })
 
-test('error: a text; an id and whether to try again where the command had an id', () => {
+test('error: a text, plus an id and whether to retry if the command had an id', () => {
   told(errorFrame(reject('Invalid vote'), null), '{"type":"error","msg":"Invalid vote"}')
   told(errorFrame(reject('Busy', { again: true }), null), '{"type":"error","msg":"Busy"}')
   told(errorFrame(reject('Invalid vote'), 'a-1'), '{"type":"error","msg":"Invalid vote","id":"a-1"}')
@@ -144,7 +144,7 @@ test('error: a text; an id and whether to try again where the command had an id'
   )
 })
 
-test('ack', () =>
+test('ack: the id of the command, and the current time', () =>
   told(ackFrame('pQ3x0-1', 1773514931123), '{"type":"ack","data":{"id":"pQ3x0-1","now":1773514931123}}'))
 
 test('message, messages: lines of the record', () => {
@@ -183,7 +183,7 @@ test('a frame of more than 64 KiB has its length in eight bytes', () => {
   assert.equal(frame.length, 10 + 70_002 + 26)
 })
 
-test('meeting: state, and the admins who are in', () => {
+test('meeting: the state, and the admins who are attending', () => {
   assert.equal(subprotocol, 'plenum.v1')
   for (const state of ['pending', 'open', 'finished', 'closed'] as const)
     told(
@@ -196,7 +196,7 @@ test('meeting: state, and the admins who are in', () => {
   )
 })
 
-test('welcome: who one is, and what one may do', () => {
+test('welcome: the client’s identity and permissions', () => {
   const server = {
     version: '0.1.0',
     now: 1773514931123,
@@ -239,7 +239,7 @@ test('welcome: who one is, and what one may do', () => {
   )
 })
 
-test('how connections end: each text for good has a close code from 4500 on, those for now one below', () => {
+test('disconnects: each permanent reason has a close code of 4500 or above, temporary ones a lower code', () => {
   const expected: Record<keyof typeof disconnects, [text: string, code: number]> = {
     notAllowed: ['You are not allowed to enter this meeting', 4500],
     finished: ['This meeting is already finished and can no longer be joined.', 4501],
@@ -265,7 +265,7 @@ function understood(text: string, isV1 = false): { id: string | null; command: u
 }
 const asked = (message: unknown): unknown => understood(JSON.stringify(message)).command
 
-test('what is no JSON object with a type is refused in words', () => {
+test('anything but a JSON object with a type is refused with an error text', () => {
   const cases: [text: string, why: string][] = [
     ['', 'Invalid JSON'],
     ['{', 'Invalid JSON'],
@@ -299,14 +299,14 @@ test('what is no JSON object with a type is refused in words', () => {
       assert.deepEqual(understood(text, isV1), { id: null, command: why }, text.slice(0, 40))
 })
 
-test('commands without fields: others are ignored, and of a field that is there twice the last one counts', () => {
+test('commands without fields: extra fields are ignored, and the last of a duplicated field counts', () => {
   assert.deepEqual(asked({ type: 'open' }), { type: 'open' })
   assert.deepEqual(asked({ type: 'finish', force: true }), { type: 'finish' })
   assert.deepEqual(asked({ type: 'abortpoll', question: 7 }), { type: 'abortPoll' })
   assert.deepEqual(understood('{"type":"open","type":"finish"}').command, { type: 'finish' })
 })
 
-test('message: trimmed and cleaned; nothing left is ignored', () => {
+test('message: the text is trimmed and cleaned, and ignored if nothing is left', () => {
   const say = (message: unknown): unknown => asked({ type: 'message', message })
   const saying = (text: string) => ({ type: 'say', text })
   const cases: [message: unknown, expected: unknown][] = [
@@ -338,7 +338,7 @@ test('message: trimmed and cleaned; nothing left is ignored', () => {
     assert.deepEqual(say(message), expected, String(message).slice(0, 40))
 })
 
-test('vote: what cannot be an answer is passed on as none, for that is said only where there is a poll', () => {
+test('vote: an invalid answer is passed on as null, because it is reported only if there is a poll', () => {
   const vote = (vote: unknown, question: unknown = 'Q'): unknown => asked({ type: 'vote', question, vote })
   const voting = (answer: number | null) => ({ type: 'vote', question: 'Q', poll: null, answer })
   for (const answer of [0, 4, -1, 2 ** 53 - 1]) assert.deepEqual(vote(answer), voting(answer))
@@ -348,11 +348,11 @@ test('vote: what cannot be an answer is passed on as none, for that is said only
   for (const question of [undefined, null, 7, ['Q'], {}])
     assert.deepEqual(asked({ type: 'vote', question, vote: 0 }), 'Invalid or no question')
   assert.deepEqual(vote(0, ''), { ...voting(0), question: '' })
-  // Only v1 clients say for which poll it is.
+  // Only v1 clients say which poll a vote is for.
   assert.deepEqual(asked({ type: 'vote', question: 'Q', vote: 0, poll: 'x' }), voting(0))
 })
 
-test('newpoll: folded, and within its limits; what is wrong stands inside it', () => {
+test('newpoll: texts are folded and limits checked; an error is carried inside the command', () => {
   const right = { type: 'newpoll', question: 'Q', answers: ['Yes', 'No'], minutes: 3 }
   const draft = (changes: object): unknown => {
     const command = asked({ ...right, ...changes }) as { type: string; draft: object }
@@ -408,7 +408,7 @@ test('newpoll: folded, and within its limits; what is wrong stands inside it', (
     assert.deepEqual(draft(changes), expected, JSON.stringify(changes).slice(0, 60))
 })
 
-test('kick: a member, and whether they may return; what is wrong stands inside it', () => {
+test('kick: a member, and whether they may return; an error is carried inside the command', () => {
   const target = (fields: object): unknown => {
     const command = asked({ type: 'kick', ...fields }) as { type: string; target: object }
     assert.equal(command.type, 'kick')
@@ -436,7 +436,7 @@ test('kick: a member, and whether they may return; what is wrong stands inside i
   for (const [fields, expected] of cases) assert.deepEqual(target(fields), expected, JSON.stringify(fields))
 })
 
-test('ids are those of newer clients: others may have such a field, and it means nothing', () => {
+test('only v1 clients have command ids: for other clients such a field means nothing', () => {
   const open = { type: 'open' }
   for (const id of ['a', 'pQ3x0-1', '_', '-', 'x'.repeat(64)])
     assert.deepEqual(understood(JSON.stringify({ ...open, id }), true), { id, command: open })
@@ -449,7 +449,7 @@ test('ids are those of newer clients: others may have such a field, and it means
   }
 })
 
-test('what is refused or ignored has its id all the same, to be answered', () => {
+test('a refused or ignored command keeps its id, so that it can be answered', () => {
   const id = 'a-1'
   for (const [fields, command] of [
     [{ type: 'message', message: ' ' }, null],
@@ -460,7 +460,7 @@ test('what is refused or ignored has its id all the same, to be answered', () =>
     assert.deepEqual(understood(JSON.stringify({ ...fields, id }), true), { id, command })
 })
 
-test('a vote of a newer client may name its poll', () => {
+test('a v1 client’s vote may name its poll', () => {
   const vote = (poll: unknown): unknown =>
     understood(JSON.stringify({ type: 'vote', question: 'Q', vote: 1, poll }), true).command
   const voting = (poll: number | null) => ({ type: 'vote', question: 'Q', poll, answer: 1 })
@@ -468,7 +468,7 @@ test('a vote of a newer client may name its poll', () => {
   for (const wrong of ['8', true, [8], {}]) assert.equal(vote(wrong), 'Invalid poll')
 })
 
-test('whatever text comes, it is a command, to be ignored, or refused', () => {
+test('any text is parsed as a command, ignored, or refused', () => {
   const types = fc.constantFrom('message', 'vote', 'open', 'finish', 'newpoll', 'abortpoll', 'kick')
   const fields = ['id', 'message', 'question', 'vote', 'poll', 'answers', 'minutes', 'user', 'canrejoin']
   const message = fc.record(
@@ -497,7 +497,7 @@ test('whatever text comes, it is a command, to be ignored, or refused', () => {
   )
 })
 
-test('those who lack the same lines get the same bytes, and nobody gets the lines of another', () => {
+test('clients that lack the same lines get the same bytes, and none gets another’s lines', () => {
   const [first] = messageFrames(['1', '2', '3'])
   assert.equal(messageFrames(['1', '2', '3'])[0], first)
   for (const lines of [['1', '2', '3'], ['1', '4', '3'], ['1', '4'], ['1', '4', '3'], []])

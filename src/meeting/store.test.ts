@@ -47,7 +47,7 @@ async function addMeeting(lines: number): Promise<number> {
   return id
 }
 
-test('an old meeting is read without a look at the lines of those that came after it', async () => {
+test('an old meeting is read without scanning the lines of later meetings', async () => {
   const old = await addMeeting(30)
   await addMeeting(20_000)
   await sql`analyze membership_meetingmessagelog`
@@ -66,7 +66,7 @@ test('an old meeting is read without a look at the lines of those that came afte
   assert.ok(rows >= 30 && rows < 200, `${rows} rows were read for a meeting of 30 lines`)
 })
 
-test('the ids of commands are forgotten at the beginning and every hour, of meetings too that nobody reads', async (t) => {
+test('command ids are deleted at startup and every hour, even for meetings that nobody loads', async (t) => {
   const add = (ago: string, id: string): Promise<unknown> =>
     sql`insert into plenum.command (meeting_id, member_id, id, done_at) values (7, 1, ${id}, now() - ${ago}::text::interval)`
   const ids = async (): Promise<string[]> =>
@@ -106,7 +106,7 @@ test('the ids of commands are forgotten at the beginning and every hour, of meet
   now += 3_600_000
   await until(async () => (await ids()).length === 1)
   assert.deepEqual(await ids(), ['young'])
-  // The poll that has deleted it notes the time at its end, and the clock must not move before that.
+  // The poll that deleted it records the time when it ends, and the clock must not move before that.
   const deletedIn = looks
   await until(() => looks > deletedIn)
   // A refused deletion is not an outage: meetings are still polled.
@@ -121,7 +121,7 @@ test('the ids of commands are forgotten at the beginning and every hour, of meet
   await sql`delete from plenum.command`
 })
 
-test('what the site said is followed by the room that asked, and by no other that has come into its place', async (t) => {
+test('the site’s answer is applied by the room that asked, not by another room that has replaced it', async (t) => {
   const meeting = await addMeeting(0)
   const followed: string[] = []
   const roomOf = (name: string) => ({
@@ -151,7 +151,7 @@ test('what the site said is followed by the room that asked, and by no other tha
   }
   await poller().ready
   assert.deepEqual(followed, ['the first'])
-  // The look waits for the table; meanwhile the room is forgotten, and there is another.
+  // The query waits for the table; meanwhile the room is forgotten and replaced.
   const late = await sql.begin(async (tx) => {
     await tx`lock table membership_meeting in access exclusive mode`
     const looking = poller()
@@ -162,7 +162,7 @@ test('what the site said is followed by the room that asked, and by no other tha
   assert.deepEqual(followed, ['the first'])
 })
 
-suite('what a trigger of the site leaves out without an error', () => {
+suite('a row that one of the site’s triggers silently skips', () => {
   let meeting = 0
   let members: number[] = []
   let fence: Fence
@@ -213,7 +213,7 @@ suite('what a trigger of the site leaves out without an error', () => {
     assert.notDeepEqual(await picture(), before, what)
   }
 
-  test('undoes all of a commit, and is a refusal: of lines, ids, state, presence, bans, polls and votes', async () => {
+  test('rolls back the whole commit and counts as a refusal: for lines, ids, state, presence, bans, polls and votes', async () => {
     const lines = [{ sender: null, text: 'line' }]
     const done = [{ member: 1, id: 'a' }]
     const key = 'update on membership_membermeetingkey'
@@ -249,14 +249,14 @@ suite('what a trigger of the site leaves out without an error', () => {
     )
   })
 
-  test('of a reading is refused: what is decided on it could never be stored', async () => {
+  test('makes a new generation fail, because decisions based on it could never be stored', async () => {
     const allow = await leaveOutRows(sql, 'update on plenum.lease')
     await assert.rejects(nextGeneration(sql, '1', meeting), (error) => codeOf(error) === leftOutState)
     await allow()
     await nextGeneration(sql, '1', meeting)
   })
 
-  test('of what an operator does is an error, and nothing of it is done', async () => {
+  test('makes an operator’s action fail without any effect', async () => {
     const key = 'update on membership_membermeetingkey'
     await isRefusedWhole(key, () => allowJoin(sql, meeting, 1))
     await isRefusedWhole('insert on plenum.ban', () => insertOperatorsBan(sql, meeting, 1))
@@ -265,7 +265,7 @@ suite('what a trigger of the site leaves out without an error', () => {
     assert.equal(await insertOperatorsBan(sql, meeting, 1), false)
   })
 
-  test('is told apart from what was changed elsewhere, which is a conflict', async () => {
+  test('is distinguished from a change made elsewhere, which is a conflict', async () => {
     const lines = [{ sender: null, text: 'line' }]
     const { poll: opened } = await write({ lines, openPoll: poll })
     const before = await picture()
@@ -278,7 +278,7 @@ suite('what a trigger of the site leaves out without an error', () => {
     ] satisfies Partial<Write>[])
       await assert.rejects(write({ lines, ...what }), Conflict, JSON.stringify(what))
     assert.deepEqual(await picture(), before)
-    // Banning or departing a second time is no error.
+    // Banning or departing a second time is not an error.
     await insertOperatorsBan(sql, meeting, 1)
     await write({ lines, ban: { member: 1, by: 2 }, depart: [3] })
     assert.ok(opened)

@@ -11,8 +11,8 @@ import { textsFor as sketchTexts } from './client/sketch/texts.ts'
 import { textsFor as topicTexts } from './client/topics/texts.ts'
 import { refusalTexts } from '../db/failure.ts'
 
-// Whatever the doors say to those on our pages is known to the page in each language: a text that is new in the server's code
-// is found here. `#` stands for what the code puts into a text.
+// Every text that the doors send to our pages must be known to the page in each language. These tests catch
+// texts that are new in the server's code. `#` stands for a value that the code inserts into a text.
 
 const src = new URL('../', import.meta.url)
 
@@ -23,7 +23,7 @@ const sourcesOf = (folder: string): string[] =>
 
 const literal = String.raw`'((?:[^'\\\n]|\\.)*)'|${'`'}([^${'`'}]*)${'`'}`
 
-/** Texts of the code, and how often an argument is something else than one. */
+/** Finds the first arguments of calls to `callee`: the string literals, and the other expressions. */
 function argumentsOf(source: string, callee: string): { texts: string[]; others: string[] } {
   const calls = source.matchAll(
     new RegExp(`(?<![\\w.#]|function )${callee}\\(\\s*(?:${literal}|([^)]+))`, 'g'),
@@ -64,10 +64,10 @@ function assertKnown(texts: readonly string[], textsFor: (wanted: readonly strin
   }
 }
 
-test('the meeting page knows what the meetings refuse', () => {
+test('the meeting page knows every refusal of the meeting door', () => {
   const rejections = textsOf('meeting', 'reject', [
     /^textOf\(parsed\.issues\[0\]$/, // the sentences of the protocol, below
-    /^explain(Refusal)?\(error$/, // refusalTexts, here or as another node has told it
+    /^explain(Refusal)?\(error$/, // refusalTexts, local or reported by another node
     /^badRoles$/, // The answers need one yes and one no
     /^new \w+\(/, // a promise's error
   ])
@@ -86,7 +86,7 @@ test('the meeting page knows what the meetings refuse', () => {
   )
 })
 
-test('a refusal may have a name in it', () => {
+test('a refusal may contain a name', () => {
   const { refusal } = assemblyTextsFor(['de'])
   const said = 'There is no quorum: 32 of 250 are present or represented, 38 are needed'
   assert.match(refusal(said) ?? '', /: 32 von 250 sind anwesend oder vertreten, 38 sind nötig\.$/)
@@ -98,13 +98,13 @@ test('a refusal may have a name in it', () => {
   assert.equal(refusal('Permission denied'), null)
 })
 
-test('the meeting page knows why the meetings let nobody in', () => {
+test('the meeting page knows every reason why a meeting refuses a join', () => {
   const { texts } = meetingTexts(['de'])
   for (const text of Object.values(disconnects)) assert.ok(goneWords(closeCodeOf(text), texts), text)
   assert.equal(goneWords(4999, texts), null)
 })
 
-test('the chat page knows what the chat refuses', () => {
+test('the chat page knows every refusal of the chat door', () => {
   const refusals = textsOf('chat', 'reject', [
     /^parsed\.issues\[0\]\.message$/, // the sentences of the query, below
     /^explainRefusal\(error$/,
@@ -118,7 +118,7 @@ test('the chat page knows what the chat refuses', () => {
   )
 })
 
-test('the sketch page knows the faults of the documents', () => {
+test('the sketch page knows every fault of the document door', () => {
   const faults = textsOf('document', 'fault', [/^text: string/, /^explainRefusal\(error/])
   const coded = sourcesOf('document').flatMap((source) =>
     Array.from(source.matchAll(/type: 'fault', code: \d, text: '([^']+)'/g), ([, text = '']) => text),
@@ -130,7 +130,7 @@ test('the sketch page knows the faults of the documents', () => {
   )
 })
 
-test('the page of topics knows why a pattern is not taken', () => {
+test('the topics page knows every reason why a pattern is refused', () => {
   // The quoted part of these texts is a pattern.
   const sources = ['pattern.ts', 'grants.ts'].map((name) =>
     readFileSync(new URL(`topic/${name}`, src), 'utf8').replaceAll(/\$\{(?:quoted\(text\)|name)\}/g, '"a.b"'),
@@ -141,7 +141,7 @@ test('the page of topics knows why a pattern is not taken', () => {
   assertKnown(refusals, (wanted) => topicTexts(wanted).texts.refusal)
 })
 
-test('the page of presence knows why something is not done', () => {
+test('the presence page knows every reason why a request is refused', () => {
   const refusals = ['client.ts', 'requests.ts', 'protocol.ts', 'routes.ts'].flatMap((name) => {
     const source = readFileSync(new URL(`presence/${name}`, src), 'utf8')
     return [...argumentsOf(source, 'reject').texts, ...(name === 'protocol.ts' ? sentencesOf(source) : [])]

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { chooseEncoding } from './routes.ts'
 
-test('the smallest encoding that is taken: by name, else by *, and never one with a weight of 0', () => {
+test('the smallest accepted encoding is chosen: by name, else by *, and never one with a weight of 0', () => {
   for (const [accepted, encoding] of [
     ['', 'identity'],
     ['gzip, deflate, br, zstd', 'br'],

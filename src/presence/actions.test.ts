@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { addressBelow } from './actions.ts'
 
-test('an action leads to what is below the address that is given, and nowhere else', () => {
+test('an action can reach only addresses below the given base address', () => {
   const base = 'http://app.example/api/?tenant=a'
   const addressOf = (path: string, query = {}): string | undefined => addressBelow(base, path, query)?.href
   assert.equal(addressOf('/things/a;b', { x: '1 &' }), 'http://app.example/api/things/a;b?tenant=a&x=1+%26')

@@ -5,7 +5,7 @@ import type { Metrics } from '../edge/metrics.ts'
 import { Client } from './client.ts'
 import { parseRequest, v1Wire } from './protocol.ts'
 
-test('who says nothing stays away, and who cannot be let in in time is to come again', (t) => {
+test('a silent client is closed permanently, and one that cannot join in time is cut so that it reconnects', (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
   const nothing = (): undefined => undefined
   const open = (): { socket: RecordingSocket; client: Client } => {

@@ -13,11 +13,11 @@ import { until } from '../../test/support/until.ts'
 import { AuthThrottle } from '../edge/auth-throttle.ts'
 import { Hooks } from './hooks.ts'
 
-// What one of them may cost.
+// Limits on what one client may cost.
 
 const fixture = new PresenceFixture()
 
-test('one page in a loop does not push out the others, and ends no more than itself', async (t) => {
+test('a page stuck in a loop does not push out the others, and only ends its own connection', async (t) => {
   const service = await fixture.open(t)
   const pages = await Promise.all(Array.from({ length: 50 }, () => Page.join(service, 'ada')))
   const more = await Page.join(service, 'ada')
@@ -28,10 +28,10 @@ test('one page in a loop does not push out the others, and ends no more than its
   assert.equal(seq, 2)
 })
 
-test('who sends too much is told so, and what comes before the first word ends the connection', async (t) => {
+test('a client that sends too fast gets an error, and too many messages before the welcome end the connection', async (t) => {
   const service = await fixture.open(t, { ratePerSecond: 0.001 })
   const ada = await Page.join(service, 'ada')
-  // To have got something is no wish.
+  // Acknowledgements do not count as requests.
   for (let n = 0; n < 100; n++) ada.say({ type: 'got', n })
   for (let n = 0; n < 25; n++) ada.say({ type: 'hello' })
   const texts = ada.frames.map(({ msg }) => msg)
@@ -45,7 +45,7 @@ test('who sends too much is told so, and what comes before the first word ends t
   assert.equal(rude.socket.endedBy, 4521)
 })
 
-test('one person has no more connections, and asks the application no more, than may be at the same time', async (t) => {
+test('one person’s concurrent connections and calls to the application are limited', async (t) => {
   let asked = 0
   let answer = (): void => undefined
   const answering = new Promise<void>((resolve) => (answer = resolve))
@@ -64,7 +64,7 @@ test('one person has no more connections, and asks the application no more, than
   await until('all know', () => coming.every(({ frames }) => frames.length > 0))
   assert.equal(refused(coming), 20)
   assert.ok(asked <= 50)
-  // Nor does one that comes and breaks off leave more behind.
+  // A client that connects and then drops does not leave more behind either.
   for (const { client } of coming) client.ended('lost')
   assert.equal(service.stats().lost, 50)
   const again = await Page.join(service, 'ada')
@@ -72,7 +72,7 @@ test('one person has no more connections, and asks the application no more, than
   assert.equal(service.stats().lost, 50)
 })
 
-test('what others say costs nobody their connection, nor this process its memory', async (t) => {
+test('messages from others cannot cost a client its connection, nor exhaust this process’s memory', async (t) => {
   const service = await fixture.open(t, { graceMs: 600_000 })
   const [ada, ben] = [await Page.join(service, 'ada'), await Page.join(service, 'ben')]
   ada.say({ type: 'link', query: 'ben' })
@@ -94,7 +94,7 @@ test('what others say costs nobody their connection, nor this process its memory
   assert.equal(heard(back), 2)
 })
 
-test('strangers leave little behind before it is known who they are', async (t) => {
+test('an unauthenticated client can queue only a little data', async (t) => {
   const stranger = new Page(await fixture.open(t))
   stranger.say({ type: 'hello', token: 'x.y.z' })
   for (let n = 0; n < 2; n++)
@@ -102,7 +102,7 @@ test('strangers leave little behind before it is known who they are', async (t) 
   assert.equal(stranger.socket.endedBy, 4521)
 })
 
-test('whoever comes and goes without end is slowed down', async (t) => {
+test('a user who keeps connecting and leaving is slowed down', async (t) => {
   const service = await fixture.open(t, { now: () => 0, ratePerSecond: 5 })
   const token = await tokenOf('ada')
   const come = async (): Promise<Page> => {
@@ -118,7 +118,7 @@ test('whoever comes and goes without end is slowed down', async (t) => {
   assert.equal((await Page.join(service, 'ben')).frames[0]?.type, 'welcome')
 })
 
-test('after a restart the application is not asked for everybody at once', async (t) => {
+test('after a restart the application is not called for all users concurrently', async (t) => {
   let [waiting, max] = [0, 0]
   const url = await listen(t, (_request, response) => {
     max = Math.max(max, ++waiting)
@@ -132,7 +132,7 @@ test('after a restart the application is not asked for everybody at once', async
   assert.ok(max > 1 && max <= 100, `${max} at once`)
 })
 
-test('who has many connections may not ask for more links than others', async (t) => {
+test('a user with many connections may not request more links than other users', async (t) => {
   const service = await fixture.open(t, { now: () => 0 })
   const tabs = [await Page.join(service, 'ada'), await Page.join(service, 'ada')]
   for (const tab of tabs) for (let n = 0; n < 15; n++) tab.say({ type: 'link', id: `${n}`, query: 'nobody' })
@@ -141,7 +141,7 @@ test('who has many connections may not ask for more links than others', async (t
   assert.equal(answers().filter((text) => text === 'LIMIT').length, 10)
 })
 
-test('whoever has 100 links is told why they get no more', async (t) => {
+test('a user with 100 links gets an error that explains why they get no more', async (t) => {
   const service = await fixture.open(t)
   const [ada] = [await Page.join(service, 'ada'), await Page.join(service, 'ben')]
   await fixture.database.sql`
@@ -152,7 +152,7 @@ test('whoever has 100 links is told why they get no more', async (t) => {
   assert.deepEqual(ada.frames[1], { type: 'error', msg: 'LIMIT', detail: 'Too many links, at most 100' })
 })
 
-test('a page watches 500 people in all, and changes that come together share a frame', async (t) => {
+test('a page can watch 500 people in total, and simultaneous changes share a frame', async (t) => {
   const service = await fixture.open(t)
   const users = Array.from({ length: 500 }, (_, n) => `user-${n}`)
   const ada = await Page.join(service, 'ada', { watch: users })
@@ -167,7 +167,7 @@ test('a page watches 500 people in all, and changes that come together share a f
   assert.equal(told().at(-1)?.length, 20)
 })
 
-test('signals have a limit of their own, and a user has ten calls to the application under way', async (t) => {
+test('signals have their own limit, and a user may have ten calls to the application in flight', async (t) => {
   const actions = await listen(t, (_request, response) => response.end())
   const service = await fixture.open(t, { now: () => 0, hooks: { ...presenceConfig.hooks, actions } })
   const [one, other] = [await Page.join(service, 'ada'), await Page.join(service, 'ada')]

@@ -6,7 +6,7 @@ import type { CrowdMessage, LinkMessage } from './link-messages.ts'
 import { Links } from './links.ts'
 import { Network } from './network.ts'
 
-/** Writes down what all nodes are told. */
+/** Records the messages sent to all nodes. */
 class HeardNetwork extends Network<LinkMessage | CrowdMessage> {
   readonly told: string[] = []
 
@@ -15,7 +15,7 @@ class HeardNetwork extends Network<LinkMessage | CrowdMessage> {
   }
 }
 
-test('who asks for a link again is introduced again, and nobody else', () => {
+test('only the client that requests a link again is introduced again', () => {
   const network = new HeardNetwork(null, () => undefined)
   const endpoints = new Endpoints()
   const rights = {
@@ -34,7 +34,7 @@ test('who asks for a link again is introduced again, and nobody else', () => {
     endpoints.add(endpoint)
     return endpoint
   })
-  // Nobody asks it anything.
+  // This database is never queried.
   const { sql } = openPresenceDatabase('postgres://nobody@127.0.0.1:1/none')
   const links = new Links(sql, endpoints, network)
   const parties = { a: { user: 'ada', client: null }, b: { user: 'ben', client: null } }

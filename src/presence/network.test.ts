@@ -35,7 +35,7 @@ async function pass(milliseconds: number): Promise<void> {
   }
 }
 
-test('a node that hangs is said to be silent, and nobody waits for it', async (t) => {
+test('a node that hangs is reported as silent, and nobody waits for it', async (t) => {
   mock.timers.enable({ apis: ['setInterval', 'setTimeout'] })
   t.after(() => mock.timers.reset())
   const medium = new Set<MemoryBus>()
@@ -60,7 +60,7 @@ test('a node that hangs is said to be silent, and nobody waits for it', async (t
   assert.deepEqual(await network.ask('hello', { node: 3 }), { answers: [], silent: 1 })
 })
 
-test('what is sent in one turn shares the messages of the bus, and keeps its order', async (t) => {
+test('messages sent in one turn are batched on the bus, and keep their order', async (t) => {
   mock.timers.enable({ apis: ['setInterval', 'setTimeout'] })
   t.after(() => mock.timers.reset())
   const medium = new Set<MemoryBus>()

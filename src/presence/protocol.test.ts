@@ -7,7 +7,7 @@ import { parseRequest, v1Wire } from './protocol.ts'
 const id = 'a'.repeat(28)
 const parse = (value: unknown) => parseRequest(typeof value === 'string' ? value : JSON.stringify(value))
 
-test('commands are understood with what they leave out', () => {
+test('commands are parsed with defaults for omitted fields', () => {
   const cases: [frame: object, command: object][] = [
     [{ type: 'hello' }, { token: null, client: null, domestic: null, resume: null, watch: [] }],
     [{ type: 'watch', users: ['ada', 'Ünal'] }, { users: ['ada', 'Ünal'] }],
@@ -33,7 +33,7 @@ test('commands are understood with what they leave out', () => {
     })
 })
 
-test('what cannot be understood is refused in words that say why', () => {
+test('an invalid command is refused with a message that says why', () => {
   let deep: unknown = 1
   for (let n = 0; n < 100; n++) deep = [deep]
   const peer = { type: 'peer', token: id, to: id }
@@ -72,14 +72,14 @@ test('what cannot be understood is refused in words that say why', () => {
   }
 })
 
-test('keys like __proto__ change nothing, and go as they came', () => {
+test('keys like __proto__ have no effect, and are passed on unchanged', () => {
   const { command } = parseRequest('{"type":"link","query":{"__proto__":{"admin":true}}}')
   assert.ok(!isRejection(command) && command.type === 'link')
   assert.equal((command.query as { admin?: boolean }).admin, undefined)
   assert.equal(JSON.stringify(command.query), '{"__proto__":{"admin":true}}')
 })
 
-test('what is told is one JSON object, in which a candidate is what it was', () => {
+test('each outgoing message is one JSON object, with a candidate embedded unchanged', () => {
   const textOf = (telling: Telling): string => v1Wire.encode(telling)[0]?.subarray(2).toString() ?? ''
   assert.equal(
     textOf({ type: 'event', n: 7, event: '["hi",{"a":1}]' }),

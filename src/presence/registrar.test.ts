@@ -30,7 +30,7 @@ after(async () => {
   await pg?.remove()
 })
 
-/** A process that has connections; `told` is what it has written, in order. */
+/** Starts a process that has connections; `told` lists the events it has written, in order. */
 async function start(t: TestContext) {
   await database.sql`truncate plenum.presence, plenum.presence_event`
   const told: PresenceEvent[] = []
@@ -52,7 +52,7 @@ const online = async (): Promise<string[]> =>
     ({ user }) => user,
   )
 
-test('a second connection writes nothing, and who was there between two commits was never there', async (t) => {
+test('a second connection writes nothing, and neither does a user who joins and leaves between two commits', async (t) => {
   const { registrar, told } = await start(t)
   const ada = keyOf('ada')
   await Promise.all([registrar.hold(ada), registrar.hold(ada)])
@@ -72,7 +72,7 @@ test('a second connection writes nothing, and who was there between two commits 
   assert.equal(registrar.size, 0)
 })
 
-test('however people come and go, in the end the database has who is there', async (t) => {
+test('however people join and leave, the database ends up listing those who are online', async (t) => {
   const { registrar, told } = await start(t)
   const seed = Date.now() % 100_000
   const random = new Random(seed)
@@ -102,7 +102,7 @@ test('however people come and go, in the end the database has who is there', asy
   }
 })
 
-test('a restart of the database is no departure; who comes meanwhile is to come again, who goes is written later', async (t) => {
+test('a database restart is not a departure; joins during it must be retried, and departures are written later', async (t) => {
   const { registrar, told } = await start(t)
   const people = Array.from({ length: isLong ? 2000 : 200 }, (_, n) =>
     keyOf(`user-${String(n).padStart(3, '0')}`),
@@ -122,7 +122,7 @@ test('a restart of the database is no departure; who comes meanwhile is to come 
   )
 })
 
-test('who was taken for dead writes all who are here again, and nobody hears of it', async (t) => {
+test('a node that was presumed dead rewrites all its users, without emitting events', async (t) => {
   const { registrar, told } = await start(t)
   const people = [keyOf('ada'), keyOf('ben')]
   await Promise.all(people.map((key) => registrar.hold(key)))
@@ -138,7 +138,7 @@ test('who was taken for dead writes all who are here again, and nobody hears of 
   assert.equal(told.length, 4)
 })
 
-test('who goes while their process gets another number is gone at once, and so is who goes after that', async (t) => {
+test('a user who leaves while or after their process gets a new number goes offline immediately', async (t) => {
   const { registrar, told } = await start(t)
   const [ada, ben] = [keyOf('ada'), keyOf('ben')]
   await Promise.all([ada, ben].map((key) => registrar.hold(key)))
@@ -161,7 +161,7 @@ test('who goes while their process gets another number is gone at once, and so i
   )
 })
 
-test('however many have not come back from a dead node, one look finds all', async (t) => {
+test('one sweep finds all users who have not returned from a dead node, however many there are', async (t) => {
   t.mock.timers.enable({ apis: ['setInterval'] })
   const { told } = await start(t)
   await database.sql`
@@ -172,11 +172,11 @@ test('however many have not come back from a dead node, one look finds all', asy
   assert.deepEqual(await online(), [])
 })
 
-/** In the database's folder, where files keep their owner. */
+/** Runs a command in the database's folder, where files keep their owner. */
 const shell = (command: string): Promise<unknown> =>
   promisify(execFile)('sh', ['-ec', command], { cwd: pg.folder })
 
-/** Has a standby take the database's place that lacks what was committed after its folder was copied. */
+/** Replaces the database with a standby that lacks everything committed after its folder was copied. */
 async function takeOver(): Promise<void> {
   await pg.stop('fast')
   await shell(`rm -r data; mv copy data; cp -p data/PG_VERSION data/recovery.signal
@@ -184,7 +184,7 @@ async function takeOver(): Promise<void> {
   await pg.start()
 }
 
-test('what a standby lacks that takes over is written again, and what it is told then has no number of before', async (t) => {
+test('after a failover, rows that the standby lacks are rewritten, and new events reuse no sequence number', async (t) => {
   const { registrar, told } = await start(t)
   const [ada, ben, cleo] = ['ada', 'ben', 'cleo'].map(keyOf) as [Key, Key, Key]
   await registrar.hold(ada)
@@ -222,7 +222,7 @@ test('what a standby lacks that takes over is written again, and what it is told
   })
 })
 
-test('what the database refuses to note of one keeps nobody else, and is not forgotten', async (t) => {
+test('a departure that the database refuses to record blocks no other user, and is not forgotten', async (t) => {
   t.mock.timers.enable({ apis: ['setInterval'] })
   const { registrar, told } = await start(t)
   const { sql } = database
@@ -238,7 +238,7 @@ test('what the database refuses to note of one keeps nobody else, and is not for
   await until('eve is, too', async () => !(await online()).includes('eve'))
   assert.deepEqual(await online(), ['ada', 'cleo', 'dan'])
   await sql`alter table plenum.presence_event drop constraint never`
-  // The first sweep may still be at work: it then postpones dan again, and a tick begins no other sweep.
+  // The first sweep may still be running: it then postpones dan again, and a tick starts no other sweep.
   await until('all have been told of', async () => {
     await sql`update plenum.presence set expires_at = now() where expires_at is not null`
     t.mock.timers.tick(10_000)

@@ -20,7 +20,7 @@ import { createSession, findSessions, logOut, renewSession } from './store/sessi
 const fixture = new PresenceFixture()
 const keyOf = (user: string, client = 'default') => ({ domain: 'default', user, client })
 
-/** What becomes of a new tab: `welcome`, `cut`, or the reason of its `bye`. It leaves again unless it `stays`. */
+/** Opens a tab and returns `welcome`, `cut`, or the reason of its `bye`. The tab leaves unless `stays`. */
 async function knock(
   service: PresenceService,
   hello: object,
@@ -39,7 +39,7 @@ async function logOutAt(service: PresenceService, user: string, client = 'defaul
 }
 
 for (const outage of ['refuses connections', 'hangs'])
-  test(`while the database ${outage} second tabs and resumes get in, and are introduced later`, async (t) => {
+  test(`while the database ${outage}, second tabs and resumes can join, and are introduced later`, async (t) => {
     const url = new URL(fixture.url)
     const port = Number(url.port)
     const cable = await openTcpProxy(port)
@@ -74,7 +74,7 @@ for (const outage of ['refuses connections', 'hangs'])
     )
   })
 
-test('the JWT of a tab that is here is not verified again until it expires', async (t) => {
+test('the JWT of a connected tab is not verified again until it expires', async (t) => {
   const service = await fixture.open(t)
   const token = await tokenOf('dan')
   const verify = t.mock.method(webcrypto.subtle, 'verify')
@@ -99,7 +99,7 @@ test('a tab vouches neither for a device that is logged out nor for an older JWT
   assert.equal(await knock(service, { token, client: 'desk' }), 'welcome')
 })
 
-test('`token` takes no JWT of another user, domain or device, and none that is revoked', async (t) => {
+test('`token` refuses a JWT of another user, domain or device, and a revoked one', async (t) => {
   const service = await fixture.open(t)
   const now = Math.ceil(Date.now() / 1000) + 30
   await logOutAt(service, 'kim', 'desk')
@@ -121,7 +121,7 @@ test('`token` takes no JWT of another user, domain or device, and none that is r
   assert.equal(await answerTo('any', 'kim', {}), 'ack')
 })
 
-test('a logout ends a tab that waits for its greeting', async (t) => {
+test('a logout ends a tab that is waiting for its welcome', async (t) => {
   const connect = await listen(t, (_request, response) => {
     service.hub.kick('default', [{ user: 'fay' }], 'logout')
     response.end()
@@ -130,7 +130,7 @@ test('a logout ends a tab that waits for its greeting', async (t) => {
   assert.equal(await knock(service, { token: await tokenOf('fay') }), 'logout')
 })
 
-test('a logout that overtakes the check of a credential refuses it', async (t) => {
+test('a logout that overtakes a credential check causes the credential to be refused', async (t) => {
   const service = await fixture.open(t)
   async function overtaken(this: Access, ...given: Parameters<Access['identify']>) {
     t.mock.restoreAll()
@@ -142,7 +142,7 @@ test('a logout that overtakes the check of a credential refuses it', async (t) =
   assert.equal(await knock(service, { token: await tokenOf('gus') }), 'refused')
 })
 
-test('a tab keeps no replaced cookie good, nor a session whose logout this node has missed', async (t) => {
+test('a tab does not keep a replaced cookie valid, nor a session whose logout this node has missed', async (t) => {
   t.mock.timers.enable({ apis: ['setInterval'] })
   const service = await fixture.open(t)
   const { sql } = fixture.database
@@ -153,7 +153,7 @@ test('a tab keeps no replaced cookie good, nor a session whose logout this node 
   const [session] = (await findSessions(sql, [hashOf(old.token)])).values()
   const next = await renewSession(sql, session?.id ?? 0, old.token)
   assert.ok(next)
-  // From here on only a tab that vouches lets a cookie in.
+  // From here on a cookie is accepted only if a tab vouches for it.
   await sql`update plenum.presence_session set login_at = now() - interval '15 days'`
   t.mock.timers.tick(10_000)
   await until('the old cookie is refused', async () => (await show(old)) === 'refused')
@@ -168,7 +168,7 @@ test('a tab keeps no replaced cookie good, nor a session whose logout this node 
   assert.equal(await show(next), 'refused')
 })
 
-test('a tab does not keep a withdrawn key good', async (t) => {
+test('a tab does not keep a withdrawn key valid', async (t) => {
   const { publicKey, privateKey } = generateKeyPairSync('ed25519')
   const keys = [{ ...publicKey.export({ format: 'jwk' }), kid: 'k' }]
   const url = await listen(t, (_request, response) => response.end(JSON.stringify({ keys })))

@@ -24,7 +24,7 @@ import { eventColumns, type PresenceEvent } from './store/store.ts'
 
 const fixture = new PresenceFixture()
 
-test('whom the database cannot name is refused, and nobody who comes with them', async (t) => {
+test('a user whose name the database cannot store is refused, but others who join at the same time are not', async (t) => {
   const small = await createDatabase({ encoding: 'LATIN1', isNew: true })
   t.after(() => small.drop())
   await migrate(small.sql, [presenceSchema.migrations])
@@ -35,7 +35,7 @@ test('whom the database cannot name is refused, and nobody who comes with them',
   assert.deepEqual([ada.frames[0]?.type, ren.frames[0]?.reason], ['welcome', 'refused'])
 })
 
-test('whoever comes while the database refuses to write at all is to come again', async (t) => {
+test('a client that joins while the database refuses all writes is cut so that it reconnects', async (t) => {
   const service = await fixture.open(t)
   const { sql } = fixture.database
   await sql`alter table plenum.presence_event add constraint never check (false) not valid`
@@ -46,7 +46,7 @@ test('whoever comes while the database refuses to write at all is to come again'
   assert.equal(page.socket.endedBy, null)
 })
 
-test('tabs that come to both sides of a link at the same time are introduced, each pair once', async (t) => {
+test('tabs that join both sides of a link at the same time are introduced, each pair once', async (t) => {
   const service = await fixture.open(t)
   const seed = Date.now() % 100_000
   const random = new Random(seed)
@@ -77,7 +77,7 @@ test('tabs that come to both sides of a link at the same time are introduced, ea
   }
 })
 
-test('of many who go at once each link is closed for its other side, and for nobody else', async (t) => {
+test('when many users leave at the same time, each link is closed for its other side, and for nobody else', async (t) => {
   const service = await fixture.open(t)
   const count = isLong ? 2000 : 60
   const joinAll = (name: string) =>
@@ -96,7 +96,7 @@ test('of many who go at once each link is closed for its other side, and for nob
   assert.equal(links?.count, count / 2)
 })
 
-test('whom the next token does not let watch is watched no more', async (t) => {
+test('a user whom the next token does not allow watching is no longer watched', async (t) => {
   const service = await fixture.open(t)
   const ada = await Page.join(service, 'ada', { watch: ['ben', 'cleo'] })
   const changes = (): unknown[] => ada.frames.flatMap(({ changes = [] }) => changes as unknown[])
@@ -110,7 +110,7 @@ test('whom the next token does not let watch is watched no more', async (t) => {
   assert.deepEqual(changes().slice(2), [['cleo', true]])
 })
 
-test('what was missed while the database was away is made up for: logouts, and links that have ended', async (t) => {
+test('logouts and ended links that were missed during a database outage are caught up on', async (t) => {
   t.mock.timers.enable({ apis: ['setInterval'] })
   let now = 0
   const service = await fixture.open(t, { now: () => now })
@@ -137,7 +137,7 @@ test('what was missed while the database was away is made up for: logouts, and l
   await sql`truncate plenum.presence_cutoff`
 })
 
-test('of many events that come before the welcome the last ones are told', async (t) => {
+test('if many events arrive before the welcome, the last ones are delivered', async (t) => {
   const service = await fixture.open(t)
   const send = (n: number) =>
     service.reach.send({
@@ -159,7 +159,7 @@ test('of many events that come before the welcome the last ones are told', async
   assert.equal(events?.at(-1), 300)
 })
 
-test('while nobody knows the key of a token, whoever has it is to come again', async (t) => {
+test('while a token’s key is unknown, its client is cut so that it reconnects', async (t) => {
   const service = await fixture.open(t, { tokenKey: { type: 'published', url: 'http://127.0.0.1:1/' } })
   const page = new Page(service)
   const key = { kty: 'oct', k: 'x'.repeat(43), alg: 'HS256', kid: 'x' } as Parameters<typeof sign>[1]
@@ -168,7 +168,7 @@ test('while nobody knows the key of a token, whoever has it is to come again', a
   assert.deepEqual([page.socket.endedBy, page.frames], [null, []])
 })
 
-test('whoever cannot be let in for a fault of ours is not online', async (t) => {
+test('a user who cannot join because of a server fault is not online', async (t) => {
   const service = await fixture.open(t)
   const ben = await Page.join(service, 'ben')
   await fixture.database.sql`
@@ -184,7 +184,7 @@ test('whoever cannot be let in for a fault of ours is not online', async (t) => 
   assert.equal(ben.socket.endedBy, undefined)
 })
 
-test('the application is told all of a domain whose beginning nobody had told', async (t) => {
+test('the application receives all events of a domain whose first event was never announced', async (t) => {
   const seqs: number[] = []
   const webhook = await listen(t, (request, response) => {
     let body = ''
@@ -196,7 +196,7 @@ test('the application is told all of a domain whose beginning nobody had told', 
     })
   })
   const service = await fixture.open(t, { hooks: { ...presenceConfig.hooks, webhook } })
-  // By a process that was killed right then.
+  // Written by a process that was killed right afterwards.
   await fixture.database.sql`
     insert into plenum.presence_event (domain, seq, at, kind, user_id) values ('new', 1, now(), 'userOnline', 'x')`
   await Page.join(service, 'ada', { token: await tokenOf('ada', { dom: 'new' }) })
@@ -204,7 +204,7 @@ test('the application is told all of a domain whose beginning nobody had told', 
   assert.deepEqual(seqs, [1, 2, 3])
 })
 
-test('whoever is kicked while their connection is lost hears of it when they come back', async (t) => {
+test('a client that is kicked while its connection is lost is notified when it reconnects', async (t) => {
   const service = await fixture.open(t, { graceMs: 600_000 })
   const comeBack = async (reason: 'kicked' | 'elsewhere'): Promise<Page> => {
     const page = await Page.join(service, 'ada')
@@ -216,7 +216,7 @@ test('whoever is kicked while their connection is lost hears of it when they com
   assert.equal((await comeBack('elsewhere')).frames[0]?.type, 'welcome')
 })
 
-test('a page that comes back too late to go on does not count twice', async (t) => {
+test('a page that reconnects too late to resume does not count twice', async (t) => {
   const service = await fixture.open(t, { graceMs: 600_000 })
   const first = await Page.join(service, 'ada')
   const event = { domain: 'default', targets: [{ user: 'ada' }], event: '["x"]', except: null, id: '' }
@@ -227,7 +227,7 @@ test('a page that comes back too late to go on does not count twice', async (t) 
   assert.equal(first.socket.endedBy, 4011)
 })
 
-/** Two who are linked; the one who is to make the offer comes first, and has made it. */
+/** Links two users. `one` is the side that must make the offer, and has made it. */
 async function link(service: PresenceService): Promise<{ token: string; one: Page; other: Page }> {
   const [ada, ben] = [await Page.join(service, 'ada'), await Page.join(service, 'ben')]
   ada.say({ type: 'link', query: 'ben' })
@@ -239,7 +239,7 @@ async function link(service: PresenceService): Promise<{ token: string; one: Pag
   return { token, one, other }
 }
 
-test('a page that has to begin anew keeps its channels, if the others remember them', async (t) => {
+test('a page that has to start over keeps its channels, if the others remember them', async (t) => {
   const service = await fixture.open(t, { graceMs: 600_000 })
   const { one, other } = await link(service)
   const event = {
@@ -260,14 +260,14 @@ test('a page that has to begin anew keeps its channels, if the others remember t
   assert.deepEqual(heard(other, 'renamed'), [[one.sid, again.sid]])
   const back = await comeBack(other)
   await until('so does the first', () => heard(again, 'renamed').length + heard(again, 'gone').length === 1)
-  // Since then they have said nothing to each other.
+  // They have exchanged no messages since then.
   assert.deepEqual([heard(other, 'init'), heard(again, 'gone')], [[], [[other.sid, true]]])
   await until('they begin anew', () => heard(again, 'init').length === 1)
   assert.deepEqual(heard(again, 'init'), [[back.sid, true]])
   assert.ok(heard(back, 'gone').length > 0)
 })
 
-test('a link that the next token does not allow ends, and one that the other side has asked for does not', async (t) => {
+test('a link ends if the next token does not allow it, unless the other side requested it', async (t) => {
   const service = await fixture.open(t, { links: 'none' })
   const join = async (user: string, links: string[]): Promise<Page> =>
     await Page.join(service, user, { token: await tokenOf(user, { links }) })
@@ -281,13 +281,13 @@ test('a link that the next token does not allow ends, and one that the other sid
   await until('they hear of the end', () => closed(ben).length === 1)
   await until('it is answered', () => ada.frames.some(({ id }) => id === 'x'))
   assert.deepEqual([closed(ada), closed(cleo)], [['ben'], []])
-  // Another of their tabs has what its own token allows.
+  // Another tab of the same user gets the links that its own token allows.
   const other = await join('ada', [])
   const { links = [] } = (other.frames[0] ?? {}) as { links?: unknown[] }
   assert.equal(links.length, 1)
 })
 
-test('who comes to a side with many tabs is introduced to the youngest, and is told so', async (t) => {
+test('a tab whose peer has many tabs is introduced to the newest of them, and is notified of that', async (t) => {
   const service = await fixture.open(t)
   const { token } = await link(service)
   const tabs: Page[] = []
@@ -301,7 +301,7 @@ test('who comes to a side with many tabs is introduced to the youngest, and is t
   assert.deepEqual(asked(), tabs.slice(1))
 })
 
-test('whoever breaks off while they come leaves nobody behind', async (t) => {
+test('clients that disconnect while joining leave nobody online', async (t) => {
   const service = await fixture.open(t)
   const seed = Date.now() % 100_000
   const random = new Random(seed)
@@ -316,7 +316,7 @@ test('whoever breaks off while they come leaves nobody behind', async (t) => {
     }),
   )
   const { sql } = fixture.database
-  // Behind all of them.
+  // This join is queued after all the others.
   const last = await Page.join(service, 'last')
   last.say({ type: 'leave' })
   await until(`nobody is left, seed ${seed}`, async () => {
@@ -330,7 +330,7 @@ test('whoever breaks off while they come leaves nobody behind', async (t) => {
   assert.equal(events.filter(({ kind }) => kind.endsWith('Online')).length * 2, events.length)
 })
 
-test('a connection ends with its credential, unless the next one is shown in time', async (t) => {
+test('a connection ends when its credential expires, unless a new one is presented in time', async (t) => {
   const service = await fixture.open(t)
   const tokenFor = (seconds: number): Promise<string> =>
     tokenOf('ada', { exp: Math.floor(Date.now() / 1000) + seconds })

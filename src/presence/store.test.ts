@@ -53,7 +53,7 @@ const say = ({ seq, kind, user, client, why }: PresenceEvent): string =>
 const log = async (): Promise<PresenceEvent[]> =>
   await sql<PresenceEvent[]>`select ${eventColumns(sql)} from plenum.presence_event order by seq`
 
-test('what changes for a person or a device is told once, whichever node they come to and leave from', async () => {
+test('a change for a person or a device is reported once, whichever nodes they join and leave', async () => {
   const [one, two] = [await register(sql, null), await register(sql, null)]
   const steps: (readonly [node: number, arrived: Key[], gone: Departure[], told: string[]])[] = [
     [one, [keyOf('alice')], [], ['1 userOnline alice', '2 clientOnline alice default']],
@@ -73,7 +73,7 @@ test('what changes for a person or a device is told once, whichever node they co
         '9 userOffline alice left',
       ],
     ],
-    // Nobody takes away what another node has.
+    // A node cannot remove another node's rows.
     [one, [], [gone(two, 'bob', 'a')], []],
   ]
   for (const [node, arrived, departed, told] of steps)
@@ -81,7 +81,7 @@ test('what changes for a person or a device is told once, whichever node they co
   assert.equal((await applyChanges(sql, one, 'other', [keyOf('bob')], []))[0]?.seq, 1)
 })
 
-/** What is to be told when these devices on these nodes become those. */
+/** The expected events when the devices on the nodes change from `before` to `after`. */
 function changesOf(before: readonly Departure[], after: readonly Departure[]): string[] {
   const usersOf = (rows: readonly Departure[]): string[] => rows.map(({ user }) => user)
   const devicesOf = (rows: readonly Departure[]): string[] =>
@@ -99,7 +99,7 @@ function changesOf(before: readonly Departure[], after: readonly Departure[]): s
   ]
 }
 
-test('whatever is done one after the other, what is told is what a model says', async () => {
+test('for any sequence of changes, the events match a model', async () => {
   const seed = Date.now() % 100_000
   const random = new Random(seed)
   const nodes = [await register(sql, null), await register(sql, null)]
@@ -121,8 +121,8 @@ test('whatever is done one after the other, what is told is what a model says', 
   assert.deepEqual(faultsOf(await log()), [])
 })
 
-// The rows alone decide what a step tells, so each step from each state stands for all sequences of steps.
-test('each step from each state of users with two devices on two nodes tells what the model says', async () => {
+// The rows alone determine a step's events, so testing each step from each state covers all sequences.
+test('for users with two devices on two nodes, each step from each state emits the events of the model', async () => {
   const nodes = [await register(sql, null), await register(sql, null)]
   const users = isLong ? ['alice', 'bob'] : ['alice']
   const all = nodes.flatMap((node) => users.flatMap((user) => [gone(node, user, 'a'), gone(node, user, 'b')]))
@@ -148,7 +148,7 @@ test('each step from each state of users with two devices on two nodes tells wha
   assert.deepEqual(faultsOf(await log()), [])
 })
 
-test('whatever nodes write at the same time, the log has each change once, in turns, nested and without a gap', async () => {
+test('under concurrent writes by nodes, the log has each change once, alternating, nested and without gaps', async () => {
   const seed = Date.now() % 100_000
   const random = new Random(seed)
   const keys = ['alice', 'bob', 'carol'].flatMap((user) => ['a', 'b'].map((client) => keyOf(user, client)))
@@ -176,12 +176,12 @@ test('whatever nodes write at the same time, the log has each change once, in tu
   const events = await log()
   assert.deepEqual(faultsOf(events), [], `seed ${seed}`)
   assert.ok(events.length > 20, `${events.length} events`)
-  // All have gone in the end.
+  // Everybody has left by the end.
   assert.equal(events.filter(({ kind }) => kind.endsWith('Online')).length * 2, events.length)
   assert.deepEqual([...(await sql`select from plenum.presence`)], [])
 })
 
-test('of a dead node those are offline who do not come back in time, each once, and it writes no more', async () => {
+test('a dead node’s users go offline once each unless they return in time, and the node can no longer write', async () => {
   const [dead, alive] = [await register(sql, null), await register(sql, null)]
   await applyChanges(sql, dead, domain, [keyOf('alice'), keyOf('bob')], [])
   const age = (seconds: number): Promise<unknown> =>
@@ -208,7 +208,7 @@ test('of a dead node those are offline who do not come back in time, each once, 
   assert.deepEqual(faultsOf(await log()), [])
 })
 
-test('a node whose lock is held is dead only after a long silence: it was stopped', async () => {
+test('a node whose lock is held was stopped, and counts as dead only after a long silence', async () => {
   const member = 7
   const [stopped, alive] = [await register(sql, member), await register(sql, null)]
   const session = await sql.reserve()
@@ -226,7 +226,7 @@ test('a node whose lock is held is dead only after a long silence: it was stoppe
   session.release()
 })
 
-test('the people of a node that ends have time to come back, and what it says then is too late', async () => {
+test('the users of a node that shuts down get time to reconnect, and its later writes are refused', async () => {
   const node = await register(sql, null)
   await applyChanges(sql, node, domain, [keyOf('alice')], [])
   await leave(sql, node)
@@ -237,7 +237,7 @@ test('the people of a node that ends have time to come back, and what it says th
   assert.ok(row)
 })
 
-test('nobody uses up the links of somebody else, however many devices they have', async () => {
+test('a user cannot use up another user’s links, however many devices they have', async () => {
   const node = await register(sql, null)
   const devices = Array.from({ length: 101 }, (_, n) => keyOf('mallory', `device-${n}`))
   const others = Array.from({ length: 101 }, (_, n) => keyOf(`user-${n}`))

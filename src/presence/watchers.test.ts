@@ -4,7 +4,7 @@ import { Endpoint } from './endpoint.ts'
 import { Feed, type LogReaderDeps } from './feed.ts'
 import { Watchers } from './watchers.ts'
 
-/** Counts who follows it. */
+/** A feed that counts its followers. */
 class CountedFeed extends Feed {
   followers = 0
 
@@ -18,7 +18,7 @@ class CountedFeed extends Feed {
   }
 }
 
-test('a log is followed for as long as somebody watches, also where it could not be read at first', async () => {
+test('a log is followed for as long as somebody watches, even if it could not be read at first', async () => {
   const feed = new CountedFeed()
   const beginnings: { fail: () => void; succeed: () => void }[] = []
   const watchers = new Watchers({
@@ -46,7 +46,7 @@ test('a log is followed for as long as somebody watches, also where it could not
   feed.close()
 })
 
-test('nobody waits any more for a client that never says what it has', () => {
+test('the wait for a client that never acknowledges can be cancelled', () => {
   const identity = { domain: 'd', user: 'u', client: 'c', domestic: true, watch: [], links: [] }
   const endpoint = new Endpoint(
     'sid',

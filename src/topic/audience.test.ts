@@ -9,7 +9,7 @@ import { matches, type Pattern, patternKey } from './pattern.ts'
 const words = ['a', 'ab', 'abc', 'b', 'a-b', 'é']
 const ends = ['exact', 'prefix', 'any', 'some'] as const
 
-/** Short words with much in common, so that places are cut and joined all the time. */
+/** Uses short words with much in common, so that index nodes are split and merged all the time. */
 function anyPattern(random: Random): Pattern {
   const end = random.pick(ends)
   if (end === 'prefix') return { text: anyTopic(random).slice(0, random.below(8)), end }
@@ -23,7 +23,7 @@ function anyPattern(random: Random): Pattern {
 const anyTopic = (random: Random): string =>
   Array.from({ length: 1 + random.below(4) }, () => random.pick(words)).join('.')
 
-test('the index finds what a look at every pattern finds, whatever comes and goes', () => {
+test('the index finds the same patterns as a linear scan, whatever is added and removed', () => {
   for (let seed = 1; seed <= casesOf(5); seed++) {
     const random = new Random(seed)
     const index = new PatternIndex<string>()
@@ -32,7 +32,7 @@ test('the index finds what a look at every pattern finds, whatever comes and goe
       const pattern = anyPattern(random)
       const key = patternKey(pattern)
       assert.equal(index.get(pattern), all.has(key) ? key : undefined, `seed ${seed}: ${key}`)
-      // Grows for a while, and shrinks then.
+      // The index grows for a while, and then shrinks.
       if (random.chance(step < 500 ? 0.7 : 0.2)) {
         index.set(pattern, key)
         all.set(key, pattern)
@@ -54,7 +54,7 @@ test('the index finds what a look at every pattern finds, whatever comes and goe
   }
 })
 
-test('a full index has room only for patterns that it has, until some are given up', () => {
+test('a full index has room only for patterns that it already has, until some are removed', () => {
   const audiences = new Audiences<string>(10)
   const pattern = (n: number): Pattern => ({ text: `topic${n}`, end: 'exact' })
   const joined: Audience<string>[] = []
@@ -66,7 +66,7 @@ test('a full index has room only for patterns that it has, until some are given 
   assert.ok(audiences.hasRoomFor(pattern(joined.length)))
 })
 
-test('who wants the same is one audience, found once by whatever matches, and gone with the last of them', () => {
+test('readers with the same patterns share one audience, which matches once and ends with its last reader', () => {
   const audiences = new Audiences<string>()
   const patterns: Pattern[] = [
     { text: '', end: 'prefix' },

@@ -4,7 +4,7 @@ import { patternOf } from '../../test/support/topic-hub.ts'
 import { regrant, maxPatterns } from './grants.ts'
 import type { Pattern } from './pattern.ts'
 
-test('a token that allows a thousand topics costs no more than what one can have of them', () => {
+test('a token that allows a thousand topics costs no more than the number that a reader may hold', () => {
   let looks = 0
   const held = Array.from({ length: maxPatterns }, (_, n) => {
     const requested = patternOf(`${'*.'.repeat(n % 10)}#`)
@@ -21,6 +21,6 @@ test('a token that allows a thousand topics costs no more than what one can have
   const grants = regrant(held, allowed, 7)
   assert.equal(grants.length, maxPatterns)
   assert.ok(grants.every(({ since }) => since === 7))
-  // contains() looks at it a few times.
+  // contains() reads the property a few times.
   assert.ok(looks <= 10 * maxPatterns ** 2, `${looks} looks`)
 })

@@ -13,14 +13,14 @@ type Said = { topic: string; body: number }
 /** A subscription that is active between two message indexes. */
 type SubscribeRequest = { pattern: Pattern; from: number; to: number }
 
-test('whatever readers ask for, and however they read, they get all of it, once', async () => {
+test('whatever readers subscribe to, and however they read, they get every message once', async () => {
   let cut = 0
   let gaps = 0
   let exact = 0
   for (let seed = 1; seed <= casesOf(15); seed++) {
     const random = new Random(seed)
     const isStream = random.chance(0.5)
-    // Some rings are too small for slow ones.
+    // Some rings are too small for slow readers.
     const maxBytes = random.pick([20_000, 1_000_000])
     const { hub, source } = open(isStream ? { tag: 's', end: 0 } : null, { keep: 5, maxBytes })
     const said: Said[] = []
@@ -114,7 +114,7 @@ test('whatever readers ask for, and however they read, they get all of it, once'
   assert.ok(cut > 0 && gaps > 0 && exact > 50, `${cut} cut, ${gaps} gaps, ${exact} exact`)
 })
 
-test('each reader gets what it has asked for, once, in order, and who comes back what it has missed', async () => {
+test('each reader gets its messages once and in order, and one that reconnects gets those it missed', async () => {
   const { hub, source } = open()
   const all = new Client(hub)
   const some = new Client(hub, 'old')
@@ -142,7 +142,7 @@ test('each reader gets what it has asked for, once, in order, and who comes back
   )
 })
 
-test('who comes from another node gets what it lacks there, and perhaps the last seconds again', async () => {
+test('a reader from another node gets the messages it lacks, and possibly the last seconds again', async () => {
   const one = open(null, { process: 'one' })
   const other = open(null, { process: 'other' })
   const message = (body: number, id: string | null = null): SourceMessage => ({
@@ -154,7 +154,7 @@ test('who comes from another node gets what it lacks there, and perhaps the last
   const client = new Client(one.hub)
   await client.subscribe(['#'])
   one.source.bring([message(1, 'first'), message(2), message(3)])
-  // The other one hears two publishers the other way round.
+  // The other node receives the two publishers' messages in the opposite order.
   other.source.bring([message(2), message(1, 'first'), message(4), message(3), message(5)])
   await settled()
   for (const [at, { cursor }] of client.heard().entries()) {
@@ -162,7 +162,7 @@ test('who comes from another node gets what it lacks there, and perhaps the last
     const { replay } = await there.subscribe(['#'], cursor)
     await settled()
     const bodies = there.heard().map(({ body }) => body)
-    // Nobody knows what came before these nodes began to listen.
+    // It is unknown what was published before these nodes began to listen.
     assert.equal(replay, 'gap')
     for (let body = at + 2; body <= 5; body++) assert.ok(bodies.includes(body), `${body} of ${bodies.join()}`)
   }
@@ -177,7 +177,7 @@ test('who comes from another node gets what it lacks there, and perhaps the last
   )
 })
 
-test('positions of a stream hold on every node and after a restart, ahead of it too', async () => {
+test('stream positions are valid on every node and after a restart, even if they are ahead of the node', async () => {
   const first = open({ tag: 'orders', end: 0 })
   const client = new Client(first.hub)
   await client.subscribe(['#'])
@@ -185,7 +185,7 @@ test('positions of a stream hold on every node and after a restart, ahead of it 
   await settled()
   const [, second, , , last] = client.heard()
   assert.equal(last?.cursor, 's.orders.5')
-  // It has read the last ones only, and not all of them yet.
+  // This node has read only the latest messages, and not yet all of those.
   const after = open({ tag: 'orders', end: 0 })
   const bring = (sequence: number): void =>
     after.source.bring([{ topic: 'a', body: Buffer.from(String(sequence)), id: null, sequence }])
@@ -222,7 +222,7 @@ test('a backfill reaches only readers whose cursor lies before it', async () => 
   )
 })
 
-test('a backfill that stalls is not over: readers wait for a time, and nobody is promised what has not come', async () => {
+test('a stalled backfill is not complete: readers wait for a limited time, and are not promised missing messages', async () => {
   let now = 0
   const { hub, source } = open({ tag: 'orders', end: 9 }, { clock: () => now })
   source.say('a', '1')
@@ -240,7 +240,7 @@ test('a backfill that stalls is not over: readers wait for a time, and nobody is
   assert.equal((await client.subscribe(['b'], 's.orders.1')).replay, 'exact')
 })
 
-test('a lost connection to the bus is told before what comes after it, and to who was away', async () => {
+test('a lost bus connection is reported before later messages, and also to readers that were away', async () => {
   const { hub, source } = open()
   const client = new Client(hub)
   const old = new Client(hub, 'old')
@@ -272,7 +272,7 @@ test('a lost connection to the bus is told before what comes after it, and to wh
   assert.equal((await new Client(hub).subscribe(['#'], message?.cursor)).replay, 'exact')
 })
 
-test('who reads nothing costs nothing, and goes on where it was when it reads again', async () => {
+test('a reader that does not read costs nothing, and resumes at its position when it reads again', async () => {
   const { hub, source, log } = open(null, { keep: 1, maxBytes: 40_000 })
   const slow = new Client(hub)
   const fast = new Client(hub)
@@ -302,7 +302,7 @@ test('who reads nothing costs nothing, and goes on where it was when it reads ag
   assert.equal(fast.heard().length, 250)
 })
 
-test('one gets what one may read; another token takes away, and gives, at once', async () => {
+test('a reader gets only permitted topics; a new token revokes and grants them immediately', async () => {
   const { hub, source } = open()
   const client = new Client(hub, 'v1', ['a.#', 'b'])
   const { patterns, refused } = await client.subscribe(['#', 'c', 'prefix:a.'])
@@ -331,7 +331,7 @@ test('one gets what one may read; another token takes away, and gives, at once',
   assert.deepEqual(await topics(), [])
 })
 
-test('where the bus is faster than this process, it has to wait', async () => {
+test('the source is paused when the bus is faster than this process', async () => {
   const { hub, source } = open()
   await new Client(hub).subscribe(['#'])
   const body = JSON.stringify('x'.repeat(100_000))
@@ -339,12 +339,12 @@ test('where the bus is faster than this process, it has to wait', async () => {
   assert.ok(source.paused)
   await settled()
   assert.ok(!source.paused)
-  // Tiny ones take memory, too.
+  // Tiny messages take memory, too.
   for (let count = 0; count < 60_000; count++) source.say('a', '1')
   assert.ok(source.paused)
 })
 
-test('however much comes at once, each connection is given a part of it at a time', async () => {
+test('however large a burst is, it is written to each connection in parts', async () => {
   const { hub, source } = open()
   const client = new Client(hub)
   await client.subscribe(['#'])
@@ -364,7 +364,7 @@ test('however much comes at once, each connection is given a part of it at a tim
   assert.ok(max < 512 * 1024, `${max} bytes at once`)
 })
 
-test('quiet readers hear how far they are, each in its form, and hear of the source', async () => {
+test('idle readers receive their cursor, each in its own format, and the state of the source', async () => {
   const { hub, source } = open(null, { tickMs: { v1: 0, sse: 0 } })
   const clients = (['v1', 'sse', 'old'] as const).map((wire) => new Client(hub, wire))
   source.say('a', '1')

@@ -36,7 +36,7 @@ test('a topic is text of up to 512 bytes without control characters', () => {
     assert.equal(readTopic(topic), null)
 })
 
-test('the replacement character is text like any other, and broken UTF-8 is none', () => {
+test('the replacement character is ordinary text, but invalid UTF-8 is not', () => {
   assert.equal(readTopic(Buffer.from('a.\ufffd')), 'a.\ufffd')
   assert.ok(readBody(messageOf('"\ufffd"'), asIs))
   // A stray byte, a character cut short, a surrogate, and a slash in two bytes.
@@ -44,7 +44,7 @@ test('the replacement character is text like any other, and broken UTF-8 is none
     assert.ok(!readBody({ ...messageOf(''), body: Buffer.from([0x22, ...bytes, 0x22]) }, asIs))
 })
 
-test('a body is told as it was written, however it was written', () => {
+test('a body is forwarded exactly as it was written', () => {
   for (const body of ['{"a": 1.0,\n "b":1e400, "c":12345678901234567890}', '"x"', 'null', '[]', '0']) {
     const message = messageOf(body)
     assert.ok(readBody(message, asIs))
@@ -58,7 +58,7 @@ test('a body is told as it was written, however it was written', () => {
   }
 })
 
-test('each form has its frame, made once; an event has no line that is not data', () => {
+test('each format’s frame is built once; every line of an event’s body is a data line', () => {
   const message = messageOf('{\r\n"a":\n1\r}')
   readBody(message, asIs)
   const frame = messageFrame(message, 'v1', () => 'c.1')
@@ -73,7 +73,7 @@ test('each form has its frame, made once; an event has no line that is not data'
   )
 })
 
-test('a message is named as its publisher names it, or by what it is, before anything is taken out', () => {
+test('a message’s key is its publisher’s id, or is derived from its content before anything is stripped', () => {
   const named = messageOf('{"msg_id":"2014-abc","msg":1}', { key: 'broker' })
   readBody(named, asIs)
   assert.equal(keyOf(named), '2014-abc')
@@ -92,7 +92,7 @@ test('a message is named as its publisher names it, or by what it is, before any
   assert.notEqual(keyOf(messageOf('{"s":1,"a":2}', { topic: 'a' })), keys[0])
 })
 
-test('who verifies sees what came, and what is not genuine is not told', () => {
+test('the verifier sees the original message, and a message that is not genuine is not delivered', () => {
   const verify = (topic: string, text: string, object: object): boolean =>
     `${topic} ${text}` === 'a.b {"s":1}' && 's' in object
   for (const [body, state] of [
@@ -107,7 +107,7 @@ test('who verifies sees what came, and what is not genuine is not told', () => {
   }
 })
 
-test('keys are taken out of an object, and nothing else of it changes', () => {
+test('keys are stripped from an object, and nothing else in it changes', () => {
   const json = String.raw`{ "signature" : "a,}\"{" , "m":{"signature":[1,{"x":"]"}]},"n":1.0 ,"\u0063ertificate":[{},"}"]}`
   assert.equal(
     withoutKeys(json, ['signature', 'certificate']),
@@ -123,7 +123,7 @@ test('keys are taken out of an object, and nothing else of it changes', () => {
   assert.equal(list.body.toString(), '["signature"]')
 })
 
-test('cursors are read as they are written, and what is none of ours is none', () => {
+test('cursors are parsed as they were written, and a malformed cursor is parsed as null', () => {
   const origin = { type: 'process', tag: 'k3-x_9' } as const
   const cursor = { origin, position: 7, at: 1_700_000_000_000, key: '2014-f1c4.x' }
   assert.deepEqual(parseCursor(cursorText(cursor)), cursor)

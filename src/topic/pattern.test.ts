@@ -37,7 +37,7 @@ const cases: [pattern: string, matched: string[]][] = [
   ['prefix:a.b', ['a.b', 'a.bx', 'a.b.c', 'a.b.c.d']],
 ]
 
-test('patterns of plenum.v1 are words, with one, any number or some at a star, # and >', () => {
+test('plenum.v1 patterns match by word: * is one word, # is any number, and > is at least one', () => {
   for (const [text, matched] of cases) {
     const pattern = understood(text)
     assert.deepEqual(
@@ -49,7 +49,7 @@ test('patterns of plenum.v1 are words, with one, any number or some at a star, #
   }
 })
 
-test('what is no pattern is refused by name, and a word that is too long is not repeated whole', () => {
+test('an invalid pattern is quoted in its refusal, and a word that is too long is truncated there', () => {
   const refused = [
     '',
     'a..b',
@@ -71,7 +71,7 @@ test('what is no pattern is refused by name, and a word that is too long is not 
   assert.ok(isRejection(parsePrefix('x'.repeat(513))))
 })
 
-test("Moksha's patterns are beginnings, and a star before the end is a word", () => {
+test("Moksha's patterns are prefixes, and a star before the end matches one word", () => {
   const found = (text: string, strict = false): string[] =>
     topics.filter((topic) => matches(parseOldPattern(text, strict) as Pattern, topic))
   for (const all of ['*', '', '**']) assert.deepEqual(found(all), topics)
@@ -88,7 +88,7 @@ test("Moksha's patterns are beginnings, and a star before the end is a word", ()
   assert.equal(parseOldPattern('x'.repeat(513), false), null)
 })
 
-/** Every pattern of up to two words, and the topics by which any two of them can be told apart. */
+/** Every pattern of up to two words, and enough topics to distinguish any two of them. */
 function everything(): { patterns: Pattern[]; topics: string[] } {
   const words = ['a', 'b', '*']
   const texts = [...words, ...words.flatMap((word) => words.map((second) => `${word}.${second}`))]
@@ -111,7 +111,7 @@ function everything(): { patterns: Pattern[]; topics: string[] } {
   }
 }
 
-test('a pattern contains another one exactly where it has all of its topics', () => {
+test('a pattern contains another if and only if it matches all of the other’s topics', () => {
   const { patterns, topics } = everything()
   const found = new Map(
     patterns.map((pattern) => [pattern, topics.filter((topic) => matches(pattern, topic))]),
@@ -124,7 +124,7 @@ test('a pattern contains another one exactly where it has all of its topics', ()
     }
 })
 
-test('a wide pattern is narrowed to what is allowed inside of it; one that crosses it is refused', () => {
+test('a wide pattern is narrowed to the allowed patterns inside it; one that only overlaps them is refused', () => {
   const allowed = ['org.a.#', 'org.b.*', 'prefix:com.'].map(understood)
   const left = (text: string): string[] => narrow(understood(text), allowed).map(patternText)
   assert.deepEqual(left('org.a.x'), ['org.a.x'])

@@ -6,7 +6,7 @@ import type { Pattern } from './pattern.ts'
 
 const bodies = (client: Client): number[] => client.heard().map(({ body }) => body)
 
-test('who comes back to where somebody else has missed nothing gets what has come since', async () => {
+test('a reader that resumes at a cursor where another reader had missed nothing gets the messages since then', async () => {
   const { hub, source } = open()
   const first = new Client(hub)
   await first.subscribe(['#'])
@@ -27,7 +27,7 @@ test('who comes back to where somebody else has missed nothing gets what has com
   assert.deepEqual(bodies(third), [2, 3])
 })
 
-test('who reads a stream reads on in one that was made anew, and gets nothing of the old one there', async () => {
+test('a reader of a stream continues in the recreated stream, and gets no message of the old one there', async () => {
   const { hub, source } = open({ tag: 'old', end: 0 })
   const bring = (...numbers: number[]): void =>
     source.bring(
@@ -52,7 +52,7 @@ test('who reads a stream reads on in one that was made anew, and gets nothing of
   assert.deepEqual(bodies(after), [3, 4])
 })
 
-test('the patterns that somebody has are not compared with each message that they come back for', async () => {
+test('a reader’s existing patterns are not compared with each message that is replayed to it', async () => {
   const { hub, source } = open()
   const client = new Client(hub)
   const count = 99

@@ -25,7 +25,7 @@ const messageOf = (position: number, topic: string, bytes = 1): Message => ({
 const isLacking = (ring: Ring, position: number, wants: TopicFilter): boolean =>
   runToEnd(ring.isLacking(position, wants))
 
-test('the ring never says that it is complete where something is missing, and rarely the other way', () => {
+test('the ring never claims to be complete when a message is missing, and rarely reports a false gap', () => {
   let falseAlarms = 0
   let complete = 0
   for (let seed = 1; seed <= casesOf(5); seed++) {
@@ -36,7 +36,7 @@ test('the ring never says that it is complete where something is missing, and ra
     let position = 0
     for (let step = 0; step < 3000; step++) {
       position += 1 + random.below(3)
-      // Some say much, some hardly anything.
+      // Some topics are busy, others almost silent.
       const topic = topics[Math.floor(topics.length * random.fraction() ** 3)] as string
       const message = messageOf(position, topic, 1 + random.below(100))
       said.push(message)
@@ -65,7 +65,7 @@ test('the ring never says that it is complete where something is missing, and ra
   assert.ok(complete > 1000 && falseAlarms < complete / 10, `${falseAlarms} of ${complete}`)
 })
 
-test('a topic with few messages keeps them, however many others have, which have the room that is left', () => {
+test('a quiet topic keeps its messages however busy other topics are, and those get the remaining space', () => {
   const ring = new Ring(100, 12_500)
   ring.append(messageOf(1, 'rare'))
   for (let position = 2; position <= 100_000; position++)
@@ -79,7 +79,7 @@ test('a topic with few messages keeps them, however many others have, which have
   assert.equal(ring.size, 10_000)
   const isWanted = (): boolean => true
   assert.ok(isLacking(ring, 100_000 - 10_000, isWanted) && !isLacking(ring, 100_000 - 9999, isWanted))
-  // Many topics: each keeps what it may, and gives the oldest of that when nobody has more.
+  // Many topics: each keeps its share, and gives up its oldest message when no topic has more.
   for (let position = 100_001; position <= 120_000; position++)
     ring.append(messageOf(position, `topic ${position % 50}`))
   assert.ok(!isLacking(ring, 0, isRare))
@@ -90,7 +90,7 @@ test('a topic with few messages keeps them, however many others have, which have
   assert.ok(isLacking(ring, 129_999, isRare) && !isLacking(ring, 130_000, isRare))
 })
 
-test('what is missing is looked for in steps, and found though it is lost between two of them', () => {
+test('the search for missing messages runs in steps, and finds one that is lost between two steps', () => {
   const ring = new Ring(1, 10_000)
   // Each of 2000 topics has lost its first message.
   for (let position = 1; position <= 10_000; position++)
@@ -99,12 +99,12 @@ test('what is missing is looked for in steps, and found though it is lost betwee
   assert.ok(!isLacking(ring, 1999, isFirst))
   const search = ring.isLacking(1999, isFirst)
   for (let steps = 0; steps < 2; steps++) assert.equal(search.next().done, false)
-  // The first topic, which was looked at, loses its next one.
+  // The first topic, which was already checked, loses its next message.
   ring.append(messageOf(10_001, 'another'))
   assert.ok(runToEnd(search))
 })
 
-test('what is read at once is bounded, and goes on where it was', () => {
+test('each read is bounded, and the next one continues where it ended', () => {
   const ring = new Ring(1000, 1_000_000)
   for (let position = 1; position <= 500; position++)
     ring.append(messageOf(position, position % 2 ? 'odd' : 'even', 10))
@@ -122,7 +122,7 @@ test('what is read at once is bounded, and goes on where it was', () => {
   assert.ok(steps >= 25)
 })
 
-test('a restart forgets, and what came before it is not complete', () => {
+test('a restart empties the ring, and positions before it count as incomplete', () => {
   const ring = new Ring(10, 1000)
   ring.append(messageOf(1, 'a'))
   ring.restart(700)

@@ -9,7 +9,7 @@ import { casesOf } from '../../test/support/long-form.ts'
 import { pythonJson } from './python-json.ts'
 import { fedmsgVerifier } from './signature.ts'
 
-test('a JSON text is written as Python does', () => {
+test('JSON text is written the way Python writes it', () => {
   const json = String.raw` { "b" : [ 1.500 , -0, 1E5,{},[ ] , null,"\/\u00E4ä\n\u0001\u007f🎉\"" ],"a":{"signature":true},"signature":"x","\u0061b":1}`
   assert.equal(
     pythonJson(json, ['signature']),
@@ -22,7 +22,7 @@ test('a JSON text is written as Python does', () => {
 
 const python = ['/usr/bin/python3', 'python3'].find((python) => spawnSync(python, ['-c', '']).status === 0)
 
-test('Python itself writes the same', { skip: python ? false : 'no Python here' }, () => {
+test('Python itself produces the same output', { skip: python ? false : 'no Python here' }, () => {
   const texts = fc
     .sample(fc.jsonValue({ stringUnit: 'binary' }), casesOf(500))
     .map((value) => JSON.stringify(value, null, 1))
@@ -53,7 +53,7 @@ print(dumps({**message, "signature": encode(signature), "certificate": encode(ce
 `
 
 test(
-  'what was signed for fedmsg is verified, and nothing else',
+  'a message signed for fedmsg is verified, and nothing else is',
   { skip: python ? false : 'no Python here' },
   (t) => {
     const folder = mkdtempSync(join(tmpdir(), 'plenum-signature-'))

@@ -11,7 +11,7 @@ const all = { maxBytes: Infinity, maxLooked: Infinity }
 
 type Heard = { at: number; topic: string; body: string; id: string | null }
 
-/** A node, whose clock is wrong by so much. */
+/** A node whose clock is off by `skewMs`. */
 class Node {
   readonly timeline: Timeline
   readonly heard: Heard[] = []
@@ -46,13 +46,13 @@ class Node {
   }
 }
 
-test('who changes nodes lacks nothing unless told so, though nodes hear publishers in different order', () => {
+test('a reader that switches nodes misses nothing without a reported gap, though nodes order messages differently', () => {
   const counts = { exact: 0, overlap: 0, gap: 0 }
   for (let seed = 1; seed <= casesOf(6); seed++) {
     const random = new Random(seed)
     const said: Heard[] = []
     for (let at = 1_000_000, index = 0; index < 400; index++, at += random.below(200)) {
-      // Some messages are said again and again, word for word, and have no name.
+      // Some messages are repeated verbatim and have no id.
       const isRepeated = random.chance(0.2)
       const body = isRepeated ? '"alive"' : String(index)
       said.push({
@@ -76,7 +76,7 @@ test('who changes nodes lacks nothing unless told so, though nodes hear publishe
       counts[replay]++
       if (replay === 'gap' || from === null) continue
       assert.equal(replay, 'overlap')
-      // Messages that are told apart by nothing are counted.
+      // Indistinguishable messages are compared by count.
       const left = one.heard.filter(({ topic }) => wants(topic)).map(({ topic, body }) => topic + body)
       const got = [
         ...one.heard.slice(0, read + 1),

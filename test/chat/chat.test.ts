@@ -55,8 +55,8 @@ async function stored(room: number): Promise<ChatLine[]> {
 const withoutIds = (lines: readonly ChatLine[]): ChatLine[] =>
   lines.map(({ time, user, message }) => ({ time, user, message }))
 
-suite('what clients of nodejschat know', () => {
-  test('a key lets one in, by the path of old clients and by our own; history, then what is said', async () => {
+suite('behavior that nodejschat clients rely on', () => {
+  test('a key lets a client join, by the legacy path and by our own; it gets history, then live lines', async () => {
     const room = newRoom()
     await post(room, 'Bob', 'earlier')
     const alice = await join('Alice', room)
@@ -73,14 +73,14 @@ suite('what clients of nodejschat know', () => {
     for (const one of [alice, bob]) assert.deepEqual(one.lines, withoutIds(await stored(room)))
   })
 
-  test('a key may be used several times at once', async () => {
+  test('a key may be used by several connections at the same time', async () => {
     const key = await invite(sql, 'Twin', newRoom())
     const both = await Promise.all([1, 2].map(() => new ChatClient(plenum, key).joined()))
     both[0]?.say('to both')
     for (const one of both) await one.hears('to both')
   })
 
-  test('without a good key the upgrade succeeds and the connection ends with 4401', async () => {
+  test('without a valid key the upgrade succeeds and the connection ends with 4401', async () => {
     for (const [key, path] of [
       ['nobody', '/'],
       ['', '/'],
@@ -95,7 +95,7 @@ suite('what clients of nodejschat know', () => {
     assert.equal(keyless.closeCode, 4401)
   })
 
-  test('numbers are their decimal text, other fields are ignored, what is said too early is', async () => {
+  test('numbers become their decimal text; other fields, and lines sent too early, are ignored', async () => {
     const room = newRoom()
     const key = await invite(sql, 'Test', room)
     const release = await holdTables(sql, ['chat.sessions'])
@@ -115,7 +115,7 @@ suite('what clients of nodejschat know', () => {
     assert.deepEqual(early.errors, [])
   })
 
-  test('without an upgrade it is 426; without a key nothing of the chat is at /', async () => {
+  test('a request without an upgrade gets 426; without a key the chat serves nothing at /', async () => {
     assert.equal((await plenum.get('/?session_key=x')).status, 426)
     assert.equal((await plenum.get('/ws/chat?session_key=x')).status, 426)
     assert.equal((await plenum.get('/')).body, 'Plenum\n')
@@ -128,7 +128,7 @@ suite('what clients of nodejschat know', () => {
 })
 
 suite('what an application does in SQL', () => {
-  test('what it says by new_message is told, with its time in UTC whatever the zone of its session', async () => {
+  test("a line posted with new_message is broadcast, with its time in UTC whatever the session's time zone", async () => {
     const room = newRoom()
     const alice = await join('Alice', room)
     await sql.begin(async (tx) => {
@@ -142,14 +142,14 @@ suite('what an application does in SQL', () => {
     assert.deepEqual(await (await join('Bob', room)).hears('from afar'), line)
   })
 
-  test('a row that nobody was notified of comes with the next look', async () => {
+  test('a row inserted without a notification is delivered by the next poll', async () => {
     const room = newRoom()
     const alice = await join('Alice', room)
     await fill(room, 1)
     await alice.hears(`1${'.'.repeat(20)}`, poll * 1000 + 2000)
   })
 
-  test('a notification of nothing, or of something else, harms nobody', async () => {
+  test('an empty or unrelated notification does no harm', async () => {
     const room = newRoom()
     const alice = await join('Alice', room)
     for (const payload of ['999999999', '-1', '', 'hello', '1e400'])
@@ -173,7 +173,7 @@ suite('what an application does in SQL', () => {
     await post(room, 'App', 'after')
     await other.hears('after')
     assert.ok(!one.messages.includes('after'))
-    // A key that has become somebody else's is another session.
+    // A key that was reassigned to somebody else counts as a different session.
     const moved = await invite(sql, 'Before', room)
     const before = await new ChatClient(plenum, moved).joined()
     await sql`update chat.sessions set "user" = 'After' where key = ${moved}`
@@ -181,7 +181,7 @@ suite('what an application does in SQL', () => {
     assert.equal(other.closeCode, null)
   })
 
-  test('lines are in order of message_id, also those of the same instant', async () => {
+  test('lines are ordered by message_id, even those with the same timestamp', async () => {
     const room = newRoom()
     const alice = await join('Alice', room)
     await sql`
@@ -195,7 +195,7 @@ suite('what an application does in SQL', () => {
     assert.deepEqual(bob.messages, expected)
   })
 
-  test('who writes to a room waits for who is writing to it, so that ids are committed in order', async () => {
+  test("a writer waits for the room's current writer, so that ids are committed in order", async () => {
     const room = newRoom()
     const alice = await join('Alice', room, { query: 'ids=1' })
     let written: Promise<void> | undefined
@@ -212,12 +212,12 @@ suite('what an application does in SQL', () => {
     assert.deepEqual(alice.lines, await stored(room))
   })
 
-  test('a line whose id was given early and committed late is told late, once, to all', async () => {
+  test('a line whose id was assigned early and committed late is delivered late, once, to all', async () => {
     const room = newRoom()
     const alice = await join('Alice', room, { query: 'ids=1' })
     let bob: ChatClient | undefined
     await sql.begin(async (tx) => {
-      // Past new_message, which would not let the others write.
+      // Bypass new_message, which would block the other writers.
       await tx`insert into chat.log (room, "time", "user", message) values (${room}, now(), 'App', 'late')`
       await post(room, 'App', 'early')
       await alice.hears('early')
@@ -240,7 +240,7 @@ suite('what an application does in SQL', () => {
 
 suite('history', () => {
   for (const count of [1, 999, 1000, 1001, 3500])
-    test(`of ${count} lines each comes once and in order`, async () => {
+    test(`each of ${count} lines arrives once and in order`, async () => {
       const room = newRoom()
       await fill(room, count)
       const alice = await join('Alice', room)
@@ -248,7 +248,7 @@ suite('history', () => {
       assert.deepEqual(alice.lines, withoutIds(await stored(room)))
     })
 
-  test('after, since and limit say what of it; ids=1 has the ids', async () => {
+  test('after, since and limit select part of the history; ids=1 includes the ids', async () => {
     const room = newRoom()
     await fill(room, 30)
     const all = await stored(room)
@@ -274,7 +274,7 @@ suite('history', () => {
     assert.deepEqual(two.lines, withoutIds(last))
   })
 
-  test('who asks for ids learns when all has come that was said before', async () => {
+  test('a client that asks for ids is notified when the history is complete', async () => {
     const room = newRoom()
     await post(room, 'App', 'of old')
     const old = await join('Old', room)
@@ -290,7 +290,7 @@ suite('history', () => {
     )
   })
 
-  test('who asks for ids learns who they are; what cannot be understood is said, and 4400', async () => {
+  test('a client that asks for ids learns its identity; an invalid request gets an error and 4400', async () => {
     const room = newRoom()
     const alice = await join('Alice', room, { query: 'ids=1' })
     const { now, ...first } = alice.frames[0] ?? {}
@@ -311,7 +311,7 @@ suite('history', () => {
     }
   })
 
-  test('a slow reader of a long history gets what is said meanwhile, in its place', async () => {
+  test('a slow reader of a long history gets the lines posted meanwhile, in the right order', async () => {
     const room = newRoom()
     await fill(room, 20_000, 200)
     const slow = await join('Slow', room)
@@ -324,7 +324,7 @@ suite('history', () => {
     assert.equal(slow.closeCode, null)
   })
 
-  test('more than can be told at once is read by each at their pace', async () => {
+  test('when there is more than can be sent in one go, each client reads it at its own pace', async () => {
     const room = newRoom()
     const [alice, bob] = [await join('Alice', room), await join('Bob', room, { query: 'ids=1' })]
     await fill(room, 5000, 500)
@@ -334,7 +334,7 @@ suite('history', () => {
     assert.deepEqual(bob.lines, await stored(room))
   })
 
-  test('what the application deletes is in nobody’s history after a while', async () => {
+  test('lines that the application deletes disappear from everybody’s history after a while', async () => {
     const room = newRoom()
     await fill(room, 2500)
     const alice = await join('Alice', room)
@@ -358,7 +358,7 @@ suite('history', () => {
 })
 
 suite('the defects of the old server', () => {
-  test('who leaves shifts nobody: speakers keep their names and rooms', async () => {
+  test('a departure does not shift the others: speakers keep their names and rooms', async () => {
     const [a, b] = [newRoom(), newRoom()]
     const one = await join('One', a)
     const two = await join('Two', b)
@@ -381,7 +381,7 @@ suite('the defects of the old server', () => {
     assert.deepEqual([one.messages, four.messages], [['by One'], ['by Four']])
   })
 
-  test('a socket that ends while it is looked up leaves nothing behind', async () => {
+  test('a socket that closes during its lookup leaves nothing behind', async () => {
     const key = await invite(sql, 'Brief', newRoom())
     for (let n = 0; n < 30; n++) {
       const one = new ChatClient(plenum, key)
@@ -397,7 +397,7 @@ suite('the defects of the old server', () => {
     assert.ok(Number(await rooms()) < 200)
   })
 
-  test('a bad frame is answered, and ends nothing', async () => {
+  test('a bad frame is answered, and ends no connection', async () => {
     const room = newRoom()
     const alice = await join('Alice', room)
     const raw = ['{', 'null', '[]', '"x"', '7', '{}', '{"message":null}', '{"message":{}}', '{"message":""}']
@@ -414,7 +414,7 @@ suite('the defects of the old server', () => {
     assert.equal(alice.closeCode, null)
   })
 
-  test('nobody floods: 20 at once, then as many a second as -rate says; too long a frame ends the connection', async () => {
+  test('nobody can flood: a burst of 20, then -rate per second; an oversized frame ends the connection', async () => {
     const room = newRoom()
     const alice = await join('Alice', room)
     for (let n = 0; n < 100; n++) alice.say(`flood ${n}`)
@@ -426,7 +426,7 @@ suite('the defects of the old server', () => {
     await bob.ended()
   })
 
-  test('neither keys nor what is said are in the log', async () => {
+  test('neither keys nor message texts appear in the log', async () => {
     const room = newRoom()
     const key = `secret${randomBytes(40).toString('hex')}`
     const short = 'k7'
@@ -459,7 +459,7 @@ suite('the defects of the old server', () => {
     }
   })
 
-  test('each is pinged, and who is silent is cut', async () => {
+  test('every client is pinged, and a silent one is dropped', async () => {
     const server = await startPlenum({ database: db.url, flags: ['-chat', '-ping', '0.5'], ready: false })
     try {
       await server.logged(({ event }) => event === 'chatServing', 10_000)
@@ -477,7 +477,7 @@ suite('the defects of the old server', () => {
     }
   })
 
-  test('a lost LISTEN is made again, and what was said meanwhile is told', async () => {
+  test('a lost LISTEN is restored, and lines posted meanwhile are delivered', async () => {
     const room = newRoom()
     const alice = await join('Alice', room)
     for (let n = 0; n < 5; n++) {
@@ -502,10 +502,10 @@ suite('the defects of the old server', () => {
   })
 })
 
-suite('lines with an id of their speaker’s', () => {
+suite('lines with a sender-assigned id', () => {
   const ids = { query: 'ids=1' }
 
-  test('one that is sent again is said once, to whichever process it comes, and acknowledged each time', async (t) => {
+  test('a resent line is posted once, whichever process receives it, and acknowledged each time', async (t) => {
     const other = await startPlenum({ database: db.url, poll, flags: ['-chat'], ready: false })
     t.after(() => other.kill())
     await other.logged(({ event }) => event === 'chatServing', 10_000)
@@ -533,7 +533,7 @@ suite('lines with an id of their speaker’s', () => {
     assert.deepEqual(there.lines, lines)
   })
 
-  test('an id is its speaker’s: of others, and in other rooms, it is another', async () => {
+  test('an id belongs to its sender: from another sender, or in another room, it is a different id', async () => {
     const [room, nextDoor] = [newRoom(), newRoom()]
     const [alice, bob, away] = await Promise.all([
       join('Alice', room, ids),
@@ -548,7 +548,7 @@ suite('lines with an id of their speaker’s', () => {
     assert.equal((await stored(nextDoor)).length, 1)
   })
 
-  test('a refusal names the line, and whether it may be tried again; whoever gives no id gets no answer', async () => {
+  test('a refusal names the line and says whether it may be retried; a line without an id gets no answer', async () => {
     const room = newRoom()
     const alice = await join('Alice', room, ids)
     alice.say('\u0007', 'empty')
@@ -566,7 +566,7 @@ suite('lines with an id of their speaker’s', () => {
     assert.equal(alice.acks.length, (await stored(room)).length - 1)
   })
 
-  test('a ping is answered, above the rate too; to clients without ids none of this exists', async () => {
+  test('a ping is answered, even above the rate limit; none of this applies to clients without ids', async () => {
     const room = newRoom()
     const alice = await join('Alice', room, ids)
     for (let n = 0; n < 50; n++) alice.ws.send('{"ping":true}')
@@ -585,7 +585,7 @@ suite('tables', () => {
   const check = async (url: string, schema: string) =>
     await runPlenum(['check', '-chat', '-chat-schema', schema, '-origin', '*', '-dburl', url])
 
-  test('those of a nodejschat are taken as they are', async (t) => {
+  test('existing nodejschat tables are used as they are', async (t) => {
     const own = await createDatabase()
     t.after(() => own.drop())
     await own.sql.unsafe(nodejschat)
@@ -614,7 +614,7 @@ suite('tables', () => {
     await old.logged(({ event }) => event === 'indexRecommended')
   })
 
-  test('a schema with other tables of these names is left alone', async (t) => {
+  test('a schema with unrelated tables of the same names is left alone', async (t) => {
     const own = await createDatabase()
     t.after(() => own.drop())
     await own.sql`create table log (id integer)`
@@ -626,7 +626,7 @@ suite('tables', () => {
     assert.equal((await check(own.url, 'plenum')).code, 2)
   })
 
-  test('which rights are missing is said, and they will do', async (t) => {
+  test('missing privileges are listed, and granting them is enough', async (t) => {
     const own = await createDatabase()
     t.after(() => own.drop())
     const { role, url } = await createRole(own)
@@ -653,7 +653,7 @@ suite('tables', () => {
     await one.hears('with these rights')
   })
 
-  test('without -chat there is none', async (t) => {
+  test('without -chat there is no chat', async (t) => {
     const own = await createDatabase()
     t.after(() => own.drop())
     const server = await startPlenum({ database: own.url })
@@ -665,8 +665,8 @@ suite('tables', () => {
   })
 })
 
-suite('the end, and what befalls the database', () => {
-  test('a process that ends stores and tells what was said, and ends connections with 1012', async (t) => {
+suite('shutdown and database faults', () => {
+  test('a process that shuts down stores and delivers pending lines, and closes connections with 1012', async (t) => {
     const server = await startPlenum({ database: db.url, flags: ['-chat', '-rate', '0'], ready: false })
     t.after(() => server.kill())
     await server.logged(({ event }) => event === 'chatServing', 10_000)
@@ -679,7 +679,7 @@ suite('the end, and what befalls the database', () => {
     assert.deepEqual(ann.lines, withoutIds(await stored(room)))
   })
 
-  test('while the database is away nobody is let in (1013) and nothing is said to be stored; then it goes on', async (t) => {
+  test('while the database is down nobody can join (1013) and nothing is reported as stored; then service resumes', async (t) => {
     const cluster = await createCluster()
     const own = await cluster.createDatabase()
     const server: Plenum = await startPlenum({ database: own.url, poll, flags: ['-chat'] })
@@ -712,7 +712,7 @@ suite('the end, and what befalls the database', () => {
   })
 })
 
-/** The schema of nodejschat, and its function, which knows no lock and no zone. */
+/** The schema of nodejschat, and its function, which takes no lock and ignores time zones. */
 const nodejschat = `
   create sequence message_id_sequence;
   create table sessions (key text not null unique, "user" text not null, room integer not null);

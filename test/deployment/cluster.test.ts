@@ -19,7 +19,7 @@ after(() => rm(folder, { recursive: true }))
 const skip = !hasNats && 'there is no nats-server'
 
 test(
-  'nodes with the flags of plenum@.service serve behind nginx, and one takes the place of the other',
+  'nodes started with the flags of plenum@.service serve behind nginx, and one takes over from the other',
   { skip: !hasNginx && 'there is no nginx' },
   async (t) => {
     const unit = await readFile(new URL('../../deploy/plenum@.service', import.meta.url), 'utf8')
@@ -49,7 +49,7 @@ test(
 )
 
 test(
-  'nodes on both runtimes use the TLS of nats.conf, and refuse a certificate that they do not trust',
+  'nodes on both runtimes use the TLS settings of nats.conf, and refuse an untrusted certificate',
   { skip },
   async (t) => {
     const authority = makeCertificate(folder)
@@ -73,7 +73,7 @@ test(
   },
 )
 
-test('nodes go on by the next server of a cluster of NATS when theirs is killed', { skip }, async (t) => {
+test('nodes switch to the next server of a NATS cluster when theirs is killed', { skip }, async (t) => {
   const routes = [await freePort(), await freePort(), await freePort()].map((port) => `127.0.0.1:${port}`)
   const all = JSON.stringify(routes.map((route) => `nats://${route}`))
   const servers = await Promise.all(

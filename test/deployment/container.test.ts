@@ -38,7 +38,7 @@ async function openDatabase(t: TestContext): Promise<Database> {
   return db
 }
 
-/** The container becomes healthy, a meeting is held in it, and it ends as it should when podman stops it. */
+/** Asserts that the container becomes healthy, hosts a meeting, and exits cleanly when podman stops it. */
 async function serves(
   podman: Podman,
   name: string,
@@ -63,7 +63,7 @@ suite('in a container', () => {
   before(() => found.podman?.build(image, currentRuntime()))
   after(() => found.podman?.remove())
 
-  test('the image adds one file to the runtime, and says how it is run', { skip }, async () => {
+  test('the image adds one file to the runtime, and declares how to run it', { skip }, async () => {
     const podman = found.podman!
     assert.deepEqual(await podman.filesBesidesBase(image), ['/plenum.js'])
     const [built, contained] = [
@@ -83,7 +83,7 @@ suite('in a container', () => {
     assert.equal(shell.code, 127, shell.stderr)
   })
 
-  test('it serves over TCP, whoever it runs as and with nothing to write to', { skip }, async (t) => {
+  test('the container serves over TCP, as any user and with a read-only file system', { skip }, async (t) => {
     const podman = found.podman!
     const db = await openDatabase(t)
     const listen = `127.0.0.1:${await freePort()}`
@@ -97,7 +97,7 @@ suite('in a container', () => {
     await serves(podman, 'tcp', plenum, db)
   })
 
-  test('it serves on a socket that systemd holds, as podman passes it on', { skip }, async (t) => {
+  test('the container serves on a systemd socket that podman passes on', { skip }, async (t) => {
     const podman = found.podman!
     const db = await openDatabase(t)
     const holder = createServer()
@@ -111,16 +111,16 @@ suite('in a container', () => {
       ...[`--env=PLENUM_DBURL=${db.url}`, '--env=PLENUM_ORIGIN=*', image],
     ]
     const plenum = podman.run(listen, args, fd)
-    holder.close() // else it would take half of the connections
+    holder.close() // otherwise it would accept half of the connections
     t.after(() => podman.ask('rm', '--force', '--ignore', '--time=0', 'activated'))
-    // The image's health check asks at PLENUM_LISTEN, where nobody is.
+    // The image's health check queries PLENUM_LISTEN, where nothing is listening.
     const ready = async (): Promise<boolean> =>
       (await plenum.get('/readyz').catch(() => null))?.status === 200
     await serves(podman, 'activated', plenum, db, ready)
   })
 
   test(
-    'it serves over Unix sockets and without a network, by the command of its unit',
+    'the container serves over Unix sockets without a network, using the command from its unit',
     { skip },
     async (t) => {
       const podman = found.podman!
@@ -168,7 +168,7 @@ suite('in a container', () => {
   )
 })
 
-/** The tests' PostgreSQL lets nobody but itself reach its Unix socket. */
+/** The Unix socket of the tests' PostgreSQL is accessible only to PostgreSQL's own account. */
 async function forward(t: TestContext, path: string, port: number): Promise<void> {
   const server = createServer((near) => {
     const far = connect(port, '127.0.0.1')

@@ -9,7 +9,7 @@ suite('database address', { concurrency: 4 }, () => {
     'a URL of a Unix socket': ({ name, port, folder }) => ({
       database: `postgres://postgres@/${name}?host=${encodeURIComponent(folder)}&port=${port}`,
     }),
-    'keywords of a Unix socket': ({ name, port, folder }) => ({
+    'keywords for a Unix socket': ({ name, port, folder }) => ({
       database: `host=${folder} port=${port} user=postgres dbname=${name}`,
     }),
     'keywords over TCP': ({ name, port, password }) => ({
@@ -39,7 +39,7 @@ suite('database address', { concurrency: 4 }, () => {
   >
 
   for (const [what, form] of Object.entries(forms))
-    test(`the database is reached by ${what}`, async (t) => {
+    test(`the server connects to the database using ${what}`, async (t) => {
       const fixture = await openServerFixture(t)
       const { sql, name, url } = fixture.db
       const [setting] = await sql<{ folder: string }[]>`
@@ -54,7 +54,7 @@ suite('database address', { concurrency: 4 }, () => {
       assert.equal(sessions.tcp, what.includes('Unix') ? 0 : sessions.plenum)
     })
 
-  test('however much there is to do, there are at most 10 connections', async (t) => {
+  test('the server opens at most 10 connections under any load', async (t) => {
     const fixture = await openServerFixture(t)
     const { sql } = fixture.db
     const plenum = await fixture.start()

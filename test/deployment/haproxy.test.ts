@@ -15,7 +15,7 @@ import { currentRuntime, type Plenum, startPlenum } from '../support/server.ts'
 import { TopicReader } from '../support/topic-reader.ts'
 import { until } from '../support/until.ts'
 
-// Nodes of the topic door behind deploy/haproxy.cfg and deploy/stunnel.conf, in the real programs.
+// Topic nodes behind the real haproxy and stunnel, configured by deploy/haproxy.cfg and deploy/stunnel.conf.
 
 const skip =
   noHaproxy ||
@@ -63,7 +63,7 @@ suite('topics behind haproxy', { skip }, async () => {
     }
   }
 
-  test('one node is killed under load: all are back at the other one, and nothing is missing or comes twice', async (t) => {
+  test('when a node is killed under load, all clients reconnect to the other, and no message is lost or duplicated', async (t) => {
     const [one, other] = [await startNode(t), await startNode(t)]
     const haproxy = await open(t, [one.listen, other.listen])
     const readers = Array.from({ length: 40 }, () => haproxy.read(['test.load.#']))
@@ -89,7 +89,7 @@ suite('topics behind haproxy', { skip }, async () => {
     }
   })
 
-  test('a third node is added by a reload, and nobody is disconnected', async (t) => {
+  test('a reload adds a third node without disconnecting anybody', async (t) => {
     const [one, other] = [await startNode(t), await startNode(t)]
     const haproxy = await open(t, [one.listen, other.listen])
     const readers = Array.from({ length: 6 }, () => haproxy.read(['test.reload']))
@@ -107,7 +107,7 @@ suite('topics behind haproxy', { skip }, async () => {
     for (const { nodes } of readers) assert.equal(nodes.length, 1)
   })
 
-  test('the server knows the address of a client, also through stunnel, and believes no other', async (t) => {
+  test("the server sees a client's real address, also through stunnel, and trusts no other", async (t) => {
     const node = await startNode(t)
     const haproxy = await open(t, [node.listen])
     for (const [port, localAddress] of [
@@ -121,7 +121,7 @@ suite('topics behind haproxy', { skip }, async () => {
     assert.ok(!node.stderr.join().includes('203.0.113.9'))
   })
 
-  test('a quiet connection lives on, as a websocket and as events', async (t) => {
+  test('an idle connection stays open, both as a websocket and as an event stream', async (t) => {
     const node = await startNode(t)
     // This server sends something at least every two seconds.
     const seconds = Math.ceil(5 * slowness())
@@ -131,7 +131,7 @@ suite('topics behind haproxy', { skip }, async () => {
     t.after(() => events.destroy())
     let said = ''
     events.on('data', (data: Buffer) => (said += data.toString()))
-    // They come a second after another, or later.
+    // Ticks arrive at least a second apart.
     const ticks = (): number => said.split('event: tick').length - 1
     await until(
       'it has been quiet for longer than haproxy waits',
@@ -143,7 +143,7 @@ suite('topics behind haproxy', { skip }, async () => {
   })
 
   test(
-    'a page has its websocket over HTTP/2, and its events come back by themselves once there is a node again',
+    'a page opens its websocket over HTTP/2, and its event stream reconnects once a node is available again',
     { skip: noChromium },
     async (t) => {
       const node = await startNode(t)

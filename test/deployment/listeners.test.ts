@@ -23,7 +23,7 @@ async function folder(t: TestContext): Promise<string> {
   return path
 }
 
-/** Expects the start to fail with status 1 and one line, which it returns. */
+/** Expects startup to fail with status 1 and one line, and returns that line. */
 async function failure(fixture: ServerFixture, listen: string): Promise<string> {
   const run = await runPlenum(['-origin', '*', '-dburl', fixture.db.url, '-listen', listen])
   assert.equal(run.code, 1)
@@ -32,12 +32,12 @@ async function failure(fixture: ServerFixture, listen: string): Promise<string> 
   return said[0] ?? ''
 }
 
-/** The descriptor of a socket of this process. */
+/** The file descriptor of one of this process's sockets. */
 const fdOf = (owner: object): number => (owner as { _handle: { fd: number } })._handle.fd
 
 type Held = { address: string; descriptor: number; release: () => void }
 
-/** A listening socket that is held as systemd does it; until it is released it takes a part of the connections. */
+/** Holds a listening socket as systemd does. Until it is released, it accepts some of the connections. */
 async function holdSocket(t: TestContext, path?: string): Promise<Held> {
   const holder = createServer()
   t.after(() => holder.close())
@@ -63,7 +63,7 @@ async function untilServing({ address, release }: Held): Promise<void> {
 }
 
 suite('listeners', { concurrency: 4 }, () => {
-  test('a Unix socket has mode 0660, or what -socketmode says', async (t) => {
+  test('a Unix socket has mode 0660, or the mode given by -socketmode', async (t) => {
     const fixture = await openServerFixture(t)
     const base = await folder(t)
     for (const [flags, mode] of [
@@ -79,7 +79,7 @@ suite('listeners', { concurrency: 4 }, () => {
     }
   })
 
-  test('the file that a killed server has left behind is replaced', async (t) => {
+  test('a socket file left behind by a killed server is replaced', async (t) => {
     const fixture = await openServerFixture(t)
     const listen = join(await folder(t), 'socket')
     const killed = await fixture.start({ listen })
@@ -88,7 +88,7 @@ suite('listeners', { concurrency: 4 }, () => {
     await serves(fixture.db.sql, await fixture.start({ listen }))
   })
 
-  test('a Unix socket that somebody answers on is not taken over', async (t) => {
+  test('a Unix socket that is in use is not taken over', async (t) => {
     const fixture = await openServerFixture(t)
     const listen = join(await folder(t), 'socket')
     const plenum = await fixture.start({ listen })
@@ -96,7 +96,7 @@ suite('listeners', { concurrency: 4 }, () => {
     await serves(fixture.db.sql, plenum)
   })
 
-  test('a file that is no socket is not touched', async (t) => {
+  test('a file that is not a socket is left untouched', async (t) => {
     const fixture = await openServerFixture(t)
     const base = await folder(t)
     const file = join(base, 'file')
@@ -109,7 +109,7 @@ suite('listeners', { concurrency: 4 }, () => {
     assert.equal(readFileSync(link, 'utf8'), 'precious')
   })
 
-  test('a folder that is not there is named', async (t) => {
+  test('the error names a missing folder', async (t) => {
     const fixture = await openServerFixture(t)
     const missing = join(await folder(t), 'missing')
     const line = await failure(fixture, join(missing, 'socket'))
@@ -117,7 +117,7 @@ suite('listeners', { concurrency: 4 }, () => {
     assert.match(line, / does not exist: make it /)
   })
 
-  test('a port in use is a clear error', async (t) => {
+  test('a port in use gives a clear error', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     assert.match(await failure(fixture, plenum.listen), /^plenum: .*EADDRINUSE/)
@@ -129,7 +129,7 @@ suite('listeners', { concurrency: 4 }, () => {
     await serves(fixture.db.sql, plenum)
   })
 
-  test('with -adminlisten status and health are served there and nowhere else, and meetings are not', async (t) => {
+  test('-adminlisten serves status and health exclusively, and serves no meetings', async (t) => {
     const fixture = await openServerFixture(t)
     const admin = join(await folder(t), 'admin')
     const plenum = await fixture.start({ flags: ['-adminlisten', admin], readyAt: admin })
@@ -143,11 +143,11 @@ suite('listeners', { concurrency: 4 }, () => {
       { socketUrl: (path) => `ws+unix://${admin}:${path}` },
       1,
     )
-    // The admin listener knows no upgrades: it answers as to any request for a page that it lacks.
+    // The admin listener does not handle upgrades: it responds as it would for any unknown page.
     await assert.rejects(meeting.connect(0), new UpgradeRefused(404))
   })
 
-  test('a socket that systemd passes is used in place of -listen', async (t) => {
+  test('a socket passed by systemd is used instead of -listen', async (t) => {
     const fixture = await openServerFixture(t)
     const held = await holdSocket(t)
     const listen = `127.0.0.1:${await freePort()}`
@@ -159,7 +159,7 @@ suite('listeners', { concurrency: 4 }, () => {
     assert.equal(await plenum.stop(), 0)
   })
 
-  test('where the system is to choose a port, the log has the one that it chose, of each listener', async (t) => {
+  test('when the system chooses the ports, the log shows the chosen port of each listener', async (t) => {
     const fixture = await openServerFixture(t)
     const anyPort = '127.0.0.1:0'
     const plenum = await fixture.start({
@@ -182,7 +182,7 @@ suite('listeners', { concurrency: 4 }, () => {
     assert.match(stderr, /^no answer: with -listen 127\.0\.0\.1:0 the system chooses a port: .* "started"/)
   })
 
-  test('a listener on all addresses, or at a path, is logged as it is; one that is not open is not', async (t) => {
+  test('a listener on all addresses or at a path is logged as given; one that is not open is not logged', async (t) => {
     const fixture = await openServerFixture(t)
     const path = join(await folder(t), 'plenum')
     const startedAt = async (listen: string): Promise<unknown[]> => {
@@ -197,7 +197,7 @@ suite('listeners', { concurrency: 4 }, () => {
     assert.deepEqual(others, [undefined, undefined])
   })
 
-  test('all sockets that systemd passes are served, each with what its name says', async (t) => {
+  test('all sockets passed by systemd are served, each in the role that its name indicates', async (t) => {
     const fixture = await openServerFixture(t)
     const places = await folder(t)
     const [tcp, unix, admin] = [
@@ -220,7 +220,7 @@ suite('listeners', { concurrency: 4 }, () => {
     }
     assert.equal((await fetchFrom(admin.address, '/__meetingstatus')).status, 200)
     const { listen, adminlisten } = await plenum.logged(({ event }) => event === 'started')
-    // Under Deno nothing tells the path of a Unix socket that was passed.
+    // Deno offers no way to get the path of a passed Unix socket.
     const path = (held: Held, descriptor: number): string =>
       isDeno ? `descriptor ${descriptor}` : `${held.address}.made`
     const suffix = ' (passed by systemd)'
@@ -229,7 +229,7 @@ suite('listeners', { concurrency: 4 }, () => {
     assert.equal(await plenum.stop(), 0)
   })
 
-  test('a passed socket that cannot be used ends the start with one line', async (t) => {
+  test('an unusable passed socket aborts startup with a one-line error', async (t) => {
     const fixture = await openServerFixture(t)
     const { descriptor } = await holdSocket(t)
     const end = async (passedSockets: number[], passedNames?: string): Promise<string> => {
@@ -255,7 +255,7 @@ suite('listeners', { concurrency: 4 }, () => {
     )
   })
 
-  test('a socket that was passed to another process is left alone', async (t) => {
+  test('a socket passed to another process is left alone', async (t) => {
     const fixture = await openServerFixture(t)
     await serves(fixture.db.sql, await fixture.start({ env: { LISTEN_FDS: '1', LISTEN_PID: '1' } }))
   })

@@ -39,7 +39,7 @@ const alerts = readFileSync(path('deploy/plenum-alerts.yaml'), 'utf8')
 const queries = dashboard.panels.flatMap(({ title, targets = [] }) =>
   targets.map(({ expr }) => ({ title, expr })),
 )
-/** The expressions alone: what a text says of metrics is no query. */
+/** Only the expressions: a metric mentioned in a description is not a query. */
 const rules = Array.from(
   alerts.matchAll(/- alert: (\w+)\n +expr: (?:>-\n)?(.*?)\n +for: /gs),
   ([, title = '', expr = '']) => ({ title, expr }),
@@ -52,7 +52,7 @@ function promtool(...args: string[]): void {
   assert.equal(status, 0, `${String(stdout)}${String(stderr)}`)
 }
 
-/** Metrics by their names as they are queried, each with the labels that it has. */
+/** Maps each metric name, as used in queries, to its labels. */
 function read(text: string): Map<string, Set<string>> {
   const metrics = new Map<string, Set<string>>()
   for (const [, name = '', labels = ''] of text.matchAll(/^(\w+)(?:\{(.*)\})? \S+$/gm)) {
@@ -110,7 +110,7 @@ suite('monitoring', () => {
     await db.drop()
   })
 
-  test('every query of the dashboard and of the alerts asks for what there is', () => {
+  test('every dashboard and alert query refers to metrics and labels that exist', () => {
     assert.ok(queries.length > 30 && rules.length === 11, `${queries.length} queries, ${rules.length} rules`)
     for (const { title, expr } of [...queries, ...rules]) {
       const names = named(expr)
@@ -133,7 +133,7 @@ suite('monitoring', () => {
       assert.ok(shown.has(name.replace(/_(bucket|sum|count)$/, '')), `${name} is not shown`)
   })
 
-  test('the dashboard is one that Grafana takes: all has its id, its place and its data source', () => {
+  test('the dashboard is valid for Grafana: everything has an id, a position and a data source', () => {
     const { title, uid, schemaVersion, panels, templating } = dashboard
     assert.deepEqual({ title, uid, id: 'id' in dashboard }, { title: 'Plenum', uid: 'plenum', id: false })
     assert.ok(schemaVersion >= 39)
@@ -165,7 +165,7 @@ suite('monitoring', () => {
     assert.deepEqual([...used].sort(), ['$instance', '$job', '${datasource}'])
   })
 
-  test('each alert says how grave it is and what to do, after how long', () => {
+  test('each alert states its severity, its delay and what to do', () => {
     const each = alerts.split('- alert: ').slice(1)
     assert.equal(new Set(rules.map(({ title }) => title)).size, each.length)
     for (const alert of each) {
@@ -176,12 +176,12 @@ suite('monitoring', () => {
     }
   })
 
-  test('Prometheus takes the alerts, and they fire when they should and not else', withPromtool, () => {
+  test('Prometheus accepts the alerts, and they fire only when they should', withPromtool, () => {
     promtool('check', 'rules', path('deploy/plenum-alerts.yaml'))
     promtool('test', 'rules', path('test/deployment/plenum-alerts.test.yaml'))
   })
 
-  test('Prometheus takes the queries of the dashboard and what the server says', withPromtool, async (t) => {
+  test("Prometheus accepts the dashboard's queries and the server's metrics", withPromtool, async (t) => {
     const folder = await mkdtemp(joinPath(tmpdir(), 'plenum-queries-'))
     t.after(() => rm(folder, { recursive: true, force: true }))
     const records = queries.map(({ expr }, index) => ({

@@ -26,7 +26,7 @@ const slow = (site: string): string => site.replace(/proxy_(read|send)_timeout 1
 const strict = (site: string): string =>
   site.replace('burst=1000', 'burst=3').replace('50r/s', '1r/m').replace('connections 1000', 'connections 1')
 
-/** Every address that holds a secret, with other places where a browser may put one. */
+/** Every URL that contains a secret, plus other places where a browser may put one. */
 function secretPaths(meeting: { id: number; key: string }, chatKey: string, token: string): string[] {
   const page = `/meeting/${meeting.id}/${meeting.key}`
   return [
@@ -49,7 +49,10 @@ type Way = Pick<Question, 'http' | 'ipv6'>
 
 const ways: Way[] = [{ http: '1' }, { http: '2', ipv6: hasIpv6 }, { http: 'clear' }]
 
-/** Asks for each path in each way, as a websocket too, and gives the answers that came, by HTTP version and path. */
+/**
+ * Requests each path in every way, including as a websocket, and returns the responses by HTTP version and
+ * path.
+ */
 async function askAll(
   nginx: Nginx,
   paths: string[],
@@ -94,8 +97,8 @@ function start(t: TestContext, upstream: string, change?: (site: string) => stri
   })
 }
 
-suite('the logs of nginx', { concurrency: 2, skip: hasNginx ? false : 'there is no nginx here' }, () => {
-  test('no key is in them through a whole outage, and each failure is', async (t) => {
+suite("nginx's logs", { concurrency: 2, skip: hasNginx ? false : 'there is no nginx here' }, () => {
+  test('the logs contain every failure but no key throughout an outage', async (t) => {
     const folder = await mkdtemp(joinPath(tmpdir(), 'plenum-run-'))
     const db = await createDatabase()
     const options = {
@@ -118,7 +121,7 @@ suite('the logs of nginx', { concurrency: 2, skip: hasNginx ? false : 'there is 
     const secrets = [meeting.key(0), meeting.key(1), chatKey, token]
     const paths = secretPaths({ id: meeting.id, key: meeting.key(0) }, chatKey, token)
 
-    // Nobody listens, and there is no socket's file at all once the server has ended by itself.
+    // Nothing is listening, and after a clean exit the socket file is gone too.
     await plenum.stop()
     const away = await askAll(nginx, paths)
     const page = `/meeting/${meeting.id}/${meeting.key(0)}`
@@ -133,15 +136,15 @@ suite('the logs of nginx', { concurrency: 2, skip: hasNginx ? false : 'there is 
       )
       assert.equal(headers['strict-transport-security'], 'max-age=31536000')
     }
-    // A bad gateway is no 426: the page tries again.
+    // A bad gateway is not a 426, so the page retries.
     assert.equal(away.get(`1 /ws${page}/0 upgrade`)?.status, 502)
 
-    // It starts: there is a database to come, and nobody is served yet.
+    // The server is starting: it is waiting for its database and serves nobody yet.
     plenum = await startPlenum({ ...options, database: 'postgres://127.0.0.1:9/nothing', ready: false })
     await plenum.logged(({ event }) => event === 'started')
     await askAll(nginx, paths)
     await plenum.kill()
-    // The file is there, and nobody behind it.
+    // The socket file exists, but nothing is listening on it.
     await askAll(nginx, paths)
 
     plenum = await startPlenum(options)
@@ -155,7 +158,7 @@ suite('the logs of nginx', { concurrency: 2, skip: hasNginx ? false : 'there is 
     const refused = await askAll(limited, paths, { ways: [{ http: '1' }] })
     assert.equal(refused.get(`1 ${page}`)?.status, 429)
     assert.match(refused.get(`1 ${page}`)?.body ?? '', /This page tries again by itself/)
-    // It answers nobody, and then dies with all that it had.
+    // The server stops responding, then dies with all its requests pending.
     plenum.signal('SIGSTOP')
     await askAll(nginx, paths, { abortMs: 50 })
     const silent = await askAll(nginx, paths.slice(0, 1), { ways: [{ http: '1' }] })
@@ -183,7 +186,7 @@ suite('the logs of nginx', { concurrency: 2, skip: hasNginx ? false : 'there is 
     assert.match(refusals, /^\S+ 127\.0\.0\.1 \/meeting 429 upstream=- /m)
   })
 
-  test('nor whatever a server does to an answer', async (t) => {
+  test('the logs contain no key, however the server breaks a response', async (t) => {
     const key = randomBytes(40).toString('base64url').slice(0, 54)
     const paths = secretPaths({ id: 1, key }, key, key)
     const head = 'HTTP/1.1 200 OK\r\n'
@@ -216,7 +219,7 @@ suite('the logs of nginx', { concurrency: 2, skip: hasNginx ? false : 'there is 
     const nginx = await start(t, `127.0.0.1:${(upstream.address() as AddressInfo).port}`, slow)
     const twoWays: Way[] = [{ http: '1' }, { http: '2' }]
     for (turn = 0; turn < answers.length; turn++) await askAll(nginx, paths, { ways: twoWays })
-    // More than nginx keeps in memory for somebody who does not read.
+    // More than nginx buffers in memory for a client that does not read.
     const [, page = ''] = paths
     const deaf = connect({
       host: '127.0.0.1',

@@ -71,7 +71,7 @@ async function statusOf(nginx: Nginx, path: string): Promise<number> {
 
 suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no nginx here' }, () => {
   for (const unix of [true, false])
-    test(`members meet over TLS, the server on ${unix ? 'a Unix socket' : 'a port'}`, async (t) => {
+    test(`members meet over TLS, with the server on ${unix ? 'a Unix socket' : 'a port'}`, async (t) => {
       const { db, nginx, plenum } = await open(t, { unix })
       const meeting = await createMeetingFixture(db.sql, plenum, 2)
       const chair = await joinAs(nginx, meeting, 0)
@@ -80,7 +80,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
       await settle(member, chair)
     })
 
-  test('a location that does not say which HTTP version works as it did with the Go server', async (t) => {
+  test('a location that sets no HTTP version works as it did with the Go server', async (t) => {
     const { db, nginx, plenum } = await open(t, {
       change: (site) => site.replace(/proxy_http_version .*;/, ''),
     })
@@ -89,7 +89,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     await settle(chair)
   })
 
-  test('the address is what nginx saw, and the id of the request its own, whatever a client claims', async (t) => {
+  test('the client address and the request id come from nginx, whatever a client claims', async (t) => {
     const { db, nginx, plenum } = await open(t, { unix: true })
     const meeting = await createMeetingFixture(db.sql, plenum, 2)
     await joinAs(nginx, meeting, 0, {
@@ -104,7 +104,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     )
   })
 
-  test('a page of another site is refused, one without Upgrade told, plain HTTP led to TLS', async (t) => {
+  test('a foreign origin is refused, a request without Upgrade gets 426, and plain HTTP is redirected to TLS', async (t) => {
     const { db, nginx, plenum } = await open(t)
     const meeting = await createMeetingFixture(db.sql, plenum, 2)
     await assert.rejects(joinAs(nginx, meeting, 0, { headers: { origin: 'https://evil.example' } }), /403/)
@@ -114,7 +114,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     const page = `/meeting/${meeting.id}/${meeting.key(0)}`
     const moved = await ask(nginx, page, { http: 'clear' })
     assert.deepEqual([moved.status, moved.headers['location']], [301, `https://localhost${page}`])
-    // A redirect would not be followed, and each try tell the key to the network.
+    // A redirect would not be followed, and each retry would expose the key on the network.
     for (const path of [`/ws/meeting/${meeting.id}/${meeting.key(0)}/0`, '/socket']) {
       const { status, body, headers } = await ask(nginx, path, { http: 'clear' })
       assert.deepEqual([status, body], [403, 'Only over TLS: wss:// or https://\n'])
@@ -124,7 +124,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     assert.equal(headers['strict-transport-security'], 'max-age=31536000')
   })
 
-  test('each path of the server is passed on that is for everyone, and none that is the operator’s', async (t) => {
+  test('every public path is proxied, and no operator path is', async (t) => {
     const flags = await presenceFlags(['-chat', '-document', '-topic', 'local:'])
     const { nginx, db, plenum } = await open(t, { flags })
     const meeting = await createMeetingFixture(db.sql, plenum, 1)
@@ -151,7 +151,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
       assert.deepEqual(await askEach(operators, http), all(operators, false))
   })
 
-  test('over HTTP/2 pages and records are had, and a websocket’s path says 426 without ending the connection', async (t) => {
+  test('pages and records are served over HTTP/2, and a websocket path returns 426 without closing the connection', async (t) => {
     const { nginx, db, plenum } = await open(t, { flags: ['-chat', '-document', '-topic', 'local:'] })
     const meeting = await createMeetingFixture(db.sql, plenum, 1)
     const base = `/meeting/${meeting.id}/${meeting.key(0)}`
@@ -161,27 +161,27 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     for (const path of sockets) {
       const { status, headers } = await ask(nginx, path, { http: '2' })
       assert.deepEqual([status, headers['upgrade']], [426, undefined], path)
-      // Over HTTP/1.1 it is as RFC 9110 (15.5.22) asks.
+      // Over HTTP/1.1 the response follows RFC 9110 (15.5.22).
       const plain = await ask(nginx, path)
       assert.deepEqual([plain.status, plain.headers['upgrade']], [426, 'websocket'], path)
     }
   })
 
-  test('while the server is away, a browser that reads events is told to come back', async (t) => {
+  test('while the server is down, a browser that reads events is told to retry', async (t) => {
     const { nginx, plenum } = await open(t, { flags: ['-topic', 'local:'] })
     await plenum.kill()
     const { status, headers, body } = await ask(nginx, '/topics/events?topic=a')
     assert.deepEqual([status, headers['content-type'], body], [200, 'text/event-stream', 'retry: 15000\n\n'])
   })
 
-  test('the page of a meeting is had, and no other below it', async (t) => {
+  test("a meeting's page is served, but no other page below it", async (t) => {
     const { db, nginx, plenum } = await open(t, { unix: true })
     const meeting = await createMeetingFixture(db.sql, plenum, 1)
     assert.equal(await statusOf(nginx, `/meeting/${meeting.id}/${meeting.key(0)}`), 200)
     assert.equal(await statusOf(nginx, '/meeting/'), 404)
   })
 
-  test('status, health and metrics cannot be had from outside', async (t) => {
+  test('status, health and metrics are not reachable from outside', async (t) => {
     const { nginx } = await open(t)
     for (const path of [
       '/__meetingstatus',
@@ -195,7 +195,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     ])
       assert.equal(await statusOf(nginx, path), 404, path)
     assert.equal(await statusOf(nginx, '/'), 200)
-    // nginx passes on the path as it has normalized it.
+    // nginx forwards the normalized path.
     for (const path of [
       '/ws/meeting/../../__meetingstatus',
       '/ws/meeting/%2e%2e/%2e%2e/__meetingstatus',
@@ -207,18 +207,22 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
       assert.equal(await statusOf(nginx, path), 404, path)
   })
 
-  test('silence of more than a minute ends nothing', { skip: currentRuntime() !== 'node' }, async (t) => {
-    const { db, nginx, plenum } = await open(t, { unix: true })
-    const meeting = await createMeetingFixture(db.sql, plenum, 2)
-    const chair = await joinAs(nginx, meeting, 0)
-    const member = await joinAs(nginx, meeting, 1)
-    await settle(chair, member)
-    await wait(63_000)
-    assert.equal(chair.isClosed || member.isClosed, false)
-    await settle(chair, member)
-  })
+  test(
+    'more than a minute of silence closes no connection',
+    { skip: currentRuntime() !== 'node' },
+    async (t) => {
+      const { db, nginx, plenum } = await open(t, { unix: true })
+      const meeting = await createMeetingFixture(db.sql, plenum, 2)
+      const chair = await joinAs(nginx, meeting, 0)
+      const member = await joinAs(nginx, meeting, 1)
+      await settle(chair, member)
+      await wait(63_000)
+      assert.equal(chair.isClosed || member.isClosed, false)
+      await settle(chair, member)
+    },
+  )
 
-  test('nginx is reloaded again and again under talk: nobody is cut, and each line comes once', async (t) => {
+  test('repeated nginx reloads during a conversation disconnect nobody, and each line arrives once', async (t) => {
     const { db, nginx, plenum } = await open(t, { unix: true })
     const meeting = await createMeetingFixture(db.sql, plenum, 6)
     const chair = await joinAs(nginx, meeting, 0)
@@ -228,7 +232,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
       members.push(await joinAs(nginx, meeting, index))
       for (let n = 0; n < 50; n++) members[n % members.length]?.say(`${index} ${n}`)
     }
-    // Workers that are no longer to accept serve what they have.
+    // Draining workers keep serving their existing connections.
     assert.ok((await nginx.workers()) > 2)
     await settle(chair, ...members.slice(1))
     const record = (await meeting.record()).map(({ id }) => id)
@@ -241,7 +245,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     }
   })
 
-  test('a standby is asked when the one that served is gone', async (t) => {
+  test('nginx falls back to a standby when the active server is gone', async (t) => {
     const db = await createDatabase()
     const options = { database: db.url, origin, poll: 0.5, flags: ['-behindproxy'] }
     const first = await startPlenum(options)
@@ -267,7 +271,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     await (again as unknown as Member).line('before')
   })
 
-  test('one address has so many connections', async (t) => {
+  test('connections per address are limited', async (t) => {
     const { db, nginx, plenum } = await open(t, {
       change: (site) => site.replace('plenum_connections 1000', 'plenum_connections 2'),
     })
@@ -283,7 +287,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     await settle(chair)
   })
 
-  test('headers of 60 KiB are passed on', async (t) => {
+  test('headers of 60 KiB are forwarded', async (t) => {
     const { db, nginx, plenum } = await open(t)
     const meeting = await createMeetingFixture(db.sql, plenum, 1)
     const headers = { origin, cookie: `sso=${'x'.repeat(60 * 1024)}` }
@@ -293,11 +297,11 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     await joinAs(nginx, meeting, 0, { headers })
   })
 
-  test('one client asks for so many a second, whatever of the server, and of IPv6 it is the /64 network', async (t) => {
+  test('requests per second are limited per client on every path, and an IPv6 client is its /64 network', async (t) => {
     const { nginx } = await open(t, {
       flags: ['-chat', '-document', '-topic', 'local:'],
       change: (site) =>
-        // Clients say where they come from, as if they were there.
+        // A test header sets each client's apparent address.
         `set_real_ip_from 127.0.0.1; real_ip_header X-Test-Address;\n${site.replace('burst=1000', 'burst=2').replace('50r/s', '1r/m')}`,
     })
     const statuses = async (path: string, addresses: string[]): Promise<number[]> => {
@@ -317,12 +321,12 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     const network = ['2001:db8:1:2::1', '2001:db8:1:2:3:4:5:6', '2001:db8:1:2:ffff::', '2001:db8:1:2:8000::9']
     assert.deepEqual(await statuses('/chat', network), [200, 200, 200, 429])
     assert.deepEqual(await statuses('/chat', ['2001:db8:1:3::1', '2001:db8:2:2::1']), [200, 200])
-    // An IPv4 client that a listener for both shows is a client by itself.
+    // An IPv4 client on a dual-stack listener counts as a separate client.
     const mapped = ['::ffff:192.0.2.100', '::ffff:192.0.2.101', '::ffff:192.0.2.102', '::ffff:192.0.2.103']
     assert.deepEqual(await statuses('/chat', mapped), [200, 200, 200, 200])
   })
 
-  test('with several nodes the members of a meeting come to one of them, and meetings to all', async (t) => {
+  test("with several nodes, a meeting's members reach the same node, and meetings are spread over all nodes", async (t) => {
     const nodes = await Promise.all(
       ['one', 'two'].map(async (name) => {
         const node = createServer((_, response) => response.end(name)).listen(0, '127.0.0.1')

@@ -20,8 +20,8 @@ async function pool(t: TestContext, ...args: Parameters<typeof startPgBouncer>):
   return pooler
 }
 
-suite('PgBouncer before the database', { concurrency: 3, skip }, () => {
-  test('with a session for each connection all doors work', async (t) => {
+suite('PgBouncer in front of the database', { concurrency: 3, skip }, () => {
+  test('all doors work with session pooling', async (t) => {
     const fixture = await openServerFixture(t)
     const { sql } = fixture.db
     const { url } = await pool(t, fixture.db.url, 'session')
@@ -43,7 +43,7 @@ suite('PgBouncer before the database', { concurrency: 3, skip }, () => {
   })
 
   for (const mode of ['transaction', 'statement'] as const)
-    test(`with one for each ${mode} it does not start, and says why`, async (t) => {
+    test(`with ${mode} pooling the server refuses to start, and explains why`, async (t) => {
       const fixture = await openServerFixture(t)
       const { url } = await pool(t, fixture.db.url, mode)
       const checked = await runPlenum(['check', '-origin', 'http://localhost', '-dburl', url])
@@ -56,7 +56,7 @@ suite('PgBouncer before the database', { concurrency: 3, skip }, () => {
     })
 
   for (const roundRobin of [0, 1])
-    test(`it is found out while others use the pool (server_round_robin = ${roundRobin})`, async (t) => {
+    test(`the pooling mode is detected while other clients use the pool (server_round_robin = ${roundRobin})`, async (t) => {
       const fixture = await openServerFixture(t)
       const { url } = await pool(t, fixture.db.url, 'transaction', `server_round_robin = ${roundRobin}`)
       const connect = (): Sql => postgres(url, { max: 1, prepare: false, fetch_types: false })

@@ -8,7 +8,7 @@ import { currentRuntime, denoPermissions, fetchFrom } from '../support/server.ts
 const isDeno = currentRuntime() === 'deno'
 const withInspector = (flag: string): string => (flag.startsWith('--allow-sys=') ? `${flag},inspector` : flag)
 
-test('-profilelisten serves profiles that Chrome DevTools opens, and -listen does not', async (t) => {
+test('-profilelisten serves profiles that Chrome DevTools can open, and -listen does not', async (t) => {
   const fixture = await openServerFixture(t)
   const profiles = `127.0.0.1:${await freePort()}`
   const plenum = await fixture.start({
@@ -46,7 +46,7 @@ test('-profilelisten serves profiles that Chrome DevTools opens, and -listen doe
 })
 
 test(
-  'without the permission for profiles Deno says which one it lacks',
+  'without the permission for profiles, Deno names the missing permission',
   { skip: isDeno ? false : 'they are about Deno' },
   async (t) => {
     const fixture = await openServerFixture(t)

@@ -35,7 +35,7 @@ type Place = {
   databases: () => Promise<string[]>
 }
 
-/** A site's database, and a role that may read what it needs there and has these attributes. */
+/** Creates a site database, and a role with these attributes and the read access that it needs. */
 async function openPlace(t: TestContext, attributes = 'createdb'): Promise<Place> {
   const db = await createDatabase({ isNew: true })
   const { role, url } = await createRole(db, attributes)
@@ -58,7 +58,7 @@ async function openPlace(t: TestContext, attributes = 'createdb'): Promise<Place
 const rehearse = (flags: string[], env: Record<string, string> = {}) =>
   runPlenum(['rehearse', ...flags], { env, seconds: 120, ...runtimeFlags })
 
-/** The one line that says what is wrong. */
+/** Returns the one line that reports the problem. */
 async function wrong(flags: string[], env: Record<string, string> = {}): Promise<string> {
   const { code, stdout, stderr } = await rehearse(flags, env)
   assert.equal(code, 1, stdout)
@@ -71,7 +71,7 @@ const noNginx = {
   skip: isDeno ? 'its websockets believe no authority of ours' : hasNginx ? false : 'there is no nginx here',
 }
 
-/** The flags for members to come through an nginx, which can be trusted by this environment. */
+/** Returns the flags that route members through an nginx, and the environment that trusts its certificate. */
 async function openNginx(
   t: TestContext,
   folder: string,
@@ -94,7 +94,7 @@ async function openNginx(
 
 suite('a rehearsal', { concurrency: 3 }, () => {
   test(
-    'a whole evening through nginx, in a database that is given and is empty again',
+    'runs a whole evening through nginx in a given database, and leaves that database empty',
     noNginx,
     async (t) => {
       const { db, role, flags, folder, databases } = await openPlace(t, '')
@@ -126,7 +126,7 @@ suite('a rehearsal', { concurrency: 3 }, () => {
     },
   )
 
-  test('says that nginx lacks the location, and which limit members would meet', noNginx, async (t) => {
+  test('reports a missing nginx location, and the limit that members would hit', noNginx, async (t) => {
     const { db, flags, folder, databases } = await openPlace(t)
     const plenum = await startPlenum({ database: db.url })
     t.after(() => plenum.kill())
@@ -148,7 +148,7 @@ suite('a rehearsal', { concurrency: 3 }, () => {
     assert.deepEqual(await databases(), [])
   })
 
-  test('says what the role lacks, and takes no database that has something in it', async (t) => {
+  test("reports the role's missing privileges, and refuses a database that is not empty", async (t) => {
     const { db, role, flags } = await openPlace(t, '')
     const lacking = await wrong(flags)
     for (const way of [`ALTER ROLE "${role}" CREATEDB;`, `CREATE DATABASE rehearsal OWNER "${role}";`])
@@ -156,7 +156,7 @@ suite('a rehearsal', { concurrency: 3 }, () => {
     assert.match(await wrong([...flags, '-database', db.name]), /is not empty/)
   })
 
-  test('waits for the end of a meeting, and for room in PostgreSQL', async (t) => {
+  test('refuses to run while a meeting is open or PostgreSQL has too few connections', async (t) => {
     const { db, role, flags } = await openPlace(t)
     const members = await createAssociation(db.sql, 1)
     const meeting = await createMeeting(db.sql, { members, state: 1, name: 'Spring meeting' })
@@ -166,7 +166,7 @@ suite('a rehearsal', { concurrency: 3 }, () => {
     assert.match(await wrong(flags), /ALTER ROLE "role_\w+" CONNECTION LIMIT 13;$/)
   })
 
-  test('leaves nothing when it is interrupted; what a killed one has left goes later', async (t) => {
+  test('cleans up when interrupted; the leftovers of a killed rehearsal are removed later', async (t) => {
     const { db, role, flags, databases } = await openPlace(t)
     const seed = Math.floor(Math.random() * 2 ** 32)
     const random = new Random(seed)
@@ -197,7 +197,7 @@ suite('a rehearsal', { concurrency: 3 }, () => {
       return rows.length === 0
     }
     await until('its server has ended too', isLeft)
-    // An hour later. Somebody else's of such a name stays.
+    // An hour later. A similarly named database with another owner is kept.
     const now = Math.floor(Date.now() / 1000)
     const [old, others] = [databaseName(now - 3700), databaseName(now - 3701)]
     await administrator(db.url).unsafe(`alter database ${left} rename to ${old}`)

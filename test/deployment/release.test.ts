@@ -49,7 +49,7 @@ const fullName = ({ group, name }: BomComponent): string => (group ? `${group}/$
 
 const twice = currentRuntime() === 'deno' ? 'a release is the same for both runtimes' : false
 
-/** Makes a release as another account would elsewhere: with another umask, in another zone. */
+/** Builds a release as another account on another machine would: with a different umask and time zone. */
 async function release(folder: string, env: Record<string, string> = {}, umask = '022'): Promise<string> {
   const command = `umask ${umask}; exec "$0" --import tsx release/release.ts "$1"`
   const { stdout } = await run('sh', ['-c', command, process.execPath, folder], {
@@ -78,7 +78,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
   })
   after(() => rm(base, { recursive: true, force: true }))
 
-  test('all its files are there, with sums that sha256sum finds right', async () => {
+  test('all files are present, with checksums that sha256sum verifies', async () => {
     const files = ['SHA256SUMS', 'plenum.1', 'plenum.cdx.json', 'plenum.js', 'plenum.licences.txt', deb]
     files.push('verify-ballots.mjs', 'verify-minutes.mjs')
     assert.deepEqual((await readdir(dist)).sort(), files.sort())
@@ -89,18 +89,18 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     )
   })
 
-  test('its program is the one that is built and tested', async () => {
+  test('the released program is the one that is built and tested', async () => {
     assert.ok((await readFile(join(dist, 'plenum.js'))).equals(await readFile(builtBundle)))
   })
 
-  test('made again, elsewhere and later, it has the same bytes', async () => {
+  test('a later rebuild elsewhere produces the same bytes', async () => {
     const again = join(base, 'again')
     await release(again, { TZ: 'Asia/Tokyo', LC_ALL: 'C', TMPDIR: base }, '077')
     for (const file of await readdir(dist))
       assert.ok((await readFile(join(again, file))).equals(await readFile(join(dist, file))), file)
   })
 
-  test('its dates are those that SOURCE_DATE_EPOCH says', async () => {
+  test('timestamps come from SOURCE_DATE_EPOCH', async () => {
     const dated = join(base, 'dated')
     await release(dated, { SOURCE_DATE_EPOCH: '4102444800' })
     assert.match(await readFile(join(dated, 'plenum.1'), 'utf8'), /^\.TH PLENUM 1 2100-01-01 /)
@@ -111,12 +111,12 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     for (const line of stdout.trim().split('\n')) assert.match(line, / 2100-01-01 00:00 /)
   })
 
-  test('it prints the hash with which its program compares a page', async () => {
+  test('the build prints the hash that the program checks a page against', async () => {
     const [, hash] = /^SHA-256 of the meeting page: ([\da-f]{64})$/m.exec(printed) ?? []
     assert.ok(hash && (await readFile(join(dist, 'plenum.js'), 'utf8')).includes(hash))
   })
 
-  test('the bill of materials names the program by its hash', async () => {
+  test('the bill of materials identifies the program by its hash', async () => {
     assert.deepEqual([bom.bomFormat, bom.specVersion], ['CycloneDX', '1.6'])
     const { name, version: said, hashes } = bom.metadata.component
     const content = createHash('sha256')
@@ -128,7 +128,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     )
   })
 
-  test('the bill of materials lists what esbuild has put into the bundle, and nothing else', async () => {
+  test('the bill of materials lists exactly what esbuild bundled', async () => {
     const [output] = Object.values(metafile.outputs)
     const inside = new Set(
       Object.entries(output?.inputs ?? {}).flatMap(([file, { bytesInOutput }]) => {
@@ -142,7 +142,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     for (const name of Object.keys(devDependencies)) assert.ok(!inside.has(name), name)
   })
 
-  test('the bill of materials has the versions that are installed, and the hashes that they were installed by', () => {
+  test('the bill of materials has the installed versions and their integrity hashes', () => {
     const lock = readJson(join(root, 'package-lock.json')) as {
       packages: Record<string, { version?: string; integrity?: string }>
     }
@@ -160,7 +160,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     }
   })
 
-  test('the bill of materials says what needs what', () => {
+  test('the bill of materials records the dependency graph', () => {
     const refs = [bom.metadata.component, ...bom.components].map((one) => one['bom-ref'])
     assert.deepEqual(bom.dependencies.map(({ ref }) => ref).sort(), refs.sort())
     const needs = new Map(bom.dependencies.map(({ ref, dependsOn }) => [ref, dependsOn]))
@@ -174,7 +174,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     assert.deepEqual([...reached].sort(), refs)
   })
 
-  test('the licence of each package in the bundle is there, in full', async () => {
+  test('the full licence of every bundled package is included', async () => {
     const text = await readFile(join(dist, 'plenum.licences.txt'), 'utf8')
     for (const one of bom.components) {
       const name = fullName(one)
@@ -186,7 +186,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     }
   })
 
-  test('a licence that is not known, or whose text is missing or another one, ends it', async () => {
+  test('the build fails if a licence is unknown, or its text is missing or does not match', async () => {
     const attempt = async (license: string, text: string | null): Promise<unknown> => {
       const scratch = await mkdtemp(join(base, 'licence-'))
       const folder = join(scratch, 'node_modules/some')
@@ -248,7 +248,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     ['groff', '-man', '-ww', '-z', '-Tutf8'],
     ['man', '--warnings', '--encoding=UTF-8', '--local-file', '-Tutf8', '--ditroff'],
   ] as const)
-    test(`${program} has nothing to say against the manual page`, { skip: lacks(program) }, async () => {
+    test(`${program} reports no problems in the manual page`, { skip: lacks(program) }, async () => {
       // Otherwise man suppresses groff's warnings about unbreakable lines.
       const env = { ...process.env, MANROFFSEQ: '', LC_ALL: 'C.UTF-8' }
       const { status, stdout, stderr } = spawnSync(program, [...args, join(dist, 'plenum.1')], { env })
@@ -256,7 +256,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       assert.equal(status, 0)
     })
 
-  test('the package says what it is and what it needs', async () => {
+  test('the package declares its metadata and dependencies', async () => {
     const { stdout } = await run('dpkg-deb', ['--field', join(dist, deb)])
     const fields = new Map(Array.from(stdout.matchAll(/^(\S+): (.*)$/gm), ([, name, value]) => [name, value]))
     assert.equal(fields.get('Package'), 'plenum')
@@ -267,7 +267,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     assert.equal(fields.get('Suggests'), 'postgresql')
   })
 
-  test("the package has its files, all of them root's, and only the settings are not for everybody", async () => {
+  test('the package contains its files, all owned by root, and only the settings are not world-readable', async () => {
     const { stdout } = await run('dpkg-deb', ['--contents', join(dist, deb)])
     const lines = stdout.trim().split('\n')
     const entries = lines.map((line) => line.split(/\s+/)).filter(([mode]) => !mode?.startsWith('d'))
@@ -299,14 +299,14 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     await run('md5sum', ['--check', '--strict', 'DEBIAN/md5sums'], { cwd: tree })
   })
 
-  test('lintian has nothing to say against the package', { skip: lacks('lintian') }, async () => {
+  test('lintian reports no problems in the package', { skip: lacks('lintian') }, async () => {
     const { status, stdout } = spawnSync('lintian', ['--allow-root', '--fail-on=warning', join(dist, deb)])
     assert.equal(String(stdout), '')
     assert.equal(status, 0)
   })
 
   test(
-    'the package installs, upgrades, goes and is purged; edited settings stay until then',
+    'the package can be installed, upgraded, removed and purged; edited settings are kept until the purge',
     {
       skip: noDebianMachine() || lacks('dpkg') || lacks('adduser'),
     },
@@ -321,7 +321,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       }
       // Rebuilding the manual index would take seconds at each step.
       await ask('rm -f /var/lib/man-db/auto-update')
-      // Node may have come here in another way than as a package.
+      // Node may have been installed here without a package.
       const dpkg = 'DEBIAN_FRONTEND=noninteractive dpkg --ignore-depends=nodejs --force-confold'
       const path = `PATH="${dirname(process.execPath)}:$PATH"`
       const settings = '/etc/default/plenum'

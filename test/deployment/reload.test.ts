@@ -22,8 +22,8 @@ const ours = 'https://a.example'
 const other = 'https://b.example'
 const isDeno = currentRuntime() === 'deno'
 
-/** A server whose settings are in a file, and a meeting on it. */
-class ModelRunner {
+/** A server configured by a settings file, and a meeting on it. */
+class ConfiguredServer {
   readonly plenum: Plenum
   readonly file: string
   readonly meeting: MeetingFixture
@@ -34,7 +34,7 @@ class ModelRunner {
     this.meeting = meeting
   }
 
-  /** Gives what the log says of a reload with these settings. */
+  /** Reloads with these settings, and returns the resulting log lines. */
   async reload(...lines: string[]): Promise<LogLine[]> {
     await writeFile(this.file, lines.join('\n'))
     return this.signal()
@@ -63,7 +63,7 @@ async function open(
   t: TestContext,
   lines: string[],
   options: { flags?: string[]; size?: number } = {},
-): Promise<ModelRunner> {
+): Promise<ConfiguredServer> {
   const folder = await mkdtemp(joinPath(tmpdir(), 'plenum-reload-'))
   const db = await createDatabase()
   const file = joinPath(folder, 'plenum')
@@ -82,18 +82,18 @@ async function open(
     await rm(folder, { recursive: true, force: true })
   })
   const meeting = await createMeetingFixture(db.sql, plenum, options.size ?? 4)
-  return new ModelRunner(plenum, file, meeting)
+  return new ConfiguredServer(plenum, file, meeting)
 }
 
-/** The lines of the stage's file that name its database and address. */
-async function kept({ file }: ModelRunner): Promise<string[]> {
+/** The lines of the settings file that set the database and the address. */
+async function kept({ file }: ConfiguredServer): Promise<string[]> {
   return (await readFile(file, 'utf8'))
     .split('\n')
     .filter((line) => /^PLENUM_(DBURL|LISTEN|POLL)=/.test(line))
 }
 
 suite('reload', { concurrency: 3 }, () => {
-  test('an origin that is added may come in, one that is taken away may not, and who is in stays', async (t) => {
+  test('an added origin is accepted, a removed one is refused, and existing connections stay open', async (t) => {
     const stage = await open(t, [`PLENUM_ORIGIN=${ours}`])
     const rest = await kept(stage)
     const chair = await stage.join(0, ours)
@@ -112,7 +112,7 @@ suite('reload', { concurrency: 3 }, () => {
     assert.deepEqual(await stage.signal(), [{ level: 'info', event: 'reloaded', settings: {} }])
   })
 
-  test('a limit holds for those who come, a rate for all, and what is left out has its default again', async (t) => {
+  test('a new limit applies to new connections, a new rate to all, and an omitted setting returns to its default', async (t) => {
     const stage = await open(t, ['PLENUM_ORIGIN=*', 'PLENUM_RATE=0.001'])
     const rest = [...(await kept(stage)), 'PLENUM_ORIGIN=*']
     const [chair, member] = await stage.meeting.joinAll(0, 1)
@@ -141,7 +141,7 @@ suite('reload', { concurrency: 3 }, () => {
     await settle(await stage.join(2), chair)
   })
 
-  test('what may wait for a request, and for how long', async (t) => {
+  test('a reload changes how many connections may wait for a request, and for how long', async (t) => {
     const stage = await open(t, ['PLENUM_ORIGIN=*', 'PLENUM_REQUESTTIMEOUT=60'])
     const rest = [...(await kept(stage)), 'PLENUM_ORIGIN=*']
     const chair = await stage.join(0)
@@ -162,7 +162,7 @@ suite('reload', { concurrency: 3 }, () => {
     await settle(chair)
   })
 
-  test('a file with a mistake changes nothing, and the log names it', async (t) => {
+  test('a file with an error changes nothing, and the log names the error', async (t) => {
     const stage = await open(t, [`PLENUM_ORIGIN=${ours}`])
     const rest = await kept(stage)
     const chair = await stage.join(0, ours)
@@ -200,7 +200,7 @@ suite('reload', { concurrency: 3 }, () => {
     ])
   })
 
-  test('settings that wait for a start are named, each time, and no value of them', async (t) => {
+  test('settings that need a restart are logged on every reload, without their values', async (t) => {
     const stage = await open(t, ['PLENUM_ORIGIN=*'])
     const rest = await kept(stage)
     const changed = [
@@ -223,7 +223,7 @@ suite('reload', { concurrency: 3 }, () => {
     await settle(await stage.join(0))
   })
 
-  test('a flag goes before the environment, and that before the file, also at a reload', async (t) => {
+  test('a flag overrides the environment, which overrides the file, also on reload', async (t) => {
     const stage = await open(t, [`PLENUM_ORIGIN=${ours}`, 'PLENUM_RATE=0'], { flags: ['-origin', other] })
     const rest = await kept(stage)
     await assert.rejects(stage.join(0, ours), /403/)
@@ -233,7 +233,7 @@ suite('reload', { concurrency: 3 }, () => {
     await settle(await stage.join(0, other))
   })
 
-  test('without a file or a certificate there is nothing to read, and the server goes on', async (t) => {
+  test('without a file or a certificate there is nothing to reload, and the server keeps running', async (t) => {
     const db = await createDatabase()
     const plenum = await startPlenum({ database: db.url })
     t.after(async () => {
@@ -253,7 +253,7 @@ suite('reload', { concurrency: 3 }, () => {
     assert.equal(await plenum.stop(), 0)
   })
 
-  test('reloads without end, under talk, disturb nobody', async (t) => {
+  test('continuous reloads during a conversation disturb nobody', async (t) => {
     const stage = await open(t, ['PLENUM_ORIGIN=*', 'PLENUM_RATE=0'])
     const [chair, member] = await stage.meeting.joinAll(0, 1)
     for (let n = 0; n < 60; n++) {
@@ -269,7 +269,7 @@ suite('reload', { concurrency: 3 }, () => {
     assert.ok(!stage.plenum.logs.some(({ level }) => level === 'error'))
   })
 
-  test('all commands take the file, and the example of deploy/ is one', async () => {
+  test('all commands accept the file, and the example in deploy/ is valid', async () => {
     const example = fileURLToPath(new URL('../../deploy/plenum.default', import.meta.url))
     const listen = `127.0.0.1:${await freePort()}`
     const asked = await runPlenum(['health', '-config', example])
@@ -278,7 +278,7 @@ suite('reload', { concurrency: 3 }, () => {
     const elsewhere = await runPlenum(['health', '-listen', listen], { env: { PLENUM_CONFIG: example } })
     assert.match(elsewhere.stderr, /no answer: .*ECONNREFUSED/)
     const commented = (await readFile(example, 'utf8')).replace(/^#(?=PLENUM_)/gm, '')
-    // The pages that nginx.conf shows may connect with it.
+    // The example's origins include the sites that nginx.conf serves.
     const nginx = await readFile(fileURLToPath(new URL('../../nginx.conf', import.meta.url)), 'utf8')
     const names = Array.from(nginx.matchAll(/server_name (\S+);/g), ([, name]) => `https://${name}`)
     const origins = /^PLENUM_ORIGIN=(.*)$/m.exec(commented)?.[1]?.split(',') ?? []
@@ -294,7 +294,7 @@ suite('reload', { concurrency: 3 }, () => {
   })
 
   test(
-    'Deno without the permission to read says so',
+    'Deno reports a missing read permission',
     { skip: isDeno ? false : 'they are about Deno' },
     async () => {
       const example = fileURLToPath(new URL('../../deploy/plenum.default', import.meta.url))

@@ -48,14 +48,17 @@ async function present(sql: Sql, meeting: MeetingFixture): Promise<number[]> {
   return rows.map(({ id }) => id)
 }
 
-/** Each of them talks and changes their vote while connected, a few lines ahead of what they hear, until told to stop. */
+/**
+ * Each speaker talks and changes their vote while connected, staying a few lines ahead of the echo, until
+ * stopped.
+ */
 function talk(speakers: StockPage[]): () => void {
   const said = speakers.map(() => 0)
   const heard = (page: StockPage, index: number) =>
     page.lines.filter(({ message }) => message.startsWith(`${index} says`)).length
   const timer = setInterval(() => {
     for (const [index, page] of speakers.entries()) {
-      if (page.state !== 'open') said[index] = heard(page, index) // what was lost on the way is not awaited
+      if (page.state !== 'open') said[index] = heard(page, index) // do not wait for lines lost in transit
       else if ((said[index] ?? 0) < heard(page, index) + 10) {
         said[index] = (said[index] ?? 0) + 1
         page.say(`${index} says ${Math.random()}`)
@@ -67,7 +70,7 @@ function talk(speakers: StockPage[]): () => void {
 }
 
 suite('restart', { concurrency: 4 }, () => {
-  test('after a crash all pages return by themselves, and the poll goes on as if nothing had been', async (t) => {
+  test('after a crash all pages reconnect automatically, and the poll continues unaffected', async (t) => {
     const fixture = await openServerFixture(t, { grace: 6 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
@@ -111,48 +114,44 @@ suite('restart', { concurrency: 4 }, () => {
     assert.deepEqual(await present(sql, meeting), there)
   })
 
-  test(
-    'a poll whose time has passed while the server was down ends at the start, once',
-    onNode,
-    async (t) => {
-      const fixture = await openServerFixture(t, { grace: 6 })
-      const plenum = await fixture.start()
-      const { sql } = fixture.db
-      const meeting = await createMeetingFixture(sql, plenum, 3, open)
-      const pages = await openPages(t, meeting, plenum, [0, 1, 2], 200)
-      const [chair, ann] = pages
-      chair.send(newPoll)
-      await ann.until(({ poll }) => poll !== null)
-      ann.vote(1)
-      await tallied(chair, 0, 1)
-      const before = await meeting.texts()
+  test('a poll that expired while the server was down ends once, at startup', onNode, async (t) => {
+    const fixture = await openServerFixture(t, { grace: 6 })
+    const plenum = await fixture.start()
+    const { sql } = fixture.db
+    const meeting = await createMeetingFixture(sql, plenum, 3, open)
+    const pages = await openPages(t, meeting, plenum, [0, 1, 2], 200)
+    const [chair, ann] = pages
+    chair.send(newPoll)
+    await ann.until(({ poll }) => poll !== null)
+    ann.vote(1)
+    await tallied(chair, 0, 1)
+    const before = await meeting.texts()
 
-      await plenum.kill()
-      await endPollIn(sql, meeting, -1)
-      const second = await fixture.restart(plenum)
-      await saw(pages, 'Answer "no": 1 vote')
-      await chair.until(({ poll }) => poll === null)
-      await second.kill()
-      await fixture.restart(plenum)
-      for (const page of pages) await returned(page, 2)
-      chair.say('the end')
-      await saw(pages, 'the end')
+    await plenum.kill()
+    await endPollIn(sql, meeting, -1)
+    const second = await fixture.restart(plenum)
+    await saw(pages, 'Answer "no": 1 vote')
+    await chair.until(({ poll }) => poll === null)
+    await second.kill()
+    await fixture.restart(plenum)
+    for (const page of pages) await returned(page, 2)
+    chair.say('the end')
+    await saw(pages, 'the end')
 
-      assert.equal((await storedPoll(sql, meeting)).ending, 'time')
-      assert.deepEqual(await meeting.texts(), [
-        ...before,
-        'Poll has completed',
-        'Answer "yes": 0 votes',
-        'Answer "no": 1 vote',
-        'the end',
-      ])
-      const record = await meeting.record()
-      for (const page of pages) assertShows(page.lines, record)
-    },
-  )
+    assert.equal((await storedPoll(sql, meeting)).ending, 'time')
+    assert.deepEqual(await meeting.texts(), [
+      ...before,
+      'Poll has completed',
+      'Answer "yes": 0 votes',
+      'Answer "no": 1 vote',
+      'the end',
+    ])
+    const record = await meeting.record()
+    for (const page of pages) assertShows(page.lines, record)
+  })
 
   test(
-    'a poll that a restart interrupts ends when its time has come, not earlier and not anew',
+    'a poll interrupted by a restart ends at its original deadline, neither earlier nor later',
     onNode,
     async (t) => {
       const fixture = await openServerFixture(t, { grace: 20 })
@@ -179,7 +178,7 @@ suite('restart', { concurrency: 4 }, () => {
     },
   )
 
-  test('who attended, who has left and who was banned is known after a crash', onNode, async (t) => {
+  test('attendance, departures and bans survive a crash', onNode, async (t) => {
     const fixture = await openServerFixture(t, { grace: 6 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
@@ -207,27 +206,23 @@ suite('restart', { concurrency: 4 }, () => {
     ])
   })
 
-  test(
-    'a finished meeting whose members have gone while the server was down is closed',
-    onNode,
-    async (t) => {
-      const fixture = await openServerFixture(t, { grace: 1 })
-      const plenum = await fixture.start()
-      const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
-      const pages = await openPages(t, meeting, plenum, [0, 1])
-      const [chair] = pages
-      chair.send({ type: 'finish' })
-      await saw(pages, 'This meeting is now finished')
-      await plenum.kill()
-      for (const page of pages) page.leave()
-      await fixture.restart(plenum)
-      await until('the meeting is closed', async () => (await meeting.state()) === 3, 10_000)
-      assert.equal(times(await meeting.texts(), `Member ${meeting.name(1)} left the meeting`), 1)
-    },
-  )
+  test('a finished meeting is closed if its members left while the server was down', onNode, async (t) => {
+    const fixture = await openServerFixture(t, { grace: 1 })
+    const plenum = await fixture.start()
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
+    const pages = await openPages(t, meeting, plenum, [0, 1])
+    const [chair] = pages
+    chair.send({ type: 'finish' })
+    await saw(pages, 'This meeting is now finished')
+    await plenum.kill()
+    for (const page of pages) page.leave()
+    await fixture.restart(plenum)
+    await until('the meeting is closed', async () => (await meeting.state()) === 3, 10_000)
+    assert.equal(times(await meeting.texts(), `Member ${meeting.name(1)} left the meeting`), 1)
+  })
 
   test(
-    'a finished meeting whose people were lost can be opened again, also after an outage',
+    'a finished meeting whose members lost their connections can be reopened, also after an outage',
     onNode,
     async (t) => {
       const fixture = await openServerFixture(t, { grace: 0.5, closeAfter: 3600 })
@@ -259,7 +254,7 @@ suite('restart', { concurrency: 4 }, () => {
     },
   )
 
-  test('crash after crash under talk: everyone has each line of the record once, and nobody has come or gone', async (t) => {
+  test('repeated crashes during a conversation: everyone gets each line once, and no join or departure is recorded', async (t) => {
     const fixture = await openServerFixture(t, { grace: 30 })
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 5, open)
@@ -284,7 +279,7 @@ suite('restart', { concurrency: 4 }, () => {
     assert.deepEqual(others, [...arrivals, 'the end'])
   })
 
-  test('SIGTERM under talk: what is under way is stored and sent, and the end is no close frame and no departure', async (t) => {
+  test('SIGTERM during a conversation: pending lines are stored and sent, with no close frame and no departure', async (t) => {
     const fixture = await openServerFixture(t, { grace: 30 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
@@ -293,7 +288,7 @@ suite('restart', { concurrency: 4 }, () => {
     pages[0].send(newPoll)
     for (const page of pages) await page.until(({ poll }) => poll !== null)
     const before = await meeting.texts()
-    // The chair does not vote, so that the poll goes on.
+    // The chair does not vote, so that the poll stays open.
     const quiet = talk(pages.slice(1))
     t.after(quiet)
     await pages[4].until(({ lines }) => lines.length > 500, 20_000)
@@ -339,7 +334,7 @@ suite('restart', { concurrency: 4 }, () => {
     for (const page of pages) assertShows(page.lines, after)
   })
 
-  test('SIGTERM with a database that does not answer: the end comes within 10 s all the same', async (t) => {
+  test('on SIGTERM the server exits within 10 s even if the database does not respond', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
@@ -356,7 +351,7 @@ suite('restart', { concurrency: 4 }, () => {
     }
   })
 
-  test('a second signal ends the server at once', async (t) => {
+  test('a second signal stops the server immediately', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
@@ -371,12 +366,12 @@ suite('restart', { concurrency: 4 }, () => {
     const lasted = Date.now() - begun
     await held.rollback()
     assert.equal(code, 1)
-    // An end in order would have waited for the write, for eight seconds.
+    // A graceful shutdown would have waited eight seconds for the write.
     assert.ok(lasted < scaledTimeout(4000), `it took ${lasted} ms`)
     assert.equal((await member.closed).code, 1006)
   })
 
-  test('SIGINT ends the server as SIGTERM does', async (t) => {
+  test('SIGINT stops the server like SIGTERM', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
@@ -386,7 +381,7 @@ suite('restart', { concurrency: 4 }, () => {
     assert.deepEqual(await present(fixture.db.sql, meeting), [meeting.user(0)])
   })
 
-  test('the file of a Unix socket is removed at the end', async (t) => {
+  test('the Unix socket file is removed on exit', async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'plenum-socket-'))
     t.after(() => rm(folder, { recursive: true, force: true }))
     const fixture = await openServerFixture(t)

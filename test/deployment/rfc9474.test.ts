@@ -4,9 +4,9 @@ import { test } from 'node:test'
 import { promisify } from 'node:util'
 import { denoBinary } from '../support/server.ts'
 
-// Unit tests are played on Node, and Deno has an RSA of its own.
+// Unit tests run on Node, and Deno has its own RSA implementation.
 
-test('Deno signs the vector of RFC 9474 as the RFC does', async () => {
+test('Deno reproduces the signature of the RFC 9474 test vector', async () => {
   const args = ['test', '--no-check', '--no-lock', '--allow-all', '--filter', 'the vector of RFC 9474']
   const { stdout } = await promisify(execFile)(denoBinary, [...args, 'src/meeting/ballot/blind.test.ts'], {
     env: { ...process.env, NO_COLOR: '1' },

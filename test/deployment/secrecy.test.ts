@@ -18,7 +18,7 @@ import { until } from '../support/until.ts'
 
 // Nothing that is stored or logged about a secret vote links a ballot to its voter.
 
-/** Ballots come from here, and nothing else does. */
+/** Only ballots are sent from this address. */
 const caster = '127.0.0.77'
 
 /** Returns the strings that would identify a ballot. */
@@ -36,7 +36,7 @@ function tracesOf(ballot: Ballot, stamp: string): string[] {
 
 type StoredRow = { name: string; xmin: string; text: string }
 
-/** Every row of every table, as a dump with the columns of the system has them. */
+/** Returns every row of every table, including the system columns. */
 async function dump(sql: Sql): Promise<StoredRow[]> {
   const tables = await sql<{ name: string }[]>`
     select format('%I.%I', schemaname, tablename) name from pg_tables where schemaname in ('public', 'plenum')`
@@ -50,7 +50,7 @@ async function dump(sql: Sql): Promise<StoredRow[]> {
   return rows.flat()
 }
 
-suite('the secrecy of a vote', { skip: hasNginx ? false : 'there is no nginx here' }, async () => {
+suite('ballot secrecy', { skip: hasNginx ? false : 'there is no nginx here' }, async () => {
   // Logical decoding exposes every write.
   const cluster = await createCluster({
     wal_level: 'logical',
@@ -77,7 +77,7 @@ suite('the secrecy of a vote', { skip: hasNginx ? false : 'there is no nginx her
     return { meeting, chair }
   }
 
-  test('tables, their log, the logs of all three, figures and status pages tell of no ballot whose it is', async (t) => {
+  test('tables, the write-ahead log, all three logs, metrics and status pages link no ballot to its voter', async (t) => {
     const nginx = await startNginx([plenum.listen])
     t.after(() => nginx.stop())
     const { meeting, chair } = await begin(nginx, 6)
@@ -93,7 +93,7 @@ suite('the secrecy of a vote', { skip: hasNginx ? false : 'there is no nginx her
     await ask(chair, { type: 'openurn' })
 
     await sql`select pg_create_logical_replication_slot('all', 'test_decoding')`
-    // How many ballots there are everybody is told, from time to time; that is counted as all that is sent.
+    // The number of ballots is broadcast periodically, and is counted like any other broadcast.
     const isOther = (line: string): boolean => /fan_out|deliveries|"request"/.test(line)
     const figures = async (): Promise<string[]> =>
       (await plenum.get('/metrics')).body
@@ -171,7 +171,7 @@ suite('the secrecy of a vote', { skip: hasNginx ? false : 'there is no nginx her
   })
 
   test(
-    'Chromium and Firefox cast over connections that never carry a key',
+    'Chromium and Firefox cast ballots over connections that never carry a key',
     { skip: noChromium || noFirefox },
     async (t) => {
       // Each request with the number of its connection.
@@ -221,7 +221,7 @@ suite('the secrecy of a vote', { skip: hasNginx ? false : 'there is no nginx her
       await chromium.getByText('It is in the urn.').waitFor()
       await firefox.shows('It is in the urn.')
 
-      // The list of ballots is asked for by the key again.
+      // The request for the list of ballots carries the key again.
       assert.equal(await ask(chair, { type: 'endpoll' }), 'done')
       const counted = 'Your ballot is one of the 2 that are counted'
       await chromium.getByText(counted).waitFor()

@@ -21,7 +21,7 @@ const motion = (question: string): object[] => [
   { type: 'vote', question, vote: 0 },
 ]
 
-/** Waits until members have been told so many digests, and returns them. */
+/** Waits until members have received `count` digests, and returns them. */
 async function digests(meeting: MeetingFixture, count: number): Promise<string[]> {
   const read = async (): Promise<string[]> =>
     (await meeting.record()).flatMap(({ text }) => /^Digest up to here: (.+)/.exec(text)?.[1] ?? [])
@@ -29,7 +29,7 @@ async function digests(meeting: MeetingFixture, count: number): Promise<string[]
   return await read()
 }
 
-test('a warm standby continues the chain: digests of both servers verify the minutes', async (t) => {
+test('a warm standby continues the chain: digests from both servers verify the minutes', async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'plenum-test-'))
   t.after(() => rm(folder, { recursive: true }))
   const [key, file] = [join(folder, 'signing.pem'), join(folder, 'minutes.json')]
@@ -49,7 +49,7 @@ test('a warm standby continues the chain: digests of both servers verify the min
   await give(chair, ...motion('Before?'), { type: 'endpoll' })
   await digests(meeting, 1)
 
-  // The server dies during a vote, whose lines no seal covers yet.
+  // The server dies during a vote, whose lines are not sealed yet.
   await give(chair, ...motion('Across?'))
   await active.kill()
   active = standby

@@ -21,7 +21,7 @@ import { until } from '../support/until.ts'
 const open = { state: 1, allowrejoin: true } as const
 const onNode = { skip: currentRuntime() !== 'node' && 'it is the same on both runtimes' }
 
-/** False also for one that does not listen yet. */
+/** Also returns false for a server that is not listening yet. */
 async function isReady(plenum: Plenum): Promise<boolean> {
   return await plenum.get('/readyz').then(
     ({ status }) => status === 200,
@@ -29,7 +29,7 @@ async function isReady(plenum: Plenum): Promise<boolean> {
   )
 }
 
-/** A server that serves, and one that waits. */
+/** Starts an active server and a standby. */
 async function openPair(fixture: ServerFixture): Promise<[active: Plenum, standby: Plenum]> {
   const active = await fixture.start()
   const standby = await fixture.start({ ready: false })
@@ -45,7 +45,7 @@ function inTurn(...servers: Plenum[]): Target {
   }
 }
 
-/** The session that holds the lock of the one that serves. */
+/** The session that holds the active server's lock. */
 async function lockHolder(sql: Sql): Promise<number | undefined> {
   const [row] = await sql<{ pid: number }[]>`
     select pid from pg_locks
@@ -60,7 +60,7 @@ async function endLockSession(sql: Sql): Promise<void> {
   await sql`select pg_terminate_backend(${pid})`
 }
 
-/** Everything that a server writes of a meeting. */
+/** Everything that a server stores about a meeting. */
 async function stored(sql: Sql, meeting: number): Promise<unknown> {
   const [row] = await sql<{ all: unknown }[]>`
     select json_build_object(
@@ -75,7 +75,7 @@ async function stored(sql: Sql, meeting: number): Promise<unknown> {
   return row?.all
 }
 
-/** Each of them says numbered lines while connected, until told to stop. */
+/** Each speaker sends numbered lines while connected, until stopped. */
 function talk(speakers: StockPage[]): () => void {
   let count = 0
   const timer = setInterval(() => {
@@ -100,7 +100,7 @@ async function finish(pages: StockPage[], record: () => Promise<{ id: number; te
 }
 
 suite('warm standby', { concurrency: 4 }, () => {
-  test('the second process on a database waits, says so, and lets nobody in', async (t) => {
+  test('a second process on the same database waits, reports that, and accepts no clients', async (t) => {
     const fixture = await openServerFixture(t)
     const [active, standby] = await openPair(fixture)
     const { status, body } = await standby.get('/readyz')
@@ -114,7 +114,7 @@ suite('warm standby', { concurrency: 4 }, () => {
     assert.deepEqual(await meeting.texts(), [])
   })
 
-  test('when the one that serves is killed, the other one does within 5 s, and pages return by themselves', async (t) => {
+  test('when the active server is killed, the standby takes over within 5 s, and pages reconnect automatically', async (t) => {
     const fixture = await openServerFixture(t, { grace: 30 })
     const [first, second] = await openPair(fixture)
     const meeting = await createMeetingFixture(fixture.db.sql, first, 4, open)
@@ -135,7 +135,7 @@ suite('warm standby', { concurrency: 4 }, () => {
     assert.deepEqual(await finish(pages, () => meeting.record()), [...arrivals, 'the end'])
   })
 
-  test('when the one that serves is told to stop, the other one takes over at once', async (t) => {
+  test('when the active server is stopped, the standby takes over immediately', async (t) => {
     const fixture = await openServerFixture(t, { grace: 30 })
     const [active, standby] = await openPair(fixture)
     const meeting = await createMeetingFixture(fixture.db.sql, active, 3, open)
@@ -149,7 +149,7 @@ suite('warm standby', { concurrency: 4 }, () => {
     assert.deepEqual(await finish(pages, () => meeting.record()), [...arrivals, 'before', 'the end'])
   })
 
-  test('a lost lock that nobody else has taken disturbs no one', onNode, async (t) => {
+  test('losing the lock disturbs nobody if no other server takes it', onNode, async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const { sql } = fixture.db
@@ -176,7 +176,7 @@ suite('warm standby', { concurrency: 4 }, () => {
     }
   })
 
-  test('whoever gets a lock that was lost under talk, nothing is lost or repeated', async (t) => {
+  test('when the lock is lost during a conversation, nothing is lost or repeated, whichever server gets it', async (t) => {
     const fixture = await openServerFixture(t, { grace: 30 })
     const [first, second] = await openPair(fixture)
     const { sql } = fixture.db
@@ -204,8 +204,8 @@ suite('warm standby', { concurrency: 4 }, () => {
       const serving = ready[0] ? first : second
       return ready[0] !== ready[1] && (await meetingStatus(serving, meeting.id))?.members.length === 3
     })
-    // The one that seemed to serve may not have noticed yet that the other one does: then what is said to it is lost with
-    // the connection, and its sender, who sees it nowhere, says it again.
+    // The previously active server may not have noticed the takeover yet. A line sent to it is then lost with
+    // the connection, and its sender, who never sees it, sends it again.
     let end = ''
     for (let attempt = 1; !pages[0].texts().includes(end) && attempt <= 5; attempt++) {
       end = `the end, attempt ${attempt}`
@@ -222,7 +222,7 @@ suite('warm standby', { concurrency: 4 }, () => {
     )
   })
 
-  test('one that was halted and has been replaced meanwhile writes nothing more and ends its connections', async (t) => {
+  test('a server that was replaced while suspended writes nothing more and closes its connections', async (t) => {
     const fixture = await openServerFixture(t, { grace: 30 })
     const [former, successor] = await openPair(fixture)
     const { sql } = fixture.db
@@ -232,7 +232,7 @@ suite('warm standby', { concurrency: 4 }, () => {
     await bob.next('poll', ({ data }) => data !== null)
 
     former.signal('SIGSTOP')
-    // All of it lies before the halted process, and is what it reads first when it goes on.
+    // All of this queues up for the suspended process, which reads it first when it resumes.
     for (let n = 1; n <= 10; n++) ann.say(`too late ${n}`)
     ann.send({ type: 'vote', question: 'Shall we?', vote: 1 })
     chair.send({ type: 'finish' })
@@ -254,13 +254,13 @@ suite('warm standby', { concurrency: 4 }, () => {
     assert.equal(ann.frames.filter(({ type }) => type === 'disconnect').length, 0)
     assert.deepEqual(await stored(sql, meeting.id), before)
 
-    // It is a standby like any other from now on.
+    // From now on it is an ordinary standby.
     await successor.kill()
     await until('the former one serves again', () => isReady(former), 5000)
     await meeting.join(0)
   })
 
-  test('one that waits again, after it has served, says so again', onNode, async (t) => {
+  test('a formerly active server reports that it is waiting again', onNode, async (t) => {
     const fixture = await openServerFixture(t)
     const [first, second] = await openPair(fixture)
     await first.stop()
@@ -275,7 +275,7 @@ suite('warm standby', { concurrency: 4 }, () => {
     await until('the second one says that it waits', () => waits().length === 2, 15_000)
   })
 
-  test('a takeover waits for the write that is under way, and knows of it', onNode, async (t) => {
+  test('a takeover waits for a write in progress, and sees its result', onNode, async (t) => {
     const db = await createDatabase()
     // Otherwise the write would time out before the test sees it waiting for the lock.
     const url = new URL(db.url)
@@ -285,7 +285,7 @@ suite('warm standby', { concurrency: 4 }, () => {
     const { sql } = fixture.db
     const meeting = await createMeetingFixture(sql, former, 2, open)
     const ann = await meeting.join(1)
-    // The foreign key is looked at when the write is committed, after the fence.
+    // The foreign key is checked at commit, after the fence.
     const held = await holdTransaction(
       fixture.db.url,
       (tx) => tx`select from membership_meeting where id = ${meeting.id} for update`,
@@ -306,7 +306,7 @@ suite('warm standby', { concurrency: 4 }, () => {
   })
 
   test(
-    'one that fails half-way to begin to serve begins anew, and nothing is left of its first attempts',
+    'a server that fails half-way through activation starts over, and its failed attempts leave nothing behind',
     onNode,
     async (t) => {
       const fixture = await openServerFixture(t, { grace: 1 })
@@ -314,7 +314,7 @@ suite('warm standby', { concurrency: 4 }, () => {
       const before = await fixture.start()
       const meeting = await createMeetingFixture(sql, before, 2, open)
       await meeting.joinAll(0, 1)
-      // The rooms of this meeting are opened by each attempt, and have its people leave.
+      // Each attempt opens this meeting's rooms, which then record its members as leaving.
       await before.kill()
       const folder = await mkdtemp(joinPath(tmpdir(), 'plenum-fault-'))
       t.after(() => rm(folder, { recursive: true }))
@@ -346,7 +346,7 @@ suite('warm standby', { concurrency: 4 }, () => {
     },
   )
 
-  test('of two that start at once on an empty database one serves', onNode, async (t) => {
+  test('when two servers start concurrently on an empty database, one becomes active', onNode, async (t) => {
     const fixture = await openServerFixture(t)
     const servers = await Promise.all([fixture.start({ ready: false }), fixture.start({ ready: false })])
     const listens = ({ event }: { event?: unknown }): boolean => event === 'started'
@@ -360,7 +360,7 @@ suite('warm standby', { concurrency: 4 }, () => {
     })
   })
 
-  test('migrate makes the schema once, however many run it at once', onNode, async (t) => {
+  test('migrate creates the schema once, however many processes run it concurrently', onNode, async (t) => {
     const fixture = await openServerFixture(t, {}, createDatabase({ isNew: true }))
     const runs = await Promise.all(
       Array.from({ length: 4 }, () => runPlenum(['migrate', '-dburl', fixture.db.url])),

@@ -110,32 +110,28 @@ const cannotSpeak =
   'there is no systemd-notify, or no python3'
 
 suite('under systemd', { concurrency: 3 }, () => {
-  test(
-    'it says that it is ready, how it stands, that it lives, and that it stops',
-    { skip: cannotSpeak },
-    async (t) => {
-      const { socket, messages } = await supervise(t)
-      const plenum = await start(t, { NOTIFY_SOCKET: socket, WATCHDOG_USEC: '600000' })
-      const count = (word: string): number => messages.filter((message) => message.includes(word)).length
-      await until('it is ready', () => count('READY=1') === 1)
-      await until('it says what it does', () => count('STATUS=serving the meetings') === 1)
-      await until('it lives', () => count('WATCHDOG=1') >= 3)
-      // Halted it does not: then systemd starts it again.
-      plenum.signal('SIGSTOP')
-      await wait(500)
-      const lived = count('WATCHDOG=1')
-      await wait(1000)
-      assert.equal(count('WATCHDOG=1'), lived)
-      plenum.signal('SIGCONT')
-      await until('it lives again', () => count('WATCHDOG=1') > lived)
-      assert.equal(await plenum.stop(), 0)
-      await until('it has said that it stops', () => count('STOPPING=1 STATUS=') === 1)
-      assert.equal(messages.filter((message) => message.includes('STATUS=')).at(-1), 'STOPPING=1 STATUS=')
-      assert.equal(count('READY=1'), 1)
-    },
-  )
+  test('the server reports readiness, status, liveness and shutdown', { skip: cannotSpeak }, async (t) => {
+    const { socket, messages } = await supervise(t)
+    const plenum = await start(t, { NOTIFY_SOCKET: socket, WATCHDOG_USEC: '600000' })
+    const count = (word: string): number => messages.filter((message) => message.includes(word)).length
+    await until('it is ready', () => count('READY=1') === 1)
+    await until('it says what it does', () => count('STATUS=serving the meetings') === 1)
+    await until('it lives', () => count('WATCHDOG=1') >= 3)
+    // A suspended server sends no watchdog messages, so systemd would restart it.
+    plenum.signal('SIGSTOP')
+    await wait(500)
+    const lived = count('WATCHDOG=1')
+    await wait(1000)
+    assert.equal(count('WATCHDOG=1'), lived)
+    plenum.signal('SIGCONT')
+    await until('it lives again', () => count('WATCHDOG=1') > lived)
+    assert.equal(await plenum.stop(), 0)
+    await until('it has said that it stops', () => count('STOPPING=1 STATUS=') === 1)
+    assert.equal(messages.filter((message) => message.includes('STATUS=')).at(-1), 'STOPPING=1 STATUS=')
+    assert.equal(count('READY=1'), 1)
+  })
 
-  test('its status is that of its database too', { skip: cannotSpeak }, async (t) => {
+  test('the reported status includes the state of the database', { skip: cannotSpeak }, async (t) => {
     const { socket, messages } = await supervise(t)
     const db = await createDatabase()
     await start(t, { NOTIFY_SOCKET: socket }, db)
@@ -149,7 +145,7 @@ suite('under systemd', { concurrency: 3 }, () => {
   })
 
   test(
-    'a standby whose chat cannot be read says both, and is no server of meetings after it',
+    'a standby that cannot read the chat reports both conditions, and does not claim to serve meetings afterwards',
     { skip: cannotSpeak },
     async (t) => {
       const db = await createDatabase()
@@ -182,7 +178,7 @@ suite('under systemd', { concurrency: 3 }, () => {
     },
   )
 
-  test('a watchdog for another process is not told', { skip: cannotSpeak }, async (t) => {
+  test('a watchdog meant for another process gets no messages', { skip: cannotSpeak }, async (t) => {
     const { socket, messages } = await supervise(t)
     await start(t, { NOTIFY_SOCKET: socket, WATCHDOG_USEC: '100000', WATCHDOG_PID: '1' })
     await until('it is ready', () => messages.some((message) => message.includes('READY=1')))
@@ -190,7 +186,7 @@ suite('under systemd', { concurrency: 3 }, () => {
     assert.ok(!messages.some((message) => message.includes('WATCHDOG=1')))
   })
 
-  test('where systemd cannot be told, it says so once and serves', async (t) => {
+  test('if systemd cannot be notified, the server logs that once and keeps serving', async (t) => {
     const plenum = await start(t, { NOTIFY_SOCKET: '/nowhere/notify', WATCHDOG_USEC: '100000' })
     await plenum.logged(({ event }) => event === 'notifyFailed')
     await wait(500)
@@ -199,7 +195,7 @@ suite('under systemd', { concurrency: 3 }, () => {
   })
 
   test(
-    'the units are well-formed, and the service may do little',
+    'the units are well-formed, and the service is tightly restricted',
     { skip: has('systemd-analyze', '--version') ? false : 'there is no systemd-analyze' },
     async (t) => {
       const folder = await mkdtemp(join(tmpdir(), 'plenum-units-'))
@@ -230,7 +226,7 @@ suite('under systemd', { concurrency: 3 }, () => {
     },
   )
 
-  test('a node of several has the same unit, but for its own socket and the bus', async () => {
+  test('the unit for a cluster node is the same, except for its own socket and the bus', async () => {
     const unit = await readFile(join(deploy, 'plenum.service'), 'utf8')
     const node = await readFile(join(deploy, 'plenum@.service'), 'utf8')
     const lines = (text: string): string[] =>
@@ -254,7 +250,7 @@ suite('under systemd', { concurrency: 3 }, () => {
   })
 
   test(
-    "podman's generator takes the quadlet",
+    "podman's generator accepts the quadlet",
     { skip: generator === undefined && 'podman has no generator here (it came with 4.4)' },
     async (t) => {
       const folder = await mkdtemp(join(tmpdir(), 'plenum-units-'))

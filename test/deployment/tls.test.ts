@@ -28,7 +28,7 @@ function folder(t: TestContext): string {
   return path
 }
 
-/** Two files that are what the server is given; `renew` writes others in their place. */
+/** The certificate and key files given to the server. `renew` replaces them. */
 class Pair {
   readonly cert: string
   readonly key: string
@@ -110,7 +110,7 @@ async function endOf(socket: Socket): Promise<number> {
 const joinWith = (plenum: Plenum, fixture: ServerFixture, size = 2): Promise<MeetingFixture> =>
   createMeetingFixture(fixture.db.sql, plenum, size)
 
-/** The one line of an end with status 2. */
+/** Expects exit status 2, and returns the one error line. */
 async function complaint(args: string[]): Promise<string> {
   const { code, stdout, stderr } = await runPlenum(args)
   assert.equal(code, 2, stderr)
@@ -136,7 +136,7 @@ suite('TLS', { concurrency: 3 }, () => {
       assert.equal(await plenum.stop(), 0)
     })
 
-  test('a client is known by its address, whatever it claims', async (t) => {
+  test('a client is identified by its real address, whatever it claims', async (t) => {
     const pair = new Pair(folder(t))
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start({ flags: [...pair.flags], certificate: pair.pem })
@@ -151,7 +151,7 @@ suite('TLS', { concurrency: 3 }, () => {
     assert.match(String(reason), /-adminlisten/)
   })
 
-  test('TLS 1.2 and 1.3 are spoken, nothing older; the other listeners are plain', async (t) => {
+  test('TLS 1.2 and 1.3 are supported, but nothing older; the other listeners are unencrypted', async (t) => {
     const { plenum, admin } = await open(t)
     for (const version of ['TLSv1.2', 'TLSv1.3'] as const) {
       const socket = await handshake(plenum.port, { minVersion: version, maxVersion: version })
@@ -164,7 +164,7 @@ suite('TLS', { concurrency: 3 }, () => {
     assert.equal((await plenum.get('/nothing')).status, 404)
   })
 
-  test('health asks a TLS listener, on a port, a Unix socket and beside an admin listener', async (t) => {
+  test('health checks a TLS listener on a port, on a Unix socket, and alongside an admin listener', async (t) => {
     const path = folder(t)
     const pair = new Pair(path)
     const fixture = await openServerFixture(t)
@@ -187,7 +187,7 @@ suite('TLS', { concurrency: 3 }, () => {
     }
   })
 
-  test('it is spoken on a socket that systemd passes', async (t) => {
+  test('TLS works on a socket passed by systemd', async (t) => {
     const pair = new Pair(folder(t))
     const fixture = await openServerFixture(t)
     const holder = createServer()
@@ -197,7 +197,7 @@ suite('TLS', { concurrency: 3 }, () => {
     const { port } = holder.address() as { port: number }
     const { fd } = (holder as unknown as { _handle: { fd: number } })._handle
     await fixture.start({ flags: pair.flags, passedSockets: [fd], ready: false })
-    holder.close() // else it would take half of the connections
+    holder.close() // otherwise it would accept half of the connections
     const target = { socketUrl: (path: string) => `wss://127.0.0.1:${port}${path}`, certificate: pair.pem }
     await until('it is ready', async () => {
       const answer = await fetchFrom(`127.0.0.1:${port}`, '/readyz', {}, pair.pem).catch(() => null)
@@ -206,7 +206,7 @@ suite('TLS', { concurrency: 3 }, () => {
     await settle(await (await createMeetingFixture(fixture.db.sql, target, 1)).join(0))
   })
 
-  test('SIGHUP takes a new certificate for new connections, and those who are there stay', async (t) => {
+  test('SIGHUP loads a new certificate for new connections, and existing ones stay open', async (t) => {
     const { fixture, pair, plenum } = await open(t)
     const meeting = await joinWith(plenum, fixture)
     const chair = await meeting.join(0)
@@ -229,7 +229,7 @@ suite('TLS', { concurrency: 3 }, () => {
     assert.equal(chair.isClosed, false)
   })
 
-  test('a new certificate that cannot be used leaves the old one, and the log says why', async (t) => {
+  test('if a new certificate is unusable, the old one stays in use and the log explains why', async (t) => {
     const { pair, plenum } = await open(t)
     const before = pair.fingerprint
     const old = { cert: readFileSync(pair.cert), key: readFileSync(pair.key) }
@@ -266,7 +266,7 @@ suite('TLS', { concurrency: 3 }, () => {
     assert.ok(!plenum.logs.slice(from).some(({ event }) => event === 'reloadFailed'))
   })
 
-  test('a certificate that cannot be used ends the start, and check, with one line and status 2', async (t) => {
+  test('an unusable certificate fails both startup and check, with one line and status 2', async (t) => {
     const path = folder(t)
     const pair = new Pair(path)
     const other = makeCertificate(path)
@@ -299,7 +299,7 @@ suite('TLS', { concurrency: 3 }, () => {
     }
   })
 
-  test('check says until when the certificate is valid', async (t) => {
+  test('check reports when the certificate expires', async (t) => {
     const pair = new Pair(folder(t))
     const { db } = await openServerFixture(t)
     const flags = ['-origin', '*', '-dburl', db.url, ...pair.flags]
@@ -309,8 +309,8 @@ suite('TLS', { concurrency: 3 }, () => {
     assert.match((await runPlenum(['check', ...flags])).stdout, /\nbut status and metrics are on -listen/)
   })
 
-  test('who does not finish the handshake, or asks for nothing after it, is pending and then cut', async (t) => {
-    // Two handshakes have to be done within it, on a busy machine too.
+  test('a client that does not finish the handshake, or sends no request after it, counts as pending and is then dropped', async (t) => {
+    // Two handshakes must fit into this time, even on a busy machine.
     const { fixture, plenum, admin } = await open(t, ['-requesttimeout', '5'])
     const meeting = await joinWith(plenum, fixture)
     const chair = await meeting.join(0)
@@ -329,7 +329,7 @@ suite('TLS', { concurrency: 3 }, () => {
     assert.equal(await metric(admin, 'plenum_connections'), 1)
   })
 
-  test('past -maxpending the one that has waited for longest is cut, in its handshake too', async (t) => {
+  test('beyond -maxpending the oldest pending connection is dropped, even during its handshake', async (t) => {
     const { plenum, admin } = await open(t, ['-requesttimeout', '60', '-maxpending', '3'])
     const sockets = []
     for (let n = 0; n < 3; n++) {
@@ -348,7 +348,7 @@ suite('TLS', { concurrency: 3 }, () => {
     await until('all are gone', async () => (await metric(admin, 'plenum_connections_pending')) === 0)
   })
 
-  test('plain HTTP, garbage and resets at any moment end nothing, and are logged once a kind', async (t) => {
+  test('plain HTTP, garbage and resets at any moment do not stop the server, and each kind is logged once', async (t) => {
     const { fixture, plenum, pair, admin } = await open(t)
     const meeting = await joinWith(plenum, fixture)
     const chair = await meeting.join(0)
@@ -403,7 +403,7 @@ suite('TLS', { concurrency: 3 }, () => {
     assert.equal(await shownAt(plenum.port), pair.fingerprint)
   })
 
-  test('who does not read is cut past 1 MiB', async (t) => {
+  test('a client that does not read is dropped beyond 1 MiB', async (t) => {
     const { fixture, plenum, admin } = await open(t)
     const meeting = await joinWith(plenum, fixture)
     const [chair, slow] = await meeting.joinAll(0, 1)

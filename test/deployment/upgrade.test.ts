@@ -6,7 +6,7 @@ import { Random } from '../support/random.ts'
 import { ScriptedMeeting } from '../support/scripted-meeting.ts'
 import { openPages } from '../support/server-fixture.ts'
 
-test('three nodes are replaced one after the other while members talk and vote: nothing is lost, and nobody has left', async (t) => {
+test('a rolling upgrade of three nodes while members talk and vote loses nothing and records no departure', async (t) => {
   const house = await openNodes(t, ['node', 'deno', 'node'], { grace: 60 })
   const { sql } = house.fixture.db
   const meeting = await createMeetingFixture(sql, house, 4, { state: 1, allowrejoin: true })
@@ -19,7 +19,7 @@ test('three nodes are replaced one after the other while members talk and vote: 
     await node.stop()
     await house.restart(node)
     house.out.delete(node)
-    // The next one waits until members are back, as an operator does.
+    // Like an operator, wait until members have reconnected before replacing the next node.
     await script.settle(40_000)
     script.resume()
   }

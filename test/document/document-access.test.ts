@@ -29,7 +29,7 @@ const { sql } = db
 const password = 'pass:wörd & more'
 const jwtKey = Buffer.from('00ff80fe'.repeat(8), 'hex')
 const secrets = [password, jwtKey.toString('base64')]
-/** Documents by their ids too; it takes no JWTs. */
+/** This server also opens documents by id, and accepts no JWTs. */
 const plenum = await startPlenum({
   database: db.url,
   flags: ['-document', '-document-user', 'app', '-document-maxmessage', '1'],
@@ -86,7 +86,7 @@ async function refused(id: string, options: InitOptions & { to?: Plenum } = {}):
 
 const inFuture = (seconds: number): string => new Date(Date.now() + seconds * 1000).toUTCString()
 
-/** The fields of a token that is good for an hour. */
+/** The fields of a token that is valid for an hour. */
 function tokenFields(fields: Fields): Fields {
   const defaults = { method: 'addToken', userID: newId(), permissions: 'rw', expiration: inFuture(3600) }
   return { ...defaults, ...fields }
@@ -116,8 +116,8 @@ function multipart(fields: Record<string, string>, contents: Buffer): FormData {
 
 const now = (): number => Math.floor(Date.now() / 1000)
 
-suite('the management', () => {
-  test('method, then credentials, then fields; errors have no body and say why in a header', async () => {
+suite('the management API', () => {
+  test('the method is checked, then credentials, then fields; errors have no body and give the reason in a header', async () => {
     const wrong = { user: 'app', password: 'wrong' }
     for (const [fields, options, status, reason] of [
       [{}, {}, 400, "Unknown 'method' parameter"],
@@ -163,7 +163,7 @@ suite('the management', () => {
     }
   })
 
-  test('every method asks for credentials, also where none are configured', async (t) => {
+  test('every method requires credentials, even when none are configured', async (t) => {
     const open = await startPlenum({ database: db.url, flags: ['-document'], ready: false })
     t.after(() => open.kill())
     const methods = [
@@ -177,14 +177,15 @@ suite('the management', () => {
     for (const method of methods)
       assert.equal((await ask({ method, documentID: 'x' }, { password: '' })).status, 401)
     await open.logged(({ event }) => event === 'waiting', 10_000)
-    // A process that waits serves no documents, and says so; that it runs and has a database it says too.
+    // A standby process serves no documents and says so; it also reports that it is running and has a
+    // database.
     const standby = await manage(open, { method: 'createDocument' }, { user: '', password: '' })
     assert.deepEqual([standby.status, standby.reason], [503, 'The documents are not served here now'])
     assert.equal((await open.get('/socket?ping')).body, 'OK')
     assert.equal(await new DocumentClient(open).ended(), 1006)
   })
 
-  test('create, check, dump and delete; contents as text or as a file, of any bytes', async () => {
+  test('create, check, dump and delete; contents as text or as a file, with arbitrary bytes', async () => {
     const any = Buffer.from(Array.from({ length: 1000 }, (_, n) => n % 256))
     for (const multipart of [false, true]) {
       const documentID = newId()
@@ -214,7 +215,7 @@ suite('the management', () => {
     assert.equal(text.status, 200)
   })
 
-  test('a document that is deleted while it is being sent: what has begun ends, then error 1', async () => {
+  test('a document is deleted while it is being sent: the message in progress completes, then error 1 follows', async () => {
     const documentID = newId()
     await open(documentID, { data: randomBytes(900_000) })
     for (let n = 1; n < 12; n++) {
@@ -240,7 +241,7 @@ suite('the management', () => {
     assert.equal(await slow.ended(), 1006)
   })
 
-  test('a request that is too large is refused, before it is read where it is nobody’s', async () => {
+  test('an oversized request is refused, and before it is read if it is unauthenticated', async () => {
     const fields = { method: 'createDocument', documentID: newId(), contents: Buffer.alloc(1_200_000) }
     const strangers = await ask(fields, { multipart: true, user: 'x' }).catch(() => ({ status: 401 }))
     assert.equal(strangers.status, 401)
@@ -250,7 +251,7 @@ suite('the management', () => {
     assert.equal((await ask(fits, { multipart: true })).status, 200)
   })
 
-  test('of a body in chunks from somebody unknown nothing is read', async () => {
+  test('a chunked body from an unauthenticated client is not read at all', async () => {
     const sent = request(plenum.url('/socket'), {
       method: 'POST',
       headers: { 'transfer-encoding': 'chunked' },
@@ -263,7 +264,7 @@ suite('the management', () => {
     sent.destroy()
   })
 
-  test('a body and a dump live as long as bytes move, and no longer', async (t) => {
+  test('an upload and a dump stay open as long as bytes are moving, and no longer', async (t) => {
     // A long pause of this process would look like a stalled transfer.
     const slow = slowness()
     const flags = ['-document', '-document-user', 'app', '-document-maxmessage', '40']
@@ -281,7 +282,7 @@ suite('the management', () => {
       authorization: `Basic ${Buffer.from(`app:${password}`).toString('base64')}`,
       'content-type': type,
     }
-    /** Sends so many bytes at a time; gives the status, or null where the connection was cut. */
+    /** Sends `step` bytes at a time. Returns the status, or null if the connection was dropped. */
     const upload = async (body: Buffer, step: number, known = true): Promise<number | null> =>
       await new Promise((resolve) => {
         const length = { 'content-length': String(body.length) }
@@ -327,7 +328,7 @@ suite('the management', () => {
     assert.equal(hash.digest('hex'), createHash('sha256').update(contents).digest('hex'))
   })
 
-  test('an empty field of contents is as if it were not there', async () => {
+  test('an empty contents field is treated as absent', async () => {
     const documentID = newId()
     await open(documentID, { data: 'there' })
     const token = newId()
@@ -335,7 +336,7 @@ suite('the management', () => {
     assert.equal((await open(token)).all('append')[0]?.data.toString(), 'there')
   })
 
-  test('a failure of the database is 500, and is not told in detail', async () => {
+  test('a database failure gets 500, without details', async () => {
     const lock = await holdTransaction(db.url, (tx) => tx`lock table plenum.document`)
     const answer = ask({ method: 'checkDocument', documentID: 'x' })
     await lock.cutWaiting()
@@ -426,16 +427,16 @@ suite('tokens', () => {
     assert.equal((await open(readsMissing)).all('append')[0]?.data.toString(), 'made')
   })
 
-  test('both or nothing: a token that is known, a document that is there', async () => {
+  test('a token and its document are created together or not at all, if either already exists', async () => {
     const [documentID, token] = [newId(), newId()]
     assert.equal((await ask(tokenFields({ token, documentID, contents: 'first' }))).status, 200)
     const second = await ask(tokenFields({ token, documentID: newId(), contents: 'x' }))
     assert.equal(second.status, 409)
     const other = newId()
     assert.equal((await ask(tokenFields({ token: other, documentID, contents: 'again' }))).status, 409)
-    // It was not stored, so that it is a document's id like any other.
+    // The token was not stored, so it is treated as a document id like any other.
     assert.equal(await refused(other, { mode: 1 }), '1 does not exist')
-    // Without contents nothing of the document is touched.
+    // Without contents the document is left untouched.
     assert.equal((await ask(tokenFields({ token: other, documentID }))).status, 200)
     assert.equal((await open(other)).all('append')[0]?.data.toString(), 'first')
     const racing = await Promise.all(
@@ -444,7 +445,7 @@ suite('tokens', () => {
     assert.equal(racing.filter(({ status }) => status === 200).length, 1)
   })
 
-  test('an expired token is denied and makes no document; connections end when theirs expires', async () => {
+  test('an expired token is denied and creates no document; connections end when their token expires', async () => {
     const [documentID, token] = [newId(), newId()]
     const other = await open(documentID)
     await ask(tokenFields({ token, documentID, expiration: inFuture(3) }))
@@ -457,13 +458,13 @@ suite('tokens', () => {
     assert.equal(await refused(past), '4 access denied')
     for (const id of [token, past])
       assert.equal((await ask({ method: 'checkDocument', documentID: id })).status, 404)
-    // It may be given again.
+    // The token may be issued again.
     assert.equal((await ask(tokenFields({ token, documentID }))).status, 200)
     await open(token)
     assert.equal(other.closeCode, null)
   })
 
-  test('updateUser changes tokens that are stored and connections that there are, at once', async () => {
+  test('updateUser immediately changes stored tokens and existing connections', async () => {
     const [documentID, userID] = [newId(), newId()]
     const token = await newToken({ documentID, userID, contents: '' })
     const [ann, bob] = [await open(token), await open(documentID)]
@@ -506,15 +507,15 @@ suite('with a key for JWTs', () => {
     assert.equal(await short.ended(), 1006)
   })
 
-  test('who is not let in hears it at the beginning of a long first message, and no more of that is read', async () => {
+  test('a refused client is notified at the start of a long first message, and the rest is not read', async () => {
     const client = await new DocumentClient(guarded).opened()
     const init = initMessage(newId(), { data: Buffer.alloc(16 * 2 ** 20 - 100) })
     const frames = cut(init, 1000)
-    // The last frame never comes.
+    // The last frame is never sent.
     client.send(...frames.slice(0, -1))
     assert.equal((await client.hears('error')).code, 4)
     assert.equal(await client.ended(), 1006)
-    // Byte by byte: until the id is known.
+    // Send byte by byte, until the id is known.
     const slow = await new DocumentClient(guarded).opened()
     slow.send(
       Buffer.from([1, 1]),
@@ -523,7 +524,7 @@ suite('with a key for JWTs', () => {
     assert.equal((await slow.hears('error')).code, 4)
   })
 
-  test('everything else is denied: documents’ ids, and JWTs that are not right in any way', async () => {
+  test('everything else is denied: document ids, and JWTs that are invalid in any way', async () => {
     const sub = newId()
     const exp = now() + 3600
     await open(jwt({ sub, u: 'ann', p: 'rw', exp }), { to: guarded })
@@ -559,7 +560,7 @@ suite('with a key for JWTs', () => {
       assert.equal(await refused(id, { to: guarded }), '4 access denied', name)
   })
 
-  test('tokens are taken too; updateUser holds for JWTs that were issued before, also when they come back', async () => {
+  test('tokens are accepted too; updateUser applies to JWTs that were issued earlier, even when their clients reconnect', async () => {
     const [documentID, userID] = [newId(), newId()]
     await open(await newToken({ documentID, userID, contents: 'abc' }, guarded), { to: guarded })
     const exp = now() + 3600
@@ -580,14 +581,14 @@ suite('with a key for JWTs', () => {
 })
 
 suite('guessing', () => {
-  /** A server behind a proxy, so that clients have addresses. */
+  /** Starts a server behind a proxy, so that clients have addresses. */
   const behindProxy = async (t: TestContext, ...flags: string[]): Promise<Plenum> => {
     const fixture = await openServerFixture(t, { flags: ['-document', '-behindproxy', ...flags] })
     return await fixture.start()
   }
   const from = (address: string) => ({ headers: { 'x-forwarded-for': address } })
 
-  test('of wrong passwords that come at once ten are looked at; who knows it is not locked out', async (t) => {
+  test('only ten of many concurrent wrong passwords are checked; a client that knows the password is not locked out', async (t) => {
     const to = await behindProxy(t, '-document-user', 'app', '-document-password', password)
     const check = async (address: string, given = 'a wrong password', times = 1): Promise<number[]> => {
       const once = () =>
@@ -602,13 +603,13 @@ suite('guessing', () => {
     }
     const expected = [...Array<number>(10).fill(401), ...Array<number>(110).fill(429)]
     assert.deepEqual(await check('203.0.113.1', undefined, 120), expected)
-    // It does not say that this one is right.
+    // The response does not reveal that this password is right.
     assert.deepEqual(await check('203.0.113.1', password), [429])
     assert.deepEqual(await check('203.0.113.2', password), [404])
     // Other clients' guesses do not lock out an application at a known address.
     assert.deepEqual(await check('203.0.113.2', undefined, 40), Array(40).fill(401))
     assert.deepEqual(await check('203.0.113.2', password), [404])
-    // A request without credentials guesses nothing.
+    // A request without credentials does not count as a guess.
     const nobody = { to, user: null, ...from('203.0.113.3') }
     for (let n = 0; n < 12; n++) assert.equal((await ask({ method: 'checkDocument' }, nobody)).status, 401)
     assert.deepEqual(await check('203.0.113.3', password), [404])
@@ -619,7 +620,7 @@ suite('guessing', () => {
     )
   })
 
-  test('of short wrong tokens that come at once ten are answered; JWTs and long tokens always enter', async (t) => {
+  test('only ten of many concurrent short wrong tokens are answered; JWTs and long tokens can always join', async (t) => {
     const to = await behindProxy(
       t,
       ...['-document-user', 'app', '-document-password', password],
@@ -666,7 +667,7 @@ suite('secrets', () => {
     }
   })
 
-  test('a setting that cannot be used is named, and its value is not repeated', async () => {
+  test('an unusable setting is named, and its value is not echoed', async () => {
     const secret = 'https://user:hidden@hook.example'
     for (const [flags, expected] of [
       [['-document-webhook', secret], /-document-webhook takes an http or https URL/],

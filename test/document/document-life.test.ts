@@ -24,8 +24,8 @@ async function open(to: Plenum, id: string, options: InitOptions = {}): Promise<
   return client
 }
 
-suite('the life of a document', { concurrency: true }, () => {
-  test('what anybody makes has a quota in all, which nobody’s haste passes and no restart forgets', async (t) => {
+suite('document lifecycle', { concurrency: true }, () => {
+  test('documents that anybody may create share a total quota, which holds under concurrent writes and across restarts', async (t) => {
     const credentials = { user: 'app', password: 'secret of the app' }
     const quota = 10_485
     const flags = ['-document', '-document-user', 'app', '-document-password', credentials.password]
@@ -47,7 +47,7 @@ suite('the life of a document', { concurrency: true }, () => {
     }
     const full =
       /^documents that were made without a token or JWT have 10486 bytes at most in all: no more is taken$/
-    /** Makes a document of so many bytes; null where it may not, for the quota. */
+    /** Creates a document of this many bytes. Returns null if the quota does not allow it. */
     const make = async (to: Plenum, bytes: number): Promise<DocumentClient | null> => {
       const client = await new DocumentClient(to).opened()
       client.send(initMessage(newId(), { data: randomBytes(bytes) }))
@@ -92,7 +92,7 @@ suite('the life of a document', { concurrency: true }, () => {
     assert.equal(await counted(), 3000 + 1024 + 128)
   })
 
-  test('what nobody uses goes, with its keys; what is open stays', async (t) => {
+  test('unused documents are purged with their keys; open ones stay', async (t) => {
     const fixture = await openServerFixture(t, { flags: ['-document', '-document-expiration', '2'] })
     const { sql } = fixture.db
     const plenum = await fixture.start()
@@ -118,7 +118,7 @@ suite('the life of a document', { concurrency: true }, () => {
     const { error } = await plenum.logged(({ event }) => event === 'documentPurgeRefused')
     assert.match(String(error), /^P0001/)
     await allow()
-    // Nor is it kept silent that the database does not take when one was used.
+    // It is also logged when the database refuses to store a document's time of last use.
     const unnoted = newId()
     const dan = await open(plenum, unnoted)
     const note = await refuseWrites(sql, 'update on plenum.document', `new.id = '${unnoted}'`)
@@ -131,7 +131,7 @@ suite('the life of a document', { concurrency: true }, () => {
     ann.send(appendMessage(0, 'x'))
     assert.equal((await ann.hears('answer')).status, 1)
     await plenum.logged(({ event }) => event === 'documentsPurged')
-    // An expired token is known for a year, and then no more.
+    // An expired token is kept for a year, and then deleted.
     await sql`
       insert into plenum.document_token values ('old', 'd', 'u', 'r', now() - interval '367 days'),
         ('expired', 'd', 'u', 'r', now() - interval '360 days')`
@@ -139,7 +139,7 @@ suite('the life of a document', { concurrency: true }, () => {
     await until('the old one is gone', async () => (await tokens()) === 1)
   })
 
-  test('10 seconds after the last has gone the application is called, again where it fails, whatever happens to us', async (t) => {
+  test('the application is called 10 seconds after the last client leaves, with retries on failure, whatever happens to the server', async (t) => {
     const calls: { id: string; event: string | null; authorization: string | undefined; at: number }[] = []
     const failing = newId()
     const application = createServer((request, response) => {
@@ -178,7 +178,7 @@ suite('the life of a document', { concurrency: true }, () => {
     )
     await wait(1200)
     const back = await open(first, kept)
-    // One goes while the server is down; another one's client comes back.
+    // One document's client leaves while the server is down; another's reconnects.
     const dies = Date.now()
     await first.kill()
     const second = await fixture.restart(first)
@@ -207,7 +207,7 @@ suite('the life of a document', { concurrency: true }, () => {
     for (const client of [...returned, back, d]) client?.leave()
   })
 
-  test('a server that ends in order leaves nothing undone, and the next one goes on', async (t) => {
+  test('a server that shuts down gracefully leaves nothing unfinished, and the next one continues', async (t) => {
     const fixture = await openServerFixture(t, { flags: ['-document'] })
     const first = await fixture.start()
     const id = newId()
@@ -224,7 +224,7 @@ suite('the life of a document', { concurrency: true }, () => {
     again.leave()
   })
 
-  test('who says nothing for 30 seconds is told so', async (t) => {
+  test('a client that sends no init message for 30 seconds gets an error', async (t) => {
     const fixture = await openServerFixture(t, { flags: ['-document'] })
     const plenum = await fixture.start()
     const [silent, half] = [

@@ -29,7 +29,7 @@ async function dump(documentID: string, from = plenum): Promise<Buffer> {
 suite('against a model', () => {
   const seed = Number(process.env['PLENUM_MODEL_SEED'] ?? randomInt(2 ** 31))
 
-  test('clients of both versions that append, set keys, broadcast and come back all end with the same', async (t) => {
+  test('clients of both versions that append, set keys, broadcast and reconnect all end up with the same state', async (t) => {
     t.diagnostic(`to repeat: PLENUM_MODEL_SEED=${seed}`)
     const random = new Random(seed)
     const id = newId()
@@ -132,7 +132,7 @@ suite('a large document', () => {
       times.push(performance.now() - begun)
       length += 100
       max = Math.max(max, await resident())
-      // They read in gulps, and half of them not at all.
+      // They read in bursts, and half of them not at all.
       for (const client of slow.slice(0, 3)) {
         client.ws.resume()
         setTimeout(() => client.ws.pause(), 5)
@@ -160,7 +160,7 @@ suite('a large document', () => {
     for (const client of [...slow, writer, other]) client.leave()
   })
 
-  test('who does not read what others append is cut, and nobody else notices', async () => {
+  test("a client that does not read others' appends is dropped, and nobody else notices", async () => {
     const before = await stored()
     const id = newId()
     const [writer, sleeper] = [
@@ -184,7 +184,7 @@ suite('a large document', () => {
     sleeper.leave()
   })
 
-  test('who sends without waiting for answers is ended before it costs memory', async () => {
+  test('a client that sends without waiting for answers is disconnected before it costs memory', async () => {
     const id = newId()
     const greedy = await new DocumentClient(plenum).opened()
     greedy.send(initMessage(id))

@@ -63,13 +63,13 @@ async function exchange(client: DocumentClient, sent: string[], expected: string
 const ask = (fields: Fields, options: Parameters<typeof manage>[2] = {}) =>
   manage(plenum, fields, { user: 'app', password: 'secret of the app', ...options })
 
-/** The document as it is stored. */
+/** Returns the stored document. */
 async function stored(id: string): Promise<string> {
   const { body } = await ask({ method: 'dumpDocument', documentID: id })
   return body.toString()
 }
 
-/** Opens, and expects to be refused with this. */
+/** Opens a document, expects a refusal, and returns it. */
 async function refused(id: string | Buffer, options: InitOptions & { to?: Plenum } = {}): Promise<string> {
   const client = await connect(options.to)
   client.send(initMessage(id, options))
@@ -81,8 +81,8 @@ async function refused(id: string | Buffer, options: InitOptions & { to?: Plenum
 
 const ascii = (text: string): string => Buffer.from(text).toString('hex')
 
-suite('the examples of the protocol, byte by byte', () => {
-  test('those of our own description', async () => {
+suite('the protocol examples, byte by byte', () => {
+  test('the examples from our own documentation', async () => {
     const one = await connect()
     await exchange(one, ['01 00 0002 00000000 00 0000000000000000 01 64'], ['02 00 0000000000000000'])
     await sql`delete from plenum.document where id = 'd'`
@@ -116,7 +116,7 @@ suite('the examples of the protocol, byte by byte', () => {
     )
   })
 
-  test('those that were captured from the reference', async () => {
+  test('the examples captured from the reference implementation', async () => {
     const v3 = '01 00 0003 00000000'
     const doc1 = '00000004 646f6331'
     const ann = await connect()
@@ -199,7 +199,7 @@ suite('the examples of the protocol, byte by byte', () => {
     )
   })
 
-  test('a document longer than a frame: 102,400 bytes to a client that says nothing of it, 4,096 at least', async () => {
+  test('a document longer than a frame: the frame limit is 102,400 bytes if the client states none, and at least 4,096', async () => {
     const id = newId()
     const data = randomBytes(102_400)
     await open(id, { data })
@@ -218,8 +218,8 @@ suite('the examples of the protocol, byte by byte', () => {
   })
 })
 
-suite('entering', () => {
-  test('what comes first has to be init, of version 2 or 3, and whole', async () => {
+suite('joining', () => {
+  test('the first message has to be a complete init of version 2 or 3', async () => {
     for (const [frames, text] of [
       [['04 00 00000001 78'], /first message has to be init/],
       [['84 00 0003'], /first message has to be init/],
@@ -250,7 +250,7 @@ suite('entering', () => {
     await text.hears('append')
   })
 
-  test('what each creation mode does; any other number is the first', async () => {
+  test('each creation mode has its effect; any other number acts as the first mode', async () => {
     const id = newId()
     assert.equal(await refused(id, { mode: 1 }), '1 does not exist')
     const made = await open(id, { mode: 2, data: 'abc', offset: 99 })
@@ -266,7 +266,7 @@ suite('entering', () => {
     assert.equal(await stored(id), 'abc')
   })
 
-  test('many who open the same new document at once: one makes it', async () => {
+  test('when many clients open the same new document concurrently, one creates it', async () => {
     const id = newId()
     const all = await Promise.all(Array.from({ length: 30 }, (_, n) => open(id, { data: `made by ${n}` })))
     const texts = all.map((client) => client.all('append')[0])
@@ -275,7 +275,7 @@ suite('entering', () => {
     for (const append of texts) if (append?.data.length) assert.equal(append.data.toString(), text)
   })
 
-  test('frames that come before the document does wait for it', async () => {
+  test('frames that arrive before the document is loaded wait for it', async () => {
     const id = newId()
     await open(id, { data: 'abc' })
     const early = await connect()
@@ -288,7 +288,7 @@ suite('entering', () => {
     )
   })
 
-  test('who opens a document while others write has every byte once', async () => {
+  test('a client that opens a document while others write gets every byte once', async () => {
     const id = newId()
     const writer = new Writer(await open(id, { data: randomBytes(600_000) }))
     writer.length = 600_000
@@ -325,7 +325,7 @@ function bytesOf({ heard }: { heard: readonly ServerMessage[] }): Buffer {
   return Buffer.concat(parts)
 }
 
-/** A client who appends, one at a time. */
+/** A client that sends one append at a time. */
 class Writer {
   readonly client: DocumentClient
   length = 0
@@ -343,8 +343,8 @@ class Writer {
   }
 }
 
-suite('what comes later', () => {
-  test('of appends at one offset that come at once exactly one is accepted', async () => {
+suite('after joining', () => {
+  test('exactly one of several concurrent appends at the same offset is accepted', async () => {
     const id = newId()
     const all = await Promise.all(Array.from({ length: 20 }, (_, n) => open(id, { version: 2 + (n % 2) })))
     all.forEach((client, n) => client.send(appendMessage(0, `<${n}>`, 2 + (n % 2))))
@@ -362,7 +362,7 @@ suite('what comes later', () => {
     }
   })
 
-  test('nothing is acknowledged or told before it is stored', async () => {
+  test('nothing is acknowledged or broadcast before it is stored', async () => {
     const id = newId()
     const [ann, bob] = [await open(id), await open(id)]
     const lock = await holdTransaction(
@@ -377,7 +377,7 @@ suite('what comes later', () => {
     await bob.hears('append', 2)
   })
 
-  test('an append costs what it appends: what is there is not written again', async () => {
+  test('an append costs only its own bytes: existing data is not rewritten', async () => {
     const id = newId()
     const writer = new Writer(await open(id, { data: randomBytes(1_000_000) }))
     writer.length = 1_000_000
@@ -395,7 +395,7 @@ suite('what comes later', () => {
     assert.ok(written < 1_000_000, `${written} bytes were written for 200`)
   })
 
-  test('a message that comes in frames of any size is one', async () => {
+  test('a message is reassembled from frames of any size', async () => {
     const id = newId()
     const [ann, bob] = [await open(id), await open(id, { version: 2, maxFrameBytes: 100 })]
     const data = randomBytes(300)
@@ -408,7 +408,7 @@ suite('what comes later', () => {
     assert.ok(bob.frames.every(({ length }) => length <= 4096))
   })
 
-  test('what is too long, too short or unknown', async () => {
+  test('messages that are too long, too short or unknown', async () => {
     const id = newId()
     const ann = await open(id)
     ann.send(...cut(appendMessage(0, Buffer.alloc(2 * 1024 * 1024)), 100_000))
@@ -442,7 +442,7 @@ suite('what comes later', () => {
     await large.untilEnded()
   })
 
-  test('a document has an end', async () => {
+  test('a document has a maximum size', async () => {
     const id = newId()
     await ask({ method: 'createDocument', documentID: id, contents: 'x' })
     await sql`update plenum.document set length = ${110 * 1024 * 1024 - 5} where id = ${id}`
@@ -454,7 +454,7 @@ suite('what comes later', () => {
     assert.deepEqual(await ann.hears('answer', 2), { type: 'answer', status: 1, length: 110 * 1024 * 1024 })
   })
 
-  test('a document that is gone from the database: error 1', async () => {
+  test('a document that is gone from the database gives error 1', async () => {
     const id = newId()
     const ann = await open(id)
     await sql`delete from plenum.document where id = ${id}`
@@ -464,7 +464,7 @@ suite('what comes later', () => {
     assert.equal(await refused(id, { mode: 1 }), '1 does not exist')
   })
 
-  test('a document that somebody else has written to: everyone begins anew from what is stored', async () => {
+  test('when somebody else has written to a document, all clients start again from what is stored', async () => {
     const id = newId()
     const [ann, bob] = [await open(id), await open(id)]
     const [row] = await sql<{ number: string }[]>`
@@ -478,7 +478,7 @@ suite('what comes later', () => {
 })
 
 suite('keys', () => {
-  test('stored keys stay, those of a connection go; names and values may be any bytes', async () => {
+  test("stored keys persist, and a connection's keys go with it; names and values may be any bytes", async () => {
     const id = newId()
     const ann = await open(id)
     const name = Buffer.from([0, 0xff, 0xc3]).toString('latin1')
@@ -505,7 +505,7 @@ suite('keys', () => {
     assert.deepEqual(dan.all('keys'), [])
   })
 
-  test('a key that is removed and made again comes in that order, its newest value only where it is set often', async () => {
+  test("a key's removal and re-creation arrive in order; for a key that is set often, only the newest value is sent", async () => {
     const id = newId()
     const [ann, bob, cid] = [await open(id), await open(id), await open(id)]
     ann.send(setKeyMessage({ stored: false, old: 0, version: 9, name: 'k', value: 'ann' }))
@@ -534,7 +534,7 @@ suite('keys', () => {
     assert.equal(bob.all('keys').length, 2)
   })
 
-  test('a stale version is refused, also at versions beyond what fits a signed number', async () => {
+  test('a stale version is refused, even for versions that do not fit a signed number', async () => {
     const id = newId()
     const [ann, bob] = [await open(id), await open(id)]
     ann.send(setKeyMessage({ request: 1, old: 0, version: 2 ** 31, name: 'k', value: '1' }))
@@ -558,7 +558,7 @@ suite('keys', () => {
   })
 })
 
-test('an append of no bytes is accepted, and so is the next one at the same offset', async () => {
+test('an empty append is accepted, and so is the next one at the same offset', async () => {
   const id = newId()
   const client = await open(id)
   for (const [offset, text] of [

@@ -14,7 +14,7 @@ const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 const kills = isLong ? 200 : 20
 const memberCount = 5
 
-test(`${kills} times kill -9 and lost sessions of the database: what is sent again until it is answered is done once`, async (t) => {
+test(`kill -9 ${kills} times, and lost database sessions: a command that is resent until it is answered is executed once`, async (t) => {
   t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const random = new Random(seed)
   const fixture = await openServerFixture(t, { grace: 60 })

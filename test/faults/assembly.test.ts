@@ -18,7 +18,7 @@ const maxLifeMs = 1500
 const timeoutMs = 60_000
 const names = ['Ada', 'Ben', 'Cy']
 
-/** People who go through an agenda, and send each command until it is answered. */
+/** People who work through an agenda, and resend each command until it is answered. */
 class Evening {
   readonly #people: readonly Resender[]
   readonly #meeting: MeetingFixture
@@ -34,7 +34,7 @@ class Evening {
     this.#random = random
   }
 
-  /** Sends them together; each has to be done. */
+  /** Sends the commands together; each has to succeed. */
   async all(...commands: (readonly [by: number, command: object])[]): Promise<void> {
     const sent = commands.map(([by, command]) => {
       const person = this.#people[by]
@@ -46,7 +46,7 @@ class Evening {
       assert.equal(person.rejected.get(id), undefined, JSON.stringify(command))
   }
 
-  /** An item is added and begun, two speak to it, and persons are elected. */
+  /** An item is added and started, two members speak on it, and an election is held. */
   async dealWithItem(): Promise<void> {
     const random = this.#random
     const number = this.titles.length + 1
@@ -76,7 +76,7 @@ class Evening {
   }
 }
 
-test(`${kills} times kill -9 in agenda, floor, elections and sealing: all that was acknowledged is there once, and minutes verify`, async (t) => {
+test(`kill -9 ${kills} times during agenda, floor, elections and sealing: everything acknowledged is stored once, and the minutes verify`, async (t) => {
   t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const fixture = await openServerFixture(t, { grace: 600 })
   const { sql } = fixture.db

@@ -19,11 +19,14 @@ const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 const kills = Number(process.env['PLENUM_FAULT_KILLS'] ?? (isLong ? 100 : 4))
 const present = 40
 const holders = 10
-/** Ballots gather for two seconds before they are stored: a server that never lives longer stores none. */
+/**
+ * Ballots are batched for two seconds before they are stored, so a server that never lives longer stores
+ * none.
+ */
 const maxLifeMs = 5000
 const timeoutMs = 60_000
 
-/** Members who vote secretly, some for somebody else too, and do not give up. */
+/** Members who vote secretly, some also as proxies, and keep retrying. */
 class SecretVoters {
   readonly clients: readonly Resender[]
   readonly #meeting: MeetingFixture
@@ -148,7 +151,7 @@ class SecretVoters {
   }
 }
 
-test(`${kills} times kill -9 in secret votes of ${present} who hold ${holders} votes more: each stamped ballot is counted once, and nothing else`, async (t) => {
+test(`kill -9 ${kills} times during secret votes of ${present} members who hold ${holders} extra votes: each stamped ballot is counted once, and nothing else is`, async (t) => {
   t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const fixture = await openServerFixture(t, { grace: 600 })
   const { sql } = fixture.db

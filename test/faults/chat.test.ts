@@ -24,7 +24,7 @@ const lineEveryMs = isLong ? 3 : 2.5
 const maxPauseMs = 900
 
 /**
- * A client that comes back with the highest id that it has, to either process, and says again what was not acknowledged.
+ * A client that reconnects to either process with its highest id, and resends unacknowledged lines.
  */
 class Returner {
   readonly room: number
@@ -87,7 +87,7 @@ class Returner {
   }
 }
 
-/** An application that says things: a session of psql where there is one, else of our own. */
+/** An application that posts lines: a psql session if psql is available, otherwise our own session. */
 function openApplication(fixture: ServerFixture): {
   by: string
   post: (room: number, text: string) => void
@@ -117,7 +117,7 @@ function openApplication(fixture: ServerFixture): {
   }
 }
 
-test(`two processes and an application on one database, ${clientsEach} clients on each, kills and lost LISTENs: every line is said once, and comes to every client once and in order`, async (t) => {
+test(`two processes and an application on one database, ${clientsEach} clients on each, kills and lost LISTENs: every line is posted once, and reaches every client once and in order`, async (t) => {
   t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const random = new Random(seed)
   const fixture = await openServerFixture(t, { flags: ['-chat', '-rate', '0'] })

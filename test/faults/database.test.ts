@@ -44,7 +44,7 @@ async function assertAllSaw(meeting: MeetingFixture, members: Member[]): Promise
   }
 }
 
-/** Waits until lines are told again, within 5 s, and until all of them have been told them. */
+/** Waits until lines are broadcast again, within 5 s, and until all these members have received them. */
 async function goesOn(t: TestContext, speaker: Member, ...others: Member[]): Promise<void> {
   const since = performance.now()
   const isTold = () => speaker.texts().some((text) => text.startsWith('at last'))
@@ -69,11 +69,11 @@ async function sayUntilAccepted(speaker: Member, text: string): Promise<void> {
   })
 }
 
-/** The lines that were told since there were `from` frames. */
+/** Returns the lines received after the first `from` frames. */
 const newsOf = (member: Member, from: number) =>
   member.frames.slice(from).filter(({ type }) => type === 'message' || type === 'messages')
 
-/** Each command is answered by this word. */
+/** Checks that each command is answered with this text. */
 async function assertAnswered(word: string, ...commands: [member: Member, command: object][]): Promise<void> {
   for (const [member, command] of commands) {
     member.send(command)
@@ -81,11 +81,11 @@ async function assertAnswered(word: string, ...commands: [member: Member, comman
   }
 }
 
-/** Each command is refused with the word for a database that cannot be had. */
+/** Checks that each command is refused with the error for an unavailable database. */
 const assertRefused = (...commands: [member: Member, command: object][]): Promise<void> =>
   assertAnswered(unavailable, ...commands)
 
-/** The reason that the server's log has for a view that it no longer trusts. */
+/** Waits for the server to log that it has invalidated a view for this reason. */
 function distrusted(plenum: Plenum, reason: RegExp): Promise<unknown> {
   return plenum.logged(
     ({ event, reason: logged }) => event === 'viewDistrusted' && reason.test(String(logged)),
@@ -100,7 +100,7 @@ function urlWith(url: string, changes: { port?: number; parameters?: Record<stri
   return changed.href
 }
 
-/** The sessions in which a server reads and writes, without the one that holds its lease. */
+/** Returns the sessions in which a server reads and writes, excluding the one that holds its lease. */
 async function workingSessions(sql: Sql): Promise<number[]> {
   const rows = await sql<{ pid: number }[]>`
     select pid from pg_stat_activity where datname = current_database() and application_name = 'plenum'
@@ -109,8 +109,8 @@ async function workingSessions(sql: Sql): Promise<number[]> {
   return rows.map(({ pid }) => pid)
 }
 
-suite('faults of the database', { concurrency: 4 }, () => {
-  test('a lock on the record that is held for 5 s: what is said meanwhile is done after it, in its order', async (t) => {
+suite('database faults', { concurrency: 4 }, () => {
+  test('the record is locked for 5 s: lines sent meanwhile are stored afterwards, in order', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 4, open)
@@ -177,7 +177,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
     assert.deepEqual([...members, ...elsewhere].flatMap(errorsOf), [])
   })
 
-  test('a lock on keys that is held for 5 s while somebody enters: who is in talks on', async (t) => {
+  test('the keys are locked for 5 s while somebody joins: attendees keep talking', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 4, open)
@@ -198,7 +198,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
     assert.equal(joined.length, 4)
   })
 
-  test('a statement that takes longer than it may is refused, and then all goes on', async (t) => {
+  test('a statement that exceeds its timeout is refused, and then everything continues', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start({
       database: urlWith(fixture.db.url, { parameters: { statement_timeout: '1000', lock_timeout: '0' } }),
@@ -227,13 +227,13 @@ suite('faults of the database', { concurrency: 4 }, () => {
     )
   })
 
-  suite('rights that are taken away while members are in', { concurrency: 3 }, () => {
+  suite('privileges that are revoked while members are connected', { concurrency: 3 }, () => {
     for (const [right, object, named] of [
       ['insert', 'membership_meetingmessagelog', 'membership_meetingmessagelog'],
       ['update', 'plenum.vote', 'vote'],
       ['usage', 'schema plenum', 'schema plenum'],
     ] as const)
-      test(`${right} on ${object}: it is refused, the log names it, and once given back all goes on`, async (t) => {
+      test(`${right} on ${object}: the operation is refused, the log names the privilege, and everything continues once it is restored`, async (t) => {
         const fixture = await openServerFixture(t)
         const { sql } = fixture.db
         const { name, url } = await createRole(t, sql, fixture.db.url)
@@ -270,7 +270,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
       })
   })
 
-  test('all connections of the database are taken: it is said so, and when there are some again all goes on', async (t) => {
+  test('all database connections are taken: this is reported, and everything continues when some are free again', async (t) => {
     const cluster = await createCluster({ max_connections: '16', superuser_reserved_connections: '0' })
     const fixture = await openServerFixture(t, {}, cluster.createDatabase())
     t.after(() => cluster.remove())
@@ -295,7 +295,8 @@ suite('faults of the database', { concurrency: 4 }, () => {
         }
       }
     }
-    // A connection that is just being made takes one, and stands nowhere yet: so those of others are counted.
+    // A connection that is still being opened takes a slot but is not listed yet, so count the others'
+    // connections.
     await until('others have all connections', async () => {
       await crowdIn()
       await admin`
@@ -323,7 +324,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
 
   suite('a full disk', { concurrency: 2 }, () => {
     for (const what of ['the record', 'votes'] as const)
-      test(`no room for ${what}: it is refused, and with room again all goes on`, async (t) => {
+      test(`no space for ${what}: the write is refused, and everything continues once there is space again`, async (t) => {
         const cluster = await createCluster()
         const fixture = await openServerFixture(t, {}, cluster.createDatabase())
         t.after(() => cluster.remove())
@@ -371,7 +372,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
             [chair, { type: 'abortpoll' }],
           )
           assert.deepEqual(newsOf(bob, from), [])
-          // In a large meeting the list is long, and everybody may try again and again.
+          // In a large meeting the list is long, and everybody may retry repeatedly.
           for (let n = 1; n <= 10; n++) await assertRefused([ann, { type: 'message', message: `again ${n}` }])
           const lists = bob.frames.slice(from).filter(({ type }) => type === 'users')
           assert.ok(lists.length <= 2, `the list of users was told ${lists.length} times`)
@@ -388,7 +389,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
       })
   })
 
-  test('a failover: members stay, and nothing that was told is lost or told twice', async (t) => {
+  test('a failover: members stay, and nothing that was announced is lost or announced twice', async (t) => {
     const { db, first, second, url } = await openPair()
     const fixture = await openServerFixture(t, {}, Promise.resolve(db))
     t.after(() => Promise.all([first.remove(), second.remove()]))
@@ -457,13 +458,15 @@ suite('faults of the database', { concurrency: 4 }, () => {
   })
 
   suite('a write that outlives its connection', { concurrency: 4 }, () => {
-    /** A meeting with a poll under way, whose server reaches the database by a way that can be cut. */
+    /**
+     * Creates a meeting with an active poll, whose server reaches the database over a link that can be cut.
+     */
     async function meet(t: TestContext, parameters: Record<string, string> = {}) {
       const halted: number[] = []
       const goOn = (): void => {
         for (const pid of halted.splice(0)) process.kill(pid, 'SIGCONT')
       }
-      // The house's database cannot be dropped while its sessions are halted.
+      // The fixture's database cannot be dropped while its sessions are suspended.
       t.after(goOn)
       const fixture = await openServerFixture(t, { grace: 2 })
       const { sql, url } = fixture.db
@@ -499,7 +502,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
             return left.length === 0
           })
         },
-        /** Holds what a write waits for when it is committed, as its foreign keys are looked at then. */
+        /** Locks the row that a write waits for at commit, when its foreign keys are checked. */
         holdLinesOf: (index: number) =>
           holdTransaction(
             url,
@@ -513,7 +516,10 @@ suite('faults of the database', { concurrency: 4 }, () => {
       }
     }
 
-    /** Everybody votes, a newcomer too, and sees the same record and a result that is what is stored. */
+    /**
+     * Everybody votes, including a newcomer, and sees the same record and a result that matches what is
+     * stored.
+     */
     async function assertOneTruth(
       meeting: MeetingFixture,
       members: readonly Member[],
@@ -543,7 +549,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
       ['line', { type: 'message', message: 'late' }],
       ['vote', voteFor(0)],
     ] as const) {
-      test(`a ${what} that waits for a lock is told, before all that is said after it`, async (t) => {
+      test(`a ${what} that waits for a lock is announced, before everything that is sent after it`, async (t) => {
         const { fixture, meeting, members, cut, holdLinesOf, holdAll } = await meet(t)
         const [chair, ann, bob] = members
         const before = await meeting.texts()
@@ -564,14 +570,14 @@ suite('faults of the database', { concurrency: 4 }, () => {
         await assertOneTruth(meeting, members, fixture.db.sql)
       })
 
-      test(`a ${what} that the database reads later is not done any more`, async (t) => {
+      test(`a ${what} that the database reads only later is no longer executed`, async (t) => {
         const { fixture, meeting, members, cut, haltSessions, letSessionsEnd } = await meet(t)
         const [chair, ann, bob] = members
         const before = await meeting.texts()
         await haltSessions()
         ann.send(command)
         await ann.caughtUp()
-        await wait(100) // it lies before the halted session
+        await wait(100) // it is waiting for the suspended session to read it
         cut()
         assert.equal((await ann.next('error')).msg, unavailable)
         await sayUntilAccepted(bob, 'said after it')
@@ -584,7 +590,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
       })
     }
 
-    test('one that waits for longer than a statement may: its meeting is told so, others go on, and then all does', async (t) => {
+    test('a write that waits longer than the statement timeout: its meeting gets errors, others continue, and then all recover', async (t) => {
       const { fixture, plenum, meeting, members, cut, holdLinesOf } = await meet(t, {
         statement_timeout: '1000',
       })
@@ -596,7 +602,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
       await held.waitedFor()
       cut()
       assert.equal((await ann.next('error')).msg, unavailable)
-      // The cut has met them too.
+      // The cut has affected them too.
       await sayUntilAccepted(elsewhere[0], 'still here')
       for (let round = 1; round <= 3; round++) {
         bob.say(`bob ${round}`)
@@ -620,7 +626,7 @@ suite('faults of the database', { concurrency: 4 }, () => {
   })
 })
 
-/** A role with the rights that docs/operations.md names, on a schema that somebody else owns. */
+/** Creates a role with the privileges that docs/operations.md lists, on a schema that somebody else owns. */
 async function createRole(t: TestContext, sql: Sql, url: string): Promise<{ name: string; url: string }> {
   const name = `meetings_${randomBytes(4).toString('hex')}`
   assert.equal((await runPlenum(['migrate', '-dburl', url])).code, 0)
@@ -642,7 +648,7 @@ async function createRole(t: TestContext, sql: Sql, url: string): Promise<{ name
   return { name, url: changed.href }
 }
 
-/** A file system of a few megabytes; null where this user may not mount one. */
+/** Mounts a file system of a few megabytes. Returns null if this user may not mount one. */
 async function smallDisk(t: TestContext) {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) return null
   const folder = await mkdtemp(join(tmpdir(), 'plenum-disk-'))
@@ -671,7 +677,7 @@ async function smallDisk(t: TestContext) {
   }
 }
 
-/** A PostgreSQL, and a standby that has all that the first one has acknowledged. */
+/** Starts a PostgreSQL primary, and a standby that has everything that the primary has acknowledged. */
 async function openPair() {
   const cluster = await createCluster(forStandby)
   const first = cluster.postgres

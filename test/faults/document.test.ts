@@ -17,7 +17,7 @@ const flags = ['-document', '-document-user', 'app', '-document-password', 'secr
 const databaseIsAway = 'The database does not answer'
 const newId = (): string => randomBytes(9).toString('base64url')
 
-test('kills, stops and lost database connections while people write: each has the same, and all that was acknowledged', async (t) => {
+test('kills, stops and lost database connections while people write: all clients have the same document, with everything that was acknowledged', async (t) => {
   t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const random = new Random(seed)
   const fixture = await openServerFixture(t, { flags })
@@ -102,7 +102,7 @@ test('kills, stops and lost database connections while people write: each has th
   assert.ok(counts.kills >= 2 && counts.cuts >= 2)
 })
 
-test('a standby takes over, and a process that has lost the lease accepts nothing any more', async (t) => {
+test('a standby takes over, and a process that has lost the lease accepts nothing more', async (t) => {
   const fixture = await openServerFixture(t, { flags })
   const { sql } = fixture.db
   const first = await fixture.start()
@@ -110,13 +110,13 @@ test('a standby takes over, and a process that has lost the lease accepts nothin
   const [ann, bob] = [await open(first, id), await open(first, id)]
   ann.send(appendMessage(0, 'abc'))
   await bob.hears('append', 2)
-  // Nobody writes to this one at the other process: only the fence can keep the old one from it.
+  // Nobody writes to this document at the other process, so only the fence can keep the old process out.
   const alone = newId()
   const dan = await open(first, alone)
   const second = await fixture.start({ ready: false })
   await second.logged(({ event }) => event === 'waiting', 10_000)
   assert.equal(await new DocumentClient(second).ended(), 1006)
-  // Stopped, it cannot notice that its lock has gone to the other one.
+  // While stopped, it cannot notice that its lock has passed to the other process.
   first.signal('SIGSTOP')
   await sql`
     select pg_terminate_backend(pid) from pg_locks where locktype = 'advisory' and objid = 1 and objsubid = 2 and granted

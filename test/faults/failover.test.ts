@@ -7,7 +7,7 @@ import { forStandby, openStandby } from '../support/standby.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
 import { until } from '../support/until.ts'
 
-test('a standby that lacks what was told last takes over: all else holds, and what is told from then on is what it has', async (t) => {
+test('a database standby that lacks the latest announcements takes over: everything else holds, and later announcements match its data', async (t) => {
   const { postgres: first } = await createCluster(forStandby)
   const [way, log] = [await openTcpProxy(first.port), await openTcpProxy(first.port)]
   const address = new URL(first.url('postgres'))

@@ -14,12 +14,12 @@ const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 
 const kills = isLong ? 200 : 10
 const members = 6
-/** Longer than a server is away, however long it takes to start. */
+/** Longer than any server downtime, however long the server takes to start. */
 const graceSeconds = 60
 const maxLifeMs = isLong ? 3000 : 700
 const maxStartMs = 400
 
-test(`${kills} times kill -9 at any moment: nothing that was told is lost, doubled or out of order, and polls go on`, async (t) => {
+test(`kill -9 ${kills} times at random moments: nothing that was announced is lost, duplicated or out of order, and polls continue`, async (t) => {
   t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const random = new Random(seed)
   const fixture = await openServerFixture(t, { grace: graceSeconds })
@@ -36,16 +36,16 @@ test(`${kills} times kill -9 at any moment: nothing that was told is lost, doubl
   const begun = Date.now()
   let duringPolls = 0
   for (let kill = 1; kill <= kills; kill++) {
-    // Sometimes before it serves, and before anybody is back.
+    // Sometimes kill it before it serves, and before anybody has reconnected.
     const ready = !random.chance(0.15)
     if (server.hasExited) server = await fixture.restart(server, { ready })
-    // A server that lives no longer than its members take to come back is no test of what they do.
+    // A server that dies before its members have reconnected does not test what they do.
     await wait(random.below(ready ? maxLifeMs : maxStartMs) * Math.min(3, slowness()))
     await server.kill()
     if (await script.check()) duringPolls++
     if (random.chance(0.1)) await script.hasten(1)
     if (kill % 10 > 0 && kill < kills) continue
-    // Now a poll ends as soon as there is a server, if there is a poll.
+    // Now any active poll ends as soon as a server is running.
     await script.hasten(-5)
     server = await fixture.restart(server)
     await script.settle()
@@ -74,7 +74,7 @@ test(`${kills} times kill -9 at any moment: nothing that was told is lost, doubl
     }),
   )
   assert.ok(duringPolls > kills / 4, `${duringPolls} kills during a poll`)
-  // A poll may last through many of them.
+  // A poll may last through many kills.
   for (const [name, min] of [
     ['lines of members', kills / 4],
     ['votes and changes stored', kills / 4],

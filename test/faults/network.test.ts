@@ -62,8 +62,8 @@ function converse(speaker: Member, listener: Member): () => Promise<{ lines: num
   }
 }
 
-suite('connections that ask for nothing', { concurrency: 3 }, () => {
-  test('who sends no request, or never finishes one, is cut after the time for it; who is in stays', async (t) => {
+suite('connections that send no request', { concurrency: 3 }, () => {
+  test('a client that sends no request, or never finishes one, is dropped after the request timeout; attendees stay', async (t) => {
     const { db, plenum } = await open(t, ['-requesttimeout', '1'])
     const meeting = await createMeetingFixture(db.sql, plenum, 2)
     const [chair, member] = await meeting.joinAll(0, 1)
@@ -84,7 +84,7 @@ suite('connections that ask for nothing', { concurrency: 3 }, () => {
     assert.equal(chair.isClosed || member.isClosed, false)
   })
 
-  test('one who asks again and again in time is not cut', async (t) => {
+  test('a client that keeps sending requests in time is not dropped', async (t) => {
     const { plenum } = await open(t, ['-requesttimeout', '1'])
     const polite = await openRaw(plenum.port)
     for (let n = 1; n <= 8; n++) {
@@ -95,7 +95,7 @@ suite('connections that ask for nothing', { concurrency: 3 }, () => {
     assert.equal(polite.hasEnded, false)
   })
 
-  test('of too many only the newest are kept, and members enter between them', async (t) => {
+  test('when there are too many, only the newest are kept, and members can still join', async (t) => {
     const { db, plenum } = await open(t, ['-maxpending', '50', '-requesttimeout', '60'])
     const meeting = await createMeetingFixture(db.sql, plenum, 4)
     const [chair] = await meeting.joinAll(0)
@@ -112,13 +112,13 @@ suite('connections that ask for nothing', { concurrency: 3 }, () => {
     const last = await openRaw(plenum.port)
     for (let n = 0; n < 200; n++) {
       ;(await openRaw(plenum.port)).socket.destroy()
-      // The server is to have noticed.
+      // Give the server time to notice.
       if (n % 20 === 0) await wait(50)
     }
     assert.equal(last.hasEnded, false)
   })
 
-  test('three thousand of them, and as many half requests, do not hold up those who talk', async (t) => {
+  test('three thousand idle connections, and as many partial requests, do not delay members who are talking', async (t) => {
     const { db, plenum } = await open(t, ['-requesttimeout', '2'])
     const meeting = await createMeetingFixture(db.sql, plenum, 2)
     const [chair, member] = await meeting.joinAll(0, 1)
@@ -142,8 +142,8 @@ suite('connections that ask for nothing', { concurrency: 3 }, () => {
   })
 })
 
-suite('websockets are bounded', { concurrency: 3 }, () => {
-  test('in all: one more is told so, and let in when somebody has gone', async (t) => {
+suite('websocket limits', { concurrency: 3 }, () => {
+  test('in total: one more client is refused with a message, and accepted when somebody has left', async (t) => {
     const { db, plenum } = await open(t, ['-maxconnections', '3', '-grace', '0'])
     const meeting = await createMeetingFixture(db.sql, plenum, 4)
     const [chair, second] = await meeting.joinAll(0, 1, 2)
@@ -159,7 +159,7 @@ suite('websockets are bounded', { concurrency: 3 }, () => {
     await meeting.join(3)
   })
 
-  test('from one address, as our proxy names it, and from one network of IPv6', async (t) => {
+  test('per address, as reported by our proxy, and per IPv6 network', async (t) => {
     const { db, plenum } = await open(t, ['-maxperaddress', '2', '-behindproxy'])
     const meeting = await createMeetingFixture(db.sql, plenum, 9)
     for (const [first, another, elsewhere, base] of [
@@ -180,7 +180,7 @@ suite('websockets are bounded', { concurrency: 3 }, () => {
     for (const index of [6, 7, 8]) await meeting.join(index)
   })
 
-  test('from one address without a proxy, and connections that ask for nothing too', async (t) => {
+  test('per address without a proxy, and for connections that send no request too', async (t) => {
     const own = Object.values(networkInterfaces())
       .flat()
       .find((one) => one?.family === 'IPv4' && !one.internal)?.address
@@ -200,7 +200,7 @@ suite('websockets are bounded', { concurrency: 3 }, () => {
         socket.once('data', (data) => resolve(String(data).slice(9, 12)))
       })
       answers.push(await answer)
-      // Counted where it has become a websocket, which is just after the answer.
+      // A connection is counted once it has become a websocket, which is just after the response.
       await plenum.get('/livez')
     }
     assert.deepEqual(answers, ['101', '101', '101', '503'])
@@ -218,7 +218,7 @@ suite('websockets are bounded', { concurrency: 3 }, () => {
 })
 
 suite('bad networks', { concurrency: 3 }, () => {
-  test('a member whose bytes come one at a time is understood', async (t) => {
+  test('a member whose bytes arrive one at a time is understood', async (t) => {
     const { db, plenum } = await open(t, [])
     const meeting = await createMeetingFixture(db.sql, plenum, 2)
     const [chair] = await meeting.joinAll(0)
@@ -234,7 +234,7 @@ suite('bad networks', { concurrency: 3 }, () => {
     await chair.line('one byte at a time')
   })
 
-  test('a line that stops in the middle for two seconds goes on, and holds nobody up', async (t) => {
+  test('a line that stalls in the middle for two seconds resumes, and delays nobody', async (t) => {
     const { db, plenum } = await open(t, [])
     const meeting = await createMeetingFixture(db.sql, plenum, 3)
     const [chair, member] = await meeting.joinAll(0, 1)
@@ -248,7 +248,7 @@ suite('bad networks', { concurrency: 3 }, () => {
     assert.ok((await talk()).lines > 10)
   })
 
-  test('a peer that is gone without a word is away, then has left; one that answers pings is not', async (t) => {
+  test('a peer that vanishes silently is first away and then has left; a peer that answers pings stays', async (t) => {
     const { db, plenum } = await open(t, ['-ping', '0.5', '-grace', '1'])
     const meeting = await createMeetingFixture(db.sql, plenum, 3)
     const [chair] = await meeting.joinAll(0)
@@ -258,7 +258,7 @@ suite('bad networks', { concurrency: 3 }, () => {
     assert.ok(!(await meeting.texts()).some((text) => text === `Member ${meeting.name(1)} left the meeting`))
   })
 
-  test('resets at every moment of an entry leave nothing behind and disturb nobody', async (t) => {
+  test('resets at every stage of a join leave nothing behind and disturb nobody', async (t) => {
     const { db, plenum } = await open(t, ['-grace', '0'])
     const meeting = await createMeetingFixture(db.sql, plenum, 3)
     const [chair, member] = await meeting.joinAll(0, 1)

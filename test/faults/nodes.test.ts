@@ -14,14 +14,14 @@ import { openPages } from '../support/server-fixture.ts'
 
 const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 const rounds = isLong ? 100 : 3
-/** In the long form a node is given up by the others now and then, which takes 10 s. */
+/** In the long form the other nodes occasionally give up on a node, which takes 10 s. */
 const maxMs = isLong ? 14_000 : 1500
-/** Longer than anything lasts: nobody is away for so long. */
+/** Longer than any fault lasts, so nobody is away this long. */
 const graceSeconds = 120
-/** Milliseconds between two things that somebody does: so something is always under way, and there is time for other tests. */
+/** Milliseconds between a member's actions: something is always in flight, and other tests still get time. */
 const paceMs = 40
 
-test(`${rounds} times something happens to three nodes, their bus or their database: one record, and nothing lost or doubled`, async (t) => {
+test(`${rounds} faults hit three nodes, their bus or their database: there is one record, and nothing is lost or duplicated`, async (t) => {
   t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const random = new Random(seed)
   const faulty = await FaultyNodes.open(t, ['node', 'deno', 'node'], random, { grace: graceSeconds })

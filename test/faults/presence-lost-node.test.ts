@@ -34,7 +34,7 @@ async function reachAcross(nodes: readonly [Plenum, Plenum, Plenum]): Promise<vo
   assert.equal(await desk.ended(), 4511)
 }
 
-test('of three nodes one is stopped and one cut off for good: their people go offline, once', async (t) => {
+test('one of three nodes is stopped and one is cut off permanently: their users go offline, once', async (t) => {
   const flags = await presenceFlags(['-presence-links', 'any'])
   const house = await openNodes(t, ['node', 'deno'], { flags })
   const [alive, stopped] = house.nodes as [Plenum, Plenum]

@@ -15,7 +15,7 @@ import { until } from '../support/until.ts'
 
 const rounds = isLong ? 30 : 3
 
-/** An application that does not take every second call, and has the numbers that it took. */
+/** An application that rejects half of the calls, and records the sequence numbers that it accepted. */
 async function openWebhook(t: TestContext, random: Random): Promise<{ url: string; seqs: number[] }> {
   const seqs: number[] = []
   const server = createServer((request, response) => {
@@ -33,7 +33,7 @@ async function openWebhook(t: TestContext, random: Random): Promise<{ url: strin
   return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, seqs }
 }
 
-/** Somebody comes, stays for a moment, and leaves or is lost: again and again until `isOver`. */
+/** A user connects, stays for a moment, and leaves or loses the connection, repeatedly until `isOver`. */
 async function restless(
   house: NodesFixture,
   user: string,
@@ -50,7 +50,7 @@ async function restless(
   }
 }
 
-/** Somebody who comes back as soon as they have lost their connection. */
+/** A user who reconnects as soon as they lose their connection. */
 async function steady(house: NodesFixture, user: string, isOver: () => boolean): Promise<void> {
   while (!isOver()) {
     const client = new PresenceClient(house)
@@ -60,7 +60,7 @@ async function steady(house: NodesFixture, user: string, isOver: () => boolean):
   }
 }
 
-test('whatever becomes of nodes, people come and go in turns, and the application hears of all of it', async (t) => {
+test("whatever happens to nodes, each user's online and offline events alternate, and the application receives them all", async (t) => {
   const seed = Date.now() % 100_000
   const random = new Random(seed)
   const webhook = await openWebhook(t, random)
@@ -104,7 +104,7 @@ test('whatever becomes of nodes, people come and go in turns, and the applicatio
   assert.deepEqual(faultsOf(events), [], `seed ${seed}`)
   assert.equal(events.filter(({ kind }) => kind.endsWith('Online')).length * 2, events.length)
   await until(`all is told, seed ${seed}`, () => new Set(webhook.seqs).size === events.length, 60_000)
-  // Some may come again, and none before its turn.
+  // Events may be delivered again, but none ahead of its turn.
   const firsts = webhook.seqs.filter((seq, index) => !webhook.seqs.slice(0, index).includes(seq))
   assert.deepEqual(
     firsts,

@@ -73,8 +73,8 @@ async function grows({ script }: Talk, lines: number, milliseconds = 15_000): Pr
   await until(`everyone is shown ${lines} lines more`, grown, milliseconds)
 }
 
-suite('what befalls the process', { concurrency: 3 }, () => {
-  test('SIGTERM again and again under talk: the end comes within 10 s, and nothing is stored that was not told', async (t) => {
+suite('process faults', { concurrency: 3 }, () => {
+  test('repeated SIGTERM while members talk: the process exits within 10 s, and nothing is stored that was not announced', async (t) => {
     const random = new Random(seed)
     const fixture = await openServerFixture(t, { grace: 60 })
     let server = await fixture.start()
@@ -98,7 +98,7 @@ suite('what befalls the process', { concurrency: 3 }, () => {
     await assertUnharmed(t, talk, { times: rounds })
   })
 
-  test('a process that is halted for longer than silence may last goes on with everybody who was there', async (t) => {
+  test('a process that is suspended for longer than the silence timeout resumes with all its attendees', async (t) => {
     const fixture = await openServerFixture(t, { grace: 60, flags: ['-rate', '0', '-ping', '2'] })
     const server = await fixture.start()
     const talk = await beginTalk(t, fixture, server)
@@ -114,11 +114,12 @@ suite('what befalls the process', { concurrency: 3 }, () => {
       await wait(3000)
       await grows(talk, 50)
     }
-    // The database gives up a transaction that does nothing for 10 s, and the server an answer after 15 s.
+    // The database aborts a transaction that is idle for 10 s, and the server stops waiting for an answer
+    // after 15 s.
     await assertUnharmed(t, talk, { alsoTold: isLong ? [unavailable] : [] })
   })
 
-  test('what is said while the process is halted in the middle of a commit is not refused', async (t) => {
+  test('a line sent while the process is suspended in the middle of a commit is not refused', async (t) => {
     const fixture = await openServerFixture(t, { grace: 60 })
     const server = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, server, 2, open)
@@ -131,7 +132,7 @@ suite('what befalls the process', { concurrency: 3 }, () => {
     await held.waitedFor()
     server.signal('SIGSTOP')
     bob.say('said meanwhile')
-    // The server's kernel has it before the database's answer.
+    // The line reaches the server's kernel before the database's answer does.
     await wait(100)
     await held.rollback()
     await wait(7000)
@@ -143,7 +144,7 @@ suite('what befalls the process', { concurrency: 3 }, () => {
     )
   })
 
-  test('the clock is set forward and back by an hour: polls end on time, pings go on, the record has the times of the database', async (t) => {
+  test("the clock is set forward and back by an hour: polls end on time, pings continue, and the record has the database's times", async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'plenum-clock-'))
     t.after(() => rm(folder, { recursive: true, force: true }))
     const offsetFile = join(folder, 'offset')
@@ -165,7 +166,7 @@ suite('what befalls the process', { concurrency: 3 }, () => {
     }
     const talk = await beginTalk(t, fixture, server, 50)
     talk.script.resume()
-    // How far the machine's own clock, which is the database's too, has been set back meanwhile: by its host, for example.
+    // How far the machine's own clock, which the database also uses, was set back meanwhile, for example by its host.
     const wallAhead = (): number => (Date.now() - performance.now()) / 1000
     let furthestAhead = wallAhead()
     let setBack = 0
@@ -210,7 +211,7 @@ suite('what befalls the process', { concurrency: 3 }, () => {
     await assertUnharmed(t, talk)
     const gaps = pings.slice(1).map((at, index) => at - (pings[index] ?? 0))
     const lasted = gaps.reduce((sum, gap) => sum + gap, 0)
-    // An hour more is no reason for thousands of them, an hour less none for silence.
+    // A jump forward must not cause thousands of pings, and a jump back must not stop them.
     assert.ok(
       pings.length > 40 && pings.length < lasted / 1000 + 3 && Math.max(...gaps) < scaledTimeout(3000),
       `between pings: ${gaps.map((gap) => Math.round(gap)).join()}`,
@@ -221,7 +222,7 @@ suite('what befalls the process', { concurrency: 3 }, () => {
     assert.ok(times && times.oldest < 300 && times.newest >= 0, JSON.stringify(times))
   })
 
-  test('no descriptor is left: who is in goes on, who comes is turned away, and nothing spins', async (t) => {
+  test('descriptors run out: attendees continue, new connections are turned away, and nothing spins', async (t) => {
     const fixture = await openServerFixture(t, besieged)
     const server = await fixture.start()
     const talk = await beginTalk(t, fixture, server)
@@ -257,14 +258,14 @@ suite('what befalls the process', { concurrency: 3 }, () => {
     await assertUnharmed(t, talk)
   })
 
-  suite('a database of its own', () => {
+  suite('with a dedicated database', () => {
     let cluster: Awaited<ReturnType<typeof createCluster>>
     before(async () => {
       cluster = await createCluster()
     })
     after(() => cluster.remove())
 
-    test('the database restarts while there is no descriptor to reach it by: the server comes back when there is', async (t) => {
+    test('the database restarts while no descriptor is free to reach it: the server recovers when one is', async (t) => {
       const fixture = await openServerFixture(t, besieged, cluster.createDatabase())
       const server = await fixture.start()
       const talk = await beginTalk(t, fixture, server)
@@ -273,7 +274,7 @@ suite('what befalls the process', { concurrency: 3 }, () => {
       await grows(talk, 50)
       const siege = await Siege.begin(t, server)
       await cluster.postgres.stop('fast')
-      // Other connections take the descriptors that the database's have freed.
+      // Other connections take the descriptors that the database connections have freed.
       await siege.goOn()
       await cluster.postgres.start()
       await wait(5000)
@@ -298,7 +299,10 @@ const descriptors = 64
 /** Idle connections stay open, so that no descriptor is freed. */
 const besieged = { grace: 60, descriptors, flags: ['-rate', '0', '-requesttimeout', '600'] }
 
-/** Strangers who take every descriptor that the server has left, and each one that becomes free, until it is lifted. */
+/**
+ * Strangers who take every descriptor that the server has left, and each one that becomes free, until the
+ * siege ends.
+ */
 class Siege {
   turnedAway = 0
   readonly #server: Plenum
@@ -311,7 +315,7 @@ class Siege {
     this.#connecting = this.#connect()
   }
 
-  /** Resolves when nothing is left. */
+  /** Resolves when no descriptor is left. */
   static async begin(t: TestContext, server: Plenum): Promise<Siege> {
     const siege = new Siege(server)
     t.after(() => siege.lift())
@@ -323,11 +327,11 @@ class Siege {
     return this.#connections.size
   }
 
-  /** Waits until it has been complete for so long that nothing passing has a descriptor. */
+  /** Waits until the siege has been complete for so long that nothing short-lived holds a descriptor. */
   async goOn(): Promise<void> {
     const { turnedAway } = this
     await until('strangers are turned away', () => this.turnedAway >= turnedAway + 100, 20_000)
-    // libuv keeps one, by which it turns away whom it cannot accept.
+    // libuv reserves one, to turn away connections that it cannot accept.
     await until(
       'all descriptors are in use',
       async () => (await readdir(`/proc/${this.#server.pid}/fd`)).length >= descriptors - 1,

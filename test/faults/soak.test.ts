@@ -29,11 +29,11 @@ const speakers = [0, 1, 2, 3, 4]
 const guests = [5, 6, 7, 8, 9]
 const slowReaders = [10, 11]
 const paceMs = isLong ? 400 : 40
-/** Enough for a page to come back on a machine as slow as this one. */
+/** Long enough for a page to reconnect on a machine as slow as this one. */
 const graceSeconds = Math.ceil(scaledTimeout(5000) / 1000)
-/** The pool opens connections, and closes them, as it likes. */
+/** The pool opens and closes connections as it likes. */
 const poolConnections = 12
-/** Beyond a tenth, in MiB: what a short run has not warmed up yet. */
+/** Growth allowed on top of 10 %, in MiB, for whatever a short run has not warmed up yet. */
 const allowance = isLong ? { live: 1, resident: 16 } : { live: 2, resident: 48 }
 
 interface Scene {
@@ -91,7 +91,7 @@ async function visit(scene: Scene, index: number, over: () => boolean): Promise<
     if (page.poll && page.state === 'open') page.vote(0)
     if (random.chance(0.3)) page.lose()
     else if (random.chance(0.5)) page.disconnect()
-    // Some are back within the grace time, some are not.
+    // Some reconnect within the grace time, and some do not.
     await wait(random.below(500))
     page.leave()
     await wait(random.below(random.chance(0.5) ? 500 : 1500 * graceSeconds))
@@ -122,7 +122,7 @@ function gatherHostiles({ sql, plenum }: Pick<Scene, 'sql' | 'plenum'>): Promise
   return createMeetingFixture(sql, plenum, 3, { state: 1, allowrejoin: true, admins: 2 })
 }
 
-/** An admin of another meeting who sends what nobody should. */
+/** An admin of another meeting who sends hostile input. */
 async function attack(scene: Scene, index: number, over: () => boolean): Promise<void> {
   const { plenum, random } = scene
   while (!over()) {
@@ -130,7 +130,7 @@ async function attack(scene: Scene, index: number, over: () => boolean): Promise
     const knowledge = { users: hostiles.members.map(({ id }) => id), question: 'Which?' }
     const client = await openRawWebSocket(plenum.port, `/ws/meeting/${hostiles.id}/${hostiles.key(index)}/0`)
     let isIn = (await client.firstText())?.startsWith('{"type":"users"') ?? false
-    // Another one may have kicked this one for good, or ended the meeting.
+    // Another admin may have kicked this one permanently, or ended the meeting.
     if (!isIn && scene.hostiles === hostiles) scene.hostiles = await gatherHostiles(scene)
     while (isIn && !over()) {
       const frames = Array.from({ length: 20 }, () => hostileFrames(random, knowledge))
@@ -162,7 +162,7 @@ async function request(scene: Scene, over: () => boolean): Promise<void> {
 async function guess(scene: Scene, over: () => boolean): Promise<void> {
   const { plenum, meeting, random } = scene
   while (!over()) {
-    // Often from one address, which is answered late.
+    // Often use the same address, whose answers are then delayed.
     const from = random.chance(0.5) ? elsewhere() : { headers: { 'x-forwarded-for': '198.51.100.7' } }
     const stranger = await join(plenum, meeting.id, newKey(), from)
     const answer = await answerTo(stranger)
@@ -185,7 +185,7 @@ async function cutDatabase(scene: Scene, over: () => boolean): Promise<void> {
   }
 }
 
-/** Everything at once for a time, and then nothing any more. */
+/** Runs all activities concurrently for a while, and then stops them all. */
 async function run(scene: Scene, milliseconds: number): Promise<void> {
   const { script } = scene
   const end = Date.now() + milliseconds
@@ -236,7 +236,7 @@ async function settle(scene: Scene, profileListen: string, quiet: Record<string,
   return { live: MiB, resident: await residentMiB(plenum.pid), descriptors }
 }
 
-test(`everything at once for ${seconds} s: nobody misses anything, and nothing stays behind`, async (t) => {
+test(`all activities run concurrently for ${seconds} s: nobody misses anything, and nothing leaks`, async (t) => {
   t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const profileListen = `127.0.0.1:${await freePort()}`
   const fixture = await openServerFixture(t, {

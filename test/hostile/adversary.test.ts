@@ -76,7 +76,7 @@ async function answerTo(...bytes: (Buffer | string)[]): Promise<string> {
   return answer
 }
 
-/** The status of the answer to an upgrade request; the connection is ended then. */
+/** Returns the status of the response to an upgrade request, and closes the connection. */
 async function statusOf(request: Buffer): Promise<number> {
   const { socket } = rawConnection(plenum.port, [request])
   const head = await new Promise<string>((resolve) => {
@@ -99,7 +99,10 @@ interface Talk {
   max: number
 }
 
-/** Three members of a meeting talk while it goes on. They miss nothing; says how long their lines took (ms). */
+/**
+ * Three members of a meeting talk while `action` runs, and must miss nothing. Returns their lines' latency
+ * (ms).
+ */
 async function whileOthersTalk(action: () => Promise<void>): Promise<Talk> {
   const meeting = await inMeeting(3, { state: 1 })
   const members = await meeting.joinAll(0, 1, 2)
@@ -146,7 +149,7 @@ async function settledCensus(): Promise<HeapCount> {
 
 // Commands
 
-suite('commands of a member who is no admin', () => {
+suite('commands from a member who is not an admin', () => {
   const open = '"type":"open"'
   const forged: ((chair: number, other: number) => [string, string])[] = [
     () => [`{"type":"message","message":"a",${open}}`, 'Permission denied'],
@@ -181,7 +184,7 @@ suite('commands of a member who is no admin', () => {
     () => ['{"type":"newpoll","answers":{"__proto__":["a","b"]}}', 'Permission denied'],
   ]
 
-  test('forged ones are refused and change nothing, for them and for anybody after them', async () => {
+  test('forged commands are refused and change nothing, for the sender or for anybody after them', async () => {
     const meeting = await inMeeting(3)
     const [chair, member, other] = await meeting.joinAll(0, 1, 2)
     const told = await toldDuring(chair, other, async () => {
@@ -197,7 +200,7 @@ suite('commands of a member who is no admin', () => {
     assert.equal(await meeting.state(), 0)
   })
 
-  test('of a name that comes twice the last one counts, and the sender is who sent it', async () => {
+  test('if a field appears twice the last one counts, and the sender is the member who actually sent the command', async () => {
     const meeting = await inMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     member.send('{"type":"open","message":"first","type":"message","message":"last"}')
@@ -214,7 +217,7 @@ suite('commands of a member who is no admin', () => {
   })
 })
 
-suite('values of other types in commands of an admin', () => {
+suite("values of the wrong type in an admin's commands", () => {
   const numbers = [
     '"5"',
     '[5]',
@@ -276,7 +279,7 @@ suite('values of other types in commands of an admin', () => {
     ]),
   ]
 
-  test('each is refused by the error that names the field', async () => {
+  test('each is refused with the error that names the field', async () => {
     const meeting = await inMeeting(2, { state: 1 })
     const [chair, other] = await meeting.joinAll(0, 1)
     const told = await toldDuring(chair, other, async () => {
@@ -288,7 +291,7 @@ suite('values of other types in commands of an admin', () => {
     assert.deepEqual(told, [])
   })
 
-  test('a vote for answer -0 is one for the first answer, once', async () => {
+  test('a vote for answer -0 counts once, for the first answer', async () => {
     const meeting = await inMeeting(3, { state: 1 })
     const [chair, member] = await meeting.joinAll(0, 1, 2)
     chair.send({ type: 'newpoll', question: 'Which?', answers: ['a', 'b'], minutes: 5 })
@@ -303,7 +306,7 @@ suite('values of other types in commands of an admin', () => {
   })
 })
 
-test('60 KiB of brackets, names, digits or escapes are an error, and hold up nobody', async (t) => {
+test('60 KiB of brackets, names, digits or escapes are an error, and delay nobody', async (t) => {
   const length = 60 * 1024
   const deep = (opening: string, closing = ''): string => {
     const depth = Math.floor(length / (opening.length + closing.length))
@@ -349,7 +352,7 @@ test('60 KiB of brackets, names, digits or escapes are an error, and hold up nob
 
 // The record
 
-suite('lines that look like those of the system', () => {
+suite('lines that look like system lines', () => {
   const each = (text: string, change: (character: string) => string): string =>
     Array.from(text, change).join('')
   const between = (text: string, character: string): string => Array.from(text).join(character)
@@ -410,7 +413,7 @@ suite('lines that look like those of the system', () => {
     ].filter((disguise) => disguise !== text)
 
   for (const mark of marks)
-    test(`no form of '${mark}' is said`, async () => {
+    test(`no variant of '${mark}' can be posted`, async () => {
       const meeting = await inMeeting(2)
       const [chair, member] = await meeting.joinAll(0, 1)
       const told = await toldDuring(chair, chair, async () => {
@@ -426,10 +429,10 @@ suite('lines that look like those of the system', () => {
       assert.deepEqual(told, [])
     })
 
-  test('what only looks like them has its sender, live and in history', async () => {
+  test('a line that merely resembles a system line shows its sender, live and in history', async () => {
     const meeting = await inMeeting(4, { state: 1 })
     const [chair, member] = await meeting.joinAll(0, 1)
-    // They are never there, so that the system says nothing of them.
+    // This member never joins, so no system line mentions them.
     const name = meeting.name(3)
     const imitations = [
       // Letters of other alphabets, accents, and a line break: not the text that the site looks for.
@@ -473,7 +476,7 @@ suite('lines that look like those of the system', () => {
 
 // Keys and addresses
 
-test('a key opens its own meeting as its own member, and nothing that is like it opens anything', async () => {
+test('a key opens only its own meeting as its own member, and nothing that resembles it opens anything', async () => {
   const members = await createAssociation(db.sql, 2)
   const [one, two] = await Promise.all(
     [0, 1].map(() => createMeeting(db.sql, { members, admins: members, state: 1, allowrejoin: true })),
@@ -543,7 +546,7 @@ suite('paths', () => {
     '*',
   ]
 
-  test('what is not the form that the documentation gives is no connection', async () => {
+  test('a path that does not have the documented form gets no connection', async () => {
     const meeting = await inMeeting(1)
     for (const target of around(pathOf(meeting))) {
       const status = await statusOf(upgradeRequest(target))
@@ -554,7 +557,7 @@ suite('paths', () => {
       assert.equal(await statusOf(upgradeRequest(pathOf(meeting) + query)), 101, query)
   })
 
-  test('no path below /ws/meeting/ leads out of it, for proxies that match it as it stands', async () => {
+  test('no path below /ws/meeting/ escapes it, which matters for proxies that match the raw path', async () => {
     const steps = [
       '..',
       '%2e%2e',
@@ -595,21 +598,21 @@ suite('headers', () => {
     ['with a password', { Origin: 'https://:@www.domain.example' }],
     ['with another port', { Origin: 'https://www.domain.example:444' }],
     ['with the port of http', { Origin: 'https://www.domain.example:80' }],
-    ['with a dot behind', { Origin: 'https://www.domain.example.' }],
-    ['of a host below it', { Origin: 'https://a.www.domain.example' }],
-    ['of the host above it', { Origin: 'https://domain.example' }],
-    ['of a host that begins so', { Origin: 'https://www.domain.example.evil.example' }],
-    ['of a host that ends so', { Origin: 'https://evilwww.domain.example' }],
-    ['with a letter that looks like it', { Origin: 'https://www.xn--dmain-jua.example' }],
+    ['with a trailing dot', { Origin: 'https://www.domain.example.' }],
+    ['a subdomain', { Origin: 'https://a.www.domain.example' }],
+    ['the parent domain', { Origin: 'https://domain.example' }],
+    ['a host that starts with the allowed one', { Origin: 'https://www.domain.example.evil.example' }],
+    ['a host that ends with the allowed one', { Origin: 'https://evilwww.domain.example' }],
+    ['with a lookalike letter', { Origin: 'https://www.xn--dmain-jua.example' }],
     ['with a path', { Origin: `${origin}/` }],
-    ['of http', { Origin: 'http://www.domain.example' }],
-    ['of wss', { Origin: 'wss://www.domain.example' }],
+    ['with scheme http', { Origin: 'http://www.domain.example' }],
+    ['with scheme wss', { Origin: 'wss://www.domain.example' }],
     ['a file', { Origin: 'file://' }],
     ['an extension', { Origin: 'chrome-extension://www.domain.example' }],
     ['with a tab inside', { Origin: 'https://www.domain\t.example' }],
     ['with a backslash', { Origin: 'https:\\\\www.domain.example' }],
-    ['an address to which the name was bound anew', { Origin: 'http://evil.example', Host: 'evil.example' }],
-    ['another one, to the right host', { Origin: 'https://evil.example', Host: 'www.domain.example' }],
+    ['a name that was rebound to our address', { Origin: 'http://evil.example', Host: 'evil.example' }],
+    ['a foreign one, to the right host', { Origin: 'https://evil.example', Host: 'www.domain.example' }],
   ]
   for (const [what, headers] of foreign)
     test(`an origin is refused: ${what}`, async () => {
@@ -618,7 +621,7 @@ suite('headers', () => {
       assert.equal(await meetingStatus(plenum, meeting.id), undefined)
     })
 
-  test('the host does not matter: what counts is the page that asks', async () => {
+  test('the host does not matter: only the requesting page counts', async () => {
     const meeting = await inMeeting(1)
     for (const headers of [
       { Origin: origin, Host: 'evil.example' },
@@ -628,7 +631,7 @@ suite('headers', () => {
       assert.equal(await statusOf(upgradeRequest(pathOf(meeting), { headers })), 101)
   })
 
-  test('with -trustedhops 2 the address is the last entry but one, and nothing else that is claimed', async () => {
+  test('with -trustedhops 2 the address is the second-to-last entry, whatever else is claimed', async () => {
     const meeting = await createMeetingFixture(hopsDb.sql, hopsPlenum, 6)
     const claims: [string, string][] = [
       ['10.0.0.1, 198.51.100.1, 192.0.2.1', '198.51.100.1'],
@@ -647,7 +650,7 @@ suite('headers', () => {
     )
   })
 
-  test('who guesses is slowed down whatever they claim before the entry of the proxy', async () => {
+  test("a client that guesses keys is throttled, whatever it claims before the proxy's entry", async () => {
     const meeting = await inMeeting(1)
     const tries = 13
     const took = []
@@ -665,30 +668,27 @@ suite('headers', () => {
   })
 })
 
-suite('requests inside of requests', () => {
+suite('requests inside requests', () => {
   const answersIn = (text: string): string[] =>
     Array.from(text.matchAll(/HTTP\/1\.1 (\d{3}) /g), ([, status]) => status ?? '')
   const shapes: [string, (inner: Buffer) => string][] = [
     [
-      'a length, and chunks that end at once',
+      'a length, and chunks that end immediately',
       ({ length }) => `Content-Length: ${length + 5}\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n`,
     ],
-    [
-      'chunks, and a length that ends at once',
-      () => 'Transfer-Encoding: chunked\r\nContent-Length: 0\r\n\r\n',
-    ],
+    ['chunks, and a length of zero', () => 'Transfer-Encoding: chunked\r\nContent-Length: 0\r\n\r\n'],
     ['two lengths', ({ length }) => `Content-Length: 0\r\nContent-Length: ${length}\r\n\r\n`],
     ['two lengths in one', ({ length }) => `Content-Length: 0, ${length}\r\n\r\n`],
     ['a length with a sign', () => 'Content-Length: +0\r\n\r\n'],
-    ['a length below zero', () => 'Content-Length: -1\r\n\r\n'],
+    ['a negative length', () => 'Content-Length: -1\r\n\r\n'],
     ['a space before the colon', () => 'Content-Length : 0\r\n\r\n'],
-    ['an encoding that is none', () => 'Transfer-Encoding: xchunked\r\n\r\n'],
-    ['an encoding behind chunks', () => 'Transfer-Encoding: chunked, identity\r\n\r\n0\r\n\r\n'],
+    ['an invalid encoding', () => 'Transfer-Encoding: xchunked\r\n\r\n'],
+    ['an encoding after chunked', () => 'Transfer-Encoding: chunked, identity\r\n\r\n0\r\n\r\n'],
     ['a chunk with a wrong length', () => 'Transfer-Encoding: chunked\r\n\r\n0x0\r\n\r\n'],
     ['a chunk with no length', () => 'Transfer-Encoding: chunked\r\n\r\n\r\n\r\n'],
   ]
   for (const [what, headers] of shapes)
-    test(`${what}: the one that is inside is not done`, async () => {
+    test(`${what}: the inner request is not executed`, async () => {
       const meeting = await inMeeting(1)
       const inner = upgradeRequest(pathOf(meeting))
       const answer = await answerTo(`POST /livez HTTP/1.1\r\nHost: localhost\r\n${headers(inner)}`, inner)
@@ -697,7 +697,7 @@ suite('requests inside of requests', () => {
       assert.equal(await meetingStatus(plenum, meeting.id), undefined)
     })
 
-  test('the body of a request is its body, and the upgrade behind it is one', async () => {
+  test("a request's body is treated as a body, and an upgrade after it as an upgrade", async () => {
     const meeting = await inMeeting(1)
     const inner = upgradeRequest(pathOf(meeting))
     const outer = `GET /livez HTTP/1.1\r\nHost: localhost\r\nContent-Length: ${inner.length}\r\n`
@@ -709,7 +709,7 @@ suite('requests inside of requests', () => {
     assert.deepEqual(answersIn(behind), ['200', '101'])
   })
 
-  test('nothing behind a refused upgrade is taken for a request', async () => {
+  test('nothing after a refused upgrade is treated as a request', async () => {
     const meeting = await inMeeting(1)
     const refused = [
       upgradeRequest(pathOf(meeting), { headers: { Origin: 'https://evil.example' } }),
@@ -730,11 +730,11 @@ suite('requests inside of requests', () => {
   })
 })
 
-// Numbers
+// Large numbers
 
 const [crowded, wrongKeys] = isLong ? [1000, 10_000] : [150, 1000]
 
-test(`of ${crowded} connections with one key one is left, and nobody else is disturbed`, async (t) => {
+test(`only one of ${crowded} connections with the same key remains, and nobody else is disturbed`, async (t) => {
   const count = crowded
   const meeting = await inMeeting(3, { state: 1 })
   const [chair, other] = await meeting.joinAll(0, 1)
@@ -782,7 +782,7 @@ suite('guessing', () => {
   const withoutTime = (answer: string): string =>
     answer.replace(/"time":"[\d:]{8}","date":"[\d-]{10}"/, '"time":"","date":""')
 
-  /** Requests that are refused, by what is wrong with them. */
+  /** Requests that are refused, keyed by what is wrong with them. */
   async function strangers(): Promise<Record<string, () => string>> {
     const live = await inMeeting(3, { state: 1 })
     const [chair, banned] = await live.joinAll(0, 1)
@@ -809,7 +809,7 @@ suite('guessing', () => {
     assert.match([...answers].join(), new RegExp(notAllowed))
   })
 
-  test('their time tells nothing', async (t) => {
+  test('the response time reveals nothing', async (t) => {
     const kinds = Object.entries(await strangers())
     const took = new Map(kinds.map(([kind]): [string, number[]] => [kind, []]))
     const rounds = isLong ? 150 : 50
@@ -834,7 +834,7 @@ suite('guessing', () => {
     )
     const values = medians.map(([, ms]) => ms)
     const difference = Math.max(...values) - Math.min(...values)
-    // A lookup more would double an answer's time; what is less drowns in the network between.
+    // An extra lookup would double the response time; anything smaller is lost in network noise.
     assert.ok(difference < Math.max(quantile(all, 0.5), 5), `the medians differ by ${difference} ms`)
   })
 
@@ -851,7 +851,7 @@ suite('guessing', () => {
       }
       await Promise.all(Array.from({ length: 32 }, guesser))
     }
-    // The list of addresses that have failed, caches and compiled code are there after these.
+    // These attempts warm up the list of failed addresses, the caches and the compiled code.
     await attack(1000)
     const before = await settledCensus()
     const began = performance.now()
@@ -874,9 +874,9 @@ suite('guessing', () => {
   })
 })
 
-// Last, for all that was sent and answered before.
+// This runs last, to cover everything that was sent and answered before.
 
-test('no key is in a log line or an answer, and nothing of all this was an error of the server', async () => {
+test('no key appears in a log line or a response, and none of this caused a server error', async () => {
   const keys = (
     await Promise.all(
       [db, hopsDb].map(({ sql }) => sql<{ key: string }[]>`select key from membership_membermeetingkey`),

@@ -9,7 +9,7 @@ import { manage } from '../support/manage.ts'
 import { clientFrame, opcodes, openRaw, openRawWebSocket } from '../support/raw-connection.ts'
 import type { RawWebSocket } from '../support/raw-connection.ts'
 
-// The longest turn of the event loop that one client can cost: for as long all meetings stand still.
+// The longest event loop turn that one client can cause. All meetings stall for that long.
 
 const password = 'secret of the app'
 const db = await createDatabase()
@@ -63,7 +63,7 @@ suite('the meeting door', async () => {
   const path = (n: number, first = 1e9): string => `/ws/meeting/${meeting.id}/${meeting.key(n)}/${first}`
   const join = (): Promise<RawWebSocket> => joined(path(0), '"messages"')
 
-  test('bursts of frames, and what takes long to look at', async () => {
+  test('bursts of frames, and frames that are slow to process', async () => {
     for (let n = 1; n < size; n++) connected.push(await joined(path(n), '"messages"'))
     for (const [what, frame] of Object.entries({
       'frames of a byte': clientFrame(Buffer.from('x')),
@@ -85,7 +85,7 @@ suite('the meeting door', async () => {
       await holdsUp(what, () => flood(join, frame))
   })
 
-  test('entry with a history of 5,000 lines; the record, in all its forms', async () => {
+  test('joining with a history of 5,000 lines; the record, in all its formats', async () => {
     await holdsUp('entry', async () => {
       const raw = await joined(path(0, 0), 'words 5000')
       await raw.connection.reset()
@@ -139,7 +139,7 @@ test('a line for thousands of people', async () => {
 suite('plain requests', () => {
   const page = `/meeting/1/${'x'.repeat(54)}`
 
-  test('pages and figures, long headers and queries', async () => {
+  test('pages and metrics, long headers and queries', async () => {
     for (const [what, request] of Object.entries({
       'a page without compression': get(page),
       'codings without end': get(page, `accept-encoding: ${'a;q=0,'.repeat(8000)}\r\n`),
@@ -152,7 +152,7 @@ suite('plain requests', () => {
       await holdsUp(what, async () => void (await ask(request)))
   })
 
-  test('requests that come at once: 32 are answered, the next one is refused, and the connection ends', async () => {
+  test('pipelined requests: 32 are answered, the next one is refused, and the connection ends', async () => {
     const raw = await openRaw(plenum.port)
     raw.write(get('/livez').repeat(40))
     await raw.ended
@@ -165,7 +165,7 @@ suite('plain requests', () => {
     await holdsUp('pages', async () => void (await ask(get(page).repeat(5000))))
   })
 
-  test('forms: fields without end, a long one of escapes', async () => {
+  test('forms: endless fields, and a long field of escapes', async () => {
     const post = (
       body: Buffer | string,
       { known = false, type = 'application/x-www-form-urlencoded' } = {},
@@ -186,7 +186,7 @@ suite('plain requests', () => {
       await holdsUp(what, async () => assert.match(await ask(request), new RegExp(`^HTTP/1.1 ${answer}`)))
   })
 
-  test('bodies in chunks of a byte, to whom they are for and to others', async () => {
+  test('bodies in one-byte chunks, to endpoints that take a body and to others', async () => {
     const authorization = `authorization: Basic ${Buffer.from(`app:${password}`).toString('base64')}\r\n`
     const chunks = Buffer.from('1\r\na\r\n'.repeat(200_000))
     for (const [what, request, answer] of [
@@ -196,7 +196,7 @@ suite('plain requests', () => {
       ['to documents, of nobody', 'POST /socket', '401'],
       ['to documents, of an application', 'POST /socket', '400'],
     ] as const)
-      // A whole read of them takes Node's parser 11 to 14 ms before anybody sees one.
+      // Node's parser takes 11 to 14 ms for a full read of these before our code sees any of them.
       await holdsUp(
         `chunks ${what}`,
         async () => {
@@ -210,7 +210,7 @@ suite('plain requests', () => {
       )
   })
 
-  test('documents that an application makes, alone and with a token', async () => {
+  test('documents that an application creates, alone and with a token', async () => {
     const contents = Buffer.alloc(4 * 1024 * 1024, '\0document')
     for (const method of ['createDocument', 'addToken']) {
       let made = 0

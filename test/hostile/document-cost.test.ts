@@ -40,7 +40,7 @@ async function open(id: string, options: InitOptions = {}): Promise<DocumentClie
 
 const binary = (bytes: Buffer): Buffer => clientFrame(bytes, { opcode: opcodes.binary })
 
-/** A client for frames that come in one go. */
+/** A client that sends many frames in one write. */
 async function flooder(id: string, options: InitOptions = {}): Promise<RawWebSocket> {
   const raw = await openRawWebSocket(plenum.port, '/socket')
   raw.connection.write(binary(initMessage(id, options)))
@@ -66,7 +66,7 @@ const maxima = Array.from({ length: watching }, (_, n) => ({
 }))
 
 suite('no turn of the event loop is long, whatever one client does', () => {
-  measure(`a document of ${largest} MB is made`, async () => {
+  measure(`a document of ${largest} MB is created`, async () => {
     const client = await open(newId(), { data: Buffer.alloc(largest * mebibyte - 100, 'x') })
     client.leave()
   })
@@ -96,7 +96,7 @@ suite('no turn of the event loop is long, whatever one client does', () => {
       await raw.connection.reset()
       watcher.leave()
     })
-  measure('a segment of pings, and of frames that are continued', async () => {
+  measure('a segment of pings, and of continuation frames', async () => {
     const raw = await flooder(newId())
     const ping = clientFrame('', { opcode: opcodes.ping })
     raw.connection.write(Buffer.concat(Array<Buffer>(50_000).fill(ping)))
@@ -106,7 +106,7 @@ suite('no turn of the event loop is long, whatever one client does', () => {
     await raw.reachesServer()
     await raw.connection.reset()
   })
-  measure('values of keys of 1 MB, for watchers with any maximum', async () => {
+  measure('key values of 1 MB, for watchers with any maximum', async () => {
     const id = newId()
     const watchers = await Promise.all(maxima.map((options) => open(id, options)))
     const writer = await open(id)
@@ -117,7 +117,7 @@ suite('no turn of the event loop is long, whatever one client does', () => {
     }
     for (const client of [...watchers, writer]) client.leave()
   })
-  measure('10,000 keys: set, entered upon, and gone with their connection', async () => {
+  measure('10,000 keys: set, sent to a joining client, and removed with their connection', async () => {
     const id = newId()
     const watcher = await open(id)
     const writer = await open(id)
@@ -137,10 +137,11 @@ suite('no turn of the event loop is long, whatever one client does', () => {
     await again.hears('keys', 1, 20_000)
     again.leave()
   })
-  // Few own many: Node itself takes up to 0.2 ms for each connection that is reset, which would hide what keys cost.
+  // A few clients own many keys: Node itself takes up to 0.2 ms per reset connection, which would hide the
+  // cost of keys.
   for (const [name, stay, leave, keys] of [
-    ['33 who own 300 keys each leave at the same moment', 0, 33, 300],
-    ['20 who own 495 keys each leave at the same moment, 98 who stay have another maximum each', 98, 20, 495],
+    ['33 clients with 300 keys each leave at the same moment', 0, 33, 300],
+    ['20 clients with 495 keys each leave together; 98 stay, each with a different maximum', 98, 20, 495],
   ] as const)
     measure(
       name,
@@ -172,7 +173,7 @@ suite('no turn of the event loop is long, whatever one client does', () => {
       },
       maxTurnMs / 2,
     )
-  measure('what has piled up behind a slow commit', async () => {
+  measure('the backlog behind a slow commit', async () => {
     const id = newId()
     const watcher = await open(id)
     const raw = await flooder(id)
@@ -196,7 +197,7 @@ suite('no turn of the event loop is long, whatever one client does', () => {
     await raw.connection.reset()
     watcher.leave()
   })
-  measure(`a document of ${stored} MB is opened by many at once`, async () => {
+  measure(`a document of ${stored} MB is opened by many clients concurrently`, async () => {
     const id = newId()
     await db.sql`
       with made as (insert into plenum.document (id, length) values (${id}, ${stored * mebibyte}) returning number)
@@ -209,13 +210,13 @@ suite('no turn of the event loop is long, whatever one client does', () => {
   })
 })
 
-test('who comes and goes costs about as much at a document with 9,900 keys as at one without', async (t) => {
+test('joining and leaving costs about the same for a document with 9,900 keys as for one without', async (t) => {
   const [bare, full] = [newId(), newId()]
   const stays = await Promise.all([open(bare), open(full)])
   for (let n = 0; n < 9_900; n++)
     stays[1].send(setKeyMessage({ stored: n % 2 === 0, old: 0, version: 1, name: `key ${n}`, value: 'v' }))
   await stays[1].hears('keyAnswer', 9_900, 20_000)
-  /** Processor time of so many who enter and end, in milliseconds for each. */
+  /** Returns the CPU time per client, in milliseconds, for this many clients that join and leave. */
   const visits = async (id: string, count: number): Promise<number> => {
     await loop()
     for (let n = 0; n < count; n++) await (await flooder(id)).connection.reset()
@@ -230,7 +231,7 @@ test('who comes and goes costs about as much at a document with 9,900 keys as at
 })
 
 suite('memory', () => {
-  test('a long frame that does not end is counted, in segments of a byte too', async () => {
+  test('a long unfinished frame is counted, even when it arrives in one-byte segments', async () => {
     const raw = await flooder(newId())
     const long = binary(Buffer.concat([Buffer.from([5, 0]), Buffer.alloc(100_000)]))
     raw.connection.write(long.subarray(0, -50))
@@ -244,7 +245,7 @@ suite('memory', () => {
     await until('nothing is held', async () => (await figure('plenum_document_held_bytes')) === 0)
   })
 
-  test('a message in frames of a byte costs its bytes, and is read no faster than the pace allows', async (t) => {
+  test('a message in one-byte frames costs only its bytes, and is read no faster than the pace allows', async (t) => {
     const before = await figure('process_resident_memory_bytes')
     const floods = await Promise.all(
       Array.from({ length: 10 }, async () => {

@@ -37,18 +37,18 @@ const [requests, frames] = isLong
 const requesters = 16
 /** A secret vote needs this many voters. */
 const hostilesPerMeeting = 5
-/** How much is sent between two looks whether the server still reads. */
+/** How much is sent between two checks that the server is still reading. */
 const batch = 100
 const timeoutMs = 30_000
-/** Many times what a round takes on a quiet machine. */
+/** Many times longer than a round takes on an idle machine. */
 const roundMs = 100_000
 /** Kicks and finished meetings cannot explain this many consecutive refusals. */
 const maxRefusals = 20
-/** Then all stop: what has come says enough, and each of them may have been waited for. */
+/** All clients stop after this many: they are evidence enough, and each may have cost a wait. */
 const maxComplaints = 10
 const beyondAllIds = 2 ** 31 - 1
 
-/** The pool opens connections, and closes them, as it likes. */
+/** The pool opens and closes connections as it likes. */
 const poolConnections = 12
 /**
  * The allowed growth in MiB after the first round, which fills caches and compiles code. Some 40 live bytes per frame
@@ -63,9 +63,9 @@ let profileListen: string
 let hostiles: TestUser[]
 /** Everyone behaves here. */
 let calm: BehavedMembers
-/** The hostiles are plain members here. */
+/** The hostile clients are plain members here. */
 let shared: { meeting: TestMeeting; company: BehavedMembers }
-/** They are admins here. When they have ended it there is a new one. */
+/** The hostile clients are admins here. When they end this meeting, a new one is created. */
 let wild: TestMeeting
 let quiet: HeapCount
 let quietConnections: number
@@ -98,7 +98,7 @@ before(async () => {
   assert.ok(quiet.Client >= 6 && quiet.Socket >= 6, 'who is there is counted')
 })
 
-/** It decides by rules, and has a teller. */
+/** Creates a meeting that has rules and a teller. */
 async function createWildMeeting(): Promise<TestMeeting> {
   const { sql } = db
   const meeting = await createMeeting(sql, {
@@ -117,7 +117,7 @@ function pathOf(meeting: TestMeeting, { id }: TestUser): string {
   return `/ws/meeting/${meeting.id}/${meeting.keys.get(id)}/${beyondAllIds}`
 }
 
-/** Sends hostile requests, and waits for an answer where there has to be one. */
+/** Sends hostile requests, and waits for a response where one is required. */
 async function sendRequests(random: Random, count: number, complaints: string[]): Promise<void> {
   const held: RawConnection[] = []
   for (let sent = 0; sent < count && complaints.length < maxComplaints; sent++) {
@@ -148,7 +148,7 @@ async function sendRequests(random: Random, count: number, complaints: string[])
   for (const connection of held) await connection.reset()
 }
 
-/** Enters, sends hostile frames until the connection is ended for it, and begins again. */
+/** Joins, sends hostile frames until the server closes the connection, and starts again. */
 async function sendFrames(
   random: Random,
   testUser: TestUser,
@@ -161,7 +161,7 @@ async function sendFrames(
   let refusals = 0
   while (left > 0 && refusals < maxRefusals && complaints.length < maxComplaints) {
     const meeting = isWild ? wild : shared.meeting
-    // Half of them as the site's own page does.
+    // Half of them connect as the site's own page does.
     const isAssembly = isWild && random.chance(0.5)
     const headers: Record<string, string> = isAssembly ? { 'Sec-WebSocket-Protocol': 'plenum.v1' } : {}
     const client = await openRawWebSocket(plenum.port, pathOf(meeting, testUser), { headers }).catch(
@@ -268,15 +268,15 @@ async function remains(census?: HeapCount): Promise<string | null> {
 
 type Memory = { live: number; resident: number }
 
-/** Waits until nothing of the hostile connections is left; says how much memory (MiB) is then in use. */
+/** Waits until nothing is left of the hostile connections, and returns the memory then in use (MiB). */
 async function settle(): Promise<Memory> {
   const { MiB } = await settledHeap(profileListen, timeoutMs, remains)
   return { live: MiB, resident: await residentMiB(plenum.pid) }
 }
 
-// Each test goes on where the one before it ended.
+// Each test continues where the previous one ended.
 
-test('hostile requests and frames are answered or ended, and disturb nobody who behaves', async (t) => {
+test('hostile requests and frames get an answer or a disconnect, and disturb no well-behaved client', async (t) => {
   t.diagnostic(`to repeat: PLENUM_FUZZ_SEED=${seed}`)
   const { pid } = plenum
   const complaints = await runRound(1)
@@ -287,7 +287,7 @@ test('hostile requests and frames are answered or ended, and disturb nobody who 
   assert.ok(!plenum.hasExited && plenum.pid === pid)
 })
 
-test('nothing stays in memory of connections that have ended', async (t) => {
+test('closed connections leave nothing in memory', async (t) => {
   assert.ok(afterFirst, 'the first round has failed')
   const now = await settle()
   t.diagnostic(
@@ -300,7 +300,7 @@ test('nothing stays in memory of connections that have ended', async (t) => {
     )
 })
 
-test('members who are no admins have changed nothing, whatever they sent', async () => {
+test('members who are not admins have changed nothing, whatever they sent', async () => {
   const [found] = await db.sql`
     select (select state from membership_meeting where id = ${shared.meeting.id}) state,
       (select count(*)::int from plenum.ban where meeting_id = ${shared.meeting.id}) bans,
@@ -311,7 +311,7 @@ test('members who are no admins have changed nothing, whatever they sent', async
   assert.deepEqual({ ...found }, { state: 1, bans: 0, polls: 0, marks: 0 })
 })
 
-test('hostile input is no error of the server, and brings no key into its log', () => {
+test('hostile input causes no server error, and puts no key in the log', () => {
   assert.deepEqual(
     plenum.stderr.filter((line) => !line.startsWith('{')),
     [],
@@ -328,7 +328,7 @@ async function joinShared(): Promise<RawWebSocket> {
 
 const slowReaders = (): number => plenum.logs.filter(({ event }) => event === 'slowReader').length
 
-test('ten thousand pings are answered to whoever reads the answers; who does not is cut off', async () => {
+test('ten thousand pings are answered for a client that reads the pongs; a client that does not is dropped', async () => {
   const client = await joinShared()
   const pings = (count: number): Buffer =>
     Buffer.concat(Array.from({ length: count }, () => clientFrame('p'.repeat(125), { opcode: opcodes.ping })))
@@ -341,7 +341,7 @@ test('ten thousand pings are answered to whoever reads the answers; who does not
   const ended = (): number => plenum.logs.filter(({ event }) => event === 'ended').length
   const before = ended()
   client.connection.socket.pause()
-  // The kernel keeps some of it; ours is a megabyte.
+  // The kernel buffers some of it; our own limit is a megabyte.
   for (let sent = 0; sent < 100 && ended() === before; sent++) {
     client.connection.write(pings(5000))
     await shared.company.confer()
@@ -351,7 +351,7 @@ test('ten thousand pings are answered to whoever reads the answers; who does not
   shared.company.assertUndisturbed()
 })
 
-test('whoever does not read what is said is cut off without a close frame, and the others go on', async () => {
+test('a client that does not read lines is dropped without a close frame, and the others continue', async () => {
   const before = slowReaders()
   const resident = await residentMiB(plenum.pid)
   const client = await joinShared()
@@ -387,6 +387,6 @@ test('a text of stacked accents costs no more than any other', async () => {
   }
   const plain = await cpuOf('e'.repeat(10_000))
   const stacked = await cpuOf('\u0301'.repeat(5000) + '\u0334'.repeat(5000))
-  // Sorting the accents takes a hundred times as long, were it done.
+  // Sorting the accents would take a hundred times as long.
   assert.ok(stacked < plain + 1, `${plain} s of processor time for plain text, ${stacked} s for accents`)
 })

@@ -4,7 +4,10 @@ import { once } from 'node:events'
 import { after, test } from 'node:test'
 import { loopProbe } from '../support/loop.ts'
 
-/** Says when it is there, and computes as long as each of its inputs says (processor time of all its threads, milliseconds). */
+/**
+ * Reports when it is ready, then computes for as long as each input says (CPU time of all its threads, in
+ * milliseconds).
+ */
 const program = `
   process.stdin.on('data', (ms) => {
     const from = process.cpuUsage()
@@ -17,7 +20,7 @@ const program = `
   console.log('here')
 `
 
-test('the probe of the event loop tells of the longest turn since it was asked last', async () => {
+test('the event loop probe reports the longest turn since it was last queried', async () => {
   const probe = loopProbe()
   const child = spawn(process.execPath, [...probe.runtimeFlags, '-e', program], {
     env: { ...process.env, ...probe.env },
@@ -39,7 +42,7 @@ test('the probe of the event loop tells of the longest turn since it was asked l
   await compute('5')
   const later = await probe.ask()
   assert.ok(later.maxTurnMs > 2 && later.maxTurnMs < 20, `${later.maxTurnMs} ms`)
-  // Nothing to do, no turns.
+  // An idle process has no turns.
   await new Promise((resolve) => setTimeout(resolve, 200))
   assert.ok((await probe.ask()).turns < 20)
 })

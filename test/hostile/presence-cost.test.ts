@@ -4,7 +4,7 @@ import { flood, startWatched, turnLimit } from '../support/loop.ts'
 import { presenceFlags, tokenOf } from '../support/presence-client.ts'
 import { clientFrame, openRawWebSocket, type RawWebSocket } from '../support/raw-connection.ts'
 
-// The longest turn of the event loop that one client can cost at the presence door.
+// The longest event loop turn that one client can cause at the presence door.
 
 const database = await createDatabase()
 const { plenum, loop } = await startWatched({
@@ -27,7 +27,7 @@ const join = async (): Promise<RawWebSocket> => {
 }
 const command = (value: object): Buffer => clientFrame({ id: 'x', ...value })
 
-test('whatever somebody asks for, others go on', async () => {
+test('whatever one client requests, the others are not held up', async () => {
   const users = Array.from({ length: 500 }, (_, n) => `${'ä'.repeat(95)}${n}`)
   const id = 'a'.repeat(28)
   const nested = JSON.parse('['.repeat(60) + ']'.repeat(60)) as unknown

@@ -7,7 +7,8 @@ import type { RawWebSocket } from '../support/raw-connection.ts'
 import { TopicClient } from '../support/topic-client.ts'
 import { until } from '../support/until.ts'
 
-// The longest turn of the event loop that one client can cost at the topic door, while it keeps as much as it may.
+// The longest event loop turn that one client can cause at the topic door, while the door retains as much as
+// it may.
 
 const { plenum, loop } = await startWatched({
   database: 'none',
@@ -26,7 +27,7 @@ const stars = Array.from({ length: 100 }, (_, index) =>
 )
 const long = Array.from({ length: 100 }, (_, index) => `${'*.b.'.repeat(15)}${index}${'x'.repeat(400)}`)
 
-test('patterns that take long to look at, and come and go', async () => {
+test('patterns that are slow to match, and are added and removed', async () => {
   for (const [what, topics] of Object.entries({ stars, long }))
     for (const type of ['subscribe', 'unsubscribe'])
       await holdsUp(`${type} ${what}`, () => flood(join, command({ type, topics })))
@@ -39,7 +40,7 @@ test('patterns that take long to look at, and come and go', async () => {
   )
 })
 
-test('to catch up with all that is kept, of 100,000 topics', async () => {
+test('catching up on everything retained, across 100,000 topics', async () => {
   const client = await TopicClient.v1(plenum)
   const after = client.frames[0]?.data?.cursor
   const publisher = await TopicClient.old(plenum)

@@ -18,7 +18,7 @@ const motion = (question: string, changes: object = {}): object => ({
   ...changes,
 })
 
-/** The names of what a frame tells, also of the first one of a list. */
+/** Returns a frame's type and field names; for a list, the fields of its first item. */
 function fieldsOf(frame: Frame): string {
   const data: unknown = 'data' in frame ? frame.data : null
   const one: unknown = Array.isArray(data) ? data[0] : data
@@ -29,13 +29,15 @@ function fieldsOf(frame: Frame): string {
 
 type Vote = readonly [by: Member, answer: number, member?: number]
 
-/** Each votes and is acknowledged; `member`: whose vote it is, where it is not their own. */
+/**
+ * Casts each vote and waits for its acknowledgement. `member` is the represented member, for a proxy vote.
+ */
 async function cast(question: string, votes: readonly Vote[]): Promise<void> {
   for (const [by, vote, member] of votes)
     assert.equal(await ask(by, { type: 'vote', question, vote, ...(member && { for: member }) }), 'done')
 }
 
-/** How the question has ended, as a client is told. */
+/** Returns the question's outcome as a client receives it. */
 async function outcomeOf(member: Member, question: string): Promise<Outcome> {
   const { data } = await member.next('pollend', ({ data }) => data.question === question)
   const { outcome } = data as { outcome?: Outcome | null }
@@ -43,7 +45,7 @@ async function outcomeOf(member: Member, question: string): Promise<Outcome> {
   return outcome
 }
 
-test('an evening by rules: no quorum, then one; carried, not carried, tied, hidden, and a crash', async (t) => {
+test('a meeting with rules: no quorum, then a quorum; motions carried, not carried, tied and hidden; and a crash', async (t) => {
   const fixture = await openServerFixture(t, { grace: 30 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
@@ -94,7 +96,7 @@ test('an evening by rules: no quorum, then one; carried, not carried, tied, hidd
     'The roll is fixed, its rules cannot be changed',
   )
 
-  // One is represented, one comes late.
+  // One member is represented by a proxy, and one arrives late.
   const letter = {
     type: 'mandate',
     principal: meeting.user(5),
@@ -106,7 +108,7 @@ test('an evening by rules: no quorum, then one; carried, not carried, tied, hidd
   const late = await meeting.join(3, v1)
   await census(ben, ({ quorate, represented }) => quorate && represented === 1)
 
-  // Carried: 3 of 5, with a vote for somebody who is absent, and one from the stock page.
+  // Carried: 3 of 5, including a proxy vote for an absent member and a vote from the stock page.
   assert.equal(await ask(chair, motion('Accept?')), 'done')
   const { question, answers, tally } = await shown(stock)
   assert.deepEqual(
@@ -134,7 +136,7 @@ test('an evening by rules: no quorum, then one; carried, not carried, tied, hidd
   await stock.line(`${name(1)} voted for ${name(5)}: No`)
   await stock.line('Carried: 3 of 5 (60.0 %), 3 needed of the yes and no votes; abstentions: 0')
 
-  // The same votes are too few for the statutes.
+  // The same votes are too few to change the statutes.
   assert.equal(await ask(chair, motion('Change them?', { majority: 'statutes' })), 'done')
   await cast('Change them?', [
     [chair, 0],
@@ -167,7 +169,7 @@ test('an evening by rules: no quorum, then one; carried, not carried, tied, hidd
     'This question is not tied',
   )
 
-  // Hidden: nobody learns who votes what before the end, also not after a crash in its middle.
+  // Hidden: nobody learns how anybody voted before the end, even after a crash during the vote.
   assert.equal(
     await ask(chair, motion('In private?', { mode: 'secret' })),
     'The rules of this meeting have no secret votes',
@@ -206,7 +208,7 @@ test('an evening by rules: no quorum, then one; carried, not carried, tied, hidd
   assert.match(await read('record.polls.csv'), /"In private\?",.*,2,"Yes",""\r\n/)
   const record = await read('record')
   assert.match(record, /Still under way: nobody sees the votes before the end\./)
-  // More voted yes than no on what has not been carried.
+  // A motion that was not carried had more yes than no votes.
   assert.doesNotMatch(record, /Most votes/)
   await plenum.kill()
   plenum = await fixture.restart(plenum)
@@ -250,7 +252,7 @@ test('an evening by rules: no quorum, then one; carried, not carried, tied, hidd
       assert.ok(!isRejection(parseRequest(JSON.stringify(example), true).command))
 })
 
-test('the operator sets rules and records a proxy on the command line, and who is in the meeting is told', async (t) => {
+test('the operator sets rules and records a proxy on the command line, and attendees are notified', async (t) => {
   const fixture = await openServerFixture(t)
   const { sql, url } = fixture.db
   const plenum = await fixture.start()

@@ -10,7 +10,7 @@ import { clientFrame, opcodes, openRaw, readServerFrames, upgradeRequest } from 
 import type { FrameOptions, RawConnection } from '../support/raw-connection.ts'
 import { scaledTimeout } from '../support/timeouts.ts'
 
-// The cases of RFC 6455 that are a server's; numbers in names are its sections.
+// The RFC 6455 cases that apply to a server. Numbers in titles are RFC sections.
 
 const db = await createDatabase()
 const plenum = await startPlenum({ database: db.url, poll: 600, flags: ['-rate', '0'] })
@@ -21,13 +21,13 @@ after(async () => {
 })
 
 const timeoutMs = 10_000
-/** A server that ends a connection has no reason to wait for anything; one that waited for the client took five seconds. */
+/** A server has no reason to wait when it closes a connection; one that waited for the client took five seconds. */
 const endsWithinMs = 4000
 const largest = 65_536
 const notText = 'Only text frames of UTF-8 are understood'
 const mask = [0x37, 0xfa, 0x21, 0x3d]
 
-/** Everything that a server sends after the upgrade, sorted. */
+/** Everything that a server sends after the upgrade, grouped by kind. */
 class Exchange {
   readonly connection: RawConnection
   readonly said: string[] = []
@@ -42,7 +42,7 @@ class Exchange {
     this.#rest = early
   }
 
-  /** Waits until `done` says so; false when the connection has ended before, or after so long. */
+  /** Waits until `done` returns true. Returns false if the connection ends first, or on timeout. */
   async until(done: () => boolean, milliseconds = timeoutMs): Promise<boolean> {
     const timeout = new AbortController()
     const came = this.connection.until(() => {
@@ -104,26 +104,26 @@ async function join(meeting: MeetingFixture): Promise<Exchange> {
 
 interface Case {
   name: string
-  /** A string: a pong with this payload is waited for before the next bytes are sent. */
+  /** A string means: wait for a pong with this payload before sending the next bytes. */
   send: (Buffer | string)[]
   /** The member's lines expected in the record. */
   says?: string[]
   errors?: string[]
   pongs?: string[]
   /**
-   * How the connection ends, if it does: answered by a close frame with this code, or with none in it, or cut without a
+   * How the connection ends, if it does: with a close frame that has this code or no code, or dropped without a
    * close frame.
    */
   end?: number | 'no code' | 'cut'
 }
 
 const command = (message: string): string => JSON.stringify({ type: 'message', message })
-/** A command of so many bytes. */
+/** A command padded to this many bytes. */
 const sized = (message: string, bytes: number): string => command(message).padEnd(bytes, ' ')
 const say = (message: string, options: FrameOptions = {}): Buffer => clientFrame(command(message), options)
 const ping = (payload: string): Buffer => clientFrame(payload, { opcode: opcodes.ping })
 
-/** A text message in these parts; what is in `between` is sent before each but the first. */
+/** A text message in these fragments. `between` is sent before each fragment but the first. */
 function fragments(parts: readonly (Buffer | string)[], between: Buffer = Buffer.alloc(0)): Buffer {
   return Buffer.concat(
     parts.flatMap((part, index) => [
@@ -152,7 +152,7 @@ function closeFrame(code: number, reason: string | Buffer = ''): Buffer {
 }
 
 const emptyClose = clientFrame('', { opcode: opcodes.close })
-/** The first part of a message, and the last one. */
+/** The first and last fragments of a message. */
 const [begin, finish] = cut(command('in parts'), 10).map((part, index) =>
   clientFrame(part, { opcode: index === 0 ? opcodes.text : opcodes.continuation, fin: index === 1, mask }),
 ) as [Buffer, Buffer]
@@ -160,46 +160,46 @@ const [begin, finish] = cut(command('in parts'), 10).map((part, index) =>
 const fragmentation: Case[] = [
   { name: 'two fragments', send: [begin, finish], says: ['in parts'] },
   { name: 'three fragments', send: [fragments(cut(command('three'), 7, 20))], says: ['three'] },
-  { name: 'one byte a fragment', send: [fragments(bytesOf(command('many')))], says: ['many'] },
+  { name: 'one byte per fragment', send: [fragments(bytesOf(command('many')))], says: ['many'] },
   {
-    name: 'fragments of no bytes: first, in the middle, last',
+    name: 'empty fragments: first, in the middle, last',
     send: [fragments(['', command('hollow').slice(0, 9), '', command('hollow').slice(9), ''])],
     says: ['hollow'],
   },
-  { name: 'nothing but fragments of no bytes', send: [fragments(['', '', ''])], errors: ['Invalid JSON'] },
+  { name: 'only empty fragments', send: [fragments(['', '', ''])], errors: ['Invalid JSON'] },
   {
-    name: 'two messages in fragments, one after the other',
+    name: 'two fragmented messages in a row',
     send: [fragments(cut(command('one'), 5)), fragments(cut(command('two'), 6))],
     says: ['one', 'two'],
   },
   {
-    name: 'the data of a binary message in fragments is not taken for text',
+    name: 'a fragmented binary message is not treated as text',
     send: [
       clientFrame(command('no').slice(0, 5), { opcode: opcodes.binary, fin: false }),
       clientFrame(command('no').slice(5), { opcode: opcodes.continuation }),
     ],
     errors: [notText],
   },
-  { name: 'a text frame inside a message in fragments', send: [begin, say('inside')], end: 1002 },
+  { name: 'a text frame inside a fragmented message', send: [begin, say('inside')], end: 1002 },
   {
-    name: 'a binary frame inside a message in fragments',
+    name: 'a binary frame inside a fragmented message',
     send: [begin, clientFrame('x', { opcode: opcodes.binary })],
     end: 1002,
   },
-  { name: 'a continuation of nothing', send: [finish], end: 1002 },
+  { name: 'a continuation without a first fragment', send: [finish], end: 1002 },
   {
-    name: 'a continuation of nothing, with more to come',
+    name: 'a non-final continuation without a first fragment',
     send: [clientFrame('x', { opcode: opcodes.continuation, fin: false })],
     end: 1002,
   },
   {
-    name: 'a continuation behind a whole message',
+    name: 'a continuation after a complete message',
     send: [say('whole'), finish],
     says: ['whole'],
     end: 1002,
   },
   {
-    name: 'a continuation behind the last fragment',
+    name: 'a continuation after the last fragment',
     send: [begin, finish, finish],
     says: ['in parts'],
     end: 1002,
@@ -220,7 +220,7 @@ const control: Case[] = [
     says: ['pinged'],
   },
   {
-    name: 'pongs between fragments, unasked for (5.5.3)',
+    name: 'unsolicited pongs between fragments (5.5.3)',
     send: [fragments(cut(command('ponged'), 8, 9), clientFrame('p', { opcode: opcodes.pong }))],
     says: ['ponged'],
   },
@@ -228,12 +228,12 @@ const control: Case[] = [
   { name: 'a ping without payload', send: [ping('')], pongs: [''] },
   { name: 'a ping of 125 bytes', send: [ping('p'.repeat(125))], pongs: ['p'.repeat(125)] },
   {
-    name: 'a masked ping is answered by its bare payload',
+    name: 'a masked ping is answered with its unmasked payload',
     send: [clientFrame('masked', { opcode: opcodes.ping, mask })],
     pongs: ['masked'],
   },
   {
-    name: 'pings in a row are answered in their order',
+    name: 'consecutive pings are answered in order',
     send: [ping('1'), ping('2'), ping('3')],
     pongs: ['1', '2', '3'],
   },
@@ -244,7 +244,7 @@ const control: Case[] = [
       end: 1002,
     },
     {
-      name: `a ${name} with a length in 16 bits`,
+      name: `a ${name} with a 16-bit length`,
       send: [clientFrame(Buffer.from([3, 232]), { opcode: opcodes[name], lengthBytes: 2 })],
       end: 1002,
     },
@@ -254,18 +254,20 @@ const control: Case[] = [
       end: 1002,
     },
     {
-      name: `a ${name} in fragments`,
+      name: `a fragmented ${name}`,
       send: [clientFrame('', { opcode: opcodes[name], fin: false })],
       end: 1002,
     },
   ]),
 ]
 
-/** The least and the greatest of each length (RFC 3629, 3), and those next to what is not allowed. */
+/**
+ * The lowest and highest character of each encoded length (RFC 3629, 3), and those next to forbidden ranges.
+ */
 const characters = '\u007e\u00a1\u07ff\u0800\ud7ff\ue000\ufffd\uffff\u{10000}\u{10ffff}'
 const emoji = 'a\u{1f600}b'
 
-/** Text of a message with these bytes in it. */
+/** A message payload that contains these bytes. */
 function withBytes(...bytes: number[]): Buffer {
   const [before = '', behind = ''] = command('*').split('*')
   return Buffer.concat([Buffer.from(before), Buffer.from(bytes), Buffer.from(behind)])
@@ -294,7 +296,7 @@ const invalidBytes: [string, number[]][] = [
 const utf8: Case[] = [
   { name: 'characters of each length', send: [say(characters, { mask })], says: [characters] },
   {
-    name: 'characters of each length, one byte a fragment',
+    name: 'characters of each length, one byte per fragment',
     send: [fragments(bytesOf(command(characters)))],
     says: [characters],
   },
@@ -308,11 +310,11 @@ const utf8: Case[] = [
       pongs: ['p'],
     }
   }),
-  // The RFC lets a server fail the connection; this one tells the member, who keeps their place (docs/protocol.md).
+  // The RFC lets a server fail the connection; this one sends an error, and the member stays (docs/protocol.md).
   ...invalidBytes.flatMap(([name, bytes]): Case[] => [
     { name: `not UTF-8: ${name}`, send: [clientFrame(withBytes(...bytes), { mask })], errors: [notText] },
     {
-      name: `not UTF-8, one byte a fragment: ${name}`,
+      name: `not UTF-8, one byte per fragment: ${name}`,
       send: [fragments(bytesOf(withBytes(...bytes)))],
       errors: [notText],
     },
@@ -329,31 +331,32 @@ const closing: Case[] = [
   ...[1000, 1001, 1002, 1003, 1007, 1008, 1009, 1010, 1011, 1012, 1013, 1014, 3000, 3999, 4000, 4999].map(
     (code): Case => ({ name: `a close with ${code}`, send: [closeFrame(code)], end: code }),
   ),
-  // 1004 is reserved, 1005, 1006 and 1015 never stand in a frame, what is below 3000 and not above is not defined (7.4).
+  // 1004 is reserved; 1005, 1006 and 1015 never appear in a frame; codes below 3000 not listed above are
+  // undefined (7.4).
   ...[0, 1, 999, 1004, 1005, 1006, 1015, 1016, 1100, 2000, 2999, 5000, 65_535].map((code): Case => ({
-    name: `a close with ${code}, which is no code`,
+    name: `a close with the invalid code ${code}`,
     send: [closeFrame(code)],
     end: 1002,
   })),
   { name: 'a close with a reason', send: [closeFrame(1000, 'good night')], end: 1000 },
-  { name: 'a close with the longest reason', send: [closeFrame(4000, 'r'.repeat(123))], end: 4000 },
+  { name: 'a close with a reason of maximum length', send: [closeFrame(4000, 'r'.repeat(123))], end: 4000 },
   {
     name: 'a close with half a code',
     send: [clientFrame(Buffer.from([3]), { opcode: opcodes.close })],
     end: 1002,
   },
-  // Nobody reads a reason here, so that its bytes may be any, but they are not repeated.
+  // The server does not read the reason, so any bytes are accepted, but they are not echoed.
   {
     name: 'a close with a reason that is not UTF-8',
     send: [closeFrame(1000, Buffer.from([0xc0, 0xaf, 0xff]))],
     end: 1000,
   },
-  { name: 'a command behind the close', send: [emptyClose, say('too late')], end: 'no code' },
-  { name: 'a ping behind the close', send: [closeFrame(1001), ping('too late')], end: 1001 },
+  { name: 'a command after the close', send: [emptyClose, say('too late')], end: 'no code' },
+  { name: 'a ping after the close', send: [closeFrame(1001), ping('too late')], end: 1001 },
   { name: 'a second close', send: [closeFrame(1000), closeFrame(1001)], end: 1000 },
-  { name: 'broken frames behind the close', send: [closeFrame(1000), Buffer.alloc(50, 0xff)], end: 1000 },
+  { name: 'broken frames after the close', send: [closeFrame(1000), Buffer.alloc(50, 0xff)], end: 1000 },
   {
-    name: 'a command before the close is done',
+    name: 'a command before the close is executed',
     send: [say('in time'), closeFrame(1000)],
     says: ['in time'],
     end: 1000,
@@ -362,7 +365,7 @@ const closing: Case[] = [
 
 const framing: Case[] = [
   ...[1, 2, 3, 4, 5, 6, 7].flatMap((reserved): Case[] => [
-    { name: `reserved bits ${reserved} in a text`, send: [say('bits', { reserved })], end: 1002 },
+    { name: `reserved bits ${reserved} in a text frame`, send: [say('bits', { reserved })], end: 1002 },
     {
       name: `reserved bits ${reserved} in a ping`,
       send: [clientFrame('bits', { opcode: opcodes.ping, reserved })],
@@ -375,7 +378,7 @@ const framing: Case[] = [
     },
   ]),
   {
-    name: 'a compressed text, which was not negotiated (RFC 7692, 6)',
+    name: 'a compressed text frame, though compression was not negotiated (RFC 7692, 6)',
     send: [clientFrame(Buffer.from('f248cdc9c90700', 'hex'), { reserved: 4, mask })],
     end: 1002,
   },
@@ -384,7 +387,7 @@ const framing: Case[] = [
     { name: `opcode ${opcode} without payload`, send: [clientFrame('', { opcode })], end: 1002 },
     { name: `opcode ${opcode} between fragments`, send: [begin, clientFrame('', { opcode })], end: 1002 },
   ]),
-  { name: 'a text without a mask', send: [say('bare', { masked: false })], end: 1002 },
+  { name: 'a text frame without a mask', send: [say('bare', { masked: false })], end: 1002 },
   {
     name: 'a ping without a mask',
     send: [clientFrame('bare', { opcode: opcodes.ping, masked: false })],
@@ -401,13 +404,13 @@ const framing: Case[] = [
     end: 1002,
   },
   {
-    name: 'a command before what breaks the protocol is done, one behind it is not',
+    name: 'a command before a protocol violation is executed, one after it is not',
     send: [say('before'), clientFrame('', { opcode: 3 }), say('behind')],
     says: ['before'],
     end: 1002,
   },
   {
-    name: 'masks of any bytes',
+    name: 'masks with arbitrary bytes',
     send: [
       say('one', { mask: [255, 255, 255, 255] }),
       say('two', { mask: [0, 0, 0, 1] }),
@@ -418,63 +421,64 @@ const framing: Case[] = [
 ]
 
 const lengths: Case[] = [
-  { name: 'a text without payload', send: [clientFrame('')], errors: ['Invalid JSON'] },
+  { name: 'a text frame without payload', send: [clientFrame('')], errors: ['Invalid JSON'] },
   {
     name: 'a binary frame without payload',
     send: [clientFrame('', { opcode: opcodes.binary })],
     errors: [notText],
   },
   ...[125, 126, 127, 255, 256, 65_535, largest].map((bytes): Case => ({
-    name: `a text of ${bytes} bytes`,
+    name: `a text frame of ${bytes} bytes`,
     send: [clientFrame(sized('sized', bytes), { mask })],
     says: ['sized'],
   })),
   {
-    name: 'a text of 65,536 bytes in two fragments',
+    name: 'a text message of 65,536 bytes in two fragments',
     send: [fragments(cut(sized('sized', largest), 40_000))],
     says: ['sized'],
   },
-  { name: 'a text of 65,537 bytes', send: [clientFrame(sized('too long', largest + 1))], end: 'cut' },
+  { name: 'a text frame of 65,537 bytes', send: [clientFrame(sized('too long', largest + 1))], end: 'cut' },
   {
     name: 'a binary frame of 65,537 bytes',
     send: [clientFrame(Buffer.alloc(largest + 1), { opcode: opcodes.binary })],
     end: 'cut',
   },
   {
-    name: 'fragments of together 65,537 bytes',
+    name: 'fragments that total 65,537 bytes',
     send: [fragments(cut(sized('too long', largest + 1), 40_000))],
     end: 'cut',
   },
   {
-    name: 'a length of 65,537, and none of it',
+    name: 'an announced length of 65,537, with no payload',
     send: [clientFrame('', { announced: BigInt(largest + 1) })],
     end: 'cut',
   },
-  // The top bit of a length of 64 bits must be 0 (5.2); it is past the limit all the more.
+  // The top bit of a 64-bit length must be 0 (5.2); such a length is over the limit anyway.
   ...[2n ** 31n, 2n ** 32n, 2n ** 53n, 2n ** 63n - 1n, 2n ** 63n, 2n ** 64n - 1n].map((announced): Case => ({
     name: `a length of ${announced}`,
     send: [clientFrame('', { announced }), Buffer.alloc(100)],
     end: 'cut',
   })),
   {
-    name: 'a length of 64 bits with the top bit set, and a small one below it',
+    name: 'a 64-bit length with the top bit set and a small value in the other bits',
     send: [clientFrame(command('small'), { announced: 2n ** 63n + BigInt(command('small').length) })],
     end: 'cut',
   },
-  // The shortest form is the sender's duty (5.2); there is only one way to read the others.
+  // The sender must use the shortest form (5.2), but the longer forms are unambiguous.
   { name: 'a small length in 16 bits', send: [say('wide', { lengthBytes: 2 })], says: ['wide'] },
   { name: 'a small length in 64 bits', send: [say('wider', { lengthBytes: 8 })], says: ['wider'] },
   {
-    name: 'a length of 16 bits in 64',
+    name: 'a 16-bit length encoded in 64 bits',
     send: [clientFrame(sized('wide', 200), { lengthBytes: 8, mask })],
     says: ['wide'],
   },
   {
-    name: 'as many fragments as are taken',
+    name: 'the maximum number of fragments',
     send: [fragments(bytesOf(sized('shredded', 256)))],
     says: ['shredded'],
   },
-  // None of these breaks the protocol, so that no close frame may keep the stock page away.
+  // None of these violates the protocol, so there must be no close frame, which would stop the stock page
+  // reconnecting.
   { name: 'too many fragments', send: [fragments(bytesOf(sized('shredded', 257)))], end: 'cut' },
   {
     name: 'too many fragments without payload',
@@ -526,7 +530,7 @@ for (const [section, cases] of sections)
           await deliver(exchange.connection, Buffer.concat(whole))
           if (end !== undefined) await exchange.ended()
 
-          // Commands are done in their order: when this one is, those before it are.
+          // Commands run in order, so once this one is done, all earlier ones are too.
           const last = end === undefined ? exchange : await join(meeting)
           last.connection.write(say('still here'))
           const answered = await last.until(() => last.said.includes('still here'))
@@ -547,11 +551,12 @@ for (const [section, cases] of sections)
     }
   })
 
-test('5.2 frames that are cut at any byte border are the same frames', async () => {
+test('5.2 frames are parsed the same when split at any byte boundary', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 1)
   const exchange = await join(meeting)
   const said: string[] = []
-  // Lengths in 7, 16 and 64 bits, a fragment, a control frame between two, and a character across a border.
+  // Lengths in 7, 16 and 64 bits, a fragment, a control frame between two fragments, and a character split
+  // across two.
   const shape = (text: string): Buffer =>
     Buffer.concat([
       fragments(cut(command(`${text} ${emoji}`), 25), clientFrame(text, { opcode: opcodes.ping, mask })),
@@ -590,7 +595,7 @@ interface Handshake {
 const acceptFor = (key: string): string =>
   createHash('sha1').update(`${key}258EAFA5-E914-47DA-95CA-C5AB0DC85B11`).digest('base64')
 
-/** A request line and these header lines, as they stand. */
+/** A request line and these header lines, verbatim. */
 const lines =
   (version: string, ...headers: string[]) =>
   (path: string): string =>
@@ -602,7 +607,7 @@ const keyOf = (bytes: number): string => randomBytes(bytes).toString('base64')
 const handshakes: Handshake[] = [
   { name: 'a good request', status: 101 },
   {
-    name: 'names of headers in lower case',
+    name: 'header names in lower case',
     request: lines(
       '1.1',
       'host: localhost',
@@ -614,7 +619,7 @@ const handshakes: Handshake[] = [
     status: 101,
   },
   {
-    name: 'names of headers in upper case',
+    name: 'header names in upper case',
     request: lines(
       '1.1',
       'HOST: localhost',
@@ -649,7 +654,7 @@ const handshakes: Handshake[] = [
     status: 101,
   },
   {
-    name: 'extensions are offered that nobody knows',
+    name: 'unknown extensions are offered',
     headers: { 'Sec-WebSocket-Extensions': 'x-unknown; a="b", permessage-deflate' },
     status: 101,
   },
@@ -698,7 +703,8 @@ const handshakes: Handshake[] = [
   },
   { name: 'no Host', headers: { Host: null }, status: 400 },
   {
-    // The RFC asks for 1.1; nginx speaks 1.0 where nobody told it otherwise, and works with the Go server.
+    // The RFC requires 1.1, but nginx uses 1.0 unless configured otherwise, and that works with the Go
+    // server.
     name: 'HTTP/1.0, as some proxies speak it',
     request: lines(
       '1.0',
@@ -717,7 +723,7 @@ const handshakes: Handshake[] = [
   })),
 ]
 
-/** Sends a request; gives the head of the answer, and the texts that come within a moment. */
+/** Sends a request. Returns the status and headers of the response. */
 async function shakeHands(bytes: Buffer): Promise<{ status: number; headers: Map<string, string> }> {
   const connection = await openRaw(plenum.port)
   connection.write(bytes)
@@ -755,13 +761,13 @@ suite('4.2 the opening handshake', { concurrency: 8 }, () => {
       else assert.equal(answer.headers.get('sec-websocket-accept'), undefined)
     })
 
-  test('a version that is not spoken is answered by the one that is (4.4)', async () => {
+  test('an unsupported version is answered with the supported one (4.4)', async () => {
     const request = upgradeRequest('/ws/meeting/1/x/0', { headers: { 'Sec-WebSocket-Version': '25' } })
     const { status, headers } = await shakeHands(request)
     assert.deepEqual([status, headers.get('sec-websocket-version')], [426, '13'])
   })
 
-  test('the accept value is that of the key, for the example of the RFC and for any other', async () => {
+  test("the accept value matches the key, for the RFC's example and for any other", async () => {
     const meeting = await createMeetingFixture(db.sql, plenum, 1)
     assert.equal(acceptFor(key), 's3pPLMBiTxaQ9kYGzzhZRbK+xOo=')
     for (const own of [key, ...Array.from({ length: 20 }, () => keyOf(16))]) {
@@ -772,7 +778,7 @@ suite('4.2 the opening handshake', { concurrency: 8 }, () => {
     }
   })
 
-  test('a request in single bytes is the same request', async () => {
+  test('a request sent byte by byte is parsed the same', async () => {
     const meeting = await createMeetingFixture(db.sql, plenum, 1)
     const connection = await openRaw(plenum.port)
     await deliveries['byte by byte']!(

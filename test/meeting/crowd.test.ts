@@ -6,7 +6,7 @@ import { openServerFixture } from '../support/server-fixture.ts'
 
 const v1 = { protocols: ['plenum.v1'] }
 
-/** Whatever a question says, that it is asked is for everybody. */
+/** A new question is announced to everybody, whatever its text says. */
 const asked = 'Is it as Ada voted in May?'
 const ascending = (a: number, b: number): number => a - b
 
@@ -24,7 +24,7 @@ function seenBy({ frames }: Member, meeting: MeetingFixture): string[] {
     .map((index) => String(index))
 }
 
-test('in a crowd arrivals, departures and votes of members are told to admins alone, and the record has all', async (t) => {
+test("in a crowd, only admins are notified of members' arrivals, departures and votes, and the record has them all", async (t) => {
   const fixture = await openServerFixture(t, { grace: 0, flags: ['-rate', '0', '-crowd', '3'] })
   const server = await fixture.start()
   const meeting = await createMeetingFixture(fixture.db.sql, server, 7, { state: 1, allowrejoin: true })

@@ -16,7 +16,7 @@ const board = {
   election: { method: 'limited', seats: 3 },
 }
 
-/** A paper with these names marked, by their first letters; small ones are a no. */
+/** A ballot paper with names marked by their initials; a lower-case initial means no. */
 const paper = (marked: string, answers = names): Choice =>
   answers.map(([letter = '']) =>
     marked.includes(letter) ? 1 : marked.includes(letter.toLowerCase()) ? -1 : 0,
@@ -29,7 +29,7 @@ async function endOf(member: Member, question: string): Promise<Ended> {
   return data as unknown as Ended
 }
 
-test('three of five are elected: a crash, equal votes for the last seat, a hidden run-off, a lot, and a secret election', async (t) => {
+test('three of five are elected: a crash, a tie for the last seat, a hidden run-off, a drawing of lots, and a secret election', async (t) => {
   const fixture = await openServerFixture(t, { grace: 30, flags: ['-rate', '0'] })
   const { sql } = fixture.db
   let plenum = await fixture.start()
@@ -112,7 +112,8 @@ test('three of five are elected: a crash, equal votes for the last seat, a hidde
   ])
     assert.ok(said.includes(line), line)
 
-  // The run-off is hidden, and ends with half of the votes for each: a lot is drawn, and typed in.
+  // The run-off is hidden and ends with half of the votes for each, so lots are drawn and the result is typed
+  // in.
   const runOff = {
     ...{ ...board, question: 'Run-off?', answers: ['Cy', 'Dan'], mode: 'hidden' },
     ...{ election: { method: 'single', seats: 1 }, repeats: (first as unknown as { id: number }).id },
@@ -136,7 +137,7 @@ test('three of five are elected: a crash, equal votes for the last seat, a hidde
   assert.ok((await meeting.texts()).includes(`Votes for Cy: ${voters}`))
   assert.ok((await meeting.texts()).includes(`${meeting.name(0)} decided the tie by lot: Dan`))
 
-  // A secret one, in which each name has a vote.
+  // A secret election with a separate vote on each name.
   const each = { ...board, question: 'Auditors?', mode: 'secret', election: { method: 'each', seats: 2 } }
   assert.equal(await ask(chair, each), 'done')
   const checker = await checkerOf(meeting.id, await secretPollOf(chair, each.question))

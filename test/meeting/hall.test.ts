@@ -33,7 +33,7 @@ suite('a big screen', async () => {
   }
   const typesOf = (frames: readonly Frame[]): string[] => frames.map(({ type }) => type)
 
-  test('it shows state, number, sums and result, and is sent no line and no name', async () => {
+  test('shows the state, head count, tallies and result, and receives no lines or names', async () => {
     const meeting = await opened(3)
     const [chair, bob] = await meeting.joinAll(0, 1)
     const screen = await showOn(meeting, 1)
@@ -60,7 +60,7 @@ suite('a big screen', async () => {
     for (const index of [0, 1, 2]) assert.ok(!heard.includes(meeting.name(index)))
   })
 
-  test('nobody hears of it, nothing is written of it, and its member stays where they are', async () => {
+  test('is not announced, is not stored, and does not displace its member', async () => {
     const meeting = await opened(2)
     const chair = await meeting.join(0)
     const before = await meeting.texts()
@@ -75,13 +75,13 @@ suite('a big screen', async () => {
     const present = (await meetingStatus(plenum, meeting.id))?.members.map(({ uid }) => uid)
     assert.deepEqual(present, [meeting.user(0)])
     assert.deepEqual(await meeting.texts(), before)
-    // Nor the other way round.
+    // The member does not displace the screen either.
     await meeting.join(1)
     await screen.next('here', ({ data }) => data.count === 2)
     assert.equal(screen.isClosed, false)
   })
 
-  test('it may do nothing; what only asks whether the server is there is answered', async () => {
+  test('may not run commands, but its liveness probes are answered', async () => {
     const meeting = await opened(1)
     const screen = await showOn(meeting, 0)
     screen.send({ type: 'message', message: '', id: 'probe' })
@@ -100,13 +100,13 @@ suite('a big screen', async () => {
     assert.equal(await meeting.state(), 1)
   })
 
-  test('it may be set up, and come back, at any time until the meeting is closed', async () => {
+  test('may connect and reconnect at any time until the meeting is closed', async () => {
     const meeting = await createMeetingFixture(db.sql, plenum, 2)
     const screen = await showOn(meeting, 1)
     const chair = await meeting.join(0)
     chair.send({ type: 'open' })
     await screen.next('meeting', ({ data }) => data.state === 'open')
-    // Its member was not in before the opening, and could not enter any more.
+    // Its member had not joined before the opening, and could no longer join.
     await screen.reset()
     const again = await showOn(meeting, 1)
     chair.send({ type: 'finish' })
@@ -122,7 +122,7 @@ suite('a big screen', async () => {
     await late.next('disconnect')
   })
 
-  test('it ends with its key, with a ban of its member, and where a fifth one comes', async () => {
+  test('is disconnected when its key is revoked, its member is banned, or a fifth screen connects', async () => {
     const meeting = await opened(4)
     const chair = await meeting.join(0)
     const unknown = await connectScreen(meeting, 0, 'x'.repeat(54))
@@ -150,7 +150,7 @@ suite('a big screen', async () => {
     assert.equal(chair.isClosed, false)
   })
 
-  test('where nobody is there it shows so, and the room goes when it does', async () => {
+  test('shows that an empty meeting is empty, and the room is unloaded when the screen disconnects', async () => {
     const meeting = await opened(1)
     const screen = await showOn(meeting, 0)
     assert.equal((await screen.next('here')).data.count, 0)

@@ -20,7 +20,7 @@ const ids = (lines: readonly { id: number }[]): number[] => lines.map(({ id }) =
 const parts = ({ frames }: Member) =>
   frames.flatMap((frame: Frame) => (frame.type === 'messages' ? [frame.data] : []))
 
-/** Lines that were said before this server had anything to do with the meeting. */
+/** Inserts lines that predate this server's involvement in the meeting. */
 async function said(
   sql: typeof db.sql,
   meeting: MeetingFixture,
@@ -34,7 +34,7 @@ async function said(
     from generate_series(1, ${count}::int) n`
 }
 
-/** Enters, and reads nothing of what they are told until `resume`. */
+/** Joins, and reads nothing until `resume`. */
 async function joinPaused(meeting: MeetingFixture, index: number): Promise<Member> {
   const member = await meeting.connect(index)
   member.ws.pause()
@@ -44,7 +44,10 @@ async function joinPaused(meeting: MeetingFixture, index: number): Promise<Membe
   return member
 }
 
-/** Enters, and reads all. If that takes a few seconds, the line of their arrival comes as history, too. */
+/**
+ * Joins and reads everything. If that takes a few seconds, the member's own join line also arrives as
+ * history.
+ */
 async function joinAndRead(meeting: MeetingFixture, index: number): Promise<Member> {
   const member = await meeting.join(index)
   await member.line(`Member ${meeting.name(index)} joined the meeting`, 20_000)
@@ -63,7 +66,7 @@ for (const [count, length] of [
   [2500, 10],
   [100, 9000],
 ] as const)
-  test(`of ${count} lines of ${length} characters each comes once and in order, in parts`, async () => {
+  test(`a history of ${count} lines of ${length} characters arrives in parts, each line once and in order`, async () => {
     const meeting = await createMeetingFixture(db.sql, plenum, 2)
     await said(db.sql, meeting, count, length)
     const member = await meeting.join(1)
@@ -95,7 +98,7 @@ for (const [count, length] of [
   [1201, 10],
   [30, 9000],
 ] as const)
-  test(`of ${count} lines of ${length} characters the newest come first, and the others when they are asked for`, async () => {
+  test(`with ${count} lines of ${length} characters, the newest arrive first and the others on request`, async () => {
     const meeting = await createMeetingFixture(db.sql, plenum, 2)
     await said(db.sql, meeting, count, length)
     const member = await meeting.join(1, newestFirst)
@@ -111,7 +114,7 @@ for (const [count, length] of [
     assert.deepEqual(ids([...lines, ...member.lines()]), ids(await meeting.record()))
   })
 
-test('readers who go back from different lines soon ask for the same pages', async () => {
+test('readers who page back from different lines soon request the same pages', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   await said(db.sql, meeting, 4000, 10)
   const record = ids(await meeting.record())
@@ -131,7 +134,7 @@ test('readers who go back from different lines soon ask for the same pages', asy
   assert.ok(asked.size <= 30, `${asked.size} pages`)
 })
 
-test('who has lines already, or speaks as the stock page does, gets all that they lack', async () => {
+test('a client that already has lines, or uses the stock protocol, gets all the lines it lacks', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   await said(db.sql, meeting, 1200, 10)
   const record = ids(await meeting.record())
@@ -144,7 +147,7 @@ test('who has lines already, or speaks as the stock page does, gets all that the
   assert.equal((await stock.next('error')).msg, 'Unknown command')
 })
 
-test('earlier lines are read for one request of a member at a time, and are of their meeting alone', async () => {
+test('a member has one request for earlier lines served at a time, and gets only lines of their own meeting', async () => {
   await said(db.sql, await createMeetingFixture(db.sql, plenum, 2), 10, 10)
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const member = await meeting.join(1, newestFirst)
@@ -162,7 +165,7 @@ test('earlier lines are read for one request of a member at a time, and are of t
   }
 })
 
-test('a reader of a long history is in the meeting like anyone, and misses nothing', async () => {
+test('a member who is reading a long history attends like anyone else, and misses nothing', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 4, { allowrejoin: true })
   await said(db.sql, meeting, 30_000, 150)
   const before = ids(await meeting.record())
@@ -188,13 +191,13 @@ test('a reader of a long history is in the meeting like anyone, and misses nothi
     frame.type === 'adduser' ? [frame.data] : frame.type === 'users' ? frame.data.users : [],
   )
   assert.ok(people.some(({ id }) => id === meeting.user(3)))
-  // From there on they hear of each line as it is said.
+  // From then on they receive each line live.
   chair.say('one more')
   await slow.line('one more')
   assert.equal(slow.frames.at(-1)?.type, 'message')
 })
 
-test('who is kicked while they read gets the word, and nothing after it', async () => {
+test('a member kicked while reading history gets the disconnect message, and nothing after it', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 3)
   await said(db.sql, meeting, 30_000, 150)
   const chair = await joinAndRead(meeting, 0)
@@ -207,7 +210,7 @@ test('who is kicked while they read gets the word, and nothing after it', async 
   assert.deepEqual(got, ids(await meeting.record()).slice(0, got.length))
 })
 
-test('a line is the same, told when it was said and read later', async () => {
+test('a line is the same when delivered live and when read later', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   await said(db.sql, meeting, 3, 10)
   const chair = await meeting.join(0)
@@ -230,7 +233,7 @@ test('a line is the same, told when it was said and read later', async () => {
   )
 })
 
-test('a database that goes away while somebody reads is waited for', async () => {
+test('a history read waits for a database that becomes unavailable during it', async () => {
   const cluster = await createCluster()
   const own = await cluster.createDatabase()
   const server = await startPlenum({ database: own.url, poll: 0.5 })

@@ -60,13 +60,13 @@ test('a member has one id everywhere, and it is their user id', async () => {
   await disconnectText(member)
 })
 
-test('a second session of a member takes over without anybody seeing them go', async () => {
+test("a member's second session takes over without anybody seeing them leave", async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const [chair, old] = await meeting.joinAll(0, 1)
   const session = await meeting.join(1)
   assert.match(await disconnectText(old), /^You have connected from a different session/)
   await settle(chair, session)
-  // The old server removed them when the older connection ended, which need not be at once.
+  // The old server removed them when the older connection ended, which may not happen immediately.
   await session.quiet(1500, 'removeuser', 'message')
   for (const member of [chair, session]) assert.ok(!member.frames.some(({ type }) => type === 'removeuser'))
   const left = (await meeting.texts()).filter((text) => text.endsWith('left the meeting'))
@@ -90,7 +90,7 @@ test('a second session that is refused does not disturb the first', async () => 
   assert.deepEqual(told, [])
 })
 
-test('a takeover is one line in the record and no change of the list', async () => {
+test('a takeover adds one line to the record and does not change the user list', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 3)
   const [chair, , other] = await meeting.joinAll(0, 1, 2)
   const told = await toldDuring(chair, other, async () => {
@@ -103,7 +103,7 @@ test('a takeover is one line in the record and no change of the list', async () 
   )
 })
 
-test('a kick takes somebody off the list once and says so once', async () => {
+test('a kick removes the member from the list once and is announced once', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 3)
   const [chair, member, other] = await meeting.joinAll(0, 1, 2)
   const told = await toldDuring(chair, other, async () => {
@@ -117,7 +117,7 @@ test('a kick takes somebody off the list once and says so once', async () => {
   )
 })
 
-test('who comes with the new key of a member takes their place, and both have one vote together', async () => {
+test("a person who joins with a member's new key replaces them, and the two share one vote", async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2, { state: 1, allowrejoin: true })
   const [chair, old] = await meeting.joinAll(0, 1)
   chair.send(poll)
@@ -139,7 +139,7 @@ test('who comes with the new key of a member takes their place, and both have on
   assert.equal(await disconnectText(await meeting.connect(1)), 'You are not allowed to enter this meeting')
 })
 
-test('a key that the site has replaced stops working for who is in with it', async () => {
+test('a key that the site has replaced stops working for the client that is connected with it', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const [chair, old] = await meeting.joinAll(0, 1)
   await assignProxy(meeting, 1, 'Prudence')
@@ -147,7 +147,7 @@ test('a key that the site has replaced stops working for who is in with it', asy
   assert.equal((await chair.next('removeuser')).data.id, meeting.user(1))
 })
 
-test('a kick reaches the connection that a member has now', async () => {
+test("a kick reaches a member's current connection", async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const [chair] = await meeting.joinAll(0, 1)
   const proxy = await join(plenum, meeting.id, await assignProxy(meeting, 1, 'Prudence'))
@@ -169,7 +169,7 @@ test('the list has the same order for everyone, every time', async () => {
   }
 })
 
-test("a proxy speaks under the member's name, and the line of their entry names them", async () => {
+test("a proxy speaks under the member's name, and their join line names them", async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const chair = await meeting.join(0)
   const proxy = await join(plenum, meeting.id, await assignProxy(meeting, 1, 'Prudence'))
@@ -179,7 +179,7 @@ test("a proxy speaks under the member's name, and the line of their entry names 
   assert.equal((await chair.line('on behalf')).fromname, meeting.name(1))
 })
 
-test('what the system says is colored sys, live and in history', async () => {
+test('system lines are colored sys, live and in history', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const chair = await meeting.join(0)
   chair.send({ type: 'open' })
@@ -192,7 +192,7 @@ test('what the system says is colored sys, live and in history', async () => {
   assert.deepEqual(await (await meeting.join(0)).line('This meeting is now open'), live)
 })
 
-test('a connection that a client ends half is ended whole', async () => {
+test('a connection that the client half-closes is closed completely', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const chair = await meeting.join(0)
   const { socket, ended } = rawConnection(plenum.port, [
@@ -205,14 +205,14 @@ test('a connection that a client ends half is ended whole', async () => {
   await chair.line(`Member ${meeting.name(1)} left the meeting`)
 })
 
-test("a member's color outlives the server", async () => {
+test("a member's color survives a server restart", async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 3)
   const [, member] = await meeting.joinAll(2, 1)
   member.say('before')
   const { color } = await member.line('before')
   await plenum.stop()
   plenum = await startPlenum({ ...options, listen: plenum.listen })
-  // The other way round: the old server dealt out colors in the order in which people appeared.
+  // Join in reverse order: the old server assigned colors in order of arrival.
   const [again] = await meeting.joinAll(1, 0)
   await until('who was not back in time has left', async () =>
     (await meeting.texts()).includes(`Member ${meeting.name(2)} left the meeting`),

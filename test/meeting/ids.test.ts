@@ -41,7 +41,7 @@ async function goBeyondIntegers(sql: Sql): Promise<void> {
 
 const isNumber = (value: unknown): boolean => typeof value === 'number'
 
-/** A meeting from its opening to its end; everything that has an id has a number. */
+/** Runs a meeting from its opening to its end, and checks that every id is a number. */
 async function holdTransaction(sql: Sql, plenum: Plenum, meeting: MeetingFixture): Promise<void> {
   const [chair, member, kicked] = await meeting.joinAll(0, 1, 2)
   chair.send({ type: 'open' })
@@ -97,8 +97,8 @@ async function holdTransaction(sql: Sql, plenum: Plenum, meeting: MeetingFixture
 const distrusted = (plenum: Plenum): unknown[] =>
   plenum.logs.filter(({ event }) => event === 'viewDistrusted')
 
-suite('ids of the site as bigint', { concurrency: 2 }, () => {
-  test('are numbers everywhere, beyond those of an integer too', async (t) => {
+suite("bigint ids in the site's tables", { concurrency: 2 }, () => {
+  test('ids are numbers everywhere, even beyond the integer range', async (t) => {
     const fixture = await openServerFixture(t)
     const { sql } = fixture.db
     await widen(sql)
@@ -118,7 +118,7 @@ suite('ids of the site as bigint', { concurrency: 2 }, () => {
     assert.equal(code, 0, stdout + stderr)
   })
 
-  test('may become that under a server that runs', async (t) => {
+  test('id columns may be changed to bigint while the server is running', async (t) => {
     const fixture = await openServerFixture(t)
     const { sql } = fixture.db
     const plenum = await fixture.start()
@@ -134,7 +134,7 @@ suite('ids of the site as bigint', { concurrency: 2 }, () => {
     await holdTransaction(sql, plenum, later)
   })
 
-  test('of another type are refused in words, and such as a number cannot hold are not rounded', async (t) => {
+  test('ids of another type are refused with a message, and ids too large for a number are not rounded', async (t) => {
     const fixture = await openServerFixture(t)
     const { sql } = fixture.db
     await widen(sql)
@@ -157,7 +157,7 @@ suite('ids of the site as bigint', { concurrency: 2 }, () => {
     assert.match(stderr, /membership_meetingmessagelog\.id is of type text/)
   })
 
-  test('of the chat are numbers too', async (t) => {
+  test('chat ids are numbers too', async (t) => {
     const fixture = await openServerFixture(t, { flags: ['-chat'] })
     const { sql } = fixture.db
     await fixture.start().then((server) => server.stop())

@@ -28,7 +28,7 @@ const finished = 'This meeting is already finished and can no longer be joined.'
 const inProgress = 'This meeting is already in progress and can no longer be joined.'
 const takenOver = 'You have connected from a different session. This session is disconnected.'
 
-// The site's tables are looked at once, at the start, so that no look comes in between what a test does to them.
+// The site's tables are polled only once, at startup, so that no poll falls between a test's changes to them.
 const seldom = { poll: 600 }
 
 const db = await createDatabase()
@@ -61,10 +61,10 @@ const inOtherMeeting = (size: number, options?: MeetingFixtureOptions): Promise<
   createMeetingFixture(otherDb.sql, otherPlenum, size, options)
 
 let addresses = 0
-/** The server slows down addresses from which many entries fail: so each of ours comes from another one. */
+/** The server throttles addresses with many failed joins, so each of ours uses a different address. */
 const fromNewAddress = (): JoinOptions => ({ headers: { 'x-forwarded-for': `192.0.2.${++addresses}` } })
 
-/** The text with which an entry is refused. Nothing else comes. */
+/** Returns the text with which a join is refused. Nothing else may arrive. */
 async function refusalOf(meeting: MeetingFixture, index: number): Promise<string> {
   const refused = await meeting.connect(index, fromNewAddress())
   const text = await disconnectText(refused)
@@ -96,7 +96,7 @@ async function keyRow(
   return row!
 }
 
-/** Makes the server wait where it uses these tables. */
+/** Makes the server block when it uses these tables. */
 const lock = (tables: string, mode = 'access exclusive'): Promise<HeldTransaction> =>
   holdTransaction(db.url, (tx) => tx.unsafe(`lock table ${tables} in ${mode} mode`))
 
@@ -130,14 +130,14 @@ test('an unknown meeting, an unknown key, the key of another meeting and an IRC 
 })
 
 for (const [state, name] of ['pending', 'open', 'finished', 'closed'].entries())
-  test(`who is banned is refused while the meeting is ${name}, admin or not`, async () => {
+  test(`a banned member is refused while the meeting is ${name}, admin or not`, async () => {
     const meeting = await inMeeting(2, { state: state as 0 | 1 | 2 | 3, allowrejoin: true })
     await ban(meeting, 0)
     await ban(meeting, 1)
     assert.deepEqual([await refusalOf(meeting, 0), await refusalOf(meeting, 1)], [notAllowed, notAllowed])
   })
 
-test('who was kicked without return before the opening is refused before and after it', async () => {
+test('a member kicked permanently before the opening is refused both before and after it', async () => {
   const meeting = await inMeeting(2)
   const [chair, member] = await meeting.joinAll(0, 1)
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
@@ -148,7 +148,7 @@ test('who was kicked without return before the opening is refused before and aft
   assert.deepEqual([before, await refusalOf(meeting, 1)], [notAllowed, notAllowed])
 })
 
-test('an admin who was kicked without return is refused like anybody', async () => {
+test('an admin who was kicked permanently is refused like anybody else', async () => {
   const meeting = await inMeeting(2, { admins: 2 })
   const [chair, admin] = await meeting.joinAll(0, 1)
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
@@ -156,19 +156,19 @@ test('an admin who was kicked without return is refused like anybody', async () 
   assert.equal(await refusalOf(meeting, 1), notAllowed)
 })
 
-test('a closed meeting is refused to everyone', async () => {
+test('a closed meeting refuses everyone', async () => {
   const meeting = await inMeeting(2, { state: 3, allowrejoin: true })
   assert.deepEqual([await refusalOf(meeting, 0), await refusalOf(meeting, 1)], [finished, finished])
 })
 
-test('a finished meeting is refused to members, and open to admins', async () => {
+test('a finished meeting refuses members and accepts admins', async () => {
   const meeting = await inMeeting(2, { state: 2, allowrejoin: true })
   const admin = await meeting.join(0)
   assert.equal(await refusalOf(meeting, 1), finished)
   await settle(admin)
 })
 
-test('a meeting that is finished while people are in it is refused to members who left', async () => {
+test('a meeting that is finished while people are in it refuses members who left', async () => {
   const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
   const [chair, member] = await meeting.joinAll(0, 1)
   await member.close()
@@ -178,7 +178,7 @@ test('a meeting that is finished while people are in it is refused to members wh
   assert.equal(await refusalOf(meeting, 1), finished)
 })
 
-test('an open meeting is refused to members whose allowrejoin is false, and to no others', async () => {
+test('an open meeting refuses members whose allowrejoin is false, and no others', async () => {
   const members = await createAssociation(db.sql, 3)
   const [admin, known, late] = members as [(typeof members)[0], (typeof members)[0], (typeof members)[0]]
   const { id, keys } = await createMeeting(db.sql, {
@@ -195,7 +195,7 @@ test('an open meeting is refused to members whose allowrejoin is false, and to n
   assert.equal(await disconnectText(refused), inProgress)
 })
 
-test('a meeting may be entered long before and long after its time', async () => {
+test('a meeting may be joined long before and long after its scheduled time', async () => {
   for (const days of [60, -60]) {
     const meeting = await inMeeting(2, { dateandtime: new Date(Date.now() + days * 86_400_000) })
     const member = await meeting.join(1)
@@ -203,7 +203,7 @@ test('a meeting may be entered long before and long after its time', async () =>
   }
 })
 
-test('-joinwindow keeps members out until so many minutes before the time, and admins not', async () => {
+test('-joinwindow keeps members, but not admins, out until that many minutes before the scheduled time', async () => {
   const minutesAhead = (minutes: number): MeetingFixtureOptions => ({
     dateandtime: new Date(Date.now() + minutes * 60_000),
   })
@@ -220,7 +220,7 @@ test('-joinwindow keeps members out until so many minutes before the time, and a
 
 // Side effects of refused connections
 
-test('a refused entry is invisible to the others, to the record and to the tables', async () => {
+test('a refused join is invisible to the others, and leaves no trace in the record or the tables', async () => {
   const meeting = await inMeeting(4, { admins: 1 })
   const [chair, watcher] = await meeting.joinAll(0, 1)
   await ban(meeting, 2)
@@ -248,7 +248,7 @@ test('a refused entry is invisible to the others, to the record and to the table
   )
 })
 
-test('a refused entry gives a meeting no room', async () => {
+test('a refused join creates no room for the meeting', async () => {
   const meeting = await inMeeting(1)
   await disconnectText(await join(plenum, meeting.id, newKey(), fromNewAddress()))
   await disconnectText(await join(plenum, 888_888, newKey(), fromNewAddress()))
@@ -259,7 +259,7 @@ test('a refused entry gives a meeting no room', async () => {
   )
 })
 
-test('what strangers, banned and late members send before their refusal is neither done nor answered', async () => {
+test('commands that strangers, banned members and late members send before their refusal are neither executed nor answered', async () => {
   const meeting = await inMeeting(4)
   const [chair, watcher] = await meeting.joinAll(0, 1)
   await ban(meeting, 2)
@@ -294,7 +294,7 @@ test('what strangers, banned and late members send before their refusal is neith
   assert.equal(await meeting.state(), 1)
 })
 
-test('not even what is wrong with a frame is told before admission', async () => {
+test('even a malformed frame gets no error before the join is accepted', async () => {
   const meeting = await inMeeting(1)
   const keys = await lock('membership_membermeetingkey')
   const stranger = await join(plenum, meeting.id, newKey(), fromNewAddress())
@@ -313,9 +313,9 @@ test('not even what is wrong with a frame is told before admission', async () =>
   assert.deepEqual(typesOf(stranger.frames), ['disconnect'])
 })
 
-// Frames that come early
+// Frames that arrive early
 
-test('frames that come before admission wait, at most 16, and are then done in their order', async () => {
+test('up to 16 frames that arrive before the join is accepted are queued, and then executed in order', async () => {
   const meeting = await inMeeting(1)
   const keys = await lock('membership_membermeetingkey')
   const member = await meeting.connect(0)
@@ -328,7 +328,7 @@ test('frames that come before admission wait, at most 16, and are then done in t
   assert.deepEqual(await meeting.texts(), [joined(meeting, 0), ...texts.slice(0, 16)])
 })
 
-test('a frame that comes in one packet with the upgrade request is done', async () => {
+test('a frame that arrives in the same packet as the upgrade request is executed', async () => {
   const meeting = await inMeeting(2)
   const watcher = await meeting.join(0)
   const path = `/ws/meeting/${meeting.id}/${meeting.key(1)}/0`
@@ -340,9 +340,9 @@ test('a frame that comes in one packet with the upgrade request is done', async 
   socket.destroy()
 })
 
-// Entry
+// Joining
 
-test('on entry allowrejoin becomes true, of the one who enters only', async () => {
+test('joining sets allowrejoin to true, for the joining member only', async () => {
   const meeting = await inMeeting(2)
   const member = await meeting.join(1)
   await member.line(joined(meeting, 1))
@@ -352,7 +352,7 @@ test('on entry allowrejoin becomes true, of the one who enters only', async () =
   )
 })
 
-test('who enters gets users, status, poll, messages and then their join line; the others adduser and the line', async () => {
+test('a joining member gets users, status, poll, messages and then their join line; the others get adduser and the line', async () => {
   const meeting = await inMeeting(2)
   const [first] = await meeting.joinAll(0)
   const told = await toldDuring(first, first, async () => {
@@ -380,7 +380,7 @@ test('the server sends text frames', async () => {
   assert.equal(binary, 0)
 })
 
-test('who is alone gets a list of themselves and an empty history', async () => {
+test('a member who is alone gets a list with only themselves, and an empty history', async () => {
   const meeting = await inMeeting(1)
   const member = await meeting.join(0)
   const color = String(meeting.keyId(0) % 10)
@@ -392,7 +392,7 @@ test('who is alone gets a list of themselves and an empty history', async () => 
   ])
 })
 
-test('users lists everyone in the order of their coming, also who is away for less than the grace time', async () => {
+test('users lists everyone in order of arrival, including members away for less than the grace time', async () => {
   const meeting = await inMeeting(4)
   const [, away] = await meeting.joinAll(2, 0, 1)
   await away.reset()
@@ -413,13 +413,13 @@ for (const [state, data] of [
   { isopen: true, isfinished: false },
   { isopen: false, isfinished: true },
 ].entries())
-  test(`status at entry in state ${state} is ${JSON.stringify(data)}`, async () => {
+  test(`the status on joining in state ${state} is ${JSON.stringify(data)}`, async () => {
     const meeting = await inMeeting(1, { state: state as 0 | 1 | 2 })
     const chair = await meeting.join(0)
     assert.deepEqual((await chair.next('status')).data, data)
   })
 
-test('with a poll under way its null comes first, and only admins get who has voted', async () => {
+test('during a poll a null poll frame is sent first, and only admins see who has voted', async () => {
   const meeting = await inMeeting(4, { admins: 2, state: 1, allowrejoin: true })
   const [chair] = await meeting.joinAll(0, 2)
   chair.send({ type: 'newpoll', question: 'Agreed?', answers: ['yes', 'no'], minutes: 2 })
@@ -469,7 +469,7 @@ test('first names the highest id that the client has: that line is not sent agai
   assert.deepEqual(await historyAfter(meeting, lines[1]!.id), lines.slice(2))
 })
 
-test('first may name a line of another meeting or one that is no more', async () => {
+test('first may name a line of another meeting, or one that no longer exists', async () => {
   const { meeting, lines } = await withHistory()
   assert.deepEqual(await historyAfter(meeting, lines[0]!.id - 1), lines)
 })
@@ -481,10 +481,10 @@ test('first as the id of the last line gives an empty history', async () => {
 
 for (const [what, first] of [
   ['beyond the last line', '2147483647'],
-  ['beyond what an id can be', '2147483648'],
+  ['beyond the id range', '2147483648'],
   ['of 20 digits', '99999999999999999999'],
 ] as const)
-  test(`a first ${what} gives an empty history and then what is said from now on`, async () => {
+  test(`a value of first ${what} gives an empty history and then live lines`, async () => {
     const { meeting } = await withHistory()
     const member = await meeting.join(1, { first })
     await settle(member)
@@ -498,7 +498,7 @@ test('first may have leading zeros', async () => {
   assert.deepEqual(await historyAfter(meeting, id), lines.slice(2))
 })
 
-test('the history is that of the meeting only', async () => {
+test("the history contains only this meeting's lines", async () => {
   const elsewhere = await inMeeting(1)
   const stranger = await elsewhere.join(0)
   const { meeting, chair } = await withHistory()
@@ -544,7 +544,7 @@ test('between history and live there is no gap and no repeat, however much the o
 
 // Taking over
 
-test('a second entry takes over: the first one is told and ended, and the others see nobody come or go', async () => {
+test('a second join takes over: the first connection is notified and closed, and the others see nobody join or leave', async () => {
   const meeting = await inMeeting(2)
   const [chair, older] = await meeting.joinAll(0, 1)
   const told = await toldDuring(chair, chair, async () => {
@@ -566,12 +566,12 @@ test('a second entry takes over: the first one is told and ended, and the others
   assert.ok(!older.texts().includes(rejoined(meeting, 1)), 'the older session is gone before the line')
 })
 
-test('the end of a connection that was taken over is no departure, not even after the grace time', async () => {
+test('the end of a connection that was taken over is not a departure, even after the grace time', async () => {
   const meeting = await inMeeting(3)
   const [chair, , third] = await meeting.joinAll(0, 1, 2)
   const newer = await meeting.join(1)
   await newer.line(rejoined(meeting, 1))
-  // Their grace time begins after the older connection's end, so that their departure shows that the time is over.
+  // Their grace time starts after the older connection ends, so their departure shows that the time is up.
   await third.reset()
   const { data } = await chair.next('removeuser')
   assert.equal(data.id, meeting.user(2))
@@ -582,7 +582,7 @@ test('the end of a connection that was taken over is no departure, not even afte
   )
 })
 
-test('an entry with a key that was changed takes over, and the old key is worth nothing', async () => {
+test('a join with a changed key takes over, and the old key stops working', async () => {
   const meeting = await inMeeting(2)
   const [chair, older] = await meeting.joinAll(0, 1)
   const key = newKey()
@@ -598,7 +598,7 @@ test('an entry with a key that was changed takes over, and the old key is worth 
   assert.deepEqual(typesOf(told), ['message', 'message'])
 })
 
-test('of many entries of one member at once the last stays, and they are listed once', async () => {
+test('when one member joins many times concurrently, the last connection stays and they are listed once', async () => {
   const meeting = await inMeeting(2)
   const chair = await meeting.join(0)
   const keys = await lock('membership_membermeetingkey')
@@ -621,7 +621,7 @@ test('of many entries of one member at once the last stays, and they are listed 
   )
 })
 
-test('a refused second entry leaves the first one in', async () => {
+test('a refused second join leaves the first connection in place', async () => {
   const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
   const [chair, member] = await meeting.joinAll(0, 1)
   chair.send({ type: 'finish' })
@@ -635,7 +635,7 @@ test('a refused second entry leaves the first one in', async () => {
 
 // Identity
 
-test("people are named by their member's id in every message, live and in history", async () => {
+test('people are identified by their member id in every message, live and in history', async () => {
   const meeting = await inMeeting(3, { admins: 2, state: 1, allowrejoin: true })
   const chair = await meeting.join(0)
   const told = await toldDuring(chair, chair, async () => {
@@ -667,7 +667,7 @@ test("people are named by their member's id in every message, live and in histor
   )
 })
 
-test("a member's color is the last digit of their key's id: live, in history, in lists and after re-entry", async () => {
+test("a member's color is the last digit of their key's id: live, in history, in lists and after rejoining", async () => {
   const meeting = await inMeeting(2)
   const chair = await meeting.join(0)
   const colors: Record<string, string> = {}
@@ -688,7 +688,7 @@ test("a member's color is the last digit of their key's id: live, in history, in
   assert.deepEqual(new Set(Object.values(colors)), new Set([String(meeting.keyId(1) % 10)]))
 })
 
-test('the color of what the system says is sys, live and in history', async () => {
+test('the color of system lines is sys, live and in history', async () => {
   const meeting = await inMeeting(2)
   const chair = await meeting.join(0)
   const live = await chair.line(joined(meeting, 0))
@@ -697,9 +697,9 @@ test('the color of what the system says is sys, live and in history', async () =
   assert.deepEqual([live.color, history[0]?.color], ['sys', 'sys'])
 })
 
-// Many at once
+// Many members at the same time
 
-test('many who come at once are told by one users frame', async () => {
+test('many concurrent joins are announced in one users frame', async () => {
   const meeting = await inMeeting(12)
   const chair = await meeting.join(0)
   const told = await toldDuring(chair, chair, async () => {
@@ -710,7 +710,7 @@ test('many who come at once are told by one users frame', async () => {
     for (const member of crowd) await member.next('messages')
   })
   const lists = told.filter(({ type }) => type !== 'message')
-  // A lone command waits for no company: so a few may be looked up before the others, or after them.
+  // A lone command does not wait for a batch, so a few may be looked up before or after the others.
   assert.ok(lists.length <= 4, `told in ${typesOf(lists).join(', ')}`)
   assert.ok(lists.some(({ type }) => type === 'users'))
   const known = lists.reduce<number[]>((ids, frame) => {
@@ -721,7 +721,7 @@ test('many who come at once are told by one users frame', async () => {
   assert.equal(linesOf(told).length, 11, 'each has their line all the same')
 })
 
-test('a few who come at once into a large meeting are told one by one', async () => {
+test('a few concurrent joins to a large meeting are announced one by one', async () => {
   const meeting = await inMeeting(44)
   const chair = await meeting.join(0)
   for (let index = 1; index < 40; index++) await meeting.join(index)
@@ -738,7 +738,7 @@ test('a few who come at once into a large meeting are told one by one', async ()
   ])
 })
 
-test('who waits to enter a meeting holds nobody up elsewhere', async () => {
+test('a member waiting to join one meeting delays nobody elsewhere', async () => {
   const [stuck, other] = [await inMeeting(4), await inMeeting(2)]
   const chair = await stuck.join(0)
   const waiting: Member[] = []
@@ -754,7 +754,7 @@ test('who waits to enter a meeting holds nobody up elsewhere', async () => {
   await chair.line(joined(stuck, 3))
 })
 
-test('many who go at once are told by one users frame', async () => {
+test('many concurrent departures are announced in one users frame', async () => {
   const meeting = await inMeeting(12)
   const chair = await meeting.join(0)
   const crowd: Member[] = []
@@ -762,7 +762,7 @@ test('many who go at once are told by one users frame', async () => {
   const told = await toldDuring(chair, chair, async () => {
     const record = await lock('membership_meetingmessagelog', 'share')
     for (const member of crowd) await member.close()
-    // Two answers later the server has seen the ends of connections that came before the questions.
+    // After two round trips the server has seen the disconnects that preceded those requests.
     for (let n = 0; n < 2; n++) await plenum.get('/livez')
     await record.rollback()
     for (let index = 1; index < 12; index++) await chair.line(left(meeting, index))
@@ -779,7 +779,7 @@ test('many who go at once are told by one users frame', async () => {
 
 // Guessing
 
-test('after ten failed entries in a minute an address gets its refusals a second late, others and good keys not', async () => {
+test("after ten failed joins in a minute, an address's refusals are delayed by a second; other addresses and valid keys are not delayed", async () => {
   const meeting = await inMeeting(3)
   const guesser = fromNewAddress()
   const guess = async (options = guesser): Promise<number> => {
@@ -803,7 +803,7 @@ test('after ten failed entries in a minute an address gets its refusals a second
 
 // HTTP
 
-test('a malformed path is 404 before the database is asked, with and without upgrade', async () => {
+test('a malformed path gets 404 before the database is queried, with and without upgrade', async () => {
   const meeting = await inMeeting(1)
   const { id } = meeting
   const key = meeting.key(0)
@@ -840,7 +840,7 @@ test('a malformed path is 404 before the database is asked, with and without upg
   }
 })
 
-test('a request without an upgrade, or with one to something else, is 426', async () => {
+test('a request without an upgrade, or with an upgrade to another protocol, gets 426', async () => {
   const meeting = await inMeeting(1)
   const path = `/ws/meeting/${meeting.id}/${meeting.key(0)}/0`
   const plain = await plenum.get(path)
@@ -855,7 +855,7 @@ function joinFrom(origin: string, from: Plenum, meeting: MeetingFixture): Promis
 }
 
 for (const origin of ['http://localhost', 'http://localhost:80', 'HTTP://LOCALHOST'])
-  test(`an origin is compared by scheme, host and port: ${origin} may come in`, async () => {
+  test(`an origin is compared by scheme, host and port: ${origin} is accepted`, async () => {
     const meeting = await inMeeting(1)
     const member = await joinFrom(origin, plenum, meeting)
     await settle(member)
@@ -870,7 +870,7 @@ for (const origin of [
   'http://evil.example/http://localhost',
   'null',
 ])
-  test(`a foreign origin is 403: ${origin}`, async () => {
+  test(`a foreign origin gets 403: ${origin}`, async () => {
     const meeting = await inMeeting(1)
     await assert.rejects(joinFrom(origin, plenum, meeting), new UpgradeRefused(403))
     assert.deepEqual(await meeting.texts(), [])
@@ -881,14 +881,14 @@ for (const origin of [
   'https://www.domain.example:443',
   'http://other.example:8080',
 ])
-  test(`of several allowed origins, written with slash or path, ${origin} may come in`, async () => {
+  test(`with several allowed origins, written with a slash or path, ${origin} is accepted`, async () => {
     const meeting = await inOtherMeeting(1)
     const member = await joinFrom(origin, otherPlenum, meeting)
     await settle(member)
   })
 
 for (const origin of ['http://www.domain.example', 'https://domain.example', 'http://other.example'])
-  test(`what is not among several allowed origins is 403: ${origin}`, async () => {
+  test(`an origin that is not one of several allowed origins gets 403: ${origin}`, async () => {
     const meeting = await inOtherMeeting(1)
     await assert.rejects(joinFrom(origin, otherPlenum, meeting), new UpgradeRefused(403))
   })
@@ -944,7 +944,7 @@ test('the status page has the state in words, who is connected and who is not, a
 
 const sortable = (line: Line): string => `${line.date} ${line.time}`
 
-/** A moment as a line of the record shows it. */
+/** Formats a time as it appears in a line of the record. */
 function shownIn(timeZone: string, moment: Date): string {
   return new Intl.DateTimeFormat('sv-SE', { timeZone, dateStyle: 'short', timeStyle: 'medium' }).format(
     moment,
@@ -971,7 +971,7 @@ for (const [timeZone, what, gatherThere] of [
     assert.deepEqual(history, live)
   })
 
-// Keep-alive: with -ping 1 the end comes after 2.5 s of silence.
+// Keep-alive: with -ping 1 a connection is dropped after 2.5 s of silence.
 
 suite('keep-alive', { concurrency: true }, () => {
   const pings = async (member: Member, count: number): Promise<void> => {
@@ -979,7 +979,7 @@ suite('keep-alive', { concurrency: true }, () => {
     for (let n = 0; n < count; n++) await Promise.race([once(member.ws, 'ping'), ended])
   }
 
-  test('who gives no sign of life is cut without a close frame, and has left after the grace time', async () => {
+  test('a silent client is dropped without a close frame, and counts as having left after the grace time', async () => {
     const meeting = await inOtherMeeting(2)
     const chair = await meeting.join(0)
     const joinedAt = performance.now()
@@ -994,11 +994,11 @@ suite('keep-alive', { concurrency: true }, () => {
 
   for (const [what, giveSign] of [
     ['answers pings', null],
-    ['pings itself', (member: Member) => member.ws.ping()],
+    ['sends its own pings', (member: Member) => member.ws.ping()],
     ['talks', (member: Member) => member.say('still there')],
     ['sends nonsense', (member: Member) => member.send('nonsense')],
   ] as const)
-    test(`who ${what} stays`, async () => {
+    test(`a client that ${what} stays connected`, async () => {
       const meeting = await inOtherMeeting(1)
       const member = await meeting.join(0, { autoPong: giveSign === null })
       const signs = setInterval(() => giveSign?.(member), 500)

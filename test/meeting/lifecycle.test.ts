@@ -43,7 +43,7 @@ async function finish(chair: Member): Promise<void> {
   await chair.line('This meeting is now finished')
 }
 
-test('who asks for a meeting that does not exist or is closed is told so, and not by an HTTP status', async () => {
+test('a client that asks for a nonexistent or closed meeting is refused by a message, not by an HTTP status', async () => {
   const closed = await createMeetingFixture(db.sql, plenum, 1, { state: 3, allowrejoin: true })
   assert.equal(await disconnectText(await closed.connect(0, elsewhere())), texts.finished)
   for (const id of [0, 999_999, '2147483648', '9'.repeat(40)])
@@ -66,7 +66,7 @@ test('a request that cannot become a connection starts nothing', async () => {
   assert.ok(meetings.every(({ id }) => !live.has(id)))
 })
 
-test('a key for an IRC meeting opens nothing, a key for any time of a web meeting does', async () => {
+test('a key for an IRC meeting gives no access; a key for a web meeting does, whatever its scheduled time', async () => {
   const irc = await createMeetingFixture(db.sql, plenum, 1, { meetingtype: 0 })
   assert.equal(await disconnectText(await irc.connect(0, elsewhere())), texts.notAllowed)
   for (const days of [-400, 400]) {
@@ -87,7 +87,7 @@ test('a meeting that was never opened cannot be finished', async () => {
   assert.equal(await meeting.state(), 0)
 })
 
-test('an opening that the database refuses has not happened, for anybody', async () => {
+test('an opening that the database refuses takes effect for nobody', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const [chair, member] = await meeting.joinAll(0, 1)
   const before = await meeting.texts()
@@ -104,7 +104,7 @@ test('an opening that the database refuses has not happened, for anybody', async
   assert.equal(await meeting.state(), 1)
 })
 
-test('a finished meeting lets back in who was away for a moment, and can be re-opened', async () => {
+test('a finished meeting lets a member who was briefly away rejoin, and can be re-opened', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
   const [chair, member] = await meeting.joinAll(0, 1)
   await finish(chair)
@@ -120,7 +120,7 @@ test('a finished meeting lets back in who was away for a moment, and can be re-o
   ])
 })
 
-test('a lost connection of the last one does not close a finished meeting', async () => {
+test('a finished meeting is not closed when its last attendee loses the connection', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 1, opened)
   const chair = await meeting.join(0)
   await finish(chair)
@@ -133,7 +133,7 @@ test('a lost connection of the last one does not close a finished meeting', asyn
   await until('the meeting is closed', async () => (await meeting.state()) === 3)
 })
 
-/** Finished meetings with these people in them. */
+/** Creates finished meetings with these people in them. */
 async function finishedMeetings(count: number, ...indexes: number[]) {
   const made: { meeting: MeetingFixture; people: Member[] }[] = []
   const make = async () => {
@@ -162,7 +162,7 @@ async function assertClosed(meetings: MeetingFixture[]): Promise<void> {
   await until('none of them is left in the status', forgotten, 20_000)
 }
 
-test('two who leave a finished meeting at the same moment close it, 200 times of 200', async () => {
+test('two members who leave a finished meeting at the same moment close it, 200 times out of 200', async () => {
   const all = await finishedMeetings(200, 0, 1)
   await Promise.all(all.flatMap(({ people }) => people.map((member) => member.close())))
   await assertClosed(all.map(({ meeting }) => meeting))
@@ -170,7 +170,7 @@ test('two who leave a finished meeting at the same moment close it, 200 times of
   if (one) assert.equal(await disconnectText(await one.meeting.connect(0, elsewhere())), texts.finished)
 })
 
-test('who enters at the moment when a meeting closes is let in or told so, 300 times of 300', async () => {
+test('a member who joins just as a meeting closes is either accepted or told that it is closed, 300 times out of 300', async () => {
   const all = await finishedMeetings(100, 0)
   const answers: string[] = []
   // Run these in sequence, because concurrent runs would miss the race under test.
@@ -186,7 +186,7 @@ test('who enters at the moment when a meeting closes is let in or told so, 300 t
   await assertClosed(all.map(({ meeting }) => meeting))
 })
 
-test('a closing that the database refuses is tried again until it is done', async () => {
+test('a closing that the database refuses is retried until it succeeds', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 1, opened)
   const chair = await meeting.join(0)
   await finish(chair)
@@ -202,7 +202,7 @@ test('a closing that the database refuses is tried again until it is done', asyn
   await until('the meeting is closed', async () => (await meeting.state()) === 3)
 })
 
-test('who was kicked without return before the opening stays out in every state', async () => {
+test('a member kicked permanently before the opening is kept out in every state', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const [chair, kicked] = await meeting.joinAll(0, 1)
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
@@ -221,7 +221,7 @@ test('who was kicked without return before the opening stays out in every state'
   await assertOut()
 })
 
-test('a kick that the database refuses has not happened', async () => {
+test('a kick that the database refuses has no effect', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
   const [chair, member] = await meeting.joinAll(0, 1)
   const allow = await refuseWrites(db.sql, 'insert on plenum.ban', `new.meeting_id = ${meeting.id}`)
@@ -261,7 +261,7 @@ test('after a restart in an open meeting everyone is back, and nobody has joined
   }
 })
 
-test('a failing database while somebody enters ends their connection without a word, so that they try again', async () => {
+test('a database failure during a join closes the connection without a message, so that the client retries', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 1)
   const keys = await holdTransaction(
     db.url,
@@ -281,7 +281,7 @@ test('a failing database while somebody enters ends their connection without a w
   await meeting.join(0)
 })
 
-test('a meeting that the site closes is told, and can no longer be entered', async () => {
+test('when the site closes a meeting, attendees are notified and nobody can join any more', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
   const chair = await meeting.join(0)
   await db.sql`update membership_meeting set state = 3 where id = ${meeting.id}`
@@ -289,7 +289,7 @@ test('a meeting that the site closes is told, and can no longer be entered', asy
   assert.equal(await disconnectText(await meeting.connect(1, elsewhere())), texts.finished)
 })
 
-test('a meeting that the site deletes ends for those who are in it', async () => {
+test('a meeting that the site deletes ends for its attendees', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const members = await meeting.joinAll(0, 1)
   await db.sql.begin(async (tx) => {
@@ -300,7 +300,7 @@ test('a meeting that the site deletes ends for those who are in it', async () =>
   for (const member of members) assert.equal(await disconnectText(member), 'This meeting no longer exists')
 })
 
-test('the texts of refusals and farewells are those that members know', async () => {
+test('refusal and disconnect texts are the ones that members already know', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 4)
   const [chair, member, kicked] = await meeting.joinAll(0, 1, 2)
   chair.send({ type: 'open' })

@@ -21,7 +21,7 @@ const plenum = await startPlenum({
   grace: 1,
   poll: 0.5,
   flags: ['-rate', '0'],
-  // The database's zone is another one (see run.ts).
+  // The database uses a different time zone (see run.ts).
   env: { TZ: 'America/New_York' },
 })
 after(async () => {
@@ -54,7 +54,7 @@ for (const length of [10, 6000])
       assert.equal((await slow.closed).code, 1006)
       assert.ok(!slow.frames.some(({ type }) => type === 'disconnect'))
       const again = await meeting.join(2, { first: got.at(-1)?.id ?? 0 })
-      // A long history comes in parts.
+      // A long history arrives in parts.
       await until('they have the rest', () => again.texts().includes('the last one'), 20_000)
       got.push(...again.lines())
     }
@@ -68,7 +68,7 @@ for (const length of [10, 6000])
     )
   })
 
-test('characters that the database does not take are removed, and the rest is said', async () => {
+test('characters that the database does not accept are removed, and the rest is posted', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const [speaker, other] = await meeting.joinAll(0, 1)
   speaker.say('nu\u0000ll \ud800 half')
@@ -76,7 +76,7 @@ test('characters that the database does not take are removed, and the rest is sa
   assert.deepEqual((await meeting.texts()).at(-1), 'null \ufffd half')
 })
 
-test('a line that the database refuses is an error for who said it, and nobody is told of it', async () => {
+test('a line that the database refuses gives its sender an error, and is not broadcast', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const [speaker, other] = await meeting.joinAll(0, 1)
   const allow = await refuseWrites(
@@ -93,7 +93,7 @@ test('a line that the database refuses is an error for who said it, and nobody i
   await other.line(`unheard ${meeting.id}`)
 })
 
-test('a message is trimmed, an empty one ignored, and what is no text is an error', async () => {
+test('a message is trimmed, an empty one is ignored, and one that is not text is an error', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const [speaker, other] = await meeting.joinAll(0, 1)
   const told = await toldDuring(speaker, other, async () => {
@@ -111,7 +111,7 @@ test('a message is trimmed, an empty one ignored, and what is no text is an erro
   assert.equal(told.length, 1)
 })
 
-test('a message may have 10,000 characters of any kind; a longer one is an error and ends nothing', async () => {
+test('a message may have 10,000 characters of any kind; a longer one is an error, and the connection stays open', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const [speaker, other] = await meeting.joinAll(0, 1)
   for (const text of ['x'.repeat(10_000), '日'.repeat(10_000), '😀'.repeat(10_000)]) {
@@ -123,7 +123,7 @@ test('a message may have 10,000 characters of any kind; a longer one is an error
   await settle(speaker, other)
 })
 
-test('after a frame beyond all limits the stock page comes back by itself', async () => {
+test('after a frame that exceeds all limits, the stock page reconnects by itself', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 1)
   const page = new StockPage(plenum, { meetingId: meeting.id, key: meeting.key(0), retryAfter: 50 })
   await page.until((page) => page.lines.length === 1)
@@ -135,7 +135,7 @@ test('after a frame beyond all limits the stock page comes back by itself', asyn
   page.leave()
 })
 
-/** Sends what is no command and returns the answer; nobody else hears of it. */
+/** Sends something that is not a command and returns the answer. Nobody else receives anything. */
 async function answerToNonsense(send: (member: Member) => void): Promise<string> {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const [speaker, other] = await meeting.joinAll(0, 1)
@@ -148,7 +148,7 @@ async function answerToNonsense(send: (member: Member) => void): Promise<string>
   return answer
 }
 
-test('frames that are no command are errors, and the connection stays', async () => {
+test('frames that are not commands are errors, and the connection stays open', async () => {
   const nonsense = [
     '',
     ' ',
@@ -175,12 +175,12 @@ test('frames that are no command are errors, and the connection stays', async ()
   for (const frame of nonsense) assert.notEqual(await answerToNonsense((member) => member.send(frame)), '')
 })
 
-test('a text frame that is not UTF-8 is an error, and the connection stays', async () => {
+test('a text frame that is not UTF-8 is an error, and the connection stays open', async () => {
   const bytes = Buffer.from('{"type":"message","message":"caf\xe9"}', 'latin1')
   assert.notEqual(await answerToNonsense((member) => member.ws.send(bytes, { binary: false })), '')
 })
 
-test('history comes for any number that a client may have, and for nothing but a number', async () => {
+test('history is sent for any number that a client may have, and only for a number', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const chair = await meeting.join(0)
   for (const first of ['2147483647', '2147483648', '9'.repeat(16), '9'.repeat(40)]) {
@@ -218,7 +218,7 @@ test('history begins after the line that the client has', async () => {
 
 const readAsUtc = ({ date, time }: Line): number => Date.parse(`${date}T${time}Z`) / 1000
 
-test("all frames tell the time of one zone, the database's", async () => {
+test("all frames use the same time zone, the database's", async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 3)
   const [chair, kicked, other] = await meeting.joinAll(0, 1, 2)
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
@@ -259,7 +259,7 @@ test('a clock that was set back does not change the order of the record', async 
   )
 })
 
-test('what is said before the opening and after the end stays, and who enters later can read it', async () => {
+test('lines posted before the opening and after the end are kept, and members who join later can read them', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2, { allowrejoin: true })
   const chair = await meeting.join(0)
   chair.say('before')
@@ -273,7 +273,7 @@ test('what is said before the opening and after the end stays, and who enters la
   assert.ok(later.includes('before') && later.includes('after'))
 })
 
-test("who has entered may rejoin by the site's list, who was refused may not", async () => {
+test("a member who has joined may rejoin according to the site's list; one who was refused may not", async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 3)
   const [chair] = await meeting.joinAll(0, 1)
   chair.send({ type: 'open' })
@@ -288,7 +288,7 @@ test("who has entered may rejoin by the site's list, who was refused may not", a
   )
 })
 
-test('nothing that a member sends is done after the line that says they were kicked', async () => {
+test("none of a member's commands is executed after the line that announces their kick", async () => {
   await Promise.all(
     Array.from({ length: 10 }, async () => {
       const meeting = await createMeetingFixture(db.sql, plenum, 2)
@@ -310,7 +310,7 @@ test('nothing that a member sends is done after the line that says they were kic
   )
 })
 
-test('what a member says before they leave stands before the line that they left', async () => {
+test("a member's lines from before they leave precede their departure line", async () => {
   await Promise.all(
     Array.from({ length: 10 }, async () => {
       const meeting = await createMeetingFixture(db.sql, plenum, 2)
@@ -326,7 +326,7 @@ test('what a member says before they leave stands before the line that they left
   )
 })
 
-test('lines of several members have one order for all of them', async () => {
+test('all members see the lines of several members in the same order', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 6)
   const members = await meeting.joinAll(0, 1, 2, 3, 4, 5)
   for (let n = 0; n < 50; n++) for (const [index, member] of members.entries()) member.say(`${index}: ${n}`)
@@ -342,7 +342,7 @@ test('lines of several members have one order for all of them', async () => {
   }
 })
 
-test('an error is a type and a text, and a line has a message', async () => {
+test('an error has a type and a text, and a line has a message', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 1)
   const chair = await meeting.join(0)
   chair.send({ type: 'finish' })

@@ -77,7 +77,7 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
   assert.doesNotMatch(verified, /^(?!ok )/m)
   assert.match(await verify(first.replace('Carried: 1 of 1', 'Carried: 2 of 2')), /^WRONG The record is not/m)
 
-  // Chair and secretary add what is to be corrected, and approve it; others may not.
+  // The chair and the secretary add corrections and approve the minutes; others may not.
   const add = async (index: number, fields: Record<string, string>): Promise<number> => {
     const address = `http://${plenum.listen}/meeting/${meeting.id}/${meeting.key(index)}/minutes`
     const body = new URLSearchParams(fields)
@@ -91,7 +91,7 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
   assert.doesNotMatch(page, /<form/, 'who may not use it is shown none')
   assert.match(await verify(await read('minutes.json')), /^ok .*2 notes, signed$/m)
 
-  // Opened again it gets minutes that name those before them.
+  // A reopened meeting gets minutes that refer to the earlier ones.
   assert.equal(await ask(again, { type: 'open' }), 'done')
   assert.match(await read('minutes.txt'), /Draft/)
   const second = await finish()
@@ -101,7 +101,7 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
   for (const name of ['minutes.csv', 'minutes.questions.csv', 'minutes.sig'])
     assert.ok((await read(name)).length > 3, name)
 
-  // A meeting without rules has none of it.
+  // A meeting without rules has none of this.
   const plain = await createMeetingFixture(sql, plenum, 1, { state: 3 })
   await sql`
     insert into membership_meetingmessagelog (t, message, meeting_id)

@@ -15,7 +15,7 @@ import type { Setting, World } from '../support/model-runner.ts'
 import { describe, joinStep, resolve, steps } from '../support/steps.ts'
 import { Difference } from '../support/frame-oracle.ts'
 
-// Many steps in few meetings: to open a meeting costs as much as several steps.
+// Many steps in few meetings, because opening a meeting costs as much as several steps.
 const counts = isLong ? { steps: 4000, rushes: 1000 } : { steps: 250, rushes: 60 }
 
 const { bundle, remove } = await factsAsJson()
@@ -87,7 +87,7 @@ const beginning = {
 }
 type Beginning = { grace: 'long' | 'none'; open: boolean; invited: number[] }
 
-/** Runs `body` in a meeting; a difference is reported with how it began and what was done, as `body` has written down. */
+/** Runs `body` in a meeting. A mismatch is reported with the initial state and the steps that `body` recorded. */
 async function inMeeting(
   { grace, open, invited }: Beginning,
   body: (world: World, setting: Omit<Setting, 'timeoutMs'>, done: string[]) => Promise<void>,
@@ -123,7 +123,7 @@ function cover(model: Model): void {
       )
 }
 
-test('whatever members do one after another, each is told exactly what the model says, and so say the tables', async () => {
+test('for any sequence of member actions, each member receives exactly what the model predicts, and the tables agree', async () => {
   const plays = fc.record({
     ...beginning,
     /** The members who join first. */
@@ -133,7 +133,7 @@ test('whatever members do one after another, each is told exactly what the model
   const isWhole = await always('steps', counts.steps, plays, ({ there, list, ...play }, timeoutMs) =>
     inMeeting(play, async (world, setting, done) => {
       const stage = await ModelRunner.open(world, { ...setting, timeoutMs })
-      // For the model no poll is old, but after ten seconds the server takes its question again.
+      // The model never ages a poll, but after ten seconds the server accepts its question again.
       const until = Date.now() + 8000
       try {
         for (const step of [...there.map(joinStep), ...list]) {
@@ -156,7 +156,7 @@ test('whatever members do one after another, each is told exactly what the model
   assert.deepEqual(missing, [], 'the steps never led to these')
 })
 
-test('whatever members do at the same time, the record can be explained by the model, and all else agrees with it', async () => {
+test('for any concurrent member actions, the model can explain the record, and everything else agrees with it', async () => {
   const who = fc.nat(5)
   const scriptStep = (weight: number, scriptStep: Record<string, fc.Arbitrary<unknown>>) => ({
     weight,
@@ -185,7 +185,7 @@ test('whatever members do at the same time, the record can be explained by the m
     .map((all) => all.flatMap(vote))
   const rushes = fc.oneof(
     { arbitrary: fc.record({ ...beginning, hasPoll: fc.boolean(), scriptSteps: six(mixed) }), weight: 3 },
-    // All do nothing but vote: their poll ends while more votes wait to be taken.
+    // Everybody only votes, so the poll ends while more votes are still queued.
     {
       arbitrary: fc.record({ ...beginning, hasPoll: fc.constant(true), scriptSteps: six(votes) }),
       weight: 1,

@@ -10,15 +10,15 @@ import { join } from '../support/meeting-client.ts'
 import { until } from '../support/until.ts'
 
 const open = { state: 1, allowrejoin: true } as const
-/** Every character that only says where text runs: UAX #9, 2.1 to 2.6. */
+/** Every character that only controls text direction: UAX #9, 2.1 to 2.6. */
 const marks = [
   0x061c, 0x200e, 0x200f, 0x202a, 0x202b, 0x202c, 0x202d, 0x202e, 0x2066, 0x2067, 0x2068, 0x2069,
 ].map((code) => String.fromCharCode(code))
 const turned = marks.join('')
 const hasMark = (text: string): boolean => marks.some((mark) => text.includes(mark))
 
-suite('names that turn text around', { concurrency: 3 }, () => {
-  test('have no such mark in anything that the system says', async (t) => {
+suite('names with text direction marks', { concurrency: 3 }, () => {
+  test('no system message contains a direction mark', async (t) => {
     const fixture = await openServerFixture(t)
     const { sql } = fixture.db
     const plenum = await fixture.start()
@@ -83,7 +83,7 @@ suite('names that turn text around', { concurrency: 3 }, () => {
     assert.ok(!hasMark((await plenum.get('/__meetingstatus')).body + (await plenum.get('/status.json')).body))
   })
 
-  test('are read in a database that has no such mark', async (t) => {
+  test('names can be read from a database whose encoding has no direction marks', async (t) => {
     const fixture = await openServerFixture(t, {}, createDatabase({ encoding: 'LATIN1' }))
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
@@ -95,7 +95,7 @@ suite('names that turn text around', { concurrency: 3 }, () => {
   })
 })
 
-test('a new name on the site is followed while its member is in', async (t) => {
+test('a name change on the site is picked up while the member is connected', async (t) => {
   const fixture = await openServerFixture(t)
   const plenum = await fixture.start()
   const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
@@ -112,7 +112,7 @@ test('a new name on the site is followed while its member is in', async (t) => {
   await watcher.line('Member Ada New left the meeting')
 })
 
-test('what is deleted or corrected in a record is not told to those who come later', async (t) => {
+test('text that was deleted or corrected in a record is not sent to members who join later', async (t) => {
   const fixture = await openServerFixture(t, { flags: ['-rate', '0', '-chat'] })
   const { sql } = fixture.db
   const plenum = await fixture.start()
@@ -128,7 +128,7 @@ test('what is deleted or corrected in a record is not told to those who come lat
     await speaker.line('correct me')
     await meeting.join(1)
   }
-  // A whole page of it is there as somebody has read it.
+  // A whole page of it is cached, because somebody has read it.
   await sql`
     insert into chat.log (room, "time", "user", message)
     select 2, now()::timestamp, 'Past', 'old ' || n from generate_series(1, 2500) n`
@@ -162,7 +162,7 @@ test('what is deleted or corrected in a record is not told to those who come lat
   assert.deepEqual([first.messages.includes('old 100'), second.messages.includes('old 100')], [true, false])
 })
 
-test('what was read of a record before its meeting is read anew is told to nobody after it', async (t) => {
+test('record pages cached before a meeting is reloaded are not served after the reload', async (t) => {
   const fixture = await openServerFixture(t, { flags: ['-rate', '0'] })
   const { sql } = fixture.db
   const plenum = await fixture.start()

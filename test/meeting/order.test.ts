@@ -20,7 +20,7 @@ const timeoutMs = 30_000
 const db = await createDatabase()
 after(() => db.drop())
 
-/** Someone who comes back after each loss of the connection, and says which lines they have. */
+/** A member who reconnects after each connection loss, and reports which lines they have. */
 class Visitor {
   readonly testUser: TestUser
   /** The lines that a page would show: all received since the last join without history. */
@@ -48,7 +48,7 @@ class Visitor {
       }
     }
     member.ws.on('message', take)
-    take() // the first frames may have come together with the answer to the upgrade
+    take() // the first frames may have arrived with the upgrade response
     this.#member = member
   }
 
@@ -65,7 +65,7 @@ class Visitor {
   }
 }
 
-/** Talks until enough has come back, and loses the connection again and again, at any moment. */
+/** Talks until enough lines have been echoed, and loses the connection repeatedly at random moments. */
 async function talk(visitor: Visitor, random: Random): Promise<void> {
   await visitor.join()
   for (let said = 0; ;) {
@@ -122,10 +122,10 @@ function assertSame(found: readonly Line[], expected: readonly Line[], whose: st
 }
 
 for (const { grace, losses } of [
-  { grace: 30, losses: 'short losses of connections' },
-  { grace: 0, losses: 'losses of connections that are departures' },
+  { grace: 30, losses: 'short connection losses' },
+  { grace: 0, losses: 'connection losses that count as departures' },
 ])
-  test(`through ${losses}, everyone gets each line of the record once and in order`, async (t) => {
+  test(`despite ${losses}, everyone gets each line of the record once and in order`, async (t) => {
     const plenum = await startPlenum({ database: db.url, grace, flags: ['-rate', '0'] })
     t.after(() => plenum.stop())
     const members = await createAssociation(db.sql, talkers + latecomers)

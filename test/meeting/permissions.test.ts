@@ -64,7 +64,7 @@ test("a plain member's open, finish, newpoll, abortpoll and kick do nothing", as
   }
 })
 
-test('what a stranger sends right after the upgrade is never done', async () => {
+test('commands that a stranger sends right after the upgrade are never executed', async () => {
   const pending = await createMeetingFixture(db.sql, plenum, 2)
   const open = await createMeetingFixture(db.sql, plenum, 2, { state: 1, allowrejoin: true })
   const [watcher] = await pending.joinAll(0, 1)
@@ -96,7 +96,7 @@ test('what a stranger sends right after the upgrade is never done', async () => 
   assert.equal(await open.state(), 1)
 })
 
-test('a member who is refused cannot speak, however early they do', async () => {
+test('a member who is refused cannot post, however early they try', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 3, { state: 1, allowrejoin: true })
   const [chair, banned] = await meeting.joinAll(0, 1)
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })
@@ -120,7 +120,7 @@ test('a member who is refused cannot speak, however early they do', async () => 
   assert.deepEqual(speakers, new Set([null, meeting.user(0)]))
 })
 
-test('those inside see nothing of a stranger who fails to enter', async () => {
+test('attendees see nothing of a stranger who fails to join', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const [chair, member] = await meeting.joinAll(0, 1)
   const told = await toldDuring(chair, member, async () => {
@@ -157,7 +157,7 @@ test('after a restart a stranger cannot close a finished meeting before its admi
   assert.deepEqual((await returned.next('status')).data, { isopen: false, isfinished: true })
 })
 
-test('two newpoll in a row leave the process alive, whoever sends them', async () => {
+test('two newpoll commands in a row do not crash the process, whoever sends them', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 3, { state: 1, allowrejoin: true })
   const [chair, member, other] = await meeting.joinAll(0, 1, 2)
   for (let n = 0; n < 2; n++) member.send({ ...poll, question: `Member's ${n}` })
@@ -168,7 +168,7 @@ test('two newpoll in a row leave the process alive, whoever sends them', async (
   assert.equal((await plenum.get('/livez')).status, 200)
 })
 
-test('kicking somebody who has left, again and again, is an error and freezes nobody', async () => {
+test('repeatedly kicking somebody who has left is an error and blocks nobody', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 3)
   const [chair, gone, other] = await meeting.joinAll(0, 1, 2)
   await gone.close()
@@ -180,7 +180,7 @@ test('kicking somebody who has left, again and again, is an error and freezes no
   await settle(other, chair)
 })
 
-test('a client that sends 145,000 bad votes and reads nothing is dropped, and the others go on', async () => {
+test('a client that sends 145,000 bad votes and reads nothing is dropped, and the others continue', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 3)
   const [chair, flooder, other] = await meeting.joinAll(0, 1, 2)
   flooder.ws.pause()
@@ -199,7 +199,7 @@ test('a client that sends 145,000 bad votes and reads nothing is dropped, and th
   assert.equal((await plenum.get('/__meetingstatus')).status, 200)
 })
 
-test('a client that drowns in errors and goes leaves no ghost in the list', async () => {
+test('a client that is flooded with errors and disconnects leaves no ghost in the list', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const [chair, flooder] = await meeting.joinAll(0, 1)
   flooder.ws.pause()
@@ -237,7 +237,7 @@ test('an origin is compared as an origin, not letter by letter', async () => {
     await assert.rejects(meeting.connect(0, { headers: { origin } }), new UpgradeRefused(403), origin)
 })
 
-test('the address that is shown is what our own proxy wrote, not what the client claims', async () => {
+test('the address shown is the one that our own proxy wrote, not the one that the client claims', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 4)
   const claims = [
     '198.51.100.7',
@@ -254,7 +254,7 @@ test('the address that is shown is what our own proxy wrote, not what the client
   )
 })
 
-test('a member cannot post the lines that bound the official record', async () => {
+test('a member cannot post the lines that delimit the official record', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const [chair, member] = await meeting.joinAll(0, 1)
   const attempt = async () => {
@@ -276,7 +276,7 @@ test('a member cannot post the lines that bound the official record', async () =
   )
 })
 
-test('who is an admin follows the site while people are in the meeting', async () => {
+test('admin rights follow changes on the site while people are in the meeting', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2, { state: 1, allowrejoin: true })
   const [former, next] = await meeting.joinAll(0, 1)
   former.send(poll)
@@ -296,7 +296,7 @@ test('who is an admin follows the site while people are in the meeting', async (
   await former.line('This meeting is now finished')
 })
 
-test('an admin who was kicked without return is out like anybody', async () => {
+test('an admin who was kicked permanently is kept out like anybody else', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2, { admins: 2 })
   const [chair, second] = await meeting.joinAll(0, 1)
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })

@@ -22,7 +22,7 @@ const answersTo = (member: Member, id: string): Frame[] =>
     (frame) => (frame.type === 'ack' && frame.data.id === id) || (frame.type === 'error' && frame.id === id),
   )
 
-/** Sends a command under an id and waits for its answer, which it returns without the time of day that an `ack` tells. */
+/** Sends a command with an id and returns its answer, without the timestamp that an `ack` carries. */
 async function ask(
   member: Member,
   id: string,
@@ -50,7 +50,7 @@ async function vote(sql: Sql, meeting: MeetingFixture, index: number): Promise<n
 }
 
 suite('plenum.v1', { concurrency: 4 }, () => {
-  test('it is spoken with those who ask for it, among whatever else, and with nobody else', async (t) => {
+  test('the protocol is used with clients that offer it, alone or among others, and with no other clients', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2)
@@ -64,7 +64,8 @@ suite('plenum.v1', { concurrency: 4 }, () => {
       assert.equal(member.frames[0]?.type, 'welcome')
       member.ws.terminate()
     }
-    // `ws` fails a connection whose server accepts none of what it offered: that is its reading of RFC 6455.
+    // `ws` fails a connection if the server accepts none of the offered subprotocols: that is how it reads
+    // RFC 6455.
     for (const protocols of ['plenum.v2', 'plenum.v11', 'PLENUM.V1', 'plenum.v1;x', ',', ' '])
       await plainWith(plenum, meeting, protocols)
     const stock = await meeting.join(1)
@@ -87,7 +88,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
         assert.deepEqual(Object.keys(frame.data), ['question', 'answers', 'tally', 'voted'])
   })
 
-  test('the entry says who one is, what the meeting is, and when it is', async (t) => {
+  test('on joining, a client receives its identity, the details of the meeting, and the time', async (t) => {
     const fixture = await openServerFixture(t, { grace: 7, flags: ['-rate', '3', '-timezone', 'Asia/Tokyo'] })
     const plenum = await fixture.start()
     const { sql } = fixture.db
@@ -131,7 +132,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     assert.deepEqual(await back.next('welcome', () => true, 10).catch(() => null), null)
   })
 
-  test('whatever changes of the meeting is told', async (t) => {
+  test('every change to the meeting is announced', async (t) => {
     const fixture = await openServerFixture(t, { grace: 0 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
@@ -163,7 +164,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     assert.equal(watcher.frames.filter(({ type }) => type === 'meeting').length, kinds.length)
   })
 
-  test('an admin who asks is told who has a key and is not here, of many the first hundred; nobody else is', async (t) => {
+  test('only an admin can list the absent key holders, and gets at most the first hundred', async (t) => {
     const fixture = await openServerFixture(t, { grace: 0 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
@@ -197,7 +198,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     assert.equal((await old.next('error')).msg, 'Unknown command')
   })
 
-  test('a command is answered once: done, after what tells of it, or not done', async (t) => {
+  test('a command is answered once: with an ack after the frames that announce its effect, or with an error', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, open)
@@ -245,7 +246,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     assert.deepEqual(answersTo(chair, 'one'), [])
   })
 
-  test('sent again it is done once: at once, on the next connection, and after a crash', async (t) => {
+  test('a resent command is executed once, whether resent immediately, on the next connection, or after a crash', async (t) => {
     const fixture = await openServerFixture(t)
     let plenum: Plenum = await fixture.start()
     const { sql } = fixture.db
@@ -282,12 +283,12 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     await again()
     assert.deepEqual(await ask(chairAgain, 'p', draft), acked('p'))
     assert.equal(await said(meeting, 'A new poll has been posted for Shall we?'), 1)
-    // Another member's id is another id.
+    // The same id from another member is a different id.
     assert.deepEqual(await ask(chairAgain, 'l', line), acked('l'))
     assert.equal(await said(meeting, 'just once'), 2)
   })
 
-  test('an id is forgotten after its hour', async (t) => {
+  test('an id is forgotten after an hour', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const { sql } = fixture.db
@@ -304,7 +305,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     assert.equal(await said(meeting, 'hourly'), 2)
   })
 
-  test('a vote that names its poll is for no other', async (t) => {
+  test('a vote that names its poll counts for no other poll', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const { sql } = fixture.db
@@ -324,7 +325,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     assert.equal(await vote(sql, meeting, 1), 1)
   })
 
-  test('polls say when they end, and how they ended', async (t) => {
+  test('polls report when they end, and how they ended', async (t) => {
     const fixture = await openServerFixture(t)
     let plenum: Plenum = await fixture.start()
     const { sql } = fixture.db
@@ -387,13 +388,13 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     }
   })
 
-  test('what could not be stored may be sent again, and is then done once', async (t) => {
+  test('a command that could not be stored may be resent, and is then executed once', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const { sql, url } = fixture.db
     const meeting = await createMeetingFixture(sql, plenum, 1, open)
     const member = await meeting.join(0, v1)
-    // Its commit is under way and its connection is lost: nobody knows whether it was stored.
+    // The connection is lost during the commit, so nobody knows whether the command was stored.
     const held = await holdTransaction(
       url,
       (tx) => tx`lock table membership_meetingmessagelog in exclusive mode`,
@@ -410,7 +411,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     assert.equal(await said(meeting, 'perhaps'), 1)
   })
 
-  test('connections end with a code that says whether to come back', async (t) => {
+  test('the close code tells a client whether to reconnect', async (t) => {
     const fixture = await openServerFixture(t, { grace: 30 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
@@ -463,7 +464,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
   })
 })
 
-/** An offer that is not understood is ignored, as if it were none. */
+/** An offer that is not understood is ignored, as if nothing had been offered. */
 async function plainWith(target: Target, meeting: MeetingFixture, offer: string): Promise<void> {
   const path = `/ws/meeting/${meeting.id}/${meeting.key(0)}/0`
   try {

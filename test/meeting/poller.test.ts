@@ -74,8 +74,8 @@ async function removeMeeting({ id }: MeetingFixture, from = sql): Promise<void> 
   })
 }
 
-suite('what the site changes', { concurrency: 6 }, () => {
-  test('a state that was changed elsewhere is told to all, and nothing is written', async () => {
+suite('changes made by the site', { concurrency: 6 }, () => {
+  test('a state change made elsewhere is announced to all, and nothing is written', async () => {
     const meeting = await meet(2)
     const pages = await meeting.joinAll(0, 1)
     for (const page of pages) await showsStatus(page, pending)
@@ -132,7 +132,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
       assert.equal(await meeting.state(), state)
     })
 
-  test('a new admin is one from then on, and who is no longer one may no more', async () => {
+  test('a new admin gains admin rights, and a former admin loses them', async () => {
     const meeting = await meet(3, { state: 1 })
     const [chair, member, voter] = await meeting.joinAll(0, 1, 2)
     await post(chair, member, voter)
@@ -162,7 +162,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     assert.deepEqual(nobodyElse, [])
   })
 
-  test('who has lost their key is out, and the others see them leave', async () => {
+  test('a member whose key was deleted is disconnected, and the others see them leave', async () => {
     const meeting = await meet(3)
     const [chair, member, away] = await meeting.joinAll(0, 1, 2)
     await away.reset()
@@ -205,7 +205,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     return member
   }
 
-  test('who has got another key is out, and their proxy comes in by the new one', async () => {
+  test('a member whose key was replaced is disconnected, and their proxy joins with the new one', async () => {
     const meeting = await meet(2, { state: 1 })
     const [chair, member] = await meeting.joinAll(0, 1)
     const key = await assignProxy(meeting, 1)
@@ -222,7 +222,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     await settle(proxy, chair)
   })
 
-  test('a proxy who comes in before the change was noticed takes over and stays', async () => {
+  test('a proxy who joins before the change is noticed takes over and stays', async () => {
     const meeting = await meet(2, { state: 1 })
     const [chair, member] = await meeting.joinAll(0, 1)
     const key = await assignProxy(meeting, 1)
@@ -240,7 +240,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     )
   })
 
-  test('who may not return to an open meeting any more is out, but for admins', async () => {
+  test('members who may no longer rejoin an open meeting are disconnected, except admins', async () => {
     const meeting = await meet(3, { state: 1 })
     const [chair, member, other] = await meeting.joinAll(0, 1, 2)
     await sql`
@@ -257,12 +257,12 @@ suite('what the site changes', { concurrency: 6 }, () => {
     assert.ok(!chair.texts().includes(left(meeting, 2)))
   })
 
-  test('a meeting that has not begun does not ask who may return', async () => {
+  test('a meeting that has not begun ignores who may rejoin', async () => {
     const meeting = await meet(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await showsStatus(chair, pending)
     await sql`update membership_membermeetingkey set allowrejoin = false where meeting_id = ${meeting.id}`
-    // Noticed together with it or later.
+    // This change is noticed together with the previous one, or later.
     await setState(meeting, 2)
     await showsStatus(chair, finished)
     await settle(member, chair)
@@ -303,7 +303,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
       if (remove === makeIrc) assert.deepEqual(await meeting.texts(), before)
     })
 
-    test(`a meeting that ${what} during a poll is forgotten at once too`, async () => {
+    test(`a meeting that ${what} during a poll is also unloaded immediately`, async () => {
       const meeting = await meet(2, { state: 1 })
       const [chair, member] = await meeting.joinAll(0, 1)
       await post(chair, member)
@@ -327,7 +327,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     assert.equal(await meeting.state(), 2)
   })
 
-  test('a finished meeting is closed when the last one leaves', async () => {
+  test('a finished meeting is closed when the last attendee leaves', async () => {
     const meeting = await meet(2, { state: 1 })
     const [chair, member] = await meeting.joinAll(0, 1)
     chair.send({ type: 'finish' })
@@ -344,7 +344,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     )
   })
 
-  test('a finished meeting is not closed as long as its last one may come back', async () => {
+  test('a finished meeting is not closed while its last attendee may still reconnect', async () => {
     const meeting = await meet(1, { state: 1 })
     const [chair] = await meeting.joinAll(0)
     chair.send({ type: 'finish' })
@@ -360,7 +360,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     assert.equal((await meeting.texts()).at(-1), left(meeting, 0), 'the grace time is waited for')
   })
 
-  test('a finished meeting in which nobody is gets closed, other meetings do not', async () => {
+  test('an empty finished meeting is closed, and other meetings are not', async () => {
     const [deserted, irc, notBegun, begun] = await Promise.all([
       meet(1, { state: 2 }),
       meet(1, { state: 2, meetingtype: 0 }),
@@ -372,7 +372,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     assert.deepEqual(await deserted.texts(), [])
   })
 
-  test('a finished meeting whose last one left while no server ran is closed by the next', async () => {
+  test('a finished meeting whose last attendee left while no server was running is closed by the next server', async () => {
     const own = await createDatabase()
     const start = (): ReturnType<typeof startPlenum> =>
       startPlenum({ database: own.url, grace: 1, poll: pollSeconds })
@@ -393,7 +393,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     assert.deepEqual((await meeting.texts()).slice(-2).sort(), [left(meeting, 0), left(meeting, 1)])
   })
 
-  test('the site opens the meeting while `open` is on its way: it is opened once', async () => {
+  test('the site opens the meeting while `open` is in flight: it is opened once', async () => {
     const meeting = await meet(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await showsStatus(member, pending)
@@ -411,7 +411,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     await settle(chair, member)
   })
 
-  test('a change of the site that is undone is none', async () => {
+  test('a change that the site rolls back has no effect', async () => {
     const meeting = await meet(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await showsStatus(member, pending)
@@ -427,7 +427,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     assert.equal(await meeting.state(), 1)
   })
 
-  test('the site closes the meeting while `finish` is on its way: it stays closed', async () => {
+  test('the site closes the meeting while `finish` is in flight: it stays closed', async () => {
     const meeting = await meet(2, { state: 1 })
     const [chair, member] = await meeting.joinAll(0, 1)
     const before = await meeting.texts()
@@ -444,7 +444,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     assert.deepEqual(await meeting.texts(), before)
   })
 
-  test('the site opens the meeting in the moment of `open`: the lines are there once or not at all', async () => {
+  test('the site opens the meeting at the same moment as `open`: the lines appear once or not at all', async () => {
     await Promise.all(
       Array.from({ length: 20 }, async (_, round) => {
         const meeting = await meet(2)
@@ -478,7 +478,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     )
   })
 
-  test('a poll that is posted in the moment in which the site finishes the meeting does not stay', async () => {
+  test('a poll that is posted just as the site finishes the meeting does not stay open', async () => {
     const meeting = await meet(2, { state: 1 })
     const [chair, member] = await meeting.joinAll(0, 1)
     await setState(meeting, 2)
@@ -490,7 +490,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     assert.equal(member.frames.findLast((frame) => frame.type === 'poll')?.data, null)
   })
 
-  test('the site deletes the meeting while a line is on its way: it ends', async () => {
+  test('the site deletes the meeting while a line is in flight: the meeting ends', async () => {
     const [meeting, neighbour] = await Promise.all([meet(2, { state: 1 }), meet(1)])
     const [chair, member] = await meeting.joinAll(0, 1)
     const [other] = await neighbour.joinAll(0)
@@ -509,7 +509,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     await settle(other)
   })
 
-  test('what the site changes is noticed while members come and go all the time', async () => {
+  test('changes by the site are noticed while members join and leave constantly', async () => {
     const visitors = 6
     const meeting = await meet(visitors + 2)
     const [chair, member] = await meeting.joinAll(0, 1)
@@ -533,7 +533,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
         [1, open],
       ] as const) {
         await setState(meeting, state)
-        // `next` would tell all of the visits when it fails.
+        // On failure, `next` would print all the visits.
         const shows = (): boolean => isDeepStrictEqual(chair.frames.findLast(isStatus), status)
         await until(`status ${state} is shown`, shows, 10_000)
       }
@@ -559,7 +559,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     }
   })
 
-  test('what happens here is not undone by a look that was begun before it', async () => {
+  test('a local change is not undone by a poller query that started before it', async () => {
     const meeting = await meet(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await showsStatus(member, pending)
@@ -570,7 +570,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     )
     chair.send({ type: 'open' })
     await held.waitedFor()
-    // The looks of this time find something new, and the meeting still pending. They are followed after the command.
+    // Poller queries now find a change, with the meeting still pending. Their results are applied after the command.
     await sql`
       insert into membership_meeting_meetingadmins (meeting_id, member_id)
       values (${meeting.id}, ${meeting.user(1)})`
@@ -584,7 +584,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
     assert.equal(await meeting.state(), 1)
   })
 
-  test('what happens here and is undone by the site between two looks is noticed', async () => {
+  test('a local change that the site undoes between two poller queries is noticed', async () => {
     const own = await createDatabase()
     const server = await startPlenum({ database: own.url, grace: 2, poll: 2, flags: ['-rate', '0'] })
     after(async () => {
@@ -596,7 +596,8 @@ suite('what the site changes', { concurrency: 6 }, () => {
     await showsStatus(chair, finished)
     await own.sql`update membership_meeting set state = 0 where id = ${meeting.id}`
     await showsStatus(chair, pending)
-    // The server has just seen the meeting with the chair alone. After all of this the tables are the same again.
+    // The server has just seen the meeting with only the chair. After the steps below, the tables are the
+    // same again.
     await own.sql`
       insert into membership_meeting_meetingadmins (meeting_id, member_id)
       values (${meeting.id}, ${meeting.user(2)})`
@@ -618,7 +619,7 @@ suite('what the site changes', { concurrency: 6 }, () => {
   })
 })
 
-test('all meetings are looked at in one query, and a lost database is reported once', async (t) => {
+test('all meetings are polled in one query, and a lost database is reported once', async (t) => {
   const cluster = await createCluster({ shared_preload_libraries: 'pg_stat_statements' })
   const own = await cluster.createDatabase()
   await own.sql`create extension pg_stat_statements`
@@ -639,7 +640,7 @@ test('all meetings are looked at in one query, and a lost database is reported o
     }),
   )
 
-  await t.test('one query a look, however many meetings there are', async () => {
+  await t.test('each poller run is one query, however many meetings there are', async () => {
     await own.sql`select pg_stat_statements_reset()`
     const begun = performance.now()
     await wait(3000)
@@ -651,17 +652,17 @@ test('all meetings are looked at in one query, and a lost database is reported o
     const onSite = statements.filter(({ query }) => query.includes('membership_'))
     assert.equal(onSite.length, 1, JSON.stringify(onSite))
     assert.ok(onSite[0] && onSite[0].calls >= 2 && onSite[0].calls <= looks + 1, `${onSite[0]?.calls} calls`)
-    // The rest is one short statement now and then by which the process holds its lease.
+    // The rest is an occasional short statement with which the process keeps its lease.
     const calls = statements.reduce((sum, statement) => sum + statement.calls, 0)
     assert.ok(calls <= 2 * looks + 2, JSON.stringify(statements))
   })
 
-  await t.test('a change of all meetings at once is noticed in each of them', async () => {
+  await t.test('a simultaneous change to all meetings is noticed in each of them', async () => {
     await own.sql`update membership_meeting set state = 1`
     await Promise.all(pages.map((page) => showsStatus(page, open)))
   })
 
-  await t.test('it goes on by itself after the database was away, and has said so once', async () => {
+  await t.test('the poller resumes by itself after a database outage, and has reported it once', async () => {
     await cluster.postgres.stop('fast')
     await server.logged(({ event }) => event === 'databaseLost')
     await wait(10_000 * pollSeconds)

@@ -29,14 +29,14 @@ const aborted = 'The current poll has been aborted'
 const noPoll = 'There is no active poll'
 const tooSoon = 'This question was just asked, please word it differently or wait a moment'
 
-/** An open meeting in which members may come and go. */
+/** Creates an open meeting that members may leave and rejoin. */
 const openMeeting = (size: number, options: { admins?: number } = {}): Promise<MeetingFixture> =>
   createMeetingFixture(db.sql, plenum, size, { ...options, state: 1, allowrejoin: true })
 
 const newPoll = (chair: Member, changes: object = {}): void =>
   chair.send({ type: 'newpoll', ...report, ...changes })
 
-/** Posts a poll and waits until all of these see it. */
+/** Posts a poll and waits until all of these members see it. */
 async function post(
   chair: Member,
   others: Member[] = [],
@@ -89,14 +89,14 @@ async function isAway(meeting: MeetingFixture, index: number): Promise<void> {
 
 const isEnding = (text: string): boolean => [allVoted, completed, aborted].includes(text)
 
-/** The record from the line that ended a poll on. */
+/** Returns the record, starting at the line that ended a poll. */
 async function result(meeting: MeetingFixture): Promise<string[]> {
   const texts = await meeting.texts()
   const first = texts.findIndex(isEnding)
   return first === -1 ? [] : texts.slice(first)
 }
 
-/** The frames without the lines of the record, and the lines. */
+/** Splits frames into the lines of the record and the other frames. */
 function sorted(frames: Frame[]): { others: Frame[]; lines: string[] } {
   return {
     others: frames.filter(({ type }) => type !== 'message'),
@@ -105,7 +105,7 @@ function sorted(frames: Frame[]): { others: Frame[]; lines: string[] } {
 }
 
 suite('polls', { concurrency: 8 }, () => {
-  test('a poll ends when its minutes are over, and timers of polls that ended before end nothing', async () => {
+  test('a poll ends when its time is up, and timers of earlier polls end nothing', async () => {
     const [timed, abortedFirst, votedFirst] = await Promise.all([
       openMeeting(2),
       openMeeting(2),
@@ -134,7 +134,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.equal(await ending(timed), 'time')
     const [length] = await db.sql<{ seconds: number }[]>`
       select extract(epoch from ended_at - opened_at)::float8 seconds from plenum.poll where meeting_id = ${timed.id}`
-    // The process counts by a clock of its own, from when it asks the database: a busy one is reached a little later.
+    // The process uses its own clock, from when it sends the query; a busy database runs the query a little later.
     const { seconds = 0 } = length ?? {}
     assert.ok(
       60 - seconds < scaledTimeout(100) / 1000 && seconds - 60 < scaledTimeout(4000) / 1000,
@@ -174,7 +174,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.equal((await storedPolls(meeting.id)).at(-1)?.question, report.question)
   })
 
-  test('another question may be asked at once; then both are refused, however their polls ended', async () => {
+  test('a different question may be asked immediately; then both are refused, however their polls ended', async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
@@ -191,7 +191,7 @@ suite('polls', { concurrency: 8 }, () => {
     }
   })
 
-  test('a poll is shown with its question, its answers and no votes, and a line says so', async () => {
+  test('a poll is shown with its question, its answers and no votes, and a line announces it', async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     const toMember = await toldDuring(chair, member, () => post(chair))
@@ -271,7 +271,7 @@ suite('polls', { concurrency: 8 }, () => {
     ],
   }
   for (const [field, cases] of Object.entries(faults))
-    test(`a poll with faulty ${field} is refused and nobody else hears of it`, async () => {
+    test(`a poll with an invalid ${field} field is refused, and nobody else is notified`, async () => {
       const meeting = await openMeeting(2)
       const [chair, member] = await meeting.joinAll(0, 1)
       const told = await toldDuring(chair, member, async () => {
@@ -295,7 +295,7 @@ suite('polls', { concurrency: 8 }, () => {
     ['a question of 500 characters', { question: 'x'.repeat(500) }],
     ['a question of 500 characters outside the BMP', { question: '😀'.repeat(500) }],
   ]
-  test('a poll at its limits is taken', async () => {
+  test('a poll at the limits is accepted', async () => {
     const meeting = await openMeeting(1)
     const [chair] = await meeting.joinAll(0)
     for (const [index, [limit, changes]] of limits.entries()) {
@@ -321,7 +321,7 @@ suite('polls', { concurrency: 8 }, () => {
     )
   })
 
-  test('white space is folded, so that the text which the browser renders can be voted on', async () => {
+  test('white space is collapsed, so that the text which the browser renders can be voted on', async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     const written = '  Tea  or\tcoffee,\n\n or\r\nwater? '
@@ -341,7 +341,7 @@ suite('polls', { concurrency: 8 }, () => {
     await member.line(`${meeting.name(1)} changed their vote to Tea, please`)
   })
 
-  test('control characters and halves of characters are no obstacle', async () => {
+  test('control characters and lone surrogates cause no problems', async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     chair.send(
@@ -370,7 +370,7 @@ suite('polls', { concurrency: 8 }, () => {
     await shown(member, ({ tally }) => tally[0] === 1)
   })
 
-  test('of two polls that are posted in the same moment one is taken and the other refused', async () => {
+  test('when two polls are posted at the same moment, one is accepted and the other refused', async () => {
     for (let round = 0; round < 5; round++) {
       const meeting = await openMeeting(3, { admins: 2 })
       const [first, second, member] = await meeting.joinAll(0, 1, 2)
@@ -415,7 +415,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.equal((await storedPolls(meeting.id)).length, 1)
   })
 
-  test('a first vote is stored, summed up and in the record', async () => {
+  test('a first vote is stored, tallied and added to the record', async () => {
     const meeting = await openMeeting(3)
     const [chair, member, other] = await meeting.joinAll(0, 1, 2)
     await post(chair, [member, other])
@@ -451,7 +451,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.deepEqual((await storedPolls(meeting.id))[0]?.votes, { [meeting.user(1)]: 0 })
   })
 
-  test('the same vote again changes nothing and is told to nobody', async () => {
+  test('repeating the same vote changes nothing and is not announced', async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
@@ -464,14 +464,14 @@ suite('polls', { concurrency: 8 }, () => {
       vote(member, 1)
       await settle(member)
       vote(member, 1)
-      // A sum would be told within a tenth of a second.
+      // A tally would be broadcast within a tenth of a second.
       await wait(200)
     })
     assert.deepEqual(told, [])
     assert.deepEqual(await votes(), before)
   })
 
-  test('votes that are sent in one burst are done in their order', async () => {
+  test('votes that are sent in one burst are applied in order', async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
@@ -542,7 +542,7 @@ suite('polls', { concurrency: 8 }, () => {
         vote(member, answer)
         assert.equal(await refused(member), 'Invalid vote', JSON.stringify(answer))
       }
-      // JSON.parse makes Infinity of it.
+      // JSON.parse turns this into Infinity.
       member.send(`{"type":"vote","question":${JSON.stringify(report.question)},"vote":1e999}`)
       assert.equal(await refused(member), 'Invalid vote')
     })
@@ -577,7 +577,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.deepEqual(await shown(again), { question, answers, tally: [1, 1], voted: null })
   })
 
-  test('who enters during a poll is shown null, then the poll as it stands', async () => {
+  test('a member who joins during a poll receives null, then the current poll', async () => {
     const meeting = await openMeeting(4, { admins: 2 })
     const [chair, member] = await meeting.joinAll(0, 2)
     await post(chair, [member])
@@ -600,7 +600,7 @@ suite('polls', { concurrency: 8 }, () => {
     }
   })
 
-  test('the sums of a burst of votes are told about ten times a second, the last one always', async () => {
+  test('tallies for a burst of votes are broadcast about ten times a second, and the last one always is', async () => {
     const voters = 60
     const meeting = await openMeeting(voters + 2)
     const [chair, watcher] = await meeting.joinAll(0, 1)
@@ -624,7 +624,7 @@ suite('polls', { concurrency: 8 }, () => {
     // Votes are sent all at once, so that some share a commit.
     for (const member of members) vote(member, 0)
     await shown(watcher, ({ tally }) => tally[0] === voters && tally[1] === 0)
-    // The end is told in place of the last sum.
+    // The end of the poll is broadcast instead of the last tally.
     vote(watcher, 1)
     vote(chair, 1)
     await ended(watcher)
@@ -640,7 +640,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.equal(Object.keys(stored?.votes ?? {}).length, voters + 2)
   })
 
-  test('a poll ends as soon as all who attend have voted', async () => {
+  test('a poll ends as soon as all attendees have voted', async () => {
     const meeting = await openMeeting(3)
     const [chair, one, other] = await meeting.joinAll(0, 1, 2)
     await post(chair, [one, other], { answers: ['Yes', 'No', 'Abstain'] })
@@ -665,7 +665,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.equal(await refused(one), noPoll)
   })
 
-  test('who comes in during a poll is waited for too', async () => {
+  test('a poll also waits for a member who joins during it', async () => {
     const meeting = await openMeeting(3)
     const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
@@ -680,7 +680,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.equal(await ending(meeting), 'voted')
   })
 
-  test('who is away for less than the grace time is waited for', async () => {
+  test('a poll waits for a member who is away for less than the grace time', async () => {
     const meeting = await openMeeting(3)
     const [chair, voter, missing] = await meeting.joinAll(0, 1, 2)
     await post(chair, [voter, missing])
@@ -700,7 +700,7 @@ suite('polls', { concurrency: 8 }, () => {
     )
   })
 
-  test('who voted and is away for less than the grace time is not waited for', async () => {
+  test('a poll does not wait for a member who has voted and is away for less than the grace time', async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
@@ -713,7 +713,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.ok(!chair.texts().includes(`Member ${meeting.name(1)} left the meeting`))
   })
 
-  test('a poll ends when the last one who has not voted leaves; who left and came back may still vote', async () => {
+  test('a poll ends when the last member yet to vote leaves; a member who left and rejoined may still vote', async () => {
     const meeting = await openMeeting(4)
     const [chair, voter, leaver, away] = await meeting.joinAll(0, 1, 2, 3)
     await post(chair, [voter, leaver, away])
@@ -742,7 +742,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.deepEqual(await result(meeting), [allVoted, 'Answer "Yes": 2 votes', 'Answer "No": 1 vote'])
   })
 
-  test('a poll ends when the last one who has not voted closes the connection', async () => {
+  test('a poll ends when the last member yet to vote closes the connection', async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
@@ -758,7 +758,7 @@ suite('polls', { concurrency: 8 }, () => {
     ])
   })
 
-  test('a poll ends when the last one who has not voted is kicked, and the votes of the kicked stay', async () => {
+  test('a poll ends when the last member yet to vote is kicked, and the votes of kicked members are kept', async () => {
     const meeting = await openMeeting(4)
     const [chair, voter, kickedVoter, silent] = await meeting.joinAll(0, 1, 2, 3)
     await post(chair, [voter, kickedVoter, silent])
@@ -777,13 +777,13 @@ suite('polls', { concurrency: 8 }, () => {
     assert.equal(await ending(meeting), 'voted')
   })
 
-  test('a poll goes on when nobody is left, and ends when those who come have voted', async () => {
+  test('a poll continues when nobody is left, and ends when those who join later have voted', async () => {
     const meeting = await openMeeting(3)
     const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
     vote(chair, 0)
     await shown(member, ({ tally }) => tally[0] === 1)
-    // The one who has voted goes first, so that no departure but the last could end the poll.
+    // The member who has voted leaves first, so that only the last departure could end the poll.
     await chair.close()
     await member.line(`Member ${meeting.name(0)} left the meeting`)
     await member.close()
@@ -797,7 +797,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.equal(await ending(meeting), 'voted')
   })
 
-  test('a second connection of a member takes their vote over', async () => {
+  test("a member's second connection takes over their vote", async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
@@ -833,7 +833,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.deepEqual((await storedPolls(meeting.id))[0]?.votes, { [meeting.user(1)]: 0 })
   })
 
-  test('finishing the meeting closes its poll first and tells the result', async () => {
+  test('finishing the meeting closes its poll first and announces the result', async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
@@ -850,10 +850,10 @@ suite('polls', { concurrency: 8 }, () => {
     assert.equal(await ending(meeting), 'finished')
   })
 
-  test('a poll is stored before anyone is told of it', async () => {
+  test('a poll is stored before it is announced', async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
-    // A poll of the same meeting that is neither committed nor undone: the server's own has to wait for it.
+    // An uncommitted poll in the same meeting, which the server's own poll has to wait for.
     const other = await holdTransaction(
       db.url,
       (tx) => tx`
@@ -872,7 +872,7 @@ suite('polls', { concurrency: 8 }, () => {
   const underWay = (meeting: MeetingFixture) => (tx: TransactionSql) =>
     tx`select from plenum.poll where meeting_id = ${meeting.id} and ended_at is null for update`
 
-  test('a vote is stored before anyone is told of it', async () => {
+  test('a vote is stored before it is announced', async () => {
     const meeting = await openMeeting(3)
     const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
@@ -883,7 +883,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.deepEqual((await storedPolls(meeting.id))[0]?.votes, { [meeting.user(1)]: 1 })
   })
 
-  test('the end of a poll is stored before anyone is told of it', async () => {
+  test('the end of a poll is stored before it is announced', async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
@@ -912,7 +912,7 @@ suite('polls', { concurrency: 8 }, () => {
     assert.equal(await ending(meeting), 'finished')
   })
 
-  test('a poll that was ended elsewhere takes no votes, and has no second end', async () => {
+  test('a poll that was ended elsewhere accepts no votes, and does not end a second time', async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
@@ -930,7 +930,7 @@ suite('polls', { concurrency: 8 }, () => {
     await shown(member, ({ question }) => question === 'Another one?')
   })
 
-  test('a poll that was ended elsewhere is neither aborted nor closed once more', async () => {
+  test('a poll that was ended elsewhere is neither aborted nor closed again', async () => {
     for (const [command, last] of [
       ['abortpoll', null],
       ['finish', 'This meeting is now finished'],
@@ -954,7 +954,7 @@ suite('polls', { concurrency: 8 }, () => {
     }
   })
 
-  test('a poll that was posted elsewhere is the one', async () => {
+  test('a poll that was posted elsewhere becomes the active poll', async () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await db.sql`
@@ -968,7 +968,7 @@ suite('polls', { concurrency: 8 }, () => {
     await member.line(`${meeting.name(1)} voted Yes`)
   })
 
-  test('a poll ends once, whatever would end it comes in the same moment', async () => {
+  test('a poll ends once, even if several things that would end it happen at the same moment', async () => {
     const rounds = 16
     await Promise.all(
       Array.from({ length: rounds }, async (_, round) => {
@@ -995,7 +995,7 @@ suite('polls', { concurrency: 8 }, () => {
     )
   })
 
-  test('polls outlive a crash of the server', async (t) => {
+  test('polls survive a server crash', async (t) => {
     const own = await createDatabase()
     const start = (): ReturnType<typeof startPlenum> =>
       startPlenum({ database: own.url, grace: 3, poll: 0.5, flags: ['-rate', '0'] })
@@ -1005,7 +1005,7 @@ suite('polls', { concurrency: 8 }, () => {
       await current.stop()
       await own.drop()
     })
-    /** A meeting of a chair and a member, with a poll in which the chair has voted Yes. */
+    /** Creates a meeting with a chair, a member, and a poll in which the chair has voted Yes. */
     const polling = async (): Promise<MeetingFixture> => {
       const meeting = await createMeetingFixture(own.sql, target, 3, { state: 1, allowrejoin: true })
       const [chair, member] = await meeting.joinAll(0, 1)
@@ -1032,7 +1032,7 @@ suite('polls', { concurrency: 8 }, () => {
       await own.sql`
       update plenum.poll set closes_at = now() + ${seconds} * interval '1 second'
       where meeting_id = any(${meetings.map(({ id }) => id)}::int[])`
-    // Just before, however long the server takes to be back.
+    // Make it count as just ended, however long the server takes to restart.
     await own.sql`update plenum.poll set ended_at = now() + interval '10 minutes' where meeting_id = ${asked.id}`
     await closeAt(-1, overdue)
     await closeAt(8 * slowness(), replaced)
@@ -1058,7 +1058,7 @@ suite('polls', { concurrency: 8 }, () => {
     await replacedChair.line(aborted)
     await post(replacedChair, [replacedMember], { question: 'Another one?' })
 
-    await t.test('its votes count on, and can be changed', async () => {
+    await t.test("a poll's votes still count, and can be changed", async () => {
       const [chair, member] = pagesOf(kept)
       const { question, answers } = report
       assert.deepEqual(await shown(chair), { question, answers, tally: [1, 0], voted: [kept.user(0)] })
@@ -1069,7 +1069,7 @@ suite('polls', { concurrency: 8 }, () => {
       assert.equal(await ending(kept, own.sql), 'voted')
     })
 
-    await t.test('one whose time ran out meanwhile has its result', async () => {
+    await t.test('a poll whose time ran out meanwhile gets its result', async () => {
       const [chair, member] = pagesOf(overdue)
       await member.line('Answer "Yes": 1 vote')
       assert.deepEqual(await result(overdue), [completed, 'Answer "Yes": 1 vote', 'Answer "No": 0 votes'])
@@ -1078,20 +1078,20 @@ suite('polls', { concurrency: 8 }, () => {
       assert.equal(await refused(chair), noPoll)
     })
 
-    await t.test('the question of one that ended just before is refused', async () => {
+    await t.test('the question of a poll that ended just before the crash is refused', async () => {
       const [chair] = pagesOf(asked)
       newPoll(chair)
       assert.equal(await refused(chair), tooSoon)
     })
 
-    await t.test('it ends when nobody is left who has not voted and comes back in time', async () => {
+    await t.test('a poll ends when none of the members yet to vote reconnects in time', async () => {
       const chair = await deserted.join(0)
       await chair.line(allVoted)
       const texts = await deserted.texts()
       assert.ok(texts.indexOf(`Member ${deserted.name(1)} left the meeting`) < texts.indexOf(allVoted))
     })
 
-    await t.test('it ends once when its time and the last vote come together', async () => {
+    await t.test('a poll ends once when its deadline and the last vote coincide', async () => {
       const [left] = await own.sql<{ ms: number }[]>`
         select extract(epoch from closes_at - now())::float8 * 1000 ms from plenum.poll
         where meeting_id = ${timed.id}`
@@ -1101,7 +1101,7 @@ suite('polls', { concurrency: 8 }, () => {
           await wait((left?.ms ?? 0) + 4 * (index - 4))
           if (index % 2 === 0) chair.send({ type: 'abortpoll' })
           vote(member, 1)
-          await ended(member) // what was shown at entry
+          await ended(member) // the frame received on joining
           await ended(member)
           await settle(member)
           await endedOnce(meeting, member.lines(), own.sql)
@@ -1109,7 +1109,7 @@ suite('polls', { concurrency: 8 }, () => {
       )
     })
 
-    await t.test('the timer goes on from where it was', async () => {
+    await t.test("a poll's timer resumes where it was", async () => {
       const [, member] = pagesOf(timed)
       await member.line('Answer "Yes": 1 vote', 15_000)
       assert.equal(await ending(timed, own.sql), 'time')
@@ -1119,8 +1119,8 @@ suite('polls', { concurrency: 8 }, () => {
       assert.ok(late && late.seconds > -0.1 && late.seconds < 5, JSON.stringify(late))
     })
 
-    await t.test('the timer of an aborted one ends nothing', async () => {
-      // It would have fired a second before that of the poll above.
+    await t.test('the timer of an aborted poll ends nothing', async () => {
+      // It would have fired a second before the timer of the poll above.
       await settle(replacedChair)
       assert.deepEqual(
         (await storedPolls(replaced.id, own.sql)).map(({ ending }) => ending),
@@ -1130,7 +1130,10 @@ suite('polls', { concurrency: 8 }, () => {
   })
 })
 
-/** Does `action`, whose commit has to wait for `held`, and makes sure that nobody is told before that is released. */
+/**
+ * Runs `action`, whose commit has to wait for `held`, and checks that nothing is announced until `held` is
+ * released.
+ */
 async function toldOnlyAfter(members: Member[], held: HeldTransaction, action: () => unknown): Promise<void> {
   const before = members.map(({ frames }) => frames.length)
   await action()

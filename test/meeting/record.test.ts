@@ -27,7 +27,7 @@ const kicked = 'You have been forcibly disconnected from this meeting'
 const graceSeconds = 3
 
 const db = await createDatabase()
-// The site's tables are looked at once, at the start, so that no look comes in between what a test does to them.
+// The site's tables are polled only once, at startup, so that no poll falls between a test's changes to them.
 const plenum = await startPlenum({
   database: db.url,
   grace: graceSeconds,
@@ -93,7 +93,7 @@ async function finish(chair: Member): Promise<void> {
 
 // Lines of the record
 
-test('the record of a meeting has these lines and no others, those of the system without a sender', async () => {
+test("a meeting's record has exactly these lines, and system lines have no sender", async () => {
   const members = await createAssociation(db.sql, 3)
   const [chairman, , proxied] = members
   const stored = await createMeeting(db.sql, {
@@ -188,13 +188,13 @@ test('the record of a meeting has these lines and no others, those of the system
 })
 
 for (const [what, table, act] of [
-  ['what is said', 'membership_meetingmessagelog', ({ member }) => member.say('news')],
+  ['a message', 'membership_meetingmessagelog', ({ member }) => member.say('news')],
   ['an opening', 'membership_meeting', ({ chair }) => chair.send({ type: 'open' })],
   ['a kick', 'plenum.attendance', ({ chair, meeting }) => chair.send(kick(meeting, 1, true))],
-  ['an entry', 'plenum.attendance', ({ meeting }) => meeting.connect(2)],
+  ['a join', 'plenum.attendance', ({ meeting }) => meeting.connect(2)],
   ['a departure', 'plenum.attendance', ({ member }) => member.close()],
 ] as [string, string, (who: { meeting: MeetingFixture; chair: Member; member: Member }) => unknown][])
-  test(`nobody is told of ${what} before it is stored`, async () => {
+  test(`${what} is not announced before it is stored`, async () => {
     const meeting = await inMeeting(3)
     const [chair, member] = await meeting.joinAll(0, 1)
     await settle(chair, member)
@@ -211,7 +211,7 @@ for (const [what, table, act] of [
     assert.ok((await meeting.record()).length > before)
   })
 
-test('lines go out as one message frame each, in the order of the record, also when many are said at once', async () => {
+test('each line is sent in its own message frame, in record order, even when many are posted concurrently', async () => {
   const meeting = await inMeeting(2)
   const [chair, member] = await meeting.joinAll(0, 1)
   const texts = Array.from({ length: 200 }, (_, index) => `line ${index}`)
@@ -228,7 +228,7 @@ test('lines go out as one message frame each, in the order of the record, also w
   )
 })
 
-test('a line has these fields, of the system as of members', async () => {
+test("system lines and members' lines both have these fields", async () => {
   const meeting = await inMeeting(1)
   const chair = await meeting.join(0)
   chair.say('hello')
@@ -279,11 +279,11 @@ test('a line is the same in history as it was live, in all its fields', async ()
 // Messages
 
 for (const [what, sent, stored] of [
-  ['spaces around it', '  hello  ', 'hello'],
-  ['newlines and tabs around it', '\n\t hello \t\n', 'hello'],
-  ['space of other scripts around it', '\u00a0\u3000hello\u2003', 'hello'],
+  ['surrounding spaces', '  hello  ', 'hello'],
+  ['surrounding newlines and tabs', '\n\t hello \t\n', 'hello'],
+  ['surrounding spaces of other scripts', '\u00a0\u3000hello\u2003', 'hello'],
 ] as const)
-  test(`a message loses ${what}`, async () => {
+  test(`a message is stripped of ${what}`, async () => {
     const meeting = await inMeeting(1)
     const member = await meeting.join(0)
     member.say(sent)
@@ -291,7 +291,7 @@ for (const [what, sent, stored] of [
     assert.deepEqual(await meeting.texts(), [joined(meeting, 0), stored])
   })
 
-test('inside a message newline, tab and runs of spaces stay', async () => {
+test('newlines, tabs and runs of spaces inside a message are kept', async () => {
   const meeting = await inMeeting(1)
   const member = await meeting.join(0)
   member.say('one\ttwo\n\nthree   four')
@@ -299,7 +299,7 @@ test('inside a message newline, tab and runs of spaces stay', async () => {
   assert.deepEqual(await meeting.texts(), [joined(meeting, 0), 'one\ttwo\n\nthree   four'])
 })
 
-test('other control characters are removed from a message, NUL among them', async () => {
+test('other control characters, including NUL, are removed from a message', async () => {
   const meeting = await inMeeting(1)
   const member = await meeting.join(0)
   member.say('\u0000a\u0000b\u0007c\u001b[1md\re\u007ff\u0085g \u0000')
@@ -321,7 +321,7 @@ for (const [what, character] of [
   ['of one byte', 'x'],
   ['outside the basic plane', '𝄞'],
 ] as const) {
-  test(`a message of 10,000 characters ${what} is stored whole, spaces around it not counted`, async () => {
+  test(`a message of 10,000 characters ${what} is stored whole, not counting surrounding spaces`, async () => {
     const meeting = await inMeeting(1)
     const member = await meeting.join(0)
     const text = character.repeat(10_000)
@@ -355,7 +355,7 @@ const reservedVariants: readonly ((text: string) => string)[] = [
 ]
 
 for (const text of [nowOpen, nowFinished])
-  test(`nobody can say '${text}', in any case or spacing`, async () => {
+  test(`nobody can post '${text}', in any case or spacing`, async () => {
     const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
     const [chair, member] = await meeting.joinAll(0, 1)
     const told = await toldDuring(chair, chair, async () => {
@@ -370,7 +370,7 @@ for (const text of [nowOpen, nowFinished])
     assert.deepEqual(await meeting.texts(), [joined(meeting, 0), joined(meeting, 1)])
   })
 
-test('what only contains a reserved text may be said', async () => {
+test('a message that merely contains a reserved text is allowed', async () => {
   const meeting = await inMeeting(1)
   const member = await meeting.join(0)
   const texts = [`${nowOpen}?`, `Hear: ${nowFinished}`, `${nowOpen} ${nowOpen}`, 'This meeting is now']
@@ -381,7 +381,7 @@ test('what only contains a reserved text may be said', async () => {
 
 // Time
 
-test('t grows with every id, also of lines that are said at once', async () => {
+test('t increases with every id, even for lines that are posted concurrently', async () => {
   const meeting = await inMeeting(3)
   const members = await meeting.joinAll(0, 1, 2)
   for (let n = 0; n < 40; n++) for (const member of members) member.say(`line ${n}`)
@@ -393,7 +393,7 @@ test('t grows with every id, also of lines that are said at once', async () => {
   assert.deepEqual(row, { wrong: 0, lines: 3 + 120 + 1 })
 })
 
-test('t grows with every id also when the newest time in the record lies in the future', async () => {
+test('t increases with every id, even when the newest time in the record is in the future', async () => {
   const meeting = await inMeeting(1)
   const [last] = await db.sql<{ id: number }[]>`
     insert into membership_meetingmessagelog (t, message, meeting_id)
@@ -412,7 +412,7 @@ test('t grows with every id also when the newest time in the record lies in the 
   assert.deepEqual(row, { wrong: 0, lines: 7 })
 })
 
-// Coming, going and the end. Together, because they wait.
+// Joining, leaving and closing. These tests run concurrently, because they spend their time waiting.
 
 async function awayOf(meeting: MeetingFixture, count: number): Promise<void> {
   await until(`${count} are away`, async () => {
@@ -422,15 +422,15 @@ async function awayOf(meeting: MeetingFixture, count: number): Promise<void> {
 }
 
 const losses: readonly [string, (member: Member) => Promise<void>][] = [
-  ['an end without a close frame', (member) => member.reset('fin')],
+  ['a disconnect without a close frame', (member) => member.reset('fin')],
   ['a reset', (member) => member.reset('rst')],
   ['close code 1001', (member) => member.close(1001)],
   ['close code 4000', (member) => member.close(4000)],
 ]
 
-suite('what takes the grace time', { concurrency: true }, () => {
+suite('behavior that depends on the grace time', { concurrency: true }, () => {
   for (const [what, lose] of losses) {
-    test(`who is back in time after ${what} leaves no trace, and gets what they missed`, async () => {
+    test(`a member who reconnects in time after ${what} leaves no trace, and gets what they missed`, async () => {
       const meeting = await inMeeting(3, { state: 1, allowrejoin: true })
       const [chair, member, third] = await meeting.joinAll(0, 1, 2)
       await settle(chair, member)
@@ -446,7 +446,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
       assert.deepEqual(typesOf(told), ['message'])
       assert.deepEqual(textsOf(told), ['missed'])
 
-      // The third one's grace time ends after that of the first, so that then nothing more is to come.
+      // The third member's grace time ends after the first's, so nothing more can arrive after that.
       await third.reset()
       assert.equal((await chair.next('removeuser', () => true, 10_000)).data.id, meeting.user(2))
       await settle(chair, back!)
@@ -462,7 +462,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
       assert.deepEqual(heard, record.slice(record.indexOf(heard[0]!)))
     })
 
-    test(`who is not back in time after ${what} has left then, not before`, async () => {
+    test(`a member who does not reconnect in time after ${what} leaves when the grace time ends, not before`, async () => {
       const meeting = await inMeeting(2)
       const [chair, member] = await meeting.joinAll(0, 1)
       const lost = performance.now()
@@ -484,7 +484,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
     ['without a code', undefined],
     ['with code 1000', 1000],
   ] as const)
-    test(`a close frame ${what} is a departure at once`, async () => {
+    test(`a close frame ${what} is an immediate departure`, async () => {
       const meeting = await inMeeting(3)
       const [chair, member, lost] = await meeting.joinAll(0, 1, 2)
       await lost.reset()
@@ -495,7 +495,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
       await chair.line(left(meeting, 1))
     })
 
-  test('a second loss has a grace time of its own', async () => {
+  test('a second connection loss gets its own grace time', async () => {
     const meeting = await inMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await member.reset()
@@ -509,7 +509,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
     assert.ok(away > graceSeconds * 1000 - 50, `they had left after ${away} ms`)
   })
 
-  test('a member who is back in time gets into a meeting that was finished meanwhile', async () => {
+  test('a member who reconnects in time can rejoin a meeting that was finished meanwhile', async () => {
     const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
     const [chair, member] = await meeting.joinAll(0, 1)
     await member.reset()
@@ -520,7 +520,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
   })
 
   for (const canrejoin of [true, false])
-    test(`who is away for less than the grace time can be kicked, ${canrejoin ? 'with' : 'without'} return`, async () => {
+    test(`a member who is away for less than the grace time can be kicked, ${canrejoin ? 'with' : 'without'} the right to rejoin`, async () => {
       const meeting = await inMeeting(3)
       const [chair, victim, third] = await meeting.joinAll(0, 1, 2)
       await victim.reset()
@@ -530,7 +530,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
         await chair.line(kickedBy(meeting, 1, 0))
       })
       assert.deepEqual(typesOf(told), ['removeuser', 'message'])
-      // Once the third one's grace time is over, so is that of the one who was kicked.
+      // Once the third member's grace time is over, so is the kicked member's.
       await third.reset()
       assert.equal(
         (await chair.next('removeuser', ({ data }) => data.id !== meeting.user(1), 10_000)).data.id,
@@ -546,7 +546,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
   const closed = (meeting: MeetingFixture): Promise<void> =>
     until('the meeting is closed', async () => (await meeting.state()) === 3, 15_000)
 
-  test('a finished meeting is closed when the last one has left', async () => {
+  test('a finished meeting is closed when the last attendee has left', async () => {
     const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
     const [chair, member] = await meeting.joinAll(0, 1)
     await finish(chair)
@@ -559,7 +559,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
     assert.match(await disconnectText(await meeting.connect(0)), /already finished/)
   })
 
-  test('a finished meeting whose last one was lost is closed after the grace time, if they do not return', async () => {
+  test('a finished meeting whose last attendee lost the connection is closed after the grace time, if they do not return', async () => {
     const meeting = await inMeeting(1, { state: 1, allowrejoin: true })
     const chair = await meeting.join(0)
     await finish(chair)
@@ -576,7 +576,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
     assert.deepEqual((await meeting.texts()).slice(-1), [left(meeting, 0)])
   })
 
-  test('an open meeting that nobody is in stays open', async () => {
+  test('an empty open meeting stays open', async () => {
     const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
     const [chair, member] = await meeting.joinAll(0, 1)
     await member.close()
@@ -587,7 +587,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
     await settle(again)
   })
 
-  test('a finished meeting is closed also when the last one left while no server was running', async () => {
+  test('a finished meeting is closed even if the last attendee left while no server was running', async () => {
     const ownDb = await createDatabase()
     const first = await startPlenum({ database: ownDb.url, grace: 1 })
     const meeting = await createMeetingFixture(ownDb.sql, first, 2, { state: 1, allowrejoin: true })
@@ -611,7 +611,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
     await ownDb.drop()
   })
 
-  test('who left and comes again has re-joined', async () => {
+  test('a member who leaves and comes back is recorded as having re-joined', async () => {
     const meeting = await inMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await member.close()
@@ -622,7 +622,7 @@ suite('what takes the grace time', { concurrency: true }, () => {
   })
 })
 
-test('with -grace 0 a lost connection is a departure at once', async () => {
+test('with -grace 0 a lost connection is an immediate departure', async () => {
   const meeting = await inStrictMeeting(2)
   const [chair, member] = await meeting.joinAll(0, 1)
   await member.reset()
@@ -632,7 +632,7 @@ test('with -grace 0 a lost connection is a departure at once', async () => {
 
 // Kick
 
-test('who is kicked is told so and ended, the others see them go, and the record has one line of it', async () => {
+test('a kicked member is notified and disconnected, the others see them leave, and the record has one line about it', async () => {
   const meeting = await inMeeting(3)
   const [chair, watcher, victim] = await meeting.joinAll(0, 1, 2)
   const told = await toldDuring(chair, watcher, async () => {
@@ -646,7 +646,7 @@ test('who is kicked is told so and ended, the others see them go, and the record
   assert.deepEqual((await meeting.texts()).slice(3), [kickedBy(meeting, 2, 0)])
 })
 
-test('who is kicked with return may come again, also into an open meeting', async () => {
+test('a member kicked with the right to rejoin may join again, even an open meeting', async () => {
   const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
   const [chair, victim] = await meeting.joinAll(0, 1)
   chair.send(kick(meeting, 1, true))
@@ -655,7 +655,7 @@ test('who is kicked with return may come again, also into an open meeting', asyn
   await again.line(rejoined(meeting, 1))
 })
 
-test('who is kicked without return may not come again, and is no attendee for the site', async () => {
+test('a member kicked permanently may not rejoin, and the site does not count them as an attendee', async () => {
   const meeting = await inMeeting(2)
   const [chair, victim] = await meeting.joinAll(0, 1)
   chair.send(kick(meeting, 1, false))
@@ -684,7 +684,7 @@ test('an admin cannot kick themselves', async () => {
   assert.deepEqual(await meeting.texts(), [joined(meeting, 0)])
 })
 
-test('who is not in the meeting cannot be kicked, nor kept out by it', async () => {
+test('a member who is not in the meeting cannot be kicked, or banned by a kick', async () => {
   const meeting = await inMeeting(3)
   const [chair, gone] = await meeting.joinAll(0, 1)
   await gone.close()
@@ -696,7 +696,7 @@ test('who is not in the meeting cannot be kicked, nor kept out by it', async () 
   for (const index of [1, 2]) await settle(await meeting.join(index))
 })
 
-test('nothing of what a kicked member was saying stands behind the line of their kick', async () => {
+test("none of a kicked member's lines appears after the line about their kick", async () => {
   const meeting = await inMeeting(3)
   const [chair, watcher, victim] = await meeting.joinAll(0, 1, 2)
   let sent = 0
@@ -717,7 +717,7 @@ test('nothing of what a kicked member was saying stands behind the line of their
   assert.deepEqual(watcher.texts().filter((text) => text.startsWith('flood')).length, flood)
 })
 
-test('unban lets in again who was kicked without return', async () => {
+test('unban lets a permanently kicked member rejoin', async () => {
   const meeting = await inMeeting(2)
   const [chair, victim] = await meeting.joinAll(0, 1)
   chair.send(kick(meeting, 1, false))
@@ -731,7 +731,7 @@ test('unban lets in again who was kicked without return', async () => {
   assert.equal((await runPlenum(args)).code, 1, 'there is no ban any more')
 })
 
-test('unban lets in again while the meeting is going on', async () => {
+test('unban lets a member rejoin while the meeting is in progress', async () => {
   const meeting = await inStrictMeeting(2, { state: 1, allowrejoin: true })
   const [chair, victim] = await meeting.joinAll(0, 1)
   chair.send(kick(meeting, 1, false))
@@ -741,14 +741,14 @@ test('unban lets in again while the meeting is going on', async () => {
   await until('they are let in', async () => {
     const again = await meeting.connect(1)
     if ((await answerTo(again)) === 'entered') return true
-    await wait(300) // not to fail so often that the server slows down
+    await wait(300) // avoid failing often enough to be throttled
     return false
   })
 })
 
-// The life of a meeting
+// Meeting lifecycle
 
-test('opening, finishing and re-opening are stored, told by status and then by their lines', async () => {
+test('opening, finishing and re-opening are stored, and announced by status and then by their lines', async () => {
   const meeting = await inMeeting(2)
   const [chair, member] = await meeting.joinAll(0, 1)
   const states = [await meeting.state()]
@@ -776,7 +776,7 @@ test('opening, finishing and re-opening are stored, told by status and then by t
   ])
 })
 
-test('finishing closes a poll under way first, and its result is within the record', async () => {
+test('finishing first closes an active poll, and its result is inside the record', async () => {
   const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
   const [chair, member] = await meeting.joinAll(0, 1)
   chair.send(poll('Enough?'))
@@ -790,7 +790,7 @@ test('finishing closes a poll under way first, and its result is within the reco
     'Answer "no": 0 votes',
     nowFinished,
   ])
-  // The sum of the vote may be told here still, for sums are gathered.
+  // The vote's tally may still arrive here, because tallies are batched.
   const polls = told.filter((frame) => frame.type === 'poll')
   assert.equal(polls.at(-1)?.data, null)
   chair.send(vote('Enough?', 0))
@@ -810,7 +810,7 @@ test('members may talk before the opening and after the end', async () => {
 
 // Order
 
-test('what one connection sends is done in the order in which it was sent', async () => {
+test('commands from one connection are executed in the order in which they were sent', async () => {
   const meeting = await inMeeting(2)
   const [chair] = await meeting.joinAll(0, 1)
   for (const frame of [
@@ -921,7 +921,7 @@ test('a second poll while one is under way: There is already an active poll', as
   assert.deepEqual((await meeting.texts()).slice(2), ['A new poll has been posted for First?'])
 })
 
-test('votes that are none are refused: for the wrong question, and for what is no index of an answer', async () => {
+test('invalid votes are refused: for the wrong question, or with a value that is not the index of an answer', async () => {
   const meeting = await inMeeting(2, { state: 1, allowrejoin: true })
   const [chair, member] = await meeting.joinAll(0, 1)
   chair.send(poll('Yes or no?'))
@@ -992,9 +992,9 @@ test('a poll beyond any limit is an error and not opened', async () => {
   assert.deepEqual(new Set(typesOf(told)), new Set(['error']))
 })
 
-// Frames that are no commands
+// Frames that are not commands
 
-test('a malformed frame is answered by one error that says what is wrong, and the connection stays', async () => {
+test('a malformed frame gets one error that says what is wrong, and the connection stays open', async () => {
   const meeting = await inMeeting(2)
   const [chair, watcher] = await meeting.joinAll(0, 1)
   const frames = [
@@ -1052,7 +1052,7 @@ test('a malformed frame is answered by one error that says what is wrong, and th
   assert.equal(errorsOf(chair).length, frames.length)
 })
 
-test('a binary frame is an error and not done, whatever it holds; the connection stays', async () => {
+test('a binary frame is an error and is not executed, whatever it contains; the connection stays open', async () => {
   const meeting = await inMeeting(1)
   const member = await meeting.join(0)
   for (const bytes of [
@@ -1078,7 +1078,7 @@ function padded(message: string, bytes: number): string {
   return frame.replace('"padding":""', `"padding":"${long(bytes - Buffer.byteLength(frame))}"`)
 }
 
-test('a frame of 64 KiB is done', async () => {
+test('a frame of 64 KiB is executed', async () => {
   const meeting = await inMeeting(1)
   const member = await meeting.join(0)
   const frame = padded('big', 65_536)
@@ -1087,7 +1087,7 @@ test('a frame of 64 KiB is done', async () => {
   await member.line('big')
 })
 
-test('a frame over 64 KiB ends the connection without a close frame, as a loss', async () => {
+test('a frame over 64 KiB ends the connection without a close frame, and counts as a lost connection', async () => {
   const meeting = await inMeeting(2)
   const [chair, member] = await meeting.joinAll(0, 1)
   const told = await toldDuring(chair, chair, async () => {
@@ -1099,7 +1099,7 @@ test('a frame over 64 KiB ends the connection without a close frame, as a loss',
   assert.deepEqual(told, [])
 })
 
-test('a message in fragments of together over 64 KiB ends the connection without a close frame', async () => {
+test('a fragmented message over 64 KiB in total ends the connection without a close frame', async () => {
   const meeting = await inMeeting(1)
   const member = await meeting.join(0)
   const frame = padded('too big', 65_537)
@@ -1111,7 +1111,7 @@ test('a message in fragments of together over 64 KiB ends the connection without
 
 // Rate
 
-test('past 20 commands at once a connection is told that it is too fast, what it sent is not done, and others are not concerned', async () => {
+test('after a burst of 20 commands a client is told that it is too fast, further commands are not executed, and others are unaffected', async () => {
   const meeting = await inStrictMeeting(2)
   const [hasty, other] = await meeting.joinAll(0, 1)
   const began = performance.now()
@@ -1135,7 +1135,7 @@ test('past 20 commands at once a connection is told that it is too fast, what it
   assert.deepEqual(errorsOf(other), [])
 })
 
-test('a connection that was too fast may go on after a while', async () => {
+test('a client that was too fast may continue after a while', async () => {
   const meeting = await inStrictMeeting(1)
   const hasty = await meeting.join(0)
   for (let n = 0; n < 25; n++) hasty.send('no command counts as well')

@@ -49,7 +49,7 @@ const draft = { type: 'newpoll', question: 'Shall we?', answers: ['yes', 'no'], 
 const errorsOf = (member: Member): string[] =>
   member.frames.flatMap((frame) => (frame.type === 'error' ? [frame.msg] : []))
 
-/** Lets commands pile up while `work` sends them: they share a commit as soon as it is done. */
+/** Lets commands queue up while `work` sends them, so that they share a commit as soon as it finishes. */
 async function together(meeting: MeetingFixture, work: () => Promise<void>): Promise<void> {
   const held = await holdTransaction(db.url, (tx) => tx`lock membership_meetingmessagelog in exclusive mode`)
   const [first] = [await meeting.connect(0, elsewhere())]
@@ -62,8 +62,8 @@ async function together(meeting: MeetingFixture, work: () => Promise<void>): Pro
 const viewChanges = (member: Member, from: number): string[] =>
   member.frames.slice(from).flatMap(({ type }) => (['users', 'status', 'poll'].includes(type) ? [type] : []))
 
-suite('what the database refuses of one', () => {
-  test('is told to them alone, and the lines of others are said in their order', async () => {
+suite('a write that the database refuses for one member', () => {
+  test('only the sender gets an error, and the lines of others are posted in order', async () => {
     const meeting = await createMeetingFixture(sql, plenum, 4, open)
     const speakers = await meeting.joinAll(1, 2, 3)
     const [bad, good, watcher] = speakers
@@ -105,7 +105,7 @@ suite('what the database refuses of one', () => {
     await good.line('forbidden no more')
   })
 
-  test('without an error, by a trigger that leaves lines out or changes them, is told as it is', async () => {
+  test('when a trigger drops or changes lines without an error, clients receive what was actually stored', async () => {
     const meeting = await createMeetingFixture(sql, plenum, 3, open)
     const [bad, good] = await Promise.all([meeting.join(1, v1), meeting.join(2, v1)])
     await sql.unsafe(`
@@ -130,7 +130,7 @@ suite('what the database refuses of one', () => {
       await bad.line(`**** ${n}`)
     }
     await sql`drop function filter_lines cascade`
-    // Nor is it remembered as done.
+    // A dropped line is not remembered as done either.
     bad.send({ type: 'message', message: 'skipped no more', id: 's1' })
     await good.line('skipped no more')
     const told = good.lines().filter(({ message }) => /skipped|rude|\*/.test(message))
@@ -141,7 +141,7 @@ suite('what the database refuses of one', () => {
     )
   })
 
-  test('is answered in plenum.v1 by an error without "again", and what follows is done', async () => {
+  test('in plenum.v1 the sender gets an error without "again", and later commands are executed', async () => {
     const meeting = await createMeetingFixture(sql, plenum, 2, open)
     const member = await meeting.join(1, v1)
     await sql.unsafe(
@@ -164,7 +164,7 @@ suite('what the database refuses of one', () => {
     await member.next('ack', ({ data }) => data.id === 'long')
   })
 
-  test('of votes leaves the others, and the poll', async () => {
+  test('a refused vote does not affect the other votes or the poll', async () => {
     const meeting = await createMeetingFixture(sql, plenum, 4, open)
     const chair = await meeting.join(0)
     const voters = await meeting.joinAll(1, 2, 3)
@@ -188,7 +188,7 @@ suite('what the database refuses of one', () => {
     await chair.next('poll', ({ data }) => data?.tally[0] === 1)
   })
 
-  test("of the chair's commands is told at once, and changes nothing", async () => {
+  test('a refused command from the chair is reported immediately, and changes nothing', async () => {
     const meeting = await createMeetingFixture(sql, plenum, 3)
     const [chair, member] = await meeting.joinAll(0, 1)
     const denied = async (what: string, command: object): Promise<void> => {
@@ -217,7 +217,7 @@ suite('what the database refuses of one', () => {
     )
   })
 
-  test('of an entry keeps out that one, with a word, and nobody who comes at the same time', async () => {
+  test('a refused join keeps that member out, with a message, but nobody who joins at the same time', async () => {
     const meeting = await createMeetingFixture(sql, plenum, 6, open)
     const allow = await refuseWrites(
       sql,
@@ -233,7 +233,7 @@ suite('what the database refuses of one', () => {
     await meeting.join(5, elsewhere())
   })
 
-  test('of a departure is tried again later, and others leave', async () => {
+  test('a refused departure is retried later, and others can still leave', async () => {
     const meeting = await createMeetingFixture(sql, plenum, 4, open)
     const [chair, stays, goes] = await meeting.joinAll(0, 1, 2)
     const allow = await refuseWrites(
@@ -256,7 +256,7 @@ suite('what the database refuses of one', () => {
     await chair.line(`Member ${meeting.name(1)} left the meeting`)
   })
 
-  test('holds up nobody whom the site sends away', async () => {
+  test('a refused write does not delay disconnecting a member whom the site removes', async () => {
     const meeting = await createMeetingFixture(sql, plenum, 3, open)
     const [chair, member] = await meeting.joinAll(0, 1)
     const allow = await refuseWrites(
@@ -273,8 +273,8 @@ suite('what the database refuses of one', () => {
   })
 })
 
-suite('what a trigger leaves out of the chat', () => {
-  test('is told to its speaker, not remembered as said, and the lines of others are stored', async (t) => {
+suite('a chat line that a trigger drops', () => {
+  test('is reported to its sender and not remembered as posted, and the lines of others are stored', async (t) => {
     const join = async (name: string): Promise<ChatClient> => {
       const chatter = new ChatClient(plenum, await invite(sql, name, 7), { query: 'ids=1' })
       t.after(() => chatter.leave())
@@ -324,7 +324,7 @@ suite('what a trigger leaves out of the chat', () => {
 suite('history that cannot be read', () => {
   const unexpected = (): number => plenum.logs.filter(({ event }) => event === 'unexpected').length
 
-  test('of a meeting is told to who enters, who is out then; others stay, and it is asked for once', async (t) => {
+  test('in a meeting, a joining member is notified and disconnected; others stay, and the history is requested once', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 4, open)
     const chair = await meeting.join(0)
     await sql`
@@ -359,7 +359,7 @@ suite('history that cannot be read', () => {
     assert.deepEqual([unexpected(), errorsOf(chair)], [0, []])
   })
 
-  test('of the chat ends the connection with the code that says so; who needs none of it stays', async (t) => {
+  test('in the chat, the connection ends with the matching close code; a client that needs no history stays', async (t) => {
     await sql`select chat.new_message(8, now(), 'Ann', 'unreadable')`
     const [{ id } = { id: 0 }] = await sql<{ id: number }[]>`select max(message_id) id from chat.log`
     const ann = new ChatClient(plenum, await invite(sql, 'Ann', 8), { query: `ids=1&after=${id}` })
@@ -378,7 +378,7 @@ suite('history that cannot be read', () => {
     assert.deepEqual([ann.closeCode, unexpected()], [null, 0])
   })
 
-  test('of a document, where bytes of it are missing, is said, and ends no other connection', async (t) => {
+  test('in a document, missing bytes are reported, and no other connection ends', async (t) => {
     const id = 'bytes-are-missing'
     const join = async (fields: object): Promise<DocumentClient> => {
       const client = await new DocumentClient(plenum).opened()
@@ -401,7 +401,7 @@ suite('history that cannot be read', () => {
   })
 })
 
-suite('what the database refuses of a document', () => {
+suite('document operations that the database refuses', () => {
   let last = 0
   const newId = (): string => `refused-${++last}`
   const containing = (what: string): string => `position('${what}'::bytea in new.data) > 0`
@@ -420,7 +420,7 @@ suite('what the database refuses of a document', () => {
     return client
   }
 
-  test('is refused to its sender alone: others append in the same moment, and all stay', async (t) => {
+  test('an append is refused for its sender only: others append at the same moment, and all stay connected', async (t) => {
     const id = newId()
     const [bad, good, third] = [await join(t, id), await join(t, id), await join(t, id)]
     const allow = await refuseWrites(sql, 'insert on plenum.document_part', containing('forbidden'))
@@ -459,7 +459,7 @@ suite('what the database refuses of a document', () => {
     )
   })
 
-  test('of keys is answered by a no, also where a yes would not be', async (t) => {
+  test('a refused key gets a negative answer, even where success would get no answer', async (t) => {
     const id = newId()
     const [one, other] = [await join(t, id), await join(t, id)]
     t.after(await refuseWrites(sql, 'insert on plenum.document_key', `new.name = 'bad'::bytea`, '42501'))
@@ -482,7 +482,7 @@ suite('what the database refuses of a document', () => {
     assert.deepEqual([one.closeCode, other.closeCode], [null, null])
   })
 
-  test('that is to be opened, made or read is said, and the connection ends', async (t) => {
+  test('a refusal to open, create or read a document is reported, and the connection ends', async (t) => {
     const id = newId()
     t.after(await refuseWrites(sql, 'insert on plenum.document_part', containing('forbidden')))
     const maker = await connect(t, id, 'forbidden')
@@ -505,7 +505,7 @@ suite('what the database refuses of a document', () => {
     assert.equal(reader.closeCode, null)
   })
 
-  test('is said to applications as what it is', async (t) => {
+  test('applications get a response that identifies the refusal', async (t) => {
     const id = newId()
     const says = async (fields: Fields): Promise<string> => {
       const { status, reason } = await ask({ documentID: id, userID: id, token: id, ...fields })
@@ -522,7 +522,7 @@ suite('what the database refuses of a document', () => {
   })
 })
 
-test('a row that cannot be read keeps out its member, with a word, and nobody who is looked up with them', async (t) => {
+test('an unreadable row keeps its member out, with a message, but nobody who is looked up in the same batch', async (t) => {
   const fixture = await openServerFixture(t, options)
   const server = await fixture.start()
   const meeting = await createMeetingFixture(fixture.db.sql, server, 8, open)
@@ -548,7 +548,7 @@ test('a row that cannot be read keeps out its member, with a word, and nobody wh
   )
 })
 
-test('a meeting of which the database refuses to say what has changed keeps no other from being followed', async (t) => {
+test('a meeting whose changes the database refuses to report does not stop other meetings from being polled', async (t) => {
   const fixture = await openServerFixture(t, { ...options, poll: 0.1 })
   const server = await fixture.start()
   const meetings = [
@@ -579,8 +579,8 @@ test('a meeting of which the database refuses to say what has changed keeps no o
   )
 })
 
-suite('a database whose encoding lacks what is said', () => {
-  test('says so, of lines, polls and in the chat', async (t) => {
+suite('a database whose encoding cannot represent the text', () => {
+  test('the error is reported for lines, for polls and in the chat', async (t) => {
     const latin = await createDatabase({ encoding: 'LATIN1' })
     const server = await startPlenum({ database: latin.url, ...options })
     t.after(async () => {
@@ -617,7 +617,7 @@ suite('a database whose encoding lacks what is said', () => {
     assert.deepEqual(other.errors, [])
   })
 
-  test('says so at the document door, of a name that was opened or is managed; others come in', async (t) => {
+  test('the error is reported at the document door, for a name that is opened or managed; other clients can join', async (t) => {
     const latin = await createDatabase({ encoding: 'LATIN1' })
     const key = 'k'.repeat(32)
     const flags = ['-document', '-document-jwtkey', key, '-document-user', 'app', '-document-password', key]

@@ -27,10 +27,10 @@ after(async () => {
 const states = ['pending', 'open', 'polling', 'finished', 'closed'] as const
 type State = (typeof states)[number]
 type Command = 'message' | 'vote' | 'open' | 'finish' | 'newpoll' | 'abortpoll' | 'kick'
-/** `stranger`: not admitted. `kicked`: an admin whom another one has removed, so that it is not their role that counts. */
+/** `stranger`: not allowed to join. `kicked`: an admin removed by another admin, so the role is not what decides. */
 type Role = 'stranger' | 'kicked' | 'member' | 'admin'
 
-// Everyone's place in each meeting.
+// Everyone's index in each meeting.
 const chair = 0
 const admin = 1
 const member = 2
@@ -155,7 +155,7 @@ const effects = new Map<string, Effect>([
   ['removes', kicking(target)],
 ])
 
-// A cell names an effect or gives the error that its sender gets; `nothing`: there is not even that.
+// A cell names an effect, or the error that the sender gets; `nothing` means not even an error.
 const nothing = null
 const denied = 'Permission denied'
 const closed = 'This meeting is closed'
@@ -211,7 +211,7 @@ const table: Record<Command, Record<Role, Cell[]>> = {
   },
 }
 
-/** A meeting in this state with everyone in it but the barred one. */
+/** Creates a meeting in this state, joined by everyone but the barred member. */
 async function scene(state: State): Promise<{ meeting: MeetingFixture; pages: Member[] }> {
   const meeting = await createMeetingFixture(db.sql, plenum, size, {
     admins: 2,
@@ -232,7 +232,7 @@ async function scene(state: State): Promise<{ meeting: MeetingFixture; pages: Me
   return { meeting, pages }
 }
 
-/** A server closes a meeting only after all have left. Here it is the site that does. */
+/** A server closes a meeting only after all have left, so here the site closes it. */
 async function close(meeting: MeetingFixture, pages: Member[]): Promise<void> {
   await db.sql`update membership_meeting set state = 3 where id = ${meeting.id}`
   for (const page of pages) await page.next('status', ({ data }) => !data.isopen && !data.isfinished)
@@ -240,7 +240,7 @@ async function close(meeting: MeetingFixture, pages: Member[]): Promise<void> {
 
 const isFence = (text: string): boolean => text.startsWith('fence ')
 
-/** Resolves when all that has been sent before is done and told. */
+/** Resolves when everything sent earlier has been executed and broadcast. */
 async function fence(page: Member, state: State): Promise<void> {
   const mark = `fence ${randomUUID()}`
   page.say(mark)
@@ -296,7 +296,7 @@ function strangerIn(state: State, meeting: MeetingFixture): { key: string; told:
   }
 }
 
-/** Sends a command as the first thing after the upgrade, and gives the words with which the connection ends. */
+/** Sends a command immediately after the upgrade, and returns the disconnect text. */
 async function intrude(meeting: MeetingFixture, key: string, command: object): Promise<string> {
   const intruder = await join(plenum, meeting.id, key, { headers: ownAddress() })
   intruder.send(command)
@@ -388,7 +388,7 @@ suite('what each role may do in each state of a meeting', { concurrency: 8 }, ()
             commands[command](meeting),
             cell,
           )
-          // The sum of a vote comes up to a tenth of a second later.
+          // A vote's tally arrives up to a tenth of a second later.
           if (state === 'polling') await wait(150)
           await fence(watcher, state)
 
@@ -420,7 +420,7 @@ suite('what each role may do in each state of a meeting', { concurrency: 8 }, ()
         })
       }
 
-  test('a member who gets an admin command wrong is told no more than that they may not', async () => {
+  test('a member who sends a malformed admin command is told only that permission is denied', async () => {
     const meeting = await createMeetingFixture(db.sql, plenum, 2)
     const [first, second] = await meeting.joinAll(0, 1)
     const before = await readStored(meeting)
@@ -438,7 +438,7 @@ suite('what each role may do in each state of a meeting', { concurrency: 8 }, ()
     assert.deepEqual((await readStored(meeting)).bans, before.bans)
   })
 
-  test('what comes from one who waits for a refusal is never done', async () => {
+  test('commands from a client whose refusal is being delayed are never executed', async () => {
     const meeting = await createMeetingFixture(db.sql, plenum, size, { state: 1 })
     await db.sql`
       update membership_membermeetingkey set allowrejoin = true
@@ -452,9 +452,9 @@ suite('what each role may do in each state of a meeting', { concurrency: 8 }, ()
     const from = watcher.frames.length
     const headers = ownAddress()
     const knock = (): Promise<Member> => join(plenum, meeting.id, meeting.key(barred), { headers })
-    // From the eleventh refusal of a minute on they come a second late.
+    // From the eleventh refusal in a minute, refusals are delayed by a second.
     for (const early of await Promise.all(Array.from({ length: 10 }, knock))) await disconnectText(early)
-    // On a busy machine the second may be over before the commands have come: then it is tried again.
+    // On a busy machine the second may pass before the commands arrive; in that case, retry.
     let isInTime = false
     for (let tries = 0; !isInTime && tries < 10; tries++) {
       const last = await knock()

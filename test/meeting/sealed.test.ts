@@ -21,7 +21,7 @@ import { openServerFixture } from '../support/server-fixture.ts'
 const v1 = { protocols: ['plenum.v1'] }
 const motion = { ...secretMotion, seal: 'tellers' }
 
-test('a sealed urn: nobody can count before a teller’s key is there, and without one the vote is void', async (t) => {
+test('a sealed urn: nobody can count the votes until a teller’s key is provided, and without one the vote is void', async (t) => {
   const fixture = await openServerFixture(t, { grace: 60 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
@@ -121,7 +121,7 @@ test('a sealed urn: nobody can count before a teller’s key is there, and witho
     [],
   )
 
-  // Nobody has the key any more: the vote is void, nothing of it is left, and it can be repeated.
+  // Nobody has the key any more: the vote is void, leaves nothing behind, and can be repeated.
   const lost = await begin('And the auditors?', [ann])
   await Promise.all(lost.papers.map(async (write) => stampOf(plenum, lost.poll, await write(0, lost.keys))))
   await by(3).next('poll', isClosed)

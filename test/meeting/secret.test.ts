@@ -61,7 +61,8 @@ test('a secret vote: papers, urn, a crash in between, and a list that anybody ca
   for (const field of Object.keys(JSON.parse(example) as object))
     assert.ok(field in (shownToChair ?? {}), field)
 
-  // They draw papers, the holder two; nobody one for somebody else. One draws none, or the urn would open by itself.
+  // They draw papers: two for the proxy holder, none on another's behalf. One draws none, or the urn would
+  // open by itself.
   const { id } = secret
   const asked = { type: 'paper', poll: id, blinded: 'Q'.repeat(342) }
   assert.equal(await ask(ben, { ...asked, for: meeting.user(3) }), 'You do not hold the vote of this member')
@@ -88,7 +89,7 @@ test('a secret vote: papers, urn, a crash in between, and a list that anybody ca
   const latecomer = await meeting.join(7, v1)
   assert.deepEqual((await latecomer.next('votes')).data.votes, [])
 
-  // Three cast, the server dies, the others cast; one of them twice, one on a forged paper.
+  // Three cast their ballots, the server dies, and the others cast theirs: one twice, one on a forged paper.
   const ballots = await Promise.all(papers.map((cast, n) => cast(n === 5 ? null : n % 2)))
   const stamps = new Map<string, string>()
   const cast = async (some: readonly Ballot[]): Promise<void> => {
@@ -146,7 +147,7 @@ test('a secret vote: papers, urn, a crash in between, and a list that anybody ca
   const record = JSON.parse((await plenum.get(path.replace(/ballots.*/, 'record.json'))).body)
   assert.equal(record.polls.at(-1).voters, 6)
 
-  // The minutes have the same list, and their own check finds nothing wrong.
+  // The minutes have the same list, and pass their own verification.
   const minutes = await plenum.get(path.replace(/ballots.*/, 'minutes.json'))
   const checks = (await checkMinutes(JSON.parse(minutes.body), null)) ?? []
   assert.ok(checks.some(({ check }) => check === 'ballots'))
@@ -155,7 +156,7 @@ test('a secret vote: papers, urn, a crash in between, and a list that anybody ca
     [],
   )
 
-  // Nothing that is kept tells who has cast which, nor when.
+  // Nothing that is stored reveals who cast which ballot, or when.
   const [left] = await sql<{ urn: number; keys: number; writers: number; sorted: boolean }[]>`
     select (select count(*)::int from plenum.urn) urn,
       (select count(*)::int from plenum.ballot_key where private_key is not null or stamp_private is not null) keys,

@@ -21,7 +21,7 @@ import { openServerFixture } from '../support/server-fixture.ts'
 const v1 = { protocols: ['plenum.v1'] }
 const motion = { ...secretMotion, seal: 'tellers', signers: true }
 
-test('papers that two tellers countersign: none is good without both, over a restart in the middle', async (t) => {
+test('papers that two tellers countersign are valid only with both signatures, across a restart in the middle', async (t) => {
   const fixture = await openServerFixture(t, { grace: 60 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
@@ -46,7 +46,7 @@ test('papers that two tellers countersign: none is good without both, over a res
   assert.equal(await ask(by(0), { ...secretMotion, signers: true }), 'Invalid signers')
   await all(0, motion)
 
-  // Both have to give keys, each once; nobody else can.
+  // Both tellers have to submit a key, once each; nobody else can.
   const { id: poll } = await secretPollOf(by(3))
   const [ann, ben] = await Promise.all([makeTeller(), makeTeller()])
   const seal = ({ seal: { key }, signs }: typeof ann) => ({ type: 'sealurn', poll, key, signs })
@@ -72,7 +72,7 @@ test('papers that two tellers countersign: none is good without both, over a res
     papers.push(await drawn)
   }
 
-  // Ben is away when the last one is drawn, and the server ends.
+  // Ben is away when the last paper is drawn, and the server stops.
   const last = await makePaper(checker)
   const asked = { blinded: last.blinded, countersign: last.countersign }
   await all(1, { type: 'paper', poll, for: meeting.user(1), ...asked })

@@ -24,7 +24,7 @@ const allVoted = 'All attendees have voted, poll has completed.'
 const vote = (member: Member, answer: unknown, about: unknown = question) =>
   member.send({ type: 'vote', question: about, vote: answer })
 
-/** The answer to a newpoll that must not become a poll. */
+/** Returns the answer to a newpoll that must be refused. */
 async function refusalOf(chair: Member, attempt: object): Promise<string> {
   chair.send(attempt)
   return (await chair.next('error')).msg
@@ -62,7 +62,7 @@ test('the timer of a poll that was aborted does not end the next poll', async ()
   assert.ok(!(await meeting.texts()).includes('Poll has completed'))
 })
 
-test('minutes that are no whole number from 1 to 120 are refused', async () => {
+test('minutes that are not a whole number from 1 to 120 are refused', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 1, opened)
   const chair = await meeting.join(0)
   for (const minutes of [0, -1, 0.9, 1.5, 121, 200_000_000, 1e300, null, '5', true, [5], undefined])
@@ -151,7 +151,7 @@ test('a vote that is not the number of an answer is refused', async () => {
   assert.deepEqual([data?.tally, data?.voted], [[0, 0], []])
 })
 
-test('the same vote again is no line, another vote is one', async () => {
+test('repeating a vote adds no line, and changing it adds one', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
   const [chair, member] = await meeting.joinAll(0, 1)
   chair.send(poll)
@@ -165,7 +165,7 @@ test('the same vote again is no line, another vote is one', async () => {
   )
 })
 
-test('a poll ends when all who are there have voted, whoever was there before', async () => {
+test('a poll ends when everybody present has voted, regardless of who was present earlier', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 3, opened)
   const [chair, member, gone] = await meeting.joinAll(0, 1, 2)
   chair.send(poll)
@@ -184,7 +184,7 @@ for (const [how, remove] of [
     async (chair: Member, _last: Member, user: number) => chair.send({ type: 'kick', user, canrejoin: true }),
   ],
 ] as const)
-  test(`a poll ends when the last who has not voted ${how}`, async () => {
+  test(`a poll ends when the last member yet to vote ${how}`, async () => {
     const meeting = await createMeetingFixture(db.sql, plenum, 3, opened)
     const [chair, member, last] = await meeting.joinAll(0, 1, 2)
     chair.send(poll)
@@ -212,7 +212,7 @@ test('the votes of those who left or were kicked count', async () => {
   await member.line('Answer "no": 2 votes')
 })
 
-test('a poll and its votes outlive the server', async () => {
+test('a poll and its votes survive a server restart', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 3, opened)
   const pages = [0, 1, 2].map(
     (index) => new StockPage(plenum, { meetingId: meeting.id, key: meeting.key(index), retryAfter: 50 }),
@@ -269,7 +269,7 @@ test('finishing a meeting closes its poll first, and the result is part of the r
   )
 })
 
-test('the tally is as long as the answers', async () => {
+test('the tally has one entry per answer', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
   const [chair, member] = await meeting.joinAll(0, 1)
   for (const count of [2, 3, 4, 5]) {
@@ -282,7 +282,7 @@ test('the tally is as long as the answers', async () => {
   }
 })
 
-test('an admin is told who has voted, others are not, and no longer one who lost the right', async () => {
+test('an admin is told who has voted; other members and former admins are not', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 3, { ...opened, admins: 2 })
   const [chair, second, member] = await meeting.joinAll(0, 1, 2)
   chair.send(poll)
@@ -297,7 +297,7 @@ test('an admin is told who has voted, others are not, and no longer one who lost
   await second.next('poll', ({ data }) => data !== null && data.voted === null)
 })
 
-test('who enters during a poll is told null first and then the poll', async () => {
+test('a member who joins during a poll receives null first and then the poll', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
   const chair = await meeting.join(0)
   chair.send(poll)
@@ -313,7 +313,7 @@ test('who enters during a poll is told null first and then the poll', async () =
   assert.equal(some?.question, question)
 })
 
-test('the line of an abort has no word twice, and an abort of nothing is an error', async () => {
+test('the abort line has no repeated word, and an abort without a poll is an error', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 1, opened)
   const chair = await meeting.join(0)
   chair.send({ type: 'abortpoll' })

@@ -30,13 +30,13 @@ function assertWithheld(result: unknown): void {
   assert.deepEqual([outcome?.tally, outcome?.election?.counts[2]], [tally, null])
 }
 
-/** Whether each of the two verifiers finds minutes right. */
+/** Returns whether each of the two verifiers accepts the minutes. */
 async function verdicts(text: string): Promise<unknown[]> {
   const checks = await checkMinutes(JSON.parse(text), null)
   return [checks?.every(({ ok }) => ok !== false), second.checkMinutes(text).status === 0]
 }
 
-test('no result has the votes of who is not elected and under the limit, and the minutes can be checked', async (t) => {
+test('no result shows the votes of unelected candidates who are under the limit, and the minutes can be verified', async (t) => {
   const fixture = await openServerFixture(t, { grace: 30, flags: ['-rate', '0'] })
   let plenum = await fixture.start()
   const target = { socketUrl: (path: string) => plenum.socketUrl(path) }
@@ -57,7 +57,7 @@ test('no result has the votes of who is not elected and under the limit, and the
   await stock.line('Not elected: Cy; the votes are not shown')
   assert.doesNotMatch(stock.texts().join('\n'), /Answer "Cy"/)
 
-  // The list of a sealed urn has its sums from what is stored: that has to stay whole.
+  // A sealed urn's list takes its totals from the stored data, which therefore has to stay complete.
   await give({ type: 'appoint', user: meeting.user(0), role: 'teller' })
   await give({ ...board, question: 'Auditor?', mode: 'secret', seal: 'tellers' })
   const checker = await checkerOf(meeting.id, await secretPollOf(by(0), 'Auditor?'))
@@ -95,7 +95,7 @@ test('no result has the votes of who is not elected and under the limit, and the
   const record = JSON.parse(await read('record.json')) as Pick<MinutesFacts, 'polls'>
   for (const { tally, decision } of [...facts.polls, ...record.polls]) assertWithheld({ tally, ...decision })
   assert.deepEqual(await verdicts(minutes), [true, true])
-  // They are not signed here: it is by the rule that a number is missed, or found wrong.
+  // These minutes are unsigned, so it is the rule that detects a missing or wrong number.
   assert.deepEqual(await verdicts(minutes.replace('"need":[2,5]', '"need":[1,5]')), [false, false])
   assert.deepEqual(await verdicts(minutes.replaceAll('[4,2,null]', '[4,null,null]')), [false, false])
   assert.deepEqual(await verdicts(minutes.replaceAll('[4,2,null]', '[4,3,null]')), [false, false])

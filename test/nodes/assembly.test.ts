@@ -22,14 +22,14 @@ import { until } from '../support/until.ts'
 
 const v1 = { protocols: ['plenum.v1'] }
 
-test('an assembly at two nodes: both count alike, votes come from either, and one of them may die', async (t) => {
+test('an assembly on two nodes: both count the same, votes arrive through either, and one node may die', async (t) => {
   const house = await openNodes(t, ['node', 'node'], { grace: 30 })
   const { sql } = house.fixture.db
   const [first, second] = house.nodes
   assert.ok(first && second)
   const meeting = await createMeetingFixture(sql, house, 5, { allowrejoin: true })
   await enroll(sql, meeting, [0, 1, 2, 3])
-  // The first one has the meeting.
+  // The first node owns the meeting.
   house.out.add(second)
   const chair = await meeting.join(0, v1)
   house.out.delete(second)
@@ -65,7 +65,7 @@ test('an assembly at two nodes: both count alike, votes come from either, and on
   await again.line('Carried: 4 of 4 (100.0 %), 3 needed of the yes and no votes; abstentions: 0')
 })
 
-test('agenda, offices, floor, an election and minutes at two nodes, on Deno and on Node, of which one dies', async (t) => {
+test('agenda, offices, floor, an election and minutes work on two nodes, one Deno and one Node, when one of them dies', async (t) => {
   const house = await openNodes(t, ['deno', 'node'], { grace: 30 })
   const [first, second] = house.nodes
   assert.ok(first && second)
@@ -81,7 +81,7 @@ test('agenda, offices, floor, an election and minutes at two nodes, on Deno and 
   }
   await all(chair, { type: 'rules', rules: houseRules }, { type: 'open' })
   await all(chair, { type: 'appoint', user: meeting.user(1), role: 'secretary' })
-  // The secretary's page is at the node that does not have the meeting.
+  // The secretary's page is connected to the node that does not own the meeting.
   await all(ben, { type: 'item', title: 'Accounts' }, { type: 'item', title: 'Board', notes: 'Quiet' })
   await all(ben, { type: 'goto', item: 2 }, { type: 'raise', kind: 'speak' })
   await all(cy, { type: 'raise', kind: 'order' })
@@ -123,7 +123,7 @@ test('agenda, offices, floor, an election and minutes at two nodes, on Deno and 
   assert.match(body, /"tally":\[0,3\]/)
 })
 
-test('a secret vote at two nodes, on Deno and on Node: papers and ballots come by either, and the one that has the urn dies', async (t) => {
+test('a secret vote on two nodes, one Deno and one Node: papers and ballots go through either, and the node with the urn dies', async (t) => {
   const house = await openNodes(t, ['deno', 'node'], { grace: 30 })
   const { sql } = house.fixture.db
   const [first, second] = house.nodes
@@ -143,7 +143,7 @@ test('a secret vote at two nodes, on Deno and on Node: papers and ballots come b
   const papers = []
   for (const [index, member] of [chair, ...others].entries())
     papers.push(await draw(member, checker, meeting.user(index)))
-  // Everybody has a paper: it opens by itself.
+  // Everybody has a paper, so the urn opens by itself.
   for (const member of others)
     await member.next('poll', ({ data }) => (data as typeof poll | null)?.phase === 'urn', 30_000)
 
@@ -161,7 +161,7 @@ test('a secret vote at two nodes, on Deno and on Node: papers and ballots come b
   assert.ok(again && changed)
   assert.equal((await post(second, poll.id, changed)).text, 'This ballot paper has been used already')
   await first.kill()
-  // The other one takes the urn over, and has what was in it.
+  // The other node takes over the urn, with its contents.
   assert.equal(await stampOf(second, poll.id, again), stamps.get(again.pk))
   await cast(ballots.slice(4), [second])
   await until('the vote is over', async () => (await meeting.texts()).some((text) => text.startsWith('Tied')))
@@ -172,7 +172,7 @@ test('a secret vote at two nodes, on Deno and on Node: papers and ballots come b
   assert.deepEqual(new Map(checked.list?.ballots.map(({ pk, stamp }) => [pk, stamp])), stamps)
 })
 
-test('a sealed vote whose papers tellers sign, at two nodes: all are at the one that has not got the meeting, and the other dies', async (t) => {
+test('a sealed vote with papers signed by tellers, on two nodes: everybody is connected to the follower, and the owner dies', async (t) => {
   const house = await openNodes(t, ['node', 'deno'], { grace: 30 })
   const [first, second] = house.nodes
   assert.ok(first && second)

@@ -12,8 +12,8 @@ import { until } from '../support/until.ts'
 
 const skip = !hasNats && 'there is no nats-server'
 
-suite('what nodes do with bad input', { concurrency: 2 }, () => {
-  test('a node whose bus is not there at the start is ready, serves, and says so', async (t) => {
+suite('how nodes handle bad input', { concurrency: 2 }, () => {
+  test('a node whose bus is unavailable at startup becomes ready, serves, and reports the problem', async (t) => {
     const house = await openNodes(t, [currentRuntime()], { bus: 'nats://plenum:hushhush@127.0.0.1:1' })
     const [node] = house.nodes
     assert.ok(node)
@@ -24,7 +24,7 @@ suite('what nodes do with bad input', { concurrency: 2 }, () => {
   })
 
   test(
-    'another cluster is not heard; what lacks our key or version is dropped and counted',
+    'messages from another cluster are ignored; messages without our key or version are dropped and counted',
     { skip },
     async (t) => {
       const nats = await startOurNats()
@@ -55,14 +55,14 @@ suite('what nodes do with bad input', { concurrency: 2 }, () => {
     },
   )
 
-  test('two nodes of one name serve together, each under its number', async (t) => {
+  test('two nodes with the same name serve together, each under its own number', async (t) => {
     const house = await openNodes(t, ['node', currentRuntime()], { flags: ['-node', 'twin'] })
     await talkAcross(house)
     const { stdout } = await runPlenum(['status', '-dburl', house.fixture.db.url])
     assert.equal(new Set(stdout.match(/^node \d+ +twin /gm)).size, 2)
   })
 
-  test('a node with another protocol says that it waits, and serves when the last old one has ended', async (t) => {
+  test('a node with a different protocol reports that it is waiting, and serves once the last old node has stopped', async (t) => {
     const { fixture, nodes } = await openNodes(t, ['node'])
     const { bundle, remove } = await changeBundle(/var wire = \d+;/, `var wire = ${wire + 1};`)
     t.after(remove)

@@ -9,7 +9,7 @@ import { currentRuntime } from '../support/server.ts'
 import { assertShows } from '../support/server-fixture.ts'
 import { until } from '../support/until.ts'
 
-/** The chair is at the node that owns the meeting; everybody else comes to the one that follows. */
+/** The chair connects to the node that owns the meeting, and everybody else to the follower. */
 async function open(t: TestContext, options: { poll?: number } = {}) {
   const nats = await startNats()
   t.after(() => nats.stop())
@@ -23,7 +23,7 @@ async function open(t: TestContext, options: { poll?: number } = {}) {
   return { nats, owner, follower, meeting, chair }
 }
 
-suite('while NATS is dead', { concurrency: 2, skip: !hasNats && 'there is no nats-server' }, () => {
+suite('while NATS is down', { concurrency: 2, skip: !hasNats && 'there is no nats-server' }, () => {
   test('members at a follower get lines, polls, kicks and the state from the database, and nothing twice later', async (t) => {
     const { nats, follower, meeting, chair } = await open(t)
     const [member, kicked, banned] = await meeting.joinAll(1, 2, 3)
@@ -56,8 +56,8 @@ suite('while NATS is dead', { concurrency: 2, skip: !hasNats && 'there is no nat
     assert.equal(member.frames.findLast((frame) => frame.type === 'poll')?.data, null)
   })
 
-  test('a kick that the bus has lost is told by the next snapshot, or after a takeover', async (t) => {
-    // The follower does not look into the database by itself.
+  test('a kick that the bus has lost is delivered by the next snapshot, or after a takeover', async (t) => {
+    // The follower does not poll the database by itself.
     const { nats, owner, meeting, chair } = await open(t, { poll: 600 })
     const [first, second] = await meeting.joinAll(1, 2)
     const kick = async (index: number): Promise<void> => {

@@ -64,7 +64,7 @@ const history: History = {
   ],
 }
 
-test('the checker finds nothing in a history that can be, and each thing that cannot', () => {
+test('the checker finds no fault in a valid history, and detects each kind of violation', () => {
   assert.deepEqual(faultsOf(history), [])
   const { record, polls } = history
   const [joined, first, voted, last] = record
@@ -123,7 +123,7 @@ test('the checker finds nothing in a history that can be, and each thing that ca
 
 type Options = Pick<ServerFixtureOptions, 'bundle'>
 
-/** A commit comes to nothing that somebody waits for. */
+/** A commit that somebody is waiting for fails. */
 async function loseCommit(t: TestContext, options: Options): Promise<History> {
   const house = await openNodes(t, ['node'], options)
   const { url } = house.fixture.db
@@ -139,9 +139,9 @@ async function loseCommit(t: TestContext, options: Options): Promise<History> {
   return await script.history()
 }
 
-/** The node that owns the meeting hangs, loses it, and goes on. */
+/** The node that owns the meeting hangs, loses ownership, and resumes. */
 async function haltOwner(t: TestContext, options: Options): Promise<History> {
-  // The rule is one of the database, which the server makes.
+  // This rule lives in the database schema, which the server creates.
   const house = await openNodes(t, ['node', 'node'], { ...options, db: createDatabase({ isNew: true }) })
   const { sql } = house.fixture.db
   const script = await open(t, house, 2)
@@ -150,7 +150,7 @@ async function haltOwner(t: TestContext, options: Options): Promise<History> {
   )
   const [room] = await sql<{ name: string; node: number }[]>`select name, node from plenum.room`
   assert.ok(room)
-  // Each member is at the node of the same place.
+  // Each member is connected to the node with the same index.
   const owner = numbers.indexOf(room.node)
   const other = 1 - owner
   house.nodes[owner]?.signal('SIGSTOP')
@@ -162,12 +162,14 @@ async function haltOwner(t: TestContext, options: Options): Promise<History> {
   house.nodes[owner]?.signal('SIGCONT')
   await until('the former owner has answered', () => script.clients[owner]?.waiting === 0)
   script.say(other, 'the end')
-  // A server without the rule may never show somebody the end.
+  // A server without the rule may never deliver the last line to some member.
   await script.settle(40_000, options.bundle === undefined ? 40_000 : 1000)
   return await script.history()
 }
 
-/** The node that owns the meeting fails to store a line and stores the next, cannot say so, and is killed. */
+/**
+ * The node that owns the meeting fails to store a line, stores the next, cannot report that, and is killed.
+ */
 async function silenceOwner(t: TestContext, options: Options): Promise<History> {
   const nats = await startNats()
   const network = await openTcpProxy(nats.port)
@@ -212,7 +214,7 @@ async function silenceOwner(t: TestContext, options: Options): Promise<History> 
   return { members: [member], record: await meeting.record(), polls: [] }
 }
 
-/** Members who are in, each at the next node. */
+/** Joins members, each at the next node in turn. */
 async function open(t: TestContext, house: NodesFixture, members: number): Promise<ResendingMembers> {
   const { sql } = house.fixture.db
   const meeting = await createMeetingFixture(sql, house, members, { state: 1, allowrejoin: true })
@@ -222,10 +224,10 @@ async function open(t: TestContext, house: NodesFixture, members: number): Promi
   return script
 }
 
-/** `place`: where the rule stands in the built server; `instead`: what is there in one that lacks it. */
+/** `place` matches the rule in the built server; `instead` replaces it in a server that lacks the rule. */
 const rules = [
   {
-    name: 'answers come after the commit',
+    name: 'answers are sent after the commit',
     place: /(await this\.#carryOut\(view, decision\);)\s*(hooks\.answer\(decision\.answers\);)/,
     instead: '$2 $1',
     play: loseCommit,
@@ -233,7 +235,7 @@ const rules = [
     isPlayed: true,
   },
   {
-    name: 'who has lost a meeting stores nothing there',
+    name: 'a node that has lost a meeting stores nothing in it',
     place: /( where door = 'meeting ' \|\| meeting) and epoch = reading/g,
     instead: '$1',
     play: haltOwner,
@@ -241,7 +243,7 @@ const rules = [
     isPlayed: true,
   },
   {
-    name: 'what a node is asked for is known by the next one',
+    name: 'the next node knows which commands a node was asked to run',
     place: /keys\d*\.concat\(keysOfOrigins\(\w+\)\)/,
     instead: '[]',
     play: silenceOwner,
@@ -251,7 +253,7 @@ const rules = [
 ]
 
 suite(
-  'the checker finds out a server without a rule, and nothing in one that has it',
+  'the checker catches a server that lacks a rule, and finds no fault in one that has it',
   { concurrency: 3 },
   () => {
     for (const { name, place, instead, play, found, isPlayed } of rules)

@@ -82,7 +82,7 @@ class Writer {
 suite('documents on several nodes', { concurrency: 2 }, () => {
   for (const bus of ['postgres', 'nats'])
     test(
-      `clients of three nodes share appends of any length, keys and broadcasts by ${bus}`,
+      `clients of three nodes share appends of any length, keys and broadcasts over ${bus}`,
       { skip: bus === 'nats' && !hasNats && 'there is no nats-server' },
       async (t) => {
         const nats = bus === 'nats' ? await startNats() : null
@@ -123,7 +123,7 @@ suite('documents on several nodes', { concurrency: 2 }, () => {
     )
 
   for (const signal of ['SIGKILL', 'SIGSTOP', 'SIGTERM'] as const)
-    test(`nothing acknowledged is lost or doubled when the owner gets ${signal} under writers`, async (t) => {
+    test(`nothing acknowledged is lost or duplicated when the owner gets ${signal} while clients are writing`, async (t) => {
       const { a, b, c } = await start(t)
       const first = await open(a, 'plans')
       const writers = [new Writer(b, 'b'), new Writer(c, 'c')]
@@ -152,7 +152,7 @@ suite('documents on several nodes', { concurrency: 2 }, () => {
       for (const word of writers.flatMap(({ acknowledged }) => acknowledged)) assert.ok(words.includes(word))
     })
 
-  test('the database refuses a former owner, and a claim without a room is given up', async (t) => {
+  test('the database refuses a former owner, and a claim without a room is released', async (t) => {
     const { a, b, c, sql } = await start(t)
     const ann = await open(a, 'plans')
     const { node } = await c.logged(({ event }) => event === 'busJoined')
@@ -163,7 +163,7 @@ suite('documents on several nodes', { concurrency: 2 }, () => {
     assert.equal(String((await (await open(b, 'plans')).hears('append')).data), '')
   })
 
-  test('documents neither hold up the claims of meetings nor hide them in the list of rooms', async (t) => {
+  test('documents neither block claims on meetings nor hide meetings in the list of rooms', async (t) => {
     const house = await openNodes(t, [], { flags: ['-document'] })
     const { url } = house.fixture.db
     // Otherwise the timeout of the blocked claim would let the meeting through.
@@ -185,7 +185,7 @@ suite('documents on several nodes', { concurrency: 2 }, () => {
     assert.match((await runPlenum(['status', '-dburl', url])).stdout, / meeting\.\d+, document/)
   })
 
-  test('a lost bus ends the connections of a follower, so that no append is sent twice', async (t) => {
+  test('a follower that loses the bus closes its connections, so that no append is sent twice', async (t) => {
     const { a, b, sql } = await start(t)
     const ann = await open(a, 'plans')
     const bob = await open(b, 'plans')
@@ -198,7 +198,7 @@ suite('documents on several nodes', { concurrency: 2 }, () => {
     assert.equal((await ann.hears('keys', 2, 60_000)).keys[0]?.value, '')
   })
 
-  test('any node takes tokens, permissions and deletions, and all share the quota', async (t) => {
+  test('any node accepts tokens, permissions and deletions, and all share the quota', async (t) => {
     const { a, b, c, sql } = await start(t, ['-document-maxtotal', '1'])
     const documentID = 'plans'
     const made = await Promise.all(
@@ -217,7 +217,7 @@ suite('documents on several nodes', { concurrency: 2 }, () => {
     const [bob, cyd, dee] = await Promise.all([open(b, 'bob'), open(b, 'cyd'), open(b, 'dee')])
     await ask(c, { method: 'updateUser', userID: 'bob', permissions: '' })
     assert.equal((await bob.hears('error')).code, 4)
-    // The bus tells nothing of this one.
+    // This change is not announced on the bus.
     await sql`insert into plenum.document_user (id, permissions) values ('cyd', '')`
     assert.equal((await cyd.hears('error', 1, 15_000)).code, 4)
     dee.send(appendMessage(1, 'y'))
@@ -245,7 +245,7 @@ suite('documents on several nodes', { concurrency: 2 }, () => {
     const application = createServer((request, response) => {
       void text(request).then((body) => {
         calls.push(new URLSearchParams(body).get('documentID'))
-        // Every node looks for due calls while this one has no answer.
+        // Every node polls for due calls while this call is unanswered.
         setTimeout(() => response.end(), 1500)
       })
     }).listen(0, '127.0.0.1')
@@ -269,7 +269,7 @@ suite('documents on several nodes', { concurrency: 2 }, () => {
     assert.deepEqual(calls, ['ends', 'stays ä'])
   })
 
-  test('the purge takes unused documents and their claims, and none that is open at any node', async (t) => {
+  test('the purge removes unused documents and their claims, but no document that is open at any node', async (t) => {
     const { a, b, c, sql } = await start(t, ['-document-expiration', '2'])
     await Promise.all([open(a, 'a'), open(b, 'b'), open(c, 'c')])
     const unused = await open(b, 'unused')

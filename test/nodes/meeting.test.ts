@@ -10,7 +10,7 @@ import { runPlenum } from '../support/server.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
 import { until } from '../support/until.ts'
 
-/** Waits until each of them has the record, and nothing but the record. */
+/** Waits until each member has exactly the lines of the record. */
 async function haveRecord(meeting: MeetingFixture, members: readonly Member[]): Promise<void> {
   const record = (await meeting.record()).map(({ id }) => id)
   for (const [n, member] of members.entries())
@@ -24,17 +24,18 @@ async function haveRecord(meeting: MeetingFixture, members: readonly Member[]): 
 
 suite('several nodes', { concurrency: 2 }, () => {
   test(
-    'a node serves its own while its bus does not let it in at the start, and says so',
+    'a node that the bus refuses at startup serves its own clients, and reports the problem',
     { skip: !hasNats && 'there is no nats-server' },
     async (t) => {
       const nats = await startNats()
       t.after(() => nats.stop())
-      // It knows another password.
+      // This NATS server expects a different password.
       const refusing = await startOurNats()
       t.after(() => refusing.stop())
       const wrong = await openTcpProxy(refusing.port)
       const bus = `nats://plenum:secret%20word@127.0.0.1:${wrong.port}`
-      // On Deno a reset that comes when all is over would end the process, without the patch of the client.
+      // Without the client patch, a reset that arrives after everything is over would end the process on
+      // Deno.
       const house = await openNodes(t, ['deno'], { bus })
       const [node] = house.nodes
       assert.ok(node)
@@ -56,7 +57,7 @@ suite('several nodes', { concurrency: 2 }, () => {
     },
   )
 
-  test('the chat is served by each of them', async (t) => {
+  test('every node serves the chat', async (t) => {
     const house = await openNodes(t, ['node', 'deno'], { flags: ['-chat'] })
     const joinChat = async (name: string) =>
       new ChatClient(house, await invite(house.fixture.db.sql, name, 1)).joined()
@@ -67,7 +68,7 @@ suite('several nodes', { concurrency: 2 }, () => {
     await ada.hears('and back')
   })
 
-  test('a crowd is one at a follower too, and whoever was at a node that died leaves once', async (t) => {
+  test('crowd mode applies at a follower too, and members of a node that died leave once', async (t) => {
     const house = await openNodes(t, ['node', 'deno'], { grace: 1, flags: ['-crowd', '2'] })
     const meeting = await createMeetingFixture(house.fixture.db.sql, house, 3, {
       state: 1,
@@ -95,7 +96,7 @@ suite('several nodes', { concurrency: 2 }, () => {
 
   for (const bus of ['postgres', 'nats'])
     test(
-      `a meeting goes on at all of them: lines, people, a poll, its end (${bus})`,
+      `a meeting runs across all nodes: lines, people, a poll, and its end (${bus})`,
       { skip: bus === 'nats' && !hasNats && 'there is no nats-server' },
       async (t) => {
         const nats = bus === 'nats' ? await startOurNats() : null
@@ -135,7 +136,7 @@ suite('several nodes', { concurrency: 2 }, () => {
         await fourth.close()
         for (const member of [chair, second, third]) await member.next('removeuser')
         await haveRecord(meeting, [chair, second, third])
-        // A member who returns to a node that has unloaded the meeting is heard like everybody else.
+        // A member who returns to a node that has unloaded the meeting can post like everybody else.
         const [owning, other] = house.nodes
         assert.ok(owning && other)
         await second.close()

@@ -34,10 +34,10 @@ const logOf = async ({ house }: NodeGroup, user: string): Promise<string[]> =>
       select kind, why from plenum.presence_event where user_id = ${user} and client is null order by seq`
   ).map(({ kind, why }) => `${kind}${why === null ? '' : ` ${why}`}`)
 
-suite('presence at several nodes', { concurrency: 2 }, () => {
+suite('presence on several nodes', { concurrency: 2 }, () => {
   for (const bus of ['postgres', 'nats'])
     test(
-      `people are one, wherever their connections are (${bus})`,
+      `a user is one person, whichever nodes their connections are on (${bus})`,
       { skip: bus === 'nats' && !hasNats && 'there is no nats-server' },
       async (t) => {
         const nats = bus === 'nats' ? await startNats() : null
@@ -61,7 +61,7 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
         assert.deepEqual([(await there.hears(2)).length, (await here.hears(1)).length], [2, 1])
         const listed = (await callApi(one, 'connections?user=ada')).body as unknown as { sid: string }[]
         assert.deepEqual(listed.map(({ sid }) => sid).toSorted(), [here.sid, there.sid].toSorted())
-        // Links: both pairs, one offer each, and what is said goes over.
+        // Links: both pairs get one offer each, and their signals are relayed.
         const ben = await PresenceClient.join(one, 'ben')
         const { token } = (await ben.ask({ type: 'link', query: 'ada' })) as unknown as { token: string }
         await until('both are to offer', () =>
@@ -76,7 +76,7 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
         })
         assert.equal(await there.ended(), 4511)
         await until('they hear that it is gone', () => ben.of('peer').some(({ gone }) => gone === true))
-        // A page that was here goes on there, with all that came meanwhile.
+        // A page that was on this node resumes on the other, and gets everything that arrived meanwhile.
         here.lose()
         await until('it is lost', async () => (await send({ user: 'ada' }))['delivered'] === 0)
         const resume = { key: here.welcome['resume'], n: 1 }
@@ -101,7 +101,7 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
         assert.deepEqual(await logOf(nodes, 'ada'), ['userOnline', 'userOffline left'])
         assert.ok(ben.of('peer').some(({ closed }) => closed === true))
         assert.equal((await PresenceClient.join(other, 'ada', {}, { resume })).welcome['resumed'], false)
-        // A logout holds at once at a node whose tab has vouched for the token.
+        // A logout takes effect immediately at a node where a tab has vouched for the token.
         const hello = { type: 'hello', token: await tokenOf('fay', { iat: 5 }) }
         await PresenceClient.join(other, 'fay', {}, hello)
         assert.deepEqual((await callApi(one, 'logout', { user: 'fay' })).body, { kicked: 1, silent: 0 })
@@ -111,7 +111,7 @@ suite('presence at several nodes', { concurrency: 2 }, () => {
       },
     )
 
-  test('of a node that is killed those are offline who do not come back, once; of one that ends, too', async (t) => {
+  test('users of a node that is killed or stopped go offline once, unless they reconnect', async (t) => {
     const nodes = await openNodeGroup(t, 'postgres')
     const { house, one, other } = nodes
     for (const user of ['cleo', 'dan']) await PresenceClient.join(one, user)

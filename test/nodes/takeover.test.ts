@@ -12,7 +12,7 @@ import { until } from '../support/until.ts'
 
 const v1 = { protocols: ['plenum.v1'] }
 
-/** Lets a member in at that node. */
+/** Joins a member at that node. */
 function joinAt(house: NodesFixture, node: Plenum, meeting: MeetingFixture, index: number): Promise<Member> {
   house.out.clear()
   for (const other of house.nodes) if (other !== node) house.out.add(other)
@@ -20,7 +20,7 @@ function joinAt(house: NodesFixture, node: Plenum, meeting: MeetingFixture, inde
 }
 
 suite('when a node dies', { concurrency: 2 }, () => {
-  test('votes and ballots that were cast while the owner hung count, though the time is up when another takes over', async (t) => {
+  test('votes and ballots cast while the owner hung count, even though the time is up when another node takes over', async (t) => {
     const house = await openNodes(t, ['node', 'node', currentRuntime()], { grace: 120 })
     const { sql } = house.fixture.db
     const [owner, second, third] = house.nodes
@@ -76,7 +76,7 @@ suite('when a node dies', { concurrency: 2 }, () => {
       }
   })
 
-  test('whoever was about to join at a node that died leaves, though the join is stored only later', async (t) => {
+  test('a member who was joining at a node that died leaves, even though the join is stored only later', async (t) => {
     const house = await openNodes(t, ['node', 'node'], { grace: 1 })
     const { sql, url } = house.fixture.db
     const [owner, follower] = house.nodes

@@ -18,7 +18,9 @@ const run = promisify(execFile)
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const maxLines = 200
 
-/** The server's source with the door of docs/architecture.md, in a folder of its own, built there. */
+/**
+ * Copies the server's source to a separate folder, adds the door from docs/architecture.md, and builds it.
+ */
 async function buildWithDoor(folder: string): Promise<string> {
   for (const part of [
     'src',
@@ -56,7 +58,7 @@ async function buildWithDoor(folder: string): Promise<string> {
 }
 
 suite(
-  'a door that is added as docs/architecture.md says',
+  'a door added by following docs/architecture.md',
   { skip: currentRuntime() !== 'node' && 'what is built is played on Node' },
   () => {
     let folder: string
@@ -81,7 +83,7 @@ suite(
       return texts
     }
 
-    test('it has its flag, in the usage text and in what is refused', async () => {
+    test("the door's flag appears in the usage text and in error messages", async () => {
       const { stdout } = await runPlenum(['help'], { bundle })
       assert.match(stdout, /\n {2}-echo N {2}\(PLENUM_ECHO, default 0\)\n {8}serve an echo at/)
       const { code, stderr } = await runPlenum(['check', '-origin', '*', '-echo', 'loud'], { bundle })
@@ -91,7 +93,7 @@ suite(
       )
     })
 
-    test('what is said in its room is stored, and then heard by everybody there', async () => {
+    test("a message in the door's room is stored, then delivered to everybody in the room", async () => {
       const [one, other] = [1, 2].map(() => new WebSocket(plenum.socketUrl('/ws/echo'))) as [
         WebSocket,
         WebSocket,
@@ -116,7 +118,7 @@ suite(
       other.close()
     })
 
-    test('without its flag it is not served', async () => {
+    test('the door is not served without its flag', async () => {
       await plenum.stop()
       plenum = await startPlenum({ database: database.url, bundle })
       assert.equal((await plenum.get('/echo')).status, 404)

@@ -30,7 +30,7 @@ after(async () => {
   await rm(folder, { recursive: true })
 })
 
-test('the status page answers, whole, all the while that meetings come and go', async () => {
+test('the status page always returns a complete response while meetings start and end', async () => {
   let coming = true
   let answers = 0
   const seen = new Set<number>()
@@ -59,7 +59,7 @@ test('the status page answers, whole, all the while that meetings come and go', 
   assert.ok(answers > 10 && seen.size > 10)
 })
 
-test('the lists of the status page are empty, not null, where there is nobody', async () => {
+test('the status page has empty lists, not null, when nobody is present', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const lists = async (): Promise<unknown[]> => {
     const status = await meetingStatus(plenum, meeting.id)
@@ -78,7 +78,7 @@ test('the lists of the status page are empty, not null, where there is nobody', 
   assert.deepEqual((await lists())[0], [])
 })
 
-test('a meeting that waits for the database holds up neither the status page nor the other meetings', async () => {
+test('a meeting that waits for the database blocks neither the status page nor other meetings', async () => {
   const stuck = await createMeetingFixture(db.sql, plenum, 1)
   const other = await createMeetingFixture(db.sql, plenum, 2)
   const chair = await stuck.join(0)
@@ -97,7 +97,7 @@ test('a meeting that waits for the database holds up neither the status page nor
   await chair.next('status', ({ data }) => data.isopen)
 })
 
-test('data is a sign of life, one lost pong ends nothing, and a dead client goes', async (t) => {
+test('data counts as a sign of life, one lost pong is tolerated, and a dead client is dropped', async (t) => {
   const meeting = await createMeetingFixture(db.sql, plenum, 4)
   const mute = { autoPong: false }
   const chair = await meeting.join(0)
@@ -118,7 +118,7 @@ test('data is a sign of life, one lost pong ends nothing, and a dead client goes
   await settle(chair, talker, hesitant)
 })
 
-test('a socket file that was left behind is replaced, and the new one has the mode asked for', async () => {
+test('a leftover socket file is replaced, and the new one has the requested mode', async () => {
   const listen = joinPath(folder, 'left.sock')
   const own = await createDatabase()
   const start = (...flags: string[]) => startPlenum({ database: own.url, listen, flags })
@@ -142,7 +142,7 @@ test('a socket file that was left behind is replaced, and the new one has the mo
   await own.drop()
 })
 
-test('a missing -origin and an empty -listen are errors that say so', async () => {
+test('a missing -origin and an empty -listen give clear errors', async () => {
   for (const [args, flag] of [
     [['-dburl', db.url], '-origin'],
     [['-origin', '*', '-dburl', db.url, '-listen', ''], '-listen'],
@@ -153,7 +153,7 @@ test('a missing -origin and an empty -listen are errors that say so', async () =
   }
 })
 
-test('what an admin sends with the upgrade is done, and they are not told that they may not', async () => {
+test('commands that an admin sends along with the upgrade are executed, without a permission error', async () => {
   await Promise.all(
     Array.from({ length: 20 }, async () => {
       const meeting = await createMeetingFixture(db.sql, plenum, 2)
@@ -173,7 +173,7 @@ test('what an admin sends with the upgrade is done, and they are not told that t
   )
 })
 
-test('who is kicked has been told all that was said and refused before', async () => {
+test('a kicked member first receives all earlier messages and errors', async () => {
   await Promise.all(
     Array.from({ length: 20 }, async () => {
       const meeting = await createMeetingFixture(db.sql, plenum, 3)
@@ -196,7 +196,7 @@ test('who is kicked has been told all that was said and refused before', async (
   )
 })
 
-test('a request that is no upgrade gets 426, and a path of another shape 404', async () => {
+test('a request without an upgrade gets 426, and a malformed path 404', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 1)
   const path = `/ws/meeting/${meeting.id}/${meeting.key(0)}/0`
   assert.equal((await plenum.get(path)).status, 426)
@@ -208,7 +208,7 @@ test('a request that is no upgrade gets 426, and a path of another shape 404', a
   }
 })
 
-test('a second server on the same database lets nobody in, and says what it waits for', async () => {
+test('a second server on the same database accepts no clients, and reports what it is waiting for', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 2)
   const chair = await meeting.join(0)
   const second = await startPlenum({ database: db.url, ready: false })

@@ -12,7 +12,7 @@ import { appendMessage, initMessage, DocumentClient } from '../support/document-
 
 const open = { state: 1, allowrejoin: true } as const
 
-// Each test holds locks of its own, so that one server and one database do for all.
+// Each test holds its own locks, so one server and one database are enough for all of them.
 const db = await createDatabase()
 const { sql } = db
 const started: Plenum[] = []
@@ -42,7 +42,7 @@ async function chat(to = plenum): Promise<{ room: number; chatter: ChatClient }>
   return { room, chatter: await new ChatClient(to, await invite(sql, `user ${room}`, room)).joined() }
 }
 
-/** Somebody says this many lines and is told each of them. */
+/** The speaker sends `count` lines and receives each of them back. */
 async function talk(speaker: Member, what: string, count = 10): Promise<void> {
   for (const n of numbers(count)) {
     speaker.say(`${what} ${n}`)
@@ -69,8 +69,8 @@ async function draw(t: TestContext, id: string): Promise<DocumentClient> {
   return client
 }
 
-suite('who holds locks holds up who needs them, and nobody else', { concurrency: 3 }, () => {
-  test('an application holds ten chat rooms: their lines are stored when it lets go', async () => {
+suite('a held lock blocks only the work that needs it', { concurrency: 3 }, () => {
+  test('an application locks ten chat rooms: their lines are stored when it releases them', async () => {
     const rooms = await Promise.all(numbers(10).map(() => chat()))
     const other = await chat()
     const meeting = await createMeetingFixture(sql, plenum, 2, open)
@@ -98,7 +98,7 @@ suite('who holds locks holds up who needs them, and nobody else', { concurrency:
     await settle(ann, bob)
   })
 
-  test('the site holds the rows of nine meetings: a tenth talks, and theirs go on when it lets go', async () => {
+  test('the site locks the rows of nine meetings: a tenth keeps talking, and the nine resume on release', async () => {
     const meetings = await Promise.all(numbers(9).map(() => createMeetingFixture(sql, plenum, 2, open)))
     const people = await Promise.all(meetings.map((meeting) => meeting.joinAll(0, 1)))
     const tenth = await createMeetingFixture(sql, plenum, 3, open)
@@ -127,7 +127,7 @@ suite('who holds locks holds up who needs them, and nobody else', { concurrency:
     }
   })
 
-  test('somebody holds ten documents: others are written to, and these when they let go', async (t) => {
+  test('ten documents are locked: others stay writable, and the ten are written on release', async (t) => {
     const ids = numbers(10).map((n) => `held ${n}`)
     const clients = await Promise.all(ids.map((id) => draw(t, id)))
     const other = await draw(t, 'free')
@@ -155,7 +155,7 @@ suite('who holds locks holds up who needs them, and nobody else', { concurrency:
   })
 })
 
-test('what waits for a lock for too long is refused in words, and what is said after it is stored', async () => {
+test('a line that waits too long for a lock is refused with a message, and later lines are stored', async () => {
   await plenum.kill()
   const url = new URL(db.url)
   url.searchParams.set('statement_timeout', '1000')

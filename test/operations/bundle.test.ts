@@ -33,8 +33,8 @@ async function folder(t: TestContext): Promise<string> {
   return path
 }
 
-suite('the file', { concurrency: 4 }, () => {
-  test('building it twice gives the same bytes, and they say nothing of the machine', async (t) => {
+suite('the bundle', { concurrency: 4 }, () => {
+  test('two builds give the same bytes, which reveal nothing about the machine', async (t) => {
     const base = await folder(t)
     const files = [join(base, 'one.js'), join(base, 'other.js')]
     for (const file of files) await run(process.execPath, ['build.js', file], { cwd: root })
@@ -47,31 +47,25 @@ suite('the file', { concurrency: 4 }, () => {
     )
   })
 
-  test(
-    'a build refuses a package that is not patched',
-    { skip: isDeno && 'it is built with Node' },
-    async (t) => {
-      const base = await folder(t)
-      // patch-package names its files scope+name+1.2.3.patch.
-      const packages = (await readdir(join(root, 'patches'))).map((name) =>
-        join('node_modules', ...name.split('+').slice(0, -1)),
-      )
-      for (const path of ['check-patches.js', 'patches', ...packages])
-        await cp(join(root, path), join(base, path), { recursive: true })
-      await writeFile(join(base, 'package.json'), JSON.stringify({ type: 'module' }))
-      const check = async (): Promise<unknown> =>
-        await run(
-          process.execPath,
-          ['--eval', 'import("./check-patches.js").then((m) => m.checkPatches())'],
-          { cwd: base },
-        )
-      await check()
-      await appendFile(join(base, 'node_modules', 'postgres', 'src', 'index.js'), '\n')
-      await assert.rejects(check(), /index\.js is not as patches\/postgres\+3\.4\.9\.patch leaves it/)
-    },
-  )
+  test('the build refuses an unpatched package', { skip: isDeno && 'it is built with Node' }, async (t) => {
+    const base = await folder(t)
+    // patch-package names its files scope+name+1.2.3.patch.
+    const packages = (await readdir(join(root, 'patches'))).map((name) =>
+      join('node_modules', ...name.split('+').slice(0, -1)),
+    )
+    for (const path of ['check-patches.js', 'patches', ...packages])
+      await cp(join(root, path), join(base, path), { recursive: true })
+    await writeFile(join(base, 'package.json'), JSON.stringify({ type: 'module' }))
+    const check = async (): Promise<unknown> =>
+      await run(process.execPath, ['--eval', 'import("./check-patches.js").then((m) => m.checkPatches())'], {
+        cwd: base,
+      })
+    await check()
+    await appendFile(join(base, 'node_modules', 'postgres', 'src', 'index.js'), '\n')
+    await assert.rejects(check(), /index\.js is not as patches\/postgres\+3\.4\.9\.patch leaves it/)
+  })
 
-  test('it runs alone in a folder, by whatever name', async (t) => {
+  test('the bundle runs alone in a folder, under any name', async (t) => {
     const fixture = await openServerFixture(t)
     const base = await folder(t)
     for (const name of ['plenum.js', 'plenum.mjs', 'plenum.cjs', 'plenum']) {
@@ -84,7 +78,7 @@ suite('the file', { concurrency: 4 }, () => {
     }
   })
 
-  test('it runs whatever a package.json beside it says', async (t) => {
+  test('the bundle runs regardless of a package.json next to it', async (t) => {
     const base = await folder(t)
     for (const type of ['module', 'commonjs']) {
       const bundle = join(base, type, 'plenum.js')
@@ -97,20 +91,16 @@ suite('the file', { concurrency: 4 }, () => {
     }
   })
 
-  test(
-    'it can be started as a program, also through a link',
-    { skip: isDeno && 'it is about Node' },
-    async (t) => {
-      const base = await folder(t)
-      const link = join(base, 'plenum')
-      await symlink(builtBundle, link)
-      const path = [dirname(process.execPath), process.env['PATH']].join(delimiter)
-      const { stdout } = await run(link, ['--version'], { env: { PATH: path } })
-      assert.match(stdout, /^plenum /)
-    },
-  )
+  test('the bundle is executable, also through a link', { skip: isDeno && 'it is about Node' }, async (t) => {
+    const base = await folder(t)
+    const link = join(base, 'plenum')
+    await symlink(builtBundle, link)
+    const path = [dirname(process.execPath), process.env['PATH']].join(delimiter)
+    const { stdout } = await run(link, ['--version'], { env: { PATH: path } })
+    assert.match(stdout, /^plenum /)
+  })
 
-  test('on an older runtime it says what it needs, in one line', async () => {
+  test('on an older runtime the bundle states its requirements in one line', async () => {
     for (const [found, change] of isDeno
       ? [['Deno 1.46.3', `Object.defineProperty(Deno, 'version', { value: { deno: '1.46.3' } })`]]
       : ['18.20.4', '16.20.2', '8.0.0'].map((node) => [
@@ -147,7 +137,7 @@ suite('Deno permissions', { concurrency: 4, skip: isDeno ? false : 'they are abo
       list.length > 0 ? [`--allow-${kind}=${list.join()}`] : [],
     )
 
-  test('over TCP the two addresses are enough, and nothing of it is too much', async (t) => {
+  test('over TCP the two addresses are sufficient, and every permission is necessary', async (t) => {
     const fixture = await openServerFixture(t)
     const listen = `127.0.0.1:${await freePort()}`
     const lists = { net: [listen, new URL(fixture.db.url).host], env, sys }
@@ -171,7 +161,7 @@ suite('Deno permissions', { concurrency: 4, skip: isDeno ? false : 'they are abo
     }
   })
 
-  test('over Unix sockets the files of the two are enough', async (t) => {
+  test('over Unix sockets, access to the two socket files is sufficient', async (t) => {
     const fixture = await openServerFixture(t)
     const { sql, name, url } = fixture.db
     const listen = join(await folder(t), 'socket')
@@ -187,7 +177,7 @@ suite('Deno permissions', { concurrency: 4, skip: isDeno ? false : 'they are abo
       sys,
     })
     const database = `host=${setting?.folder} port=${port} user=postgres dbname=${name}`
-    // Twice: the second one finds the file of the first one.
+    // Run twice, so that the second server finds the first one's file.
     for (const end of ['kill', 'stop'] as const) {
       const plenum = await fixture.start({ listen, database, runtimeFlags })
       await serves(sql, plenum)

@@ -28,7 +28,7 @@ async function complaint(args: string[], env: Record<string, string> = {}): Prom
   return stderr
 }
 
-/** `plenum health` says where it has found nobody: which -listen counts. */
+/** Returns the effective -listen, which `plenum health` names when nothing answers there. */
 async function listenOf(args: string[], env: Record<string, string> = {}): Promise<string | undefined> {
   const { code, stdout, stderr } = await runPlenum(['health', ...args], { env })
   assert.equal(code, 1)
@@ -43,14 +43,15 @@ async function folder(t: TestContext): Promise<string> {
 }
 
 suite('command line', { concurrency: 4 }, () => {
-  // How flags, their values and their twins are read is tested beside src/config/config.ts.
-  test('a flag counts, then the environment', async () => {
+  // The parsing of flags, their values and their environment variables is tested next to
+  // src/config/config.ts.
+  test('a flag takes precedence over the environment', async () => {
     const wanted = `127.0.0.1:${await freePort()}`
     assert.equal(await listenOf([], { PLENUM_LISTEN: wanted }), wanted)
     assert.equal(await listenOf([`--listen=${wanted}`], { PLENUM_LISTEN: 'nowhere' }), wanted)
   })
 
-  test('what cannot be taken ends the start with status 2 and one line that names it', async () => {
+  test('an invalid argument aborts startup with status 2 and one line that names it', async () => {
     const twin = await complaint(['check'], { PLENUM_ORIGIN: 'example.org' })
     assert.match(twin, /^plenum: -origin \(from PLENUM_ORIGIN\) takes /)
     assert.match(await complaint(['-origin', '*', '-port', '8199']), /^plenum: -port is not a flag: /)
@@ -58,7 +59,7 @@ suite('command line', { concurrency: 4 }, () => {
     assert.match(await complaint([]), /^plenum: -origin is required/)
   })
 
-  test('of a file that cannot be read it is said why', async () => {
+  test('the error for an unreadable file gives the reason', async () => {
     const line = await complaint(['-config', '/nowhere/plenum'])
     assert.match(line, /^plenum: -config takes .*: \/nowhere\/plenum cannot be read: it does not exist/)
     for (const [args, end] of [
@@ -71,7 +72,7 @@ suite('command line', { concurrency: 4 }, () => {
       assert.match(await complaint(['-origin', '*', ...args]), end)
   })
 
-  test('every command says in one line which database cannot be reached, and what to do', async (t) => {
+  test('every command reports in one line which database is unreachable, and what to do', async (t) => {
     const fixture = await openServerFixture(t)
     const port = await freePort()
     const mute = createServer((socket) => socket.on('error', () => undefined).destroy())
@@ -111,7 +112,7 @@ suite('command line', { concurrency: 4 }, () => {
       )
   })
 
-  test('no password is ever said', async (t) => {
+  test('no password is ever printed', async (t) => {
     const fixture = await openServerFixture(t)
     const { password } = new URL(fixture.db.url)
     const refused = await complaint(['check'], { PLENUM_ORIGIN: '*', PLENUM_DBURL: 'host=h s3cret' })
@@ -133,7 +134,7 @@ suite('command line', { concurrency: 4 }, () => {
     const told = await runPlenum(['--version'])
     assert.deepEqual([told.code, told.stderr], [0, ''])
     assert.match(told.stdout, new RegExp(`^plenum ${version} \\(${runtime} \\d+\\.`))
-    // The former is answered before the program begins.
+    // `--version` is handled before the program proper starts.
     assert.deepEqual(await runPlenum(['version']), told)
     const { code, stdout, stderr } = await runPlenum(['help'])
     assert.deepEqual([code, stderr], [0, ''])
@@ -141,7 +142,7 @@ suite('command line', { concurrency: 4 }, () => {
     assert.match(stdout, /\bmigrate\b/)
   })
 
-  test('migrate makes the schema and says so; done again it changes nothing', async (t) => {
+  test('migrate creates the schema and reports it; a second run changes nothing', async (t) => {
     const { db } = await openServerFixture(t, {}, createDatabase({ isNew: true }))
     const made = await runPlenum(['migrate', '-dburl', db.url])
     assert.equal(made.code, 0)
@@ -152,7 +153,7 @@ suite('command line', { concurrency: 4 }, () => {
     assert.deepEqual({ ...(await db.sql`select * from plenum.migration`)[0] }, { ...before })
   })
 
-  test('check is content with a configuration and a database that are fine, and names what is not', async (t) => {
+  test('check accepts a valid configuration and database, and names any problem', async (t) => {
     const { db } = await openServerFixture(t)
     const { code, stdout, stderr } = await runPlenum(['check', '-origin', '*', '-dburl', db.url])
     assert.deepEqual({ code, stderr }, { code: 0, stderr: '' })
@@ -170,7 +171,7 @@ suite('command line', { concurrency: 4 }, () => {
     assert.match(bad.stderr, /^plenum: .*missing membership_meeting$/)
   })
 
-  test('check tries to write: a role that cannot, a trigger that refuses and a socket without a folder are named', async (t) => {
+  test('check tries a write, and reports a role that cannot write, a rejecting trigger and a socket without a folder', async (t) => {
     const { db } = await openServerFixture(t)
     const check = (...more: string[]) =>
       runPlenum(['check', '-origin', 'https://*.example.org', '-dburl', db.url, ...more])
@@ -215,7 +216,7 @@ suite('command line', { concurrency: 4 }, () => {
     )
   })
 
-  test('health says whether the server at -listen is ready', async (t) => {
+  test('health reports whether the server at -listen is ready', async (t) => {
     const fixture = await openServerFixture(t)
     const path = join(await folder(t), 'socket')
     const port = await freePort()
@@ -248,7 +249,7 @@ suite('command line', { concurrency: 4 }, () => {
     assert.match(dead.stderr, /^no answer: .*ENOENT/)
   })
 
-  test('unban lets in whom a kick has banned, while the server is running', async (t) => {
+  test('unban lets a member banned by a kick rejoin, while the server is running', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2)
@@ -273,7 +274,7 @@ suite('command line', { concurrency: 4 }, () => {
 })
 
 suite('commands for members', { concurrency: 4, skip: isDeno && 'it is the same on both runtimes' }, () => {
-  test('kick ends a connection as an admin does, by a name too, and admit lets in who comes late', async (t) => {
+  test('kick disconnects a member as an admin would, also by name, and admit lets a latecomer join', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 4)
@@ -314,7 +315,7 @@ suite('commands for members', { concurrency: 4, skip: isDeno && 'it is the same 
     await settle(other)
   })
 
-  test('health says where it has asked, and that it may be elsewhere', async (t) => {
+  test('health reports which address it queried, and that the server may answer at another', async (t) => {
     const fixture = await openServerFixture(t)
     const adminListen = `127.0.0.1:${await freePort()}`
     const plenum = await fixture.start({ flags: ['-adminlisten', adminListen], readyAt: adminListen })
@@ -327,5 +328,3 @@ suite('commands for members', { concurrency: 4, skip: isDeno && 'it is the same 
     assert.equal((await runPlenum(['health', '-adminlisten', adminListen])).code, 0)
   })
 })
-
-suite('listeners', { concurrency: 4 }, () => {})

@@ -26,7 +26,7 @@ const open = { state: 1, allowrejoin: true } as const
 
 type Cluster = Awaited<ReturnType<typeof createCluster>>
 
-/** A PostgreSQL for the tests of this suite, which stop or freeze it one after the other. */
+/** A PostgreSQL for this suite, whose tests take turns stopping or freezing it. */
 function ownCluster(): {
   readonly postgres: Postgres
   open(t: TestContext, options?: ServerFixtureOptions): Promise<ServerFixture>
@@ -78,7 +78,7 @@ async function assertAllSaw(meeting: MeetingFixture, members: Member[]): Promise
   }
 }
 
-/** The database as it is reached by somebody else. */
+/** The database's URL with some of its parts replaced. */
 function urlFor(
   url: string,
   changes: { user?: string; password?: string; port?: number; database?: string; lockTimeout?: string },
@@ -96,7 +96,7 @@ suite('database', { concurrency: 4 }, () => {
   suite('stopped and started', { concurrency: 1 }, () => {
     const cluster = ownCluster()
     for (const mode of ['fast', 'immediate'] as const)
-      test(`PostgreSQL stops (${mode}) and starts: connections stay, commands are refused, and all goes on by itself`, async (t) => {
+      test(`PostgreSQL stops (${mode}) and restarts: connections stay open, commands are refused, and recovery is automatic`, async (t) => {
         const fixture = await cluster.open(t, { grace: 2 })
         const plenum = await fixture.start()
         const meeting = await createMeetingFixture(fixture.db.sql, plenum, 5, open)
@@ -158,7 +158,7 @@ suite('database', { concurrency: 4 }, () => {
         assert.equal(losses.length, 1, 'it says so once, not every time')
       })
 
-    test('a server that is started before its database waits, says so, and serves when it comes', async (t) => {
+    test('a server started before its database waits, reports that, and serves once the database is up', async (t) => {
       const fixture = await cluster.open(t)
       const meeting = await createMeetingFixture(
         fixture.db.sql,
@@ -181,7 +181,7 @@ suite('database', { concurrency: 4 }, () => {
   suite('frozen', () => {
     const cluster = ownCluster()
 
-    test('PostgreSQL is frozen for long and thaws', { concurrency: 2 }, async (t) => {
+    test('PostgreSQL is frozen for a long time, then resumes', { concurrency: 2 }, async (t) => {
       const fixture = await cluster.open(t, { grace: 2 })
       const plenum = await fixture.start()
       const meeting = await createMeetingFixture(fixture.db.sql, plenum, 3, open)
@@ -192,30 +192,33 @@ suite('database', { concurrency: 4 }, () => {
       const otherMember = await otherMeeting.join(0)
       await cluster.postgres.freeze()
 
-      const goesOn = t.test('nobody is told what is not stored, and all goes on', async () => {
-        const [chair, ann, bob] = members
-        const seen = bob.frames.length
-        ann.say('into the ice')
-        // It is on its way for 15 seconds before it counts as lost; others are told sooner that nothing works.
-        for (let n = 1; errorsOf(bob).length === 0; n++) {
-          bob.say(`bob ${n}`)
-          await wait(500)
-        }
-        assert.deepEqual(errorsOf(ann), [])
-        await until('ann is told', () => errorsOf(ann).length > 0, 25_000)
-        assert.deepEqual(
-          bob.frames.slice(seen).filter(({ type }) => type !== 'error'),
-          [],
-        )
-        cluster.postgres.thaw()
-        await recovered(members)
-        await settle(ann, bob, chair)
-        await assertAllSaw(meeting, members)
-        assert.deepEqual(new Set(members.flatMap(errorsOf)), new Set([unavailable]))
-        const left = (await meeting.texts()).filter((text) => text.includes('left'))
-        assert.deepEqual(left, [])
-      })
-      const ends = t.test('a server that gets SIGTERM meanwhile ends within 10 s', async () => {
+      const goesOn = t.test(
+        'nothing is announced unless it is stored, and the meeting continues',
+        async () => {
+          const [chair, ann, bob] = members
+          const seen = bob.frames.length
+          ann.say('into the ice')
+          // A write is in flight for 15 seconds before it counts as lost; other members get an error sooner.
+          for (let n = 1; errorsOf(bob).length === 0; n++) {
+            bob.say(`bob ${n}`)
+            await wait(500)
+          }
+          assert.deepEqual(errorsOf(ann), [])
+          await until('ann is told', () => errorsOf(ann).length > 0, 25_000)
+          assert.deepEqual(
+            bob.frames.slice(seen).filter(({ type }) => type !== 'error'),
+            [],
+          )
+          cluster.postgres.thaw()
+          await recovered(members)
+          await settle(ann, bob, chair)
+          await assertAllSaw(meeting, members)
+          assert.deepEqual(new Set(members.flatMap(errorsOf)), new Set([unavailable]))
+          const left = (await meeting.texts()).filter((text) => text.includes('left'))
+          assert.deepEqual(left, [])
+        },
+      )
+      const ends = t.test('a server that gets SIGTERM meanwhile exits within 10 s', async () => {
         otherMember.say('into the ice')
         assert.equal(await otherPlenum.stop('SIGTERM', 10), 0)
         assert.equal((await otherMember.closed).code, 1006)
@@ -224,7 +227,7 @@ suite('database', { concurrency: 4 }, () => {
     })
   })
 
-  suite('sessions that end', () => {
+  suite('terminated sessions', () => {
     for (const [how, end] of [
       ['all at once', (sql: Sql) => sql`select pg_terminate_backend(pid) from (${sessions(sql)}) s`],
       [
@@ -237,7 +240,7 @@ suite('database', { concurrency: 4 }, () => {
         },
       ],
     ] as const)
-      test(`sessions are ended ${how} under talk: connections stay, and everyone has each line once`, async (t) => {
+      test(`sessions are terminated ${how} during a conversation: connections stay open, and everyone gets each line once`, async (t) => {
         const fixture = await openServerFixture(t, { grace: 2 })
         const plenum = await fixture.start()
         const { sql } = fixture.db
@@ -274,7 +277,10 @@ suite('database', { concurrency: 4 }, () => {
   })
 
   suite('a write whose outcome is unknown', () => {
-    /** Does what `act` sends, as far as the database: its answer, and all connections, are lost on the way. */
+    /**
+     * Lets the command that `act` sends reach the database, then drops the response and all database
+     * connections.
+     */
     async function loseAnswer(t: TestContext, act: (meeting: MeetingFixture, members: Member[]) => void) {
       const fixture = await openServerFixture(t, { grace: 2 })
       const { sql, url } = fixture.db
@@ -289,7 +295,7 @@ suite('database', { concurrency: 4 }, () => {
       for (const member of members) await member.next('poll', ({ data }) => data !== null)
       await settle(...members)
       const before = await meeting.texts()
-      // The foreign keys are looked at last, by the commit itself: it is stopped there.
+      // Foreign keys are checked last, by the commit itself, so that is where the write blocks.
       const held = await holdTransaction(
         url,
         (tx) => tx`select from membership_meeting where id = ${meeting.id} for update`,
@@ -303,14 +309,14 @@ suite('database', { concurrency: 4 }, () => {
       return { sql, meeting, members, before }
     }
 
-    test('a vote: the voter is asked to try again, and what was stored is told once', async (t) => {
+    test('a vote: the voter is asked to retry, and the stored vote is announced once', async (t) => {
       const { sql, meeting, members, before } = await loseAnswer(t, (_, [, ann]) =>
         ann?.send({ type: 'vote', question: newPoll.question, vote: 1 }),
       )
       const [chair, ann, bob] = members
       assert.equal((await ann.next('error')).msg, unavailable)
       for (const member of members) await member.next('poll', ({ data }) => data?.tally[1] === 1)
-      // They try again: that changes nothing.
+      // The retry changes nothing.
       ann.send({ type: 'vote', question: newPoll.question, vote: 1 })
       await settle(ann, bob, chair)
       await assertAllSaw(meeting, members)
@@ -323,7 +329,7 @@ suite('database', { concurrency: 4 }, () => {
       assert.deepEqual([chair, bob].flatMap(errorsOf), [])
     })
 
-    test('a kick: the admin is asked to try again, and who was kicked is out', async (t) => {
+    test('a kick: the admin is asked to retry, and the kicked member is disconnected', async (t) => {
       const { meeting, members, before } = await loseAnswer(t, (meeting, [chair]) =>
         chair?.send({ type: 'kick', user: meeting.user(2), canrejoin: false }),
       )
@@ -347,7 +353,7 @@ suite('database', { concurrency: 4 }, () => {
       assert.deepEqual(await meeting.texts(), [...before, kick])
     })
 
-    test('a line: the speaker is asked to try again, and all see it once', async (t) => {
+    test('a line: the speaker is asked to retry, and everyone sees it once', async (t) => {
       const { meeting, members, before } = await loseAnswer(t, (_, [, ann]) => ann?.say('heard?'))
       const [chair, ann, bob] = members
       assert.equal((await ann.next('error')).msg, unavailable)
@@ -358,7 +364,7 @@ suite('database', { concurrency: 4 }, () => {
     })
   })
 
-  suite('set up wrongly', () => {
+  suite('misconfigured', () => {
     for (const [what, changes, expected] of [
       [
         'a wrong password',
@@ -368,7 +374,7 @@ suite('database', { concurrency: 4 }, () => {
       ['an unknown user', { user: 'nobody', password: 'wrongsecret' }, /28P01: .* user "nobody"/],
       ['a missing database', { database: 'nowhere' }, /3D000: database "nowhere" does not exist/],
     ] as const)
-      test(`${what} ends the start with one clear line and without the password`, async (t) => {
+      test(`${what} aborts startup with one clear line that omits the password`, async (t) => {
         const { db } = await openServerFixture(t)
         const url = urlFor(db.url, changes)
         for (const command of ['serve', 'check', 'migrate']) {
@@ -384,7 +390,7 @@ suite('database', { concurrency: 4 }, () => {
         }
       })
 
-    test("a database that is not the site's is named as such", async (t) => {
+    test("a database that is not the site's is reported as such", async (t) => {
       const { db } = await openServerFixture(t)
       await db.sql`drop table membership_meetingmessagelog`
       const { code, stderr } = await runPlenum(['check', '-origin', '*', '-dburl', db.url])
@@ -393,47 +399,50 @@ suite('database', { concurrency: 4 }, () => {
     })
   })
 
-  suite("a role that is not the owner serves with the rights that the server's own messages name", () => {
-    for (const choice of ['first', 'second'] as const)
-      test(`the ${choice} way to the schema`, async (t) => {
+  suite(
+    "a role that is not the owner can serve with the privileges that the server's messages ask for",
+    () => {
+      for (const choice of ['first', 'second'] as const)
+        test(`the ${choice} suggested way to create the schema`, async (t) => {
+          const fixture = await openServerFixture(t)
+          const role = await createRole(t, fixture.db)
+          const named = await walk(fixture.db, role, choice)
+          assert.ok(named.length > 0)
+          await assertServes(fixture, role)
+        })
+
+      test('a schema that the owner has migrated', async (t) => {
         const fixture = await openServerFixture(t)
+        assert.equal((await runPlenum(['migrate', '-dburl', fixture.db.url])).code, 0)
         const role = await createRole(t, fixture.db)
-        const named = await walk(fixture.db, role, choice)
-        assert.ok(named.length > 0)
+        await walk(fixture.db, role, 'first')
         await assertServes(fixture, role)
       })
 
-    test('a schema that the owner has migrated', async (t) => {
-      const fixture = await openServerFixture(t)
-      assert.equal((await runPlenum(['migrate', '-dburl', fixture.db.url])).code, 0)
-      const role = await createRole(t, fixture.db)
-      await walk(fixture.db, role, 'first')
-      await assertServes(fixture, role)
-    })
-
-    test('record ids from a sequence, as older releases of Django made them', async (t) => {
-      const fixture = await openServerFixture(t)
-      await fixture.db.sql.unsafe(`
+      test('record ids that come from a sequence, as in older Django releases', async (t) => {
+        const fixture = await openServerFixture(t)
+        await fixture.db.sql.unsafe(`
         alter table membership_meetingmessagelog alter column id drop identity;
         create sequence membership_meetingmessagelog_id_seq owned by membership_meetingmessagelog.id;
         alter table membership_meetingmessagelog
           alter column id set default nextval('membership_meetingmessagelog_id_seq')`)
-      const role = await createRole(t, fixture.db)
-      await walk(fixture.db, role, 'first')
-      await assertServes(fixture, role)
-    })
-  })
+        const role = await createRole(t, fixture.db)
+        await walk(fixture.db, role, 'first')
+        await assertServes(fixture, role)
+      })
+    },
+  )
 })
 
 const sessions = (sql: Sql) =>
   sql<{ pid: number }[]>`
     select pid from pg_stat_activity where datname = current_database() and application_name = 'plenum'`
 
-/** A role that may log in, and nothing else. Its name has to be quoted. */
+/** Creates a role that can only log in. Its name needs quoting. */
 async function createRole(t: TestContext, db: Database): Promise<{ name: string; url: string }> {
   const name = `Meetings-${randomBytes(4).toString('hex')}`
   await db.sql.unsafe(`create role "${name}" login password 'walker'`)
-  // The house's database goes first, and with it what is granted there.
+  // The fixture's database is dropped first, and its grants with it.
   t.after(async () => {
     await administrator(db.url).unsafe(`drop role "${name}"`)
   })
@@ -448,7 +457,7 @@ async function walk(db: Database, role: { url: string }, choice: 'first' | 'seco
     if (code === 0) return named
     assert.equal(code, 1)
     const statements = stderr.match(/(?:CREATE|GRANT|ALTER) [^;]+/g) ?? []
-    // Alternatives stand on lines of their own.
+    // Each alternative is on its own line.
     const isChoice = stderr.includes('run one of these:')
     assert.equal(stderr.split('\n').length, isChoice ? 1 + statements.length : 1, stderr)
     const chosen = isChoice ? statements.slice(choice === 'first' ? 0 : -1).slice(0, 1) : statements

@@ -13,12 +13,12 @@ import { scaledTimeout } from '../support/timeouts.ts'
 import { currentRuntime } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-// `npm start`, without its build: what it says is to be opened can be, also from another device.
+// Tests `npm start` without its build: the links that it prints can be opened, also from another device.
 
 const start = fileURLToPath(new URL('../../demo/start.ts', import.meta.url))
 const skip = currentRuntime() !== 'node' && 'it starts the server on Node'
 
-/** The second identity comes online, and the first one sees it and may link with it. */
+/** The second user comes online; the first one sees them and can link with them. */
 async function meetBen(ada: Page, ben: Page, home: string): Promise<void> {
   ben.setDefaultTimeout(scaledTimeout(30_000))
   await ben.goto(home)
@@ -42,11 +42,11 @@ suite('the demo', { skip }, () => {
   const noLan = lanAddress() === null && 'this machine is in no network'
 
   test(
-    'with --lan it is had at an address of the network; its first page lists all links',
+    'with --lan the demo is reachable at a network address, and its home page lists all links',
     { skip: noChromium || noLan },
     async (t) => {
       const folder = await mkdtemp(join(tmpdir(), 'plenum-demo-'))
-      // PostgreSQL's account has to reach it, where we are root.
+      // When running as root, PostgreSQL's account needs access to this folder.
       await chmod(folder, 0o755)
       const demo = spawn(process.execPath, ['--import', 'tsx', start, '--lan', '--folder', folder])
       const ended = once(demo, 'exit')
@@ -93,7 +93,7 @@ suite('the demo', { skip }, () => {
     },
   )
 
-  test('what it does not know it says, and starts nothing', async () => {
+  test('the demo reports an unknown argument, and starts nothing', async () => {
     const demo = spawn(process.execPath, ['--import', 'tsx', start, '--wlan'])
     let said = ''
     demo.stderr.on('data', (part: Buffer) => (said += part.toString()))

@@ -18,7 +18,7 @@ const read = (path: string): string =>
 const operations = read('docs/operations.md')
 const protocol = read('docs/protocol.md')
 
-/** The texts in backticks that the entries of the list below a heading begin with. */
+/** Returns the backticked text at the start of each entry in the list below a heading. */
 function listed(text: string, heading: string): string[] {
   const [section = ''] = (text.split(`\n${heading}\n`)[1] ?? '').split('\n#')
   const found = Array.from(section.matchAll(/^- `([^`]+)`(?::|$)/gm), ([, entry = '']) => entry)
@@ -31,7 +31,7 @@ const filesIn = (folder: string): string[] =>
   readdirSync(joinPath(root, folder), { recursive: true, encoding: 'utf8' }).map(
     (file) => `${folder}/${file}`,
   )
-/** The pages for people, by their paths. */
+/** The paths of the documentation pages. */
 const pages = [
   ...readdirSync(root).filter((file) => file.endsWith('.md')),
   ...filesIn('docs').filter((file) => file.endsWith('.md')),
@@ -40,7 +40,7 @@ const pages = [
 /** Strips the code blocks from a page. */
 const prose = (text: string): string => text.replace(/^ *```.*?^ *```$/gms, '').replace(/^ {4}.*$/gm, '')
 
-/** The anchors of a page's headings, as forges make them. */
+/** The anchors of a page's headings, as code hosting sites generate them. */
 const anchors = (text: string): string[] =>
   Array.from(prose(text).matchAll(/^#+ (.+)$/gm), ([, heading = '']) =>
     heading
@@ -70,11 +70,11 @@ test('people are "they" in code, tests and docs', () => {
   )
 })
 
-test('docs/flags.md is what the tables of flags say (npm run docs writes it)', () => {
+test('docs/flags.md matches the flag tables (npm run docs generates it)', () => {
   assert.equal(read('docs/flags.md'), flagsDocument())
 })
 
-test('the first page is short, and no table is wider than somebody can read as text', () => {
+test('the README is short, and no table is too wide to read as plain text', () => {
   assert.ok(Buffer.byteLength(read('README.md')) < 8192)
   const wide = pages.flatMap((page) =>
     read(page)
@@ -85,7 +85,7 @@ test('the first page is short, and no table is wider than somebody can read as t
   assert.deepEqual(wide, [])
 })
 
-test('links between pages lead to files and headings that are there', () => {
+test('links between pages point to existing files and headings', () => {
   const dead = pages.flatMap((page) =>
     Array.from(
       prose(read(page)).matchAll(/\]\(([^)\s]+)\)|(?:src|srcset)="([^"]+)"/g),
@@ -105,7 +105,7 @@ test('links between pages lead to files and headings that are there', () => {
   assert.deepEqual(dead, [])
 })
 
-test('files and functions that docs/architecture.md and the decisions name are in the code', () => {
+test('the files and functions named in docs/architecture.md and the decisions exist', () => {
   const sources = filesIn('src').filter((file) => /(?<!\.test)\.tsx?$/.test(file))
   const all = sources.map(read).join('\n')
   const isThere = (path: string): boolean => existsSync(joinPath(root, sourcePath(path)))
@@ -130,7 +130,7 @@ test('files and functions that docs/architecture.md and the decisions name are i
   assert.deepEqual(unknown, [])
 })
 
-test('the tests that docs/promises.md names are there', () => {
+test('the tests named in docs/promises.md exist', () => {
   const promises = read('docs/promises.md')
   const tests = filesIn('test').flatMap(
     (file) => /^test\/(?:\w+\/)?([\w-]+)\.test\.ts$/.exec(file)?.[1] ?? [],
@@ -150,12 +150,12 @@ test('the tests that docs/promises.md names are there', () => {
   )
 })
 
-test('CHANGELOG.md knows the version', () => {
+test('CHANGELOG.md mentions the current version', () => {
   const { version } = JSON.parse(read('package.json')) as { version: string }
   assert.ok(read('CHANGELOG.md').includes(`\n## [${version}] - `))
 })
 
-/** Pages name a file of the server by its path below src/. */
+/** Pages refer to a server file by its path below src/. */
 const sourcePath = (path: string): string => (existsSync(joinPath(root, path)) ? path : `src/${path}`)
 
 test('docs/operations.md names the permissions that the server is tested with under Deno', () => {
@@ -211,7 +211,7 @@ function errorTexts(): RegExp[] {
 
 type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
 
-/** Names and kinds of everything in a JSON value; a list is known by its first entry. */
+/** Describes the field names and types of a JSON value. A list is represented by its first entry. */
 function shape(value: Json): string {
   if (value === null) return 'null'
   if (Array.isArray(value)) return value.length > 0 ? `[${shape(value[0] ?? null)}]` : '[]'
@@ -223,7 +223,7 @@ function shape(value: Json): string {
 }
 
 const examples = blocks(protocol, 'json').map((text) => JSON.parse(text) as { [key: string]: Json })
-/** The server says `message` too, but with its text in `data`. */
+/** The server also sends `message` frames, but with the text in `data`. */
 const isCommand = ({ type, message, data }: { [key: string]: Json }): boolean =>
   type === 'vote' ||
   type === 'newpoll' ||
@@ -256,7 +256,7 @@ before(async () => {
 })
 after(() => database.drop())
 
-test('with the rights that docs/operations.md grants and no other a meeting can be held, with frames like the documented ones', async () => {
+test('the privileges granted in docs/operations.md are enough to hold a meeting, and its frames match the documented ones', async () => {
   const { sql, name } = database
   const { role, url } = await createRole(database)
   const check = ['check', '-origin', '*', '-dburl', url]
@@ -329,7 +329,7 @@ test('with the rights that docs/operations.md grants and no other a meeting can 
       assert.ok(seen.has(shape(example)), `nothing was like ${JSON.stringify(example)}`)
 })
 
-test('a role that does not own the schema is told what it lacks, and what docs/operations.md grants will do', async (t) => {
+test('a role that does not own the schema is told which privileges it lacks, and the grants in docs/operations.md suffice', async (t) => {
   const own = await createDatabase()
   t.after(() => own.drop())
   const { role, url } = await createRole(own)
@@ -352,7 +352,7 @@ test('a role that does not own the schema is told what it lacks, and what docs/o
   await own.sql.unsafe(/run: (.*)/.exec(stderr)?.[1] ?? '')
   assert.equal((await check()).code, 0)
   await own.sql.unsafe(`revoke usage on schema plenum from ${role}`)
-  // A table of a later version.
+  // A table from a later version.
   await own.sql.unsafe(`grant usage on schema plenum to ${role}; create table plenum.later (id integer)`)
   assert.equal((await check()).code, 0)
 })

@@ -19,7 +19,7 @@ after(async () => {
   await db.drop()
 })
 
-test('a meeting is opened, talks, votes and ends, and its record is what was said', async () => {
+test('a meeting opens, talks, votes and ends, and its record matches what was said', async () => {
   const meeting = await createMeetingFixture(sql, plenum, 2)
   const [chair, member] = await meeting.joinAll(0, 1)
   chair.send({ type: 'open' })
@@ -40,7 +40,7 @@ test('a meeting is opened, talks, votes and ends, and its record is what was sai
   assert.equal(page.status, 200)
 })
 
-test('what is said in a chat room is heard there, and by who comes later', async () => {
+test('a chat message reaches the clients in the room, and those that join later', async () => {
   const [ann, bob] = [
     await new ChatClient(plenum, await invite(sql, 'Ann', 1)).joined(),
     await new ChatClient(plenum, await invite(sql, 'Bob', 1)).joined(),
@@ -51,7 +51,7 @@ test('what is said in a chat room is heard there, and by who comes later', async
   await late.hears('Hello')
 })
 
-test('what is appended to a document is had by who is there, and by who comes later', async () => {
+test('data appended to a document reaches connected clients, and those that connect later', async () => {
   const id = randomBytes(9).toString('base64url')
   const open = async (): Promise<DocumentClient> => {
     const client = await new DocumentClient(plenum).opened()
@@ -67,7 +67,8 @@ test('what is appended to a document is had by who is there, and by who comes la
   assert.equal(late.all('append')[0]?.data.toString(), 'drawn')
 })
 
-test('the routes of all doors are found by one regular expression', async () => {
-  // A path that has a word where another has a parameter makes Hono take a router that is ten times as slow, for all.
+test('the routes of all doors are matched by one regular expression', async () => {
+  // If one path has a literal where another has a parameter, Hono uses a ten times slower router for all
+  // routes.
   assert.match((await allRoutes()).router, /RegExpRouter/)
 })

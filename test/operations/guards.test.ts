@@ -54,7 +54,7 @@ after(async () => {
   await rm(folder, { recursive: true })
 })
 
-/** Starts the server without guards, attacks it and says whether it lives on. */
+/** Starts the server without guards, attacks it, and returns whether it survived. */
 async function unguardedSurvives(attack: (port: number) => Promise<void>): Promise<boolean> {
   const port = await freePort()
   const [file, args] = isDeno ? [denoBinary, ['run', '--quiet', '-A']] : [process.execPath, []]
@@ -71,7 +71,7 @@ async function unguardedSurvives(attack: (port: number) => Promise<void>): Promi
     () => null,
     (error: unknown) => error,
   )
-  // Whether it has died is known only after it had its time to.
+  // Give the server time to die before checking.
   const lives = await Promise.race([exited, wait(2000, true)])
   child.kill('SIGKILL')
   await exited
@@ -79,7 +79,7 @@ async function unguardedSurvives(attack: (port: number) => Promise<void>): Promi
   return lives
 }
 
-/** The members notice nothing of the attack, neither while it goes on nor afterwards. */
+/** Asserts that members notice nothing of the attack, during it or afterwards. */
 async function plenumIsUndisturbed(attack: () => Promise<void>): Promise<void> {
   const { pid } = plenum
   await Promise.all([attack(), company.confer()])
@@ -119,10 +119,10 @@ async function sendAndListen(websocket: RawWebSocket, frame: Buffer): Promise<st
   return await Promise.race([websocket.firstText(), wait(scaledTimeout(20_000), undefined, { ref: false })])
 }
 
-suite('what ends a server that uses the websocket adapter as it is', () => {
+suite('attacks that break a server using the websocket adapter without guards', () => {
   test('a reset while a handler waits before the upgrade', async () => {
     assert.equal(await unguardedSurvives((port) => resetDuringUpgrade(port, '/slow')), false)
-    // Here the door waits after the upgrade: for the database, which is held.
+    // Here the door waits after the upgrade, for the database, which is blocked.
     const held = await holdTransaction(
       db.url,
       (tx) => tx`lock table membership_membermeetingkey in access exclusive mode`,
@@ -132,12 +132,12 @@ suite('what ends a server that uses the websocket adapter as it is', () => {
     await plenumIsUndisturbed(() => resetDuringUpgrade(plenum.port, path))
   })
 
-  test('an upgrade request whose target is no URL', async () => {
+  test('an upgrade request whose target is not a URL', async () => {
     assert.equal(await unguardedSurvives(unparsableTarget), false)
     await plenumIsUndisturbed(() => unparsableTarget(plenum.port))
   })
 
-  test('a handler of messages that rejects', async () => {
+  test('a message handler that rejects', async () => {
     const failing = async (port: number): Promise<void> => {
       const websocket = await openRawWebSocket(port, '/ws')
       websocket.connection.write(clientFrame('fail'))
@@ -145,7 +145,7 @@ suite('what ends a server that uses the websocket adapter as it is', () => {
       websocket.connection.socket.destroy()
     }
     assert.equal(await unguardedSurvives(failing), false)
-    // The door's work on a frame can only fail by the database: here for a line that it refuses to store.
+    // Only the database can make the door's handling of a frame fail: here it refuses to store a line.
     await db.sql`
       alter table membership_meetingmessagelog add constraint refused check (message <> 'refuse this')`
     await plenumIsUndisturbed(async () => {
@@ -161,7 +161,7 @@ suite('what ends a server that uses the websocket adapter as it is', () => {
     await db.sql`alter table membership_meetingmessagelog drop constraint refused`
   })
 
-  test('a frame of 60 MiB is taken whole', async () => {
+  test('a 60 MiB frame, which an unguarded server accepts in full', async () => {
     let answer: string | undefined
     await unguardedSurvives(async (port) => {
       const websocket = await openRawWebSocket(port, '/ws')
@@ -179,7 +179,7 @@ suite('what ends a server that uses the websocket adapter as it is', () => {
     })
   })
 
-  test('a plain request with the header of an upgrade is told what is missing', async () => {
+  test('a plain request with an upgrade header gets a response that explains what is missing', async () => {
     for (const method of ['GET', 'HEAD']) {
       const connection = await openRaw(plenum.port)
       connection.write(upgradeRequest(path, { method, headers: { Connection: 'close' } }))

@@ -55,19 +55,19 @@ const foreign = [
 
 for (const [where, address] of [
   ['-adminlisten', admin],
-  ['a Unix socket of everything', socket],
+  ['a Unix socket that serves everything', socket],
 ] as const)
   suite(`the operator's pages on ${where}`, () => {
-    test('are answered under an address, localhost and the names that are given', async () => {
+    test('are served under an IP address, localhost and the configured names', async () => {
       for (const host of [...own, 'status.example.org'])
         assert.equal((await fetchFrom(address, '/livez', { host })).status, 200, host)
     })
 
-    test('are answered in HTTP/1.0, which has no Host: load balancers ask so', async () => {
+    test('are served over HTTP/1.0 without a Host header, as load balancers request them', async () => {
       assert.match(await askWithoutHost(address, 'GET /livez HTTP/1.0'), /^HTTP\/1\.1 200 /)
     })
 
-    test('are not under another name, and it is said what to do', async () => {
+    test('are refused under any other name, with advice on what to do', async () => {
       for (const path of paths)
         for (const host of foreign) {
           const { status, body } = await fetchFrom(address, path, { host })
@@ -79,7 +79,7 @@ for (const [where, address] of [
         }
     })
 
-    test('are not for a browser either, which is told so in its language', async () => {
+    test('are refused to a browser too, with an explanation in its language', async () => {
       const asks = { accept: 'text/html,*/*;q=0.8', 'accept-language': 'de-AT,en;q=0.5' }
       const named = await fetchFrom(address, '/status', { ...asks, host: 'evil.example' })
       assert.deepEqual([named.status, named.headers['content-language']], [421, 'de'])
@@ -95,7 +95,7 @@ for (const [where, address] of [
       assert.match(shown.body, /<h1>Bitte öffnen Sie diese Seite für sich<\/h1>/)
     })
 
-    test('are not for pages of other sites, whatever their host; a link leads there', async () => {
+    test('are refused to pages of other sites under any host, but can be reached by a link', async () => {
       const host = 'localhost:8198'
       const crossSite = {
         host,
@@ -110,13 +110,13 @@ for (const [where, address] of [
       assert.equal((await fetchFrom(address, '/status', link)).status, 200)
     })
 
-    test('are what plenum health reads', async () => {
+    test('are readable by plenum health', async () => {
       const { code, stderr } = await runPlenum(['health', '-listen', address])
       assert.ok(code === 0 || /another Plenum process serves/.test(stderr), stderr)
     })
   })
 
-test('members are let in under any name: the web server in front may pass on its own', async () => {
+test('members can join under any host name, because the web server in front may forward its own', async () => {
   const meeting = await createMeetingFixture(db.sql, apart, 1)
   const page = `/meeting/${meeting.id}/${meeting.key(0)}`
   for (const path of [page, '/chat', '/document/demo'])
@@ -125,7 +125,7 @@ test('members are let in under any name: the web server in front may pass on its
   assert.equal((await fetchFrom(socket, '/nothing', { host: 'evil.example' })).status, 404)
 })
 
-test('profiles are not taken for another name, nor for a page or a link of another site', async () => {
+test('profiles are refused under another host name, and to pages or links from another site', async () => {
   const link = { 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'navigate', 'sec-fetch-dest': 'document' }
   for (const path of ['/', heap, '/debug/pprof/profile?seconds=200']) {
     assert.equal((await fetchFrom(profiles, path, { host: 'evil.example' })).status, 421, path)
@@ -134,7 +134,7 @@ test('profiles are not taken for another name, nor for a page or a link of anoth
   for (const host of own) assert.equal((await fetchFrom(profiles, '/', { host })).status, 200, host)
 })
 
-test('who was refused is logged once a kind, and counted each time', async () => {
+test('refusals are logged once per kind, and counted every time', async () => {
   const refused = await apart.logged(
     ({ event, reason, listener }) =>
       event === 'requestRefused' && reason === 'foreign host' && listener === 'profilelisten',

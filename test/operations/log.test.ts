@@ -20,7 +20,7 @@ import { until } from '../support/until.ts'
 
 const notOnNode = currentRuntime() !== 'node' && 'what is left to terminals is of Node'
 
-/** A member comes in and leaves, and a stranger is turned away. */
+/** A member joins and leaves, and a stranger is refused. */
 async function bustle(
   t: TestContext,
   options: ServerFixtureOptions,
@@ -44,7 +44,7 @@ async function lostEntries(plenum: Plenum): Promise<number> {
 }
 
 suite('log', { concurrency: 3 }, () => {
-  test('it is one JSON object a line where it goes to a file or a pipe', async (t) => {
+  test('the log is one JSON object per line when written to a file or a pipe', async (t) => {
     const { plenum, meeting } = await bustle(t, {})
     assert.equal(plenum.logs.length, plenum.stderr.length)
     for (const { time } of plenum.logs) assert.match(String(time), /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/)
@@ -69,7 +69,7 @@ suite('log', { concurrency: 3 }, () => {
     assert.ok(plenum.logs.every(({ level }) => level !== 'debug'))
   })
 
-  test('for journald each line begins with its priority, and is words', async (t) => {
+  test('for journald each line is plain text prefixed with its priority', async (t) => {
     const { plenum, meeting } = await bustle(t, { stderrTo: 'journald' })
     for (const line of plenum.stderr) assert.match(line, /^<[346]>[a-zA-Z]+( |$)/)
     const entered = plenum.stderr.find((line) => line.includes('entered'))
@@ -82,7 +82,7 @@ suite('log', { concurrency: 3 }, () => {
     assert.match(plenum.stderr[0] ?? '', /^<6>started version=\S+ runtime="(node|deno) /)
   })
 
-  test('for journald why it ends is one line, and an error', async (t) => {
+  test('for journald the reason for an exit is one line with error priority', async (t) => {
     const stderrTo = 'journald'
     const usage = await runPlenum(['-origin', '*', '-rate', 'fast'], { stderrTo })
     assert.equal(usage.code, 2)
@@ -96,7 +96,7 @@ suite('log', { concurrency: 3 }, () => {
     assert.match(failure.stderr, /^<3>plenum: .*membership_meetingmessagelog$/m)
   })
 
-  test('on a terminal it is words with the time', async (t) => {
+  test('on a terminal the log is plain text with timestamps', async (t) => {
     const fixture = await openServerFixture(t, { stderrTo: 'a terminal' })
     const plenum = await fixture.start()
     await plenum.stop()
@@ -104,30 +104,34 @@ suite('log', { concurrency: 3 }, () => {
     assert.match(plenum.stdout[0] ?? '', /^\d{4}-\d\d-\d\dT[\d:.]+Z info  started version=/)
   })
 
-  test('what ends when its terminal is gone ends with its exit status', { skip: notOnNode }, async (t) => {
-    const fixture = await openServerFixture(t, {})
-    const folder = await mkdtemp(join(tmpdir(), 'plenum-terminal-'))
-    t.after(() => rm(folder, { recursive: true }))
-    const [pid, status] = ['pid', 'status'].map((name) => join(folder, name))
-    const terminal = spawn('script', [
-      '-qefc',
-      `trap '' HUP; '${process.execPath}' '${builtBundle}' -origin http://localhost -dburl '${fixture.db.url}' ` +
-        `-listen '${folder}/socket' & echo $! >'${pid}'; wait $!; echo $? >'${status}'`,
-      '/dev/null',
-    ])
-    await until(
-      'it serves',
-      async () => (await fetchFrom(`${folder}/socket`, '/readyz').catch(() => null))?.status === 200,
-    )
-    terminal.kill('SIGKILL')
-    await once(terminal, 'close')
-    const read = (path: string | undefined) => readFileSync(path ?? '', 'utf8')
-    process.kill(Number(read(pid)), 'SIGTERM')
-    await until('it has ended', () => existsSync(status ?? '') && read(status) !== '')
-    assert.equal(read(status), '0\n')
-  })
+  test(
+    'a process that exits after losing its terminal keeps its exit status',
+    { skip: notOnNode },
+    async (t) => {
+      const fixture = await openServerFixture(t, {})
+      const folder = await mkdtemp(join(tmpdir(), 'plenum-terminal-'))
+      t.after(() => rm(folder, { recursive: true }))
+      const [pid, status] = ['pid', 'status'].map((name) => join(folder, name))
+      const terminal = spawn('script', [
+        '-qefc',
+        `trap '' HUP; '${process.execPath}' '${builtBundle}' -origin http://localhost -dburl '${fixture.db.url}' ` +
+          `-listen '${folder}/socket' & echo $! >'${pid}'; wait $!; echo $? >'${status}'`,
+        '/dev/null',
+      ])
+      await until(
+        'it serves',
+        async () => (await fetchFrom(`${folder}/socket`, '/readyz').catch(() => null))?.status === 200,
+      )
+      terminal.kill('SIGKILL')
+      await once(terminal, 'close')
+      const read = (path: string | undefined) => readFileSync(path ?? '', 'utf8')
+      process.kill(Number(read(pid)), 'SIGTERM')
+      await until('it has ended', () => existsSync(status ?? '') && read(status) !== '')
+      assert.equal(read(status), '0\n')
+    },
+  )
 
-  test('-logformat overrules what would suit, and -loglevel says from where on', async (t) => {
+  test('-logformat overrides the detected format, and -loglevel sets the minimum level', async (t) => {
     const { plenum: loud, meeting } = await bustle(t, {
       flags: ['-logformat', 'plain', '-loglevel', 'debug'],
     })
@@ -146,7 +150,7 @@ suite('log', { concurrency: 3 }, () => {
     assert.deepEqual(wary.stderr, [])
   })
 
-  test('behind a proxy requests go by the id that it gives them; else nobody can choose one', async (t) => {
+  test('behind a proxy, requests use the id that it assigns; otherwise clients cannot choose one', async (t) => {
     for (const behind of [true, false]) {
       const fixture = await openServerFixture(t, { flags: behind ? ['-behindproxy'] : [] })
       const plenum = await fixture.start()
@@ -162,7 +166,7 @@ suite('log', { concurrency: 3 }, () => {
     }
   })
 
-  test('the meetings go on when the reader of the log goes away', async (t) => {
+  test('meetings continue when the log reader goes away', async (t) => {
     const fixture = await openServerFixture(t, { flags: ['-rate', '0', '-loglevel', 'debug'] })
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2)
@@ -174,7 +178,7 @@ suite('log', { concurrency: 3 }, () => {
     assert.equal(await plenum.stop(), 0)
   })
 
-  test('while its reader does not read they go on, and what is missing is said when it reads again', async (t) => {
+  test('meetings continue while the log reader stalls, and dropped lines are reported when it resumes', async (t) => {
     const fixture = await openServerFixture(t, { flags: ['-rate', '0', '-loglevel', 'debug'] })
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
@@ -197,7 +201,7 @@ suite('log', { concurrency: 3 }, () => {
     assert.equal(await plenum.stop(), 0)
   })
 
-  test('a full disk for its log ends no server', async (t) => {
+  test('a full log disk does not stop the server', async (t) => {
     const fixture = await openServerFixture(t, { redirect: '2>/dev/full' })
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
@@ -205,7 +209,7 @@ suite('log', { concurrency: 3 }, () => {
     assert.ok((await lostEntries(plenum)) >= 3)
   })
 
-  test('a command whose reader has gone says nothing; one whose answer cannot be stored says so', async () => {
+  test('a command stays silent if its reader has gone, but reports output that cannot be written', async () => {
     const gone = await runPlenum(['help'], { redirect: '| (exec 0<&-; sleep 2)' })
     assert.equal(gone.stderr, '')
     const full = await runPlenum(['version'], { redirect: '>/dev/full' })
@@ -216,7 +220,7 @@ suite('log', { concurrency: 3 }, () => {
     })
   })
 
-  test('every event is explained, and no other', () => {
+  test('every log event is documented, and no other', () => {
     const read = (path: string): string =>
       readFileSync(fileURLToPath(new URL(`../../${path}`, import.meta.url)), 'utf8')
     const events = [serverEvents, ...doors.map(({ events }) => events)].flatMap((table) => Object.keys(table))

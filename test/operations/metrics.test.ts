@@ -23,7 +23,7 @@ after(async () => {
 
 const scrape = async (): Promise<string> => (await fetchFrom(admin, '/metrics')).body
 
-/** The samples by their names with labels, as they are written. */
+/** Returns the samples, keyed by name and labels as written. */
 async function samples(): Promise<Map<string, number>> {
   const lines = (await scrape()).split('\n').filter((line) => line !== '' && !line.startsWith('#'))
   return new Map(
@@ -34,7 +34,7 @@ async function samples(): Promise<Map<string, number>> {
   )
 }
 
-test('it is Prometheus text, on the listener for it alone, and every metric says what it is', async () => {
+test('metrics are in Prometheus text format, served only on their listener, and each has a description', async () => {
   const { status, headers, body } = await fetchFrom(admin, '/metrics')
   assert.equal(status, 200)
   assert.match(headers['content-type'] ?? '', /^text\/plain; version=0\.0\.4/)
@@ -109,7 +109,7 @@ test('a meeting is counted, and nobody in it is named', async () => {
     assert.ok(!text.includes(secret), secret)
 })
 
-test('what the database fails is counted', async () => {
+test('database failures are counted', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 1, { state: 1 })
   const failures = async (): Promise<number> => (await samples()).get('plenum_database_failures_total') ?? -1
   const chair = await meeting.join(0)
@@ -127,7 +127,7 @@ test('what the database fails is counted', async () => {
   await until('they are gone', async () => (await samples()).get('plenum_connections') === 0)
 })
 
-test('refused upgrades are counted by why', async () => {
+test('refused upgrades are counted by reason', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 6)
   for (let index = 0; index < 5; index++) await meeting.join(index)
   await assert.rejects(meeting.join(5), /503/)
@@ -140,7 +140,7 @@ test('refused upgrades are counted by why', async () => {
   assert.equal(now.get('plenum_connections_refused_total{reason="origin"}'), 1)
 })
 
-test('a database that is gone shows', async () => {
+test('a database outage shows in the metrics', async () => {
   await db.sql`select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'plenum' and datname = current_database()`
   await until('it is back', async () => (await samples()).get('plenum_serving') === 1)
   assert.ok(

@@ -40,7 +40,7 @@ function connection(address: string, text: string): Socket {
   return socket
 }
 
-/** Sends these bytes and gives what comes back until the end, or until nothing more comes. */
+/** Sends these bytes and returns the response, once the connection closes or goes quiet. */
 function exchange(address: string, text: string): Promise<string> {
   const socket = connection(address, text)
   return new Promise((resolve) => {
@@ -56,7 +56,7 @@ async function counts(): Promise<Record<string, number>> {
   return Object.fromEntries(Array.from(found, ([, reason = '', count]) => [reason, Number(count)]))
 }
 
-test('headers of 60 KiB are taken at every door and page, and on every listener', async () => {
+test('headers of 60 KiB are accepted at every door and page, and on every listener', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 1)
   const headers = { cookie: cookies(60) }
   const page = `/meeting/${meeting.id}/${meeting.key(0)}`
@@ -76,7 +76,7 @@ test('headers of 60 KiB are taken at every door and page, and on every listener'
   }
 })
 
-test('what is larger is refused in words, counted, and logged once a listener without what it held', async () => {
+test('larger headers are refused with a message, counted, and logged once per listener without their content', async () => {
   const before = await counts()
   const tries = 20
   for (const address of Object.values(listeners))
@@ -98,7 +98,7 @@ test('what is larger is refused in words, counted, and logged once a listener wi
   )
 })
 
-test('so is what is no request, and one without a host', async () => {
+test('malformed requests and requests without a host are refused in the same way', async () => {
   const before = await counts()
   const requests = [
     `${secret}\r\n\r\n`,
@@ -119,7 +119,7 @@ test('so is what is no request, and one without a host', async () => {
   )
 })
 
-test('so is an upgrade that no door gets to see', async () => {
+test('an upgrade that reaches no door is refused in the same way', async () => {
   const upgrade = (lines: string): string =>
     `GET /ws/${secret} HTTP/1.1\r\nHost: localhost\r\nConnection: upgrade\r\n${lines}\r\n\r\n`
   const before = await counts()
@@ -142,14 +142,14 @@ test('so is an upgrade that no door gets to see', async () => {
   assert.deepEqual(more, [])
 })
 
-suite('what a limit cuts is counted and logged once, without what it held', () => {
+suite('connections dropped by a limit are counted and logged once, without their content', () => {
   const cut = async (
     t: TestContext,
     flags: string[],
     play: (listen: string) => Promise<unknown>,
   ): Promise<Record<string, unknown>[]> => {
     const listen = `127.0.0.1:${await freePort()}`
-    // Another one serves the meetings.
+    // Another server is serving the meetings.
     const server = await startPlenum({ database: db.url, listen, flags, ready: false })
     t.after(() => server.kill())
     await server.logged(({ event }) => event === 'started')
@@ -163,7 +163,7 @@ suite('what a limit cuts is counted and logged once, without what it held', () =
   const common = { level: 'info', listener: 'listen', peer: '127.0.0.1' }
   const get = `GET /${secret} HTTP/1.1\r\nHost: localhost\r\n`
 
-  test('-requesttimeout: a request that does not end, and silence; not who has been answered', async (t) => {
+  test('-requesttimeout drops unfinished requests and silent connections, but not answered ones', async (t) => {
     const told = await cut(t, ['-requesttimeout', '0.5'], (address) =>
       Promise.all([get, '', `${get}\r\n`].map((text) => exchange(address, text))),
     )
@@ -186,13 +186,13 @@ suite('what a limit cuts is counted and logged once, without what it held', () =
     ])
   })
 
-  test('more requests at once than are answered', async (t) => {
+  test('too many concurrent requests on one connection', async (t) => {
     const told = await cut(t, [], (address) => exchange(address, `${get}\r\n`.repeat(40)))
     assert.deepEqual(told, [{ ...common, reason: 'too many at once', times: 1 }])
   })
 })
 
-test('an upgrade to anything else is as if it were not asked for', async () => {
+test('an upgrade to any other protocol is ignored', async () => {
   const before = await counts()
   const meeting = await createMeetingFixture(db.sql, plenum, 1)
   const offer = (path: string, more = ''): string =>
@@ -220,7 +220,7 @@ test('an upgrade to anything else is as if it were not asked for', async () => {
   socket.terminate()
 })
 
-test('a connection that ends without a request is none that was refused', async () => {
+test('a connection that closes without a request does not count as refused', async () => {
   const before = await counts()
   for (const start of ['', 'GET / HT']) {
     const [host = '', port] = adminlisten.split(':')
@@ -231,7 +231,7 @@ test('a connection that ends without a request is none that was refused', async 
   assert.deepEqual(await counts(), before)
 })
 
-test('those that were held back are told at the end, and nothing of what they held', async () => {
+test('suppressed refusals are logged at shutdown, without their content', async () => {
   await plenum.stop()
   const told = plenum.logs.filter(({ event, times }) => event === 'requestRefused' && times !== 1)
   assert.deepEqual(

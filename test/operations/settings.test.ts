@@ -29,10 +29,10 @@ const perverse = {
   lc_monetary: 'C',
 }
 
-test('however the role is set, all doors say and keep what they are told', async (t) => {
+test("all doors deliver and store data unchanged, whatever the role's settings are", async (t) => {
   const fixture = await openServerFixture(t)
   const { sql } = fixture.db
-  // Set for this role alone, or the test could not read either.
+  // Set these for this role only, or the test itself could not read either.
   const { role, url } = await createRole(fixture.db, 'superuser')
   const known = await sql<{ name: string }[]>`
     select lower(name) as name from pg_settings where lower(name) = any(${Object.keys(perverse)}::text[])`
@@ -73,7 +73,7 @@ test('however the role is set, all doors say and keep what they are told', async
   assert.equal((await first.hears('answer')).status, 1)
   first.leave()
 
-  // Longer than its sessions were to be idle.
+  // Wait longer than the role's idle session timeout.
   await wait(500)
   await settle(ann, chair)
   assert.deepEqual((await (await open()).hears('append')).data, bytes)

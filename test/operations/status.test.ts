@@ -15,11 +15,11 @@ import { until } from '../support/until.ts'
 
 const rfc3339 = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/
 
-/** The names of an object's fields, in one order. */
+/** The names of an object's fields, sorted. */
 const fields = (object: object): string => Object.keys(object).sort().join() // oxlint-disable-line typescript/require-array-sort-compare
 
 suite('status', { concurrency: 4 }, () => {
-  test('the status of a server that nobody has used has all its fields, and lists are empty, not null', async (t) => {
+  test('the status of an unused server has all its fields, and its lists are empty, not null', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const { status, headers, body } = await plenum.get('/__meetingstatus')
@@ -39,7 +39,7 @@ suite('status', { concurrency: 4 }, () => {
     assert.ok(new Date(second.timestamp) >= new Date(first.timestamp))
   })
 
-  test('a meeting is shown with its state, and with who is there and who was', async (t) => {
+  test('a meeting is shown with its state and its current and former attendees', async (t) => {
     const fixture = await openServerFixture(t, { grace: 60 })
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 4)
@@ -71,7 +71,7 @@ suite('status', { concurrency: 4 }, () => {
     assert.equal((await meetingStatus(plenum, meeting.id))?.state, 'finished')
   })
 
-  test('every list of every meeting is a list, also with nobody there', async (t) => {
+  test('every list of every meeting is an array, even when nobody is present', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meetings = [
@@ -93,7 +93,7 @@ suite('status', { concurrency: 4 }, () => {
     await second?.close()
   })
 
-  test('the status is told from memory: it waits for no database', async (t) => {
+  test('the status is served from memory, without waiting for the database', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
@@ -110,7 +110,7 @@ suite('status', { concurrency: 4 }, () => {
     await member.line('this waits')
   })
 
-  test('a server that serves is alive, ready and healthy, and has no other pages', async (t) => {
+  test('an active server is alive, ready and healthy, and has no other pages', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     for (const path of ['/livez', '/readyz', '/healthz'])
@@ -124,7 +124,7 @@ suite('status', { concurrency: 4 }, () => {
 })
 
 suite('log', () => {
-  test('each line is one JSON object with time, level and event, and none has a key, a password or what was said', async (t) => {
+  test('each line is one JSON object with time, level and event, and none contains a key, a password or message text', async (t) => {
     const fixture = await openServerFixture(
       t,
       { grace: 1, poll: 0.2, origin: 'https://www.example.org' },
@@ -142,7 +142,7 @@ suite('log', () => {
     const secret = 'what-was-said-in-confidence'
 
     const [chair, ann, bob, eve] = await meeting.joinAll(0, 1, 2, 3)
-    // A takeover, a page that goes, one whose network goes, and one that is kicked.
+    // A takeover, a page that is closed, one that loses its network, and one that is kicked.
     const again = await meeting.join(1)
     await disconnectText(ann)
     await bob.reset('rst')

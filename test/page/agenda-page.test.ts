@@ -10,7 +10,7 @@ const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the sa
 suite('the agenda in the browser', { skip }, async () => {
   const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
 
-  test('a chair plans and puts, a secretary takes notes on a phone, a member reads and proposes', async (t) => {
+  test('a chair plans items and puts motions, a secretary takes notes on a phone, a member reads and proposes', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 4, {
       name: 'Annual General Meeting 2026',
       allowrejoin: true,
@@ -83,7 +83,7 @@ suite('the agenda in the browser', { skip }, async () => {
     await assertAccessible(member, 'the agenda for members')
   })
 
-  test('a preset taken at the desk keeps what the minutes say of the association', async (t) => {
+  test("choosing a preset at the desk keeps the association's details for the minutes", async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 2, { allowrejoin: true })
     const admin = await meeting.join(0, { protocols: ['plenum.v1'] })
     const member = await meeting.join(1, { protocols: ['plenum.v1'] })
@@ -106,7 +106,7 @@ suite('the agenda in the browser', { skip }, async () => {
     assert.deepEqual(data.rules.elections, { method: 'each', order: 'name', showAll: false })
   })
 
-  test('the desk says how to order amendments once a motion has several', async (t) => {
+  test('the desk explains how to order amendments once a motion has several', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 2, { allowrejoin: true })
     const admin = await meeting.join(0, { protocols: ['plenum.v1'] })
     const client = await meeting.join(1, { protocols: ['plenum.v1'] })

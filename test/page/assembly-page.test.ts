@@ -8,14 +8,14 @@ import { currentRuntime } from '../support/server.ts'
 import { openSitePage } from '../support/site-page.ts'
 import { until } from '../support/until.ts'
 
-// These are single steps of an assembly; assembly-evening.test.ts plays a whole one.
+// These are individual steps of an assembly; assembly-evening.test.ts runs a whole one.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
 suite('an assembly in the browser', { skip }, async () => {
   const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
 
-  test('a chair takes a preset for a second call with secret votes, and a motion is carried', async (t) => {
+  test('a chair chooses a preset for a second call with secret votes, and a motion is carried', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 2)
     await enroll(sql, meeting, [0, 1])
     await sql`update membership_meeting set dateandtime = '2026-03-04 12:00Z' where id = ${meeting.id}`
@@ -50,7 +50,7 @@ suite('an assembly in the browser', { skip }, async () => {
       .waitFor()
   })
 
-  test('in a large association the chair finds by name who is not here', async (t) => {
+  test('in a large association the chair can find absent members by name', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 120)
     await enroll(
       sql,
@@ -75,7 +75,7 @@ suite('an assembly in the browser', { skip }, async () => {
     await chair.getByText(`${holder} votes for ${principal}`).waitFor()
   })
 
-  test('on the site’s own page one votes by name and hidden, and is told where to vote secretly', async (t) => {
+  test('on the site’s own page a member can vote in named and hidden votes, and is told where to vote secretly', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 7, { admins: 2, allowrejoin: true })
     await enroll(sql, meeting, [0, 1, 2, 3, 4, 5, 6])
     const scripted = [0, 3, 4, 5, 6]

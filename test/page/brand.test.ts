@@ -13,7 +13,7 @@ import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime, runPlenum, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-// Whose pages these are: the name, the logo and the color of -brand, in Chromium on every page.
+// Tests the name, logo and color set by -brand, on every page in Chromium.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 const name = 'Föreningen <b>Bergklättrarna</b>'
@@ -53,7 +53,7 @@ suite('the brand', { skip }, async () => {
   ]
 
   for (const [what, path, mayComplain] of pages)
-    test(`the page (${what}) shows name and logo in its header, and colors that can be read`, async (t) => {
+    test(`the page (${what}) shows the name and logo in its header, with legible colors`, async (t) => {
       const page = await openPage(t, browser, plenum, path, {
         viewport: phone,
         ...(mayComplain ? { mayComplain } : {}),
@@ -84,14 +84,14 @@ suite('the brand', { skip }, async () => {
           const styles = getComputedStyle(document.documentElement);
           ['--accent', '--on-accent'].map((name) => styles.getPropertyValue(name))
         }`)
-        // Yellow stays what it is on a dark screen, and becomes darker on a light one.
+        // Yellow is unchanged on a dark screen, and darkened on a light one.
         assert.equal(accent === '#ffcc00', isGiven, accent)
         assert.ok(contrast(accent, on) >= 4.5, `${accent} and ${on}`)
       }
       await assertAccessible(page, what)
     })
 
-  test('a page with a brand asks for nothing more, and is not sent twice', async () => {
+  test('a branded page makes no extra requests, and is not sent twice', async () => {
     const path = pages[0]?.[1] ?? ''
     const { headers, body } = await plenum.get(path)
     assert.match(String(headers['content-security-policy']), /; style-src 'sha256-\S+' 'sha256-\S+'; /)
@@ -103,7 +103,7 @@ suite('the brand', { skip }, async () => {
     assert.ok(Number(compressed.headers['content-length']) < 60_000)
   })
 
-  test('SIGHUP reads file and logo again; what cannot be used leaves the pages as they are', async (t) => {
+  test('SIGHUP reloads the file and the logo; unusable ones leave the pages unchanged', async (t) => {
     const shows = async (text: string): Promise<boolean> => (await plenum.get('/status')).body.includes(text)
     t.after(() => write({ name, logo: 'logo.svg', accent: '#ffcc00' }))
     // The largest allowed logo, filled with incompressible noise.
@@ -127,7 +127,7 @@ suite('the brand', { skip }, async () => {
     assert.ok(await shows('"Another name"'))
   })
 
-  test('check says what pages show; a brand that cannot be used is refused in words, also at the start', async () => {
+  test('check reports what pages will show; an unusable brand is refused with a message, also at startup', async () => {
     const other = join(folder, 'other.json')
     const settings = ['-origin', '*', '-dburl', db.url, '-brand', other]
     await writeFile(other, JSON.stringify({ name: 'F', logo: 'logo.svg' }))

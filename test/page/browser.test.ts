@@ -10,14 +10,15 @@ import { startPlenum } from '../support/server.ts'
 import { meetingStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
 
-// A page of another site, in the browser of a member who has its address: what keeps it out is Origin alone.
+// Another site's page, in a member's browser, knows the meeting's address. Only the Origin check keeps it
+// out.
 
 /** The results of a page's attempts, by name. */
 type Findings = Record<string, string>
 
 /**
- * Tries the websockets and requests of the address's query, and posts what came of them to where the page is from. Text,
- * because it is the browser that runs it.
+ * Tries the websockets and requests listed in the URL's query, and posts the results to the page's own site.
+ * It is a string because the browser runs it.
  */
 const page = `<!doctype html><iframe sandbox="allow-scripts"></iframe><script>
   const listen = (url) => new Promise((resolve) => {
@@ -40,7 +41,7 @@ const page = `<!doctype html><iframe sandbox="allow-scripts"></iframe><script>
   attempt()
 </script>`
 
-/** A site of one page. `found` settles with what the page that was opened last has posted. */
+/** A one-page site. `found` resolves to the results posted by the most recently opened page. */
 async function openSite(): Promise<{ port: number; found: () => Promise<Findings>; close: () => void }> {
   let resolve: (findings: Findings) => void = () => {}
   const port = await freePort()
@@ -85,7 +86,7 @@ suite('pages in Chromium', { skip: noChromium }, async () => {
     await db.drop()
   })
 
-  /** Opens the page of a site by this name; all names are this machine's. */
+  /** Opens the site's page under this host name. All names resolve to this machine. */
   async function visit(
     host: string,
     query: Record<string, string>,
@@ -106,20 +107,22 @@ suite('pages in Chromium', { skip: noChromium }, async () => {
 
   const directly = `ws://127.0.0.1:${plenum.port}${path}`
 
-  /** How often a page has been refused for its origin: a connection that fails otherwise looks the same to it. */
+  /**
+   * Checks how many origins were refused, because the page cannot tell that from other connection failures.
+   */
   async function assertRefused(count: number): Promise<void> {
     const refusals = () => plenum.logs.filter(({ event }) => event === 'originRefused').length
     await until('the refusals are logged', () => refusals() >= count)
     assert.equal(refusals(), count)
   }
 
-  test('a page of ours enters with the key; one in a sandbox, which has no origin, does not', async () => {
+  test('our own page can join with the key; a sandboxed page, which has no origin, cannot', async () => {
     const findings = await visit('www.domain.example', { listen: directly, inSandbox: directly })
     assert.deepEqual(findings, { listen: 'told users', inSandbox: 'closed 1006' })
     await assertRefused(1)
   })
 
-  test('a page of another site does not, and reads nothing else', async () => {
+  test("another site's page cannot join, or read anything else", async () => {
     const here = async () => (await meetingStatus(plenum, meeting.id))?.members
     await until('the page of before is gone', async () => (await here())?.length === 0)
     const status = plenum.url('/__meetingstatus')
@@ -129,7 +132,7 @@ suite('pages in Chromium', { skip: noChromium }, async () => {
     await assertRefused(2)
   })
 
-  test('nor does a page of ours at another port, or a site that has its name bound to the server', async () => {
+  test('our own page on another port cannot join, nor can a site whose name is rebound to the server', async () => {
     const rebound = `ws://evil.example:${plenum.port}${path}`
     const findings = await visit('evil.example', { listen: rebound })
     assert.deepEqual(findings, { listen: 'closed 1006' })

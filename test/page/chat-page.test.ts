@@ -10,7 +10,7 @@ import { holdTransaction } from '../support/held-transaction.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-// The chat page in Chromium: what it shows, keeps and survives, for people with and without a pointer or eyes.
+// The chat page in Chromium: what it shows, keeps and survives, also for keyboard and screen-reader users.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
 
@@ -48,7 +48,7 @@ suite('the chat page', { skip }, async () => {
     })
   }
 
-  test('it takes the key out of the address and survives being loaded anew; two talk', async (t) => {
+  test('the page removes the key from the URL and survives a reload; two people talk', async (t) => {
     const room = ++lastRoom
     await post(room, 'App', 'earlier')
     const alice = await visit(t, `?session_key=${await invite(sql, 'Alice', room)}`)
@@ -70,7 +70,7 @@ suite('the chat page', { skip }, async () => {
     assert.equal(await alice.locator('.chunk .line.own').count(), 1)
   })
 
-  test('what is said is text, whatever it looks like', async (t) => {
+  test('messages are shown as text, whatever they look like', async (t) => {
     const room = ++lastRoom
     const hostile = '</script><img src=x onerror="document.title=1"><b>bold</b>'
     const key = await invite(sql, '<i>Eve</i>', room, { key: `k"</script><script>alert(1)</script>${room}` })
@@ -82,7 +82,7 @@ suite('the chat page', { skip }, async () => {
     assert.equal(await page.title(), 'Chat')
   })
 
-  test('it comes back by itself when the server was away, and shows each line once', async (t) => {
+  test('the page reconnects automatically after an outage, and shows each line once', async (t) => {
     const room = ++lastRoom
     const page = await visit(t, `?session_key=${await invite(sql, 'Alice', room)}`)
     await post(room, 'App', 'before')
@@ -95,11 +95,11 @@ suite('the chat page', { skip }, async () => {
     await page.getByText('will be sent when the connection is back').waitFor()
     await post(room, 'App', 'meanwhile')
     plenum = await startPlenum(options)
-    // It waited, and needs nobody to send it.
+    // The line was queued, and is sent automatically.
     await shows(page, 'before', 'meanwhile', 'kept')
   })
 
-  test('what waits and what is being written outlive the page, in each tab, and are said once', async (t) => {
+  test('queued lines and drafts survive a reload in each tab, and are sent once', async (t) => {
     const room = ++lastRoom
     const address = `?session_key=${await invite(sql, 'Alice', room)}`
     const page = await visit(t, address)
@@ -134,7 +134,7 @@ suite('the chat page', { skip }, async () => {
     assert.equal(await page.locator('.waiting').count(), 0)
   })
 
-  test('without a good key it says so', async (t) => {
+  test('the page reports an invalid key', async (t) => {
     const none = await visit(t, '')
     await none.getByText('it has a key in it').waitFor()
     const room = ++lastRoom
@@ -146,12 +146,12 @@ suite('the chat page', { skip }, async () => {
     assert.equal(await page.getByLabel('Your message').count(), 0)
   })
 
-  test('what others say is read aloud, a history is not; the log is reached by keyboard', async (t) => {
+  test("other people's messages are announced, but history is not; the log is reachable by keyboard", async (t) => {
     const room = ++lastRoom
     await post(room, 'App', 'of old')
     const page = await visit(t, `?session_key=${await invite(sql, 'Alice', room)}`)
     await shows(page, 'of old')
-    // It is not told as news late, either.
+    // The history is not announced later either.
     await page.waitForTimeout(300)
     const spoken = page.locator('body > [role=status]')
     assert.equal(await spoken.textContent(), '')
@@ -171,14 +171,14 @@ suite('the chat page', { skip }, async () => {
     ['sv-SE', 'Du talar som Zoë'],
     ['ja-JP', 'You speak as Zoë'],
   ] as const)
-    test(`it speaks ${locale}`, async (t) => {
+    test(`the page is translated into ${locale}`, async (t) => {
       const page = await visit(t, `?session_key=${await invite(sql, 'Zoë', ++lastRoom)}`, { locale })
       await page.getByText(words).waitFor()
       assert.equal(await page.getAttribute('html', 'lang'), locale === 'ja-JP' ? 'en' : locale.slice(0, 2))
     })
 
   for (const width of [320, 1280])
-    test(`axe-core finds nothing, and nothing is wider than the screen of ${width} pixels`, async (t) => {
+    test(`axe-core finds no problems, and nothing overflows a screen ${width} pixels wide`, async (t) => {
       const room = ++lastRoom
       await post(room, 'App', `a word of ${'x'.repeat(300)}`)
       const key = await invite(sql, 'Alice', room)

@@ -22,14 +22,14 @@ import { until } from '../support/until.ts'
 
 // The sketch page in Chromium: everybody sees every stroke, despite concurrent drawing and lost connections.
 
-/** Pixels are compared: the fewer, the faster. */
+/** The tests compare pixels, so a small viewport is faster. */
 const small = { width: 720, height: 400 }
 
 type Place = readonly [x: number, y: number]
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
 
-suite('the page for sketches', { skip }, async () => {
+suite('the sketch page', { skip }, async () => {
   const db = await createDatabase()
   const listen = `127.0.0.1:${await freePort()}`
   const secrets = { user: 'app', password: 'secret of the app' }
@@ -54,7 +54,7 @@ suite('the page for sketches', { skip }, async () => {
     return page
   }
 
-  /** Draws with the mouse; places are parts of the sheet's width and height. */
+  /** Draws with the mouse. Positions are fractions of the sheet's width and height. */
   async function draw(page: Page, from: Place, to: Place): Promise<void> {
     const box = await page.locator('.board').boundingBox()
     assert.ok(box)
@@ -80,7 +80,7 @@ suite('the page for sketches', { skip }, async () => {
     )
   }
 
-  /** The color at a place, once the page has painted what it knows: it paints in an animation frame. */
+  /** Returns the color at a position, after the animation frame in which the page paints. */
   const colorAt = (page: Page, [x, y]: Place): Promise<number[]> =>
     page.evaluate(`new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => {
       const canvas = document.querySelector('canvas')
@@ -88,7 +88,7 @@ suite('the page for sketches', { skip }, async () => {
       done(Array.from(data))
     })))`)
 
-  /** Writes to the end of an empty sketch as any other client of the protocol may. */
+  /** Appends to an empty sketch, as any other client of the protocol could. */
   const write = (page: Page, sketch: string, text: string): Promise<void> =>
     page.evaluate(`new Promise((done) => {
       const socket = new WebSocket('ws://${listen}/socket')
@@ -103,8 +103,8 @@ suite('the page for sketches', { skip }, async () => {
       }
     })`)
 
-  suite('while the server is there', { concurrency: 3 }, () => {
-    test('two draw, both see the same, and it is there when the page is loaded anew', async (t) => {
+  suite('while the server is up', { concurrency: 3 }, () => {
+    test('two people draw and see the same picture, which survives a reload', async (t) => {
       const sketch = newSketch()
       const [alice, bob] = await Promise.all([visit(t, sketch), visit(t, sketch)])
       await alice.getByText('Connected, 2 people are here').waitFor()
@@ -115,7 +115,7 @@ suite('the page for sketches', { skip }, async () => {
       for (const page of [alice, bob]) await says(page, '2 strokes by 2 people')
       await looksTheSame(alice, bob)
       assert.deepEqual(await colorAt(bob, [0.3, 0.5]), [192, 57, 43, 255])
-      // Bob's, which is above.
+      // Bob's stroke is on top.
       assert.deepEqual(await colorAt(alice, [0.4, 0.5]), [28, 35, 32, 255])
       const before = await pixels(alice)
       await alice.reload()
@@ -123,7 +123,7 @@ suite('the page for sketches', { skip }, async () => {
       await until('it looks as before', async () => (await pixels(alice)) === before, 15_000)
     })
 
-    test('of strokes that are drawn at the same moment none is lost', async (t) => {
+    test('no stroke is lost when several are drawn simultaneously', async (t) => {
       const sketch = newSketch()
       const pages = await Promise.all([visit(t, sketch), visit(t, sketch)])
       await pages[1].getByLabel('Green').check()
@@ -137,7 +137,7 @@ suite('the page for sketches', { skip }, async () => {
       await looksTheSame(...pages)
     })
 
-    test('who appends where another was first appends anew, and neither loses anything', async (t) => {
+    test('a page that loses an append race retries, and neither page loses anything', async (t) => {
       const sketch = newSketch()
       const held: (() => void)[] = []
       let isHeld = false
@@ -167,7 +167,7 @@ suite('the page for sketches', { skip }, async () => {
       await looksTheSame(alice, bob)
     })
 
-    test('without a network one draws on, and both sides get what they lack', async (t) => {
+    test('drawing continues offline, and both sides catch up afterwards', async (t) => {
       const sketch = newSketch()
       const [alice, bob] = await Promise.all([visit(t, sketch), visit(t, sketch)])
       await alice.context().setOffline(true)
@@ -182,7 +182,7 @@ suite('the page for sketches', { skip }, async () => {
       await looksTheSame(alice, bob)
     })
 
-    test("one takes back one's own steps only, also after the page was loaded anew, and clearing too", async (t) => {
+    test("undo affects only the user's own steps, also after a reload, and can undo clearing", async (t) => {
       const sketch = newSketch()
       const [alice, bob] = await Promise.all([visit(t, sketch), visit(t, sketch)])
       await draw(alice, [0.2, 0.2], [0.3, 0.3])
@@ -202,7 +202,7 @@ suite('the page for sketches', { skip }, async () => {
       await looksTheSame(alice, bob)
     })
 
-    test('what one took back is done again, with the keyboard too, until one draws something else', async (t) => {
+    test('an undone step can be redone, also by keyboard, until the user draws something else', async (t) => {
       const sketch = newSketch()
       const [alice, bob] = await Promise.all([visit(t, sketch), visit(t, sketch)])
       await draw(alice, [0.2, 0.2], [0.3, 0.3])
@@ -238,7 +238,7 @@ suite('the page for sketches', { skip }, async () => {
       await says(bob, '3 strokes by 2 people')
     })
 
-    test('it is saved as PNG and as SVG, as on paper also where the screen is dark', async (t) => {
+    test('a sketch is saved as PNG and SVG, in paper colors even in dark mode', async (t) => {
       const page = await visit(t, newSketch(), { colorScheme: 'dark' })
       const png = page.getByRole('button', { name: 'Save as PNG' })
       assert.equal(await png.getAttribute('aria-disabled'), 'true')
@@ -282,7 +282,7 @@ suite('the page for sketches', { skip }, async () => {
       await page.getByText('Your browser saves it as Sketch').waitFor({ state: 'attached' })
     })
 
-    test('those who want to see names at strokes, of those who want to have one', async (t) => {
+    test('users can choose to see names at strokes, and to give their own name', async (t) => {
       const sketch = newSketch()
       const [alice, bob] = await Promise.all([visit(t, sketch), visit(t, sketch)])
       const written = (page: Page): Promise<boolean> =>
@@ -302,7 +302,7 @@ suite('the page for sketches', { skip }, async () => {
       assert.equal(await written(alice), false)
       const field = bob.getByLabel('Your name')
       await field.fill('Zoe')
-      // The field's own step is taken back, and not the stroke.
+      // This undoes the typing in the field, not the stroke.
       await bob.keyboard.press('Control+z')
       await says(bob, '2 strokes by 2 people')
       await field.fill(' Zoë <b> ')
@@ -322,7 +322,7 @@ suite('the page for sketches', { skip }, async () => {
       await says(bob, '3 strokes by 2 people')
     })
 
-    test('it is drawn on by keyboard and by finger, and others see where', async (t) => {
+    test('users can draw by keyboard and by touch, and others see their position', async (t) => {
       const sketch = newSketch()
       const [keys, touch] = await Promise.all([
         visit(t, sketch),
@@ -353,10 +353,10 @@ suite('the page for sketches', { skip }, async () => {
       await touch.getByText('1 new stroke by others').waitFor({ state: 'attached' })
     })
 
-    test('a long stroke and a long document come whole, in several frames', async (t) => {
+    test('a long stroke and a long document arrive complete, in several frames', async (t) => {
       const sketch = newSketch()
       const page = await visit(t, sketch)
-      // Each of 2,000 points at 8 to 10 bytes: seven of them are longer than a frame.
+      // Each has 2,000 points of 8 to 10 bytes, so seven of them exceed a frame.
       await page.context().setOffline(true)
       await page.getByText('Connection lost').waitFor()
       await page.evaluate(`{
@@ -377,7 +377,7 @@ suite('the page for sketches', { skip }, async () => {
       await looksTheSame(page, other)
     })
 
-    test('bytes of others that are no strokes do no harm', async (t) => {
+    test('data from other clients that is not a stroke does no harm', async (t) => {
       const sketch = newSketch()
       const page = await visit(t, sketch)
       const stroke = '{"type":"stroke","id":"a","by":"b","color":1,"width":9,"points":[1e999,0]}'
@@ -388,7 +388,7 @@ suite('the page for sketches', { skip }, async () => {
       await says(page, '1 stroke by 1 person')
     })
 
-    test('where a document is as long as the server lets it be, it says so in the language of the page', async (t) => {
+    test("when a document reaches the server's size limit, the page reports it in its own language", async (t) => {
       const sketch = newSketch()
       const page = await visit(t, sketch, { locale: 'de-DE' })
       await write(page, sketch, `'x'.repeat(${2 ** 20 - 10})`)
@@ -400,7 +400,7 @@ suite('the page for sketches', { skip }, async () => {
       await says(page, 'Noch ist nichts gezeichnet')
     })
 
-    test('what is for a moment is tried again, and what is not known is told as the server says it', async (t) => {
+    test("the page retries after a temporary error, and shows an unknown error in the server's words", async (t) => {
       const fault = (text: string): Buffer => Buffer.concat([Buffer.from([0x80, 0, 0, 0]), Buffer.from(text)])
       let opened = 0
       let sayMore = (): void => undefined
@@ -423,7 +423,7 @@ suite('the page for sketches', { skip }, async () => {
       await says(page, '1 streck av 1 person')
     })
 
-    test('a step that the database refuses is taken back with a word, and all else goes on', async (t) => {
+    test('a step that the database refuses is undone with a message, and everything else continues', async (t) => {
       const sketch = newSketch()
       const [page, other] = await Promise.all([visit(t, sketch), visit(t, sketch)])
       const allow = await refuseWrites(
@@ -444,7 +444,7 @@ suite('the page for sketches', { skip }, async () => {
       await allow()
     })
 
-    test('a sketch that the database refuses to open is not tried again for ever', async (t) => {
+    test('a sketch that the database refuses to open is not retried for ever', async (t) => {
       const sketch = newSketch()
       const allow = await refuseWrites(db.sql, 'insert on plenum.document', `new.id = '${sketch.slice(1)}'`)
       const page = await openPage(t, browser, plenum, `/document/demo${sketch}`, { viewport: small })
@@ -455,7 +455,7 @@ suite('the page for sketches', { skip }, async () => {
       await page.locator('.page.in').waitFor()
     })
 
-    test('who may only read sees that, and who has a sketch open that is deleted', async (t) => {
+    test('the page tells users when a sketch is read-only, and when it has been deleted', async (t) => {
       const sketch = newSketch()
       const documentID = sketch.slice(1)
       const writer = await visit(t, sketch)
@@ -477,7 +477,7 @@ suite('the page for sketches', { skip }, async () => {
       await says(writer, 'Nothing has been drawn yet')
     })
 
-    test('without a name in its address it makes one that can be passed on', async (t) => {
+    test('without a name in the URL, the page generates one that can be shared', async (t) => {
       const page = await visit(t, '')
       const address = page.url()
       assert.match(new URL(address).hash, /^#[0-9a-f]{30}$/)
@@ -491,14 +491,14 @@ suite('the page for sketches', { skip }, async () => {
       ['fr-CA', 'Connecté, personne d’autre n’est là'],
       ['sv-SE', 'Ansluten, ingen annan är här'],
     ] as const)
-      test(`it speaks ${locale}`, async (t) => {
+      test(`the page is translated into ${locale}`, async (t) => {
         const page = await visit(t, newSketch(), { locale })
         await page.getByText(words).waitFor()
         assert.equal(await page.getAttribute('html', 'lang'), locale.slice(0, 2))
       })
 
     for (const [name, viewport] of Object.entries({ phone, desktop }))
-      test(`axe-core finds nothing, and nothing is wider than the screen: ${name}`, async (t) => {
+      test(`axe-core finds no problems, and nothing overflows the screen: ${name}`, async (t) => {
         const page = await visit(t, newSketch(), { viewport })
         await draw(page, [0.2, 0.2], [0.3, 0.3])
         await page.getByLabel('Show names at strokes').check()
@@ -511,8 +511,8 @@ suite('the page for sketches', { skip }, async () => {
         assert.ok(await page.evaluate<boolean>('document.documentElement.scrollWidth <= innerWidth'))
       })
 
-    test('it is there where documents are, and nowhere else', async (t) => {
-      // It waits for the lock that the other has, and answers what needs none.
+    test('the page is served only when documents are enabled', async (t) => {
+      // This server waits for the other's lock, and answers requests that do not need it.
       const without = await startPlenum({ database: db.url, ready: false })
       t.after(() => without.kill())
       await until('it listens', () =>
@@ -528,7 +528,7 @@ suite('the page for sketches', { skip }, async () => {
     })
   })
 
-  test('what is not stored yet outlives the page, and is there once', async (t) => {
+  test('unsaved strokes survive a reload, and are stored once', async (t) => {
     const sketch = newSketch()
     const page = await visit(t, sketch)
     const held = await holdTransaction(db.url, (tx) => tx`lock table plenum.document_part in share mode`)
@@ -544,7 +544,7 @@ suite('the page for sketches', { skip }, async () => {
     for (const each of [page, other]) await says(each, '3 strokes by 1 person')
   })
 
-  test('it comes back by itself when the server was away, with every stroke once', async (t) => {
+  test('the page reconnects automatically after an outage, and has every stroke once', async (t) => {
     const page = await visit(t)
     await draw(page, [0.2, 0.2], [0.3, 0.3])
     await plenum.kill()

@@ -16,7 +16,8 @@ import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { secretRules } from '../support/secret-vote.ts'
 import { currentRuntime } from '../support/server.ts'
 
-// An election as people see it: one chairs, one marks a paper on a phone and holds a second vote, one has a keyboard alone.
+// An election as its participants see it: one chairs, one marks a paper on a phone and holds a second vote,
+// and one uses only a keyboard.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -36,7 +37,7 @@ const stored = (page: Page): Promise<void> =>
 suite('an election in the browser', { skip }, async () => {
   const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
 
-  test('papers of each method, equal votes for the last seat, and a lot', async (t) => {
+  test('members vote by each method, and a tie for the last seat is decided by lot', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 4, {
       name: 'Annual General Meeting 2026',
       allowrejoin: true,
@@ -52,7 +53,7 @@ suite('an election in the browser', { skip }, async () => {
     const holder = await visit(t, browser, plenum, meeting, 1, { viewport: phone, hasTouch: true })
     const keys = await visit(t, browser, plenum, meeting, 2, { colorScheme: 'dark' })
 
-    // The desk's form: names are sorted by their last ones, and a secret paper with many marks is warned of.
+    // The desk's form sorts by last name, and warns about a secret paper with many marks.
     await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
     await chair.getByLabel('What it is', { exact: true }).selectOption('election')
     await chair.getByLabel('Question', { exact: true }).fill('Who is to be on the board?')
@@ -71,7 +72,7 @@ suite('an election in the browser', { skip }, async () => {
     await chair.getByLabel('Who sees the votes').selectOption('hidden')
     await chair.getByRole('button', { name: 'Start', exact: true }).click()
 
-    // Two papers on a phone. A mark too many is told, and cannot be cast.
+    // Two papers on a phone. A paper with too many marks shows an error, and cannot be cast.
     const own = holder.getByRole('group', { name: 'For yourself' })
     for (const name of names.slice(0, 4)) await own.getByRole('checkbox', { name }).check()
     await own.getByText('One name too many is marked: take a mark away.').waitFor()
@@ -106,7 +107,7 @@ suite('an election in the browser', { skip }, async () => {
     await picture(chair, 'election-result')
     await picture(holder, 'election-result-phone')
 
-    // Yes or no for each: equal votes for one seat, and a lot that was drawn.
+    // Yes or no for each candidate: a tie for one seat is decided by lot.
     await chair.getByLabel('What it is', { exact: true }).selectOption('election')
     await chair.getByLabel('Question', { exact: true }).fill('Who audits the accounts?')
     await chair.getByLabel('Names, one a line').fill(names.slice(0, 3).join('\n'))
@@ -138,7 +139,7 @@ suite('an election in the browser', { skip }, async () => {
     await keys.locator('.verdict').getByText('The lot decided for Ada Lovelace.').waitFor()
     await left.waitFor({ state: 'detached' })
 
-    // Thirty names are all to be seen on the big screen.
+    // All thirty names must be visible on the big screen.
     await chair.getByLabel('What it is', { exact: true }).selectOption('election')
     await chair.getByLabel('Question', { exact: true }).fill('Who are the delegates?')
     const many = Array.from({ length: 30 }, (_, n) => `Member ${n + 101} Example`)
@@ -151,7 +152,7 @@ suite('an election in the browser', { skip }, async () => {
     const box = await last.boundingBox()
     assert.ok(box && box.y + box.height <= desktop.height, JSON.stringify(box))
   })
-  test('members stand for election and nominate others, and the paper has who has accepted', async (t) => {
+  test('members stand for election and nominate others, and the paper lists the candidates who accepted', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 3, {
       name: 'Annual General Meeting 2026',
       allowrejoin: true,
@@ -214,7 +215,7 @@ suite('an election in the browser', { skip }, async () => {
     ])
   })
 
-  test('where the rules say so, who is not elected has no number, and no place by it', async (t) => {
+  test('if the rules require it, unelected candidates are shown without vote counts or ranking', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 3, { allowrejoin: true })
     await enroll(sql, meeting, [0, 1])
     const chair = await meeting.join(0, { protocols: ['plenum.v1'] })
@@ -243,7 +244,7 @@ suite('an election in the browser', { skip }, async () => {
       'Ada Lovelace votes not shown',
       'Ben Adler votes not shown',
     ])
-    // The sum of all marks would give away those that are left out.
+    // The total of all marks would reveal the omitted counts.
     await hall
       .locator('.figure')
       .getByText(/^2\s*have voted/i)

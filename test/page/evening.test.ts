@@ -13,8 +13,8 @@ import { currentRuntime, runPlenum } from '../support/server.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { StockPage } from '../support/stock-page.ts'
 
-// The evening of an association from its agenda to its minutes, with eight people in browsers and one on the site's own page.
-// One of the eight uses only the keyboard and the accessibility tree.
+// An association's evening from agenda to minutes, with eight people in browsers and one on the site's own
+// page. One of the eight uses only the keyboard and the accessibility tree.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -121,7 +121,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   }
   const begin = async (title: string): Promise<void> => {
     await chair.getByRole('button', { name: `Begin “${title}”`, exact: true }).click()
-    // Until then they still have the fields of the item before.
+    // Until then their pages still show the previous item's fields.
     for (const page of [chair, secretary])
       await page.getByRole('log').getByText(`: ${title}`).first().waitFor()
   }
@@ -164,7 +164,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   for (const page of [chair, secretary, treasurer, board, mover]) await vote(page, 'Yes')
   await typist.isTold('Carried: 7 of 8 ')
 
-  // Secret, without the board; the server is killed while the urn is open.
+  // A secret vote that excludes the board. The server is killed while the urn is open.
   await begin('Discharge of the board')
   await form.getByLabel('Who sees the votes').selectOption('secret')
   await form.getByText('Who may not vote on it').click()
@@ -181,7 +181,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await mover.getByText('It is in the urn.').waitFor()
   await plenum.kill()
   plenum = await fixture.restart(plenum)
-  // The time that ballots get after the chair ends the vote must not go into reconnecting.
+  // Reconnecting must not use up the time that ballots get after the chair ends the vote.
   for (const page of [unseen, chair, secretary]) await page.getByText('Connected', { exact: true }).waitFor()
   await typist.choose('Yes')
   await typist.use('button', 'Review your vote …')
@@ -193,7 +193,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await verdict(chair, /^Carried: 4 of 4 /)
   await typist.isTold('Carried: 4 of 4 ')
 
-  // Somebody comes late, and one is on the site's own page.
+  // One member arrives late, and one uses the site's own page.
   const late = await visit(t, browser, plenum, meeting, 7, { locale: 'de-DE' })
   const stock = new StockPage(plenum, { meetingId: meeting.id, key: meeting.key(9) })
   t.after(() => stock.leave())
@@ -245,7 +245,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   const [page] = await Promise.all([unseen.context().waitForEvent('page'), typist.use('link', 'Minutes')])
   await new KeyboardUser(page).finds('heading', 'Election of chair and secretary')
 
-  // Read by themselves the minutes say who was there, and what was decided, by which rule, with which numbers.
+  // The minutes alone show who was present and what was decided, by which rule and with which numbers.
   const address = plenum.url(`/meeting/${meeting.id}/${meeting.key(1)}/minutes`)
   const minutes = await (await fetch(`${address}.txt`, { headers: { 'accept-language': 'en-GB' } })).text()
   await writeFile(join(folder, 'minutes.json'), await (await fetch(`${address}.json`)).text())

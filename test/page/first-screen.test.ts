@@ -42,7 +42,7 @@ suite('first screens', { skip }, async () => {
     await rm(folder, { recursive: true })
   })
 
-  test('before the opening a member reads what comes next, and the chair what to do', async (t) => {
+  test('before the opening, a member sees what happens next, and the chair sees what to do', async (t) => {
     const meeting = await createMeetingFixture(db.sql, plenum, 2, { name: 'Annual General Meeting' })
     for (const [index, viewport] of [phone, desktop].entries()) {
       const member = await visit(t, browser, plenum, meeting, 1, { viewport })
@@ -69,7 +69,7 @@ suite('first screens', { skip }, async () => {
     assert.equal(await chair.getByText('noch nicht eröffnet').count(), 0)
   })
 
-  test('in a crowd the page says how many are here, shows some of them, and finds the others', async (t) => {
+  test('in a large meeting the page shows the number present, lists some of them, and can search for the rest', async (t) => {
     const meeting = await createMeetingFixture(db.sql, plenum, 5, { state: 1, allowrejoin: true })
     await meeting.joinAll(0, 1, 2)
     const page = await visit(t, browser, plenum, meeting, 3, { viewport: desktop })
@@ -84,7 +84,7 @@ suite('first screens', { skip }, async () => {
     await picture(page, 'crowd')
   })
 
-  test('/ says in words what this is, and lists what the operator has it list', async (t) => {
+  test('/ explains what this server is, and lists what the operator has configured', async (t) => {
     const page = await openPage(t, browser, plenum, '/', { locale: 'fr' })
     await page.getByRole('heading', { name: 'Ici se tiennent des assemblées générales' }).waitFor()
     assert.equal(await page.getByRole('link').count(), 0)
@@ -106,20 +106,20 @@ suite('first screens', { skip }, async () => {
     await writeFile(home, `/a ${'x'.repeat(70_000)}`)
     assert.equal((await plenum.get('/')).body, 'Plenum\n')
     await plenum.logged(({ event }) => event === 'homeUnreadable')
-    // Anybody may ask, and fills no log by it.
+    // Anybody can request this page, so requests must not fill the log.
     for (let n = 0; n < 20; n++) await plenum.get('/')
     await plenum.get('/readyz')
     assert.equal(plenum.logs.filter(({ event }) => event === 'homeUnreadable').length, 1)
   })
 
-  test('it leaves websockets at the same address to the doors', async () => {
+  test('/ leaves websockets at the same address to the doors', async () => {
     await assert.rejects(openRawWebSocket(plenum.port, '/'), /404/)
     const chat = await openRawWebSocket(plenum.port, `/?session_key=${'x'.repeat(32)}`)
     chat.connection.socket.destroy()
     assert.equal((await plenum.get('/?session_key=x')).status, 426)
   })
 
-  test('an address that leads nowhere is a page of the house', async (t) => {
+  test("an unknown address gets the server's own not-found page", async (t) => {
     const page = await openPage(t, browser, plenum, '/nowhere', {
       locale: 'de',
       colorScheme: 'dark',

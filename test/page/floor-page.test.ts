@@ -20,7 +20,7 @@ const hour = 3_600_000
 suite('the floor in the browser', { skip }, async () => {
   const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
 
-  test('hands, places and speaking time, for members, at the desk and in the hall', async (t) => {
+  test('raised hands, queue positions and speaking time are shown to members, at the desk and in the hall', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 8, {
       name: 'Annual General Meeting 2026',
       allowrejoin: true,
@@ -30,7 +30,7 @@ suite('the floor in the browser', { skip }, async () => {
     const others = await Promise.all([3, 4].map((index) => meeting.join(index, { protocols: ['plenum.v1'] })))
     const stock = await meeting.join(5)
     const chair = await visit(t, browser, plenum, meeting, 0)
-    // A phone whose clock is wrong, and is mended while somebody speaks.
+    // A phone's clock is wrong, and is corrected while somebody speaks.
     const ben = await visit(t, browser, plenum, meeting, 1, {
       viewport: phone,
       hasTouch: true,
@@ -54,7 +54,7 @@ suite('the floor in the browser', { skip }, async () => {
     await chair.getByRole('button', { name: 'Begin “Accounts of 2025”' }).click()
     await hall.getByText('1 Accounts of 2025').waitFor()
 
-    // Two wait, and a third has written it.
+    // Two members are waiting, and a third has asked for the floor in a message.
     for (const member of others) assert.equal(await ask(member, { type: 'raise' }), 'done')
     stock.say('Hand!')
     const floor = ben.getByRole('region', { name: 'Who speaks' })

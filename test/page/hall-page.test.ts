@@ -18,7 +18,7 @@ import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-// The view for a big screen: what a hall sees of a meeting, from far away.
+// The big-screen view: what the audience in a hall sees of a meeting from a distance.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -48,7 +48,7 @@ suite('the big screen', { skip }, async () => {
   const tea = { type: 'newpoll', question: 'Tea or coffee?', answers: ['Tea', 'Coffee'], minutes: 5 }
   const voteFor = (vote: number) => ({ type: 'vote', question: tea.question, vote })
 
-  test('an evening: not open, open, asked, counted; in words, numbers and no names', async (t) => {
+  test('the screen follows an evening from before the opening to the count, with words and numbers but no names', async (t) => {
     const meeting = await createMeetingFixture(db.sql, plenum, 4, { name: 'Annual General Meeting' })
     const page = await show(t, meeting, 3)
     await page.getByText('The meeting has not been opened yet').waitFor()
@@ -90,7 +90,7 @@ suite('the big screen', { skip }, async () => {
     assert.deepEqual(await page.locator('input, textarea, select, a').count(), 0)
   })
 
-  test('the key stands in no address that the hall can read, and loading the page anew keeps it', async (t) => {
+  test('the key is not visible in the URL, and survives a reload', async (t) => {
     const meeting = await createMeetingFixture(db.sql, plenum, 1, { state: 1, allowrejoin: true })
     const page = await show(t, meeting, 0)
     await page.getByText('The meeting is open').waitFor()
@@ -102,7 +102,7 @@ suite('the big screen', { skip }, async () => {
     await stranger.getByText('This link does not show the meeting').waitFor()
   })
 
-  test('what cannot be reached is said, and shown again when it can', async (t) => {
+  test('the screen reports a lost connection, and recovers when it returns', async (t) => {
     const meeting = await createMeetingFixture(db.sql, plenum, 1, { state: 1, allowrejoin: true })
     const page = await show(t, meeting, 0)
     await page.getByText('The meeting is open').waitFor()
@@ -127,7 +127,7 @@ suite('the big screen', { skip }, async () => {
     ),
   }
 
-  test('the longest question is seen whole, and the smallest text is readable from far, at any resolution', async (t) => {
+  test('the longest question fits, and the smallest text is legible from a distance, at any resolution', async (t) => {
     const meeting = await createMeetingFixture(db.sql, plenum, 1, {
       state: 1,
       allowrejoin: true,
@@ -136,7 +136,10 @@ suite('the big screen', { skip }, async () => {
     const chair = await meeting.join(0)
     t.after(() => chair.ws.terminate())
     const page = await show(t, meeting, 0)
-    /** The size of the smallest text as a part of the height of the screen; and whether all of the page is to be seen. */
+    /**
+     * Returns the smallest text size as a fraction of the screen height, and whether the whole page is
+     * visible.
+     */
     const look = () =>
       page.evaluate<{ smallest: number; isWhole: boolean }>(`(() => {
         const texts = [...document.querySelectorAll('main *, footer *')].filter((one) =>
@@ -176,7 +179,7 @@ suite('the big screen', { skip }, async () => {
     await picture(page, 'hall-phone')
   })
 
-  test('in the language of the browser, in the dark, and with forced colours', async (t) => {
+  test("the screen supports the browser's language, dark mode and forced colours", async (t) => {
     const meeting = await createMeetingFixture(db.sql, plenum, 2, {
       state: 1,
       allowrejoin: true,

@@ -13,7 +13,7 @@ const line = (page: Page, text: string) => page.locator('.chunk .line .text').ge
 suite('the page of a large meeting', { skip }, async () => {
   const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
 
-  test('earlier lines come by a button that keeps one’s place; search and print have all', async (t) => {
+  test('a button loads earlier lines and keeps the scroll position; search and print cover all lines', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 3)
     await sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
@@ -27,7 +27,7 @@ suite('the page of a large meeting', { skip }, async () => {
     const earlier = page.getByRole('button', { name: 'Show earlier lines' })
     const oldest = () => page.locator('.line .text').first().textContent()
     await line(page, 'Line 1250').waitFor()
-    // While history comes, only a screenful of it is drawn.
+    // While history is loading, only a screenful of it is rendered.
     assert.equal(await page.evaluate('firstDrawn'), 40)
     await earlier.waitFor()
     assert.equal(await oldest(), 'Line 851')
@@ -37,7 +37,7 @@ suite('the page of a large meeting', { skip }, async () => {
     await picture(page, 'earlier-phone')
     await assertAccessible(page, 'a log with earlier lines')
 
-    // Nothing is taken away from somebody who reads further up.
+    // No lines are removed while the user reads further up.
     const speaker = await meeting.join(0)
     for (let n = 0; n < 100; n++) speaker.say(`live ${n}`)
     await line(page, 'live 99').waitFor({ state: 'attached' })
@@ -45,7 +45,7 @@ suite('the page of a large meeting', { skip }, async () => {
 
     await page.keyboard.press('Enter')
     await line(page, 'Line 850').waitFor()
-    // Five more chunks, of which those at the end of a page are not full.
+    // Five more chunks; those at the end of a page are not full.
     const number = Number((await oldest())?.slice('Line '.length))
     assert.ok(number >= 351 && number <= 750, `from line ${number} on`)
     assert.equal(await page.locator(':focus .text').first().textContent(), 'Line 851')
@@ -73,7 +73,7 @@ suite('the page of a large meeting', { skip }, async () => {
     assert.equal(await page.evaluate('window.printed'), 'Line 1')
   })
 
-  test('the page is live before it has the earlier lines, says so, and goes on after a lost connection or a refusal', async (t) => {
+  test('the page is live before earlier lines load, indicates that, and resumes after a lost connection or a refusal', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 2)
     await sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
@@ -108,7 +108,7 @@ suite('the page of a large meeting', { skip }, async () => {
     await routes[0]?.close({ code: 4000 })
     await missing.waitFor({ state: 'detached' })
     const { y = -1 } = (await line(page, 'Line 752').boundingBox()) ?? {}
-    // The height of what is above is only an estimate, until it is seen; all of it is 20,000 pixels.
+    // The height of the content above is only estimated until it is shown. In total it is 20,000 pixels.
     assert.ok(Math.abs(y) < 2000, `the reader's line is at ${y}`)
     assert.deepEqual(
       (await page.locator('.line.is-said .text').allTextContents()).slice(0, -1),
@@ -116,7 +116,7 @@ suite('the page of a large meeting', { skip }, async () => {
     )
   })
 
-  test('5,000 lines and 500 attendees: soon there, smooth, and small', async (t) => {
+  test('with 5,000 lines and 500 attendees the page loads quickly, runs smoothly and stays small', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 502, { name: 'A large meeting' })
     await sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
@@ -124,7 +124,7 @@ suite('the page of a large meeting', { skip }, async () => {
         'Line ' || n || repeat(' of what was said', (n % 13)::int), ${meeting.id},
         case when n % 7 = 0 then null else ${meeting.user(0)}::int + (n / 3 % 400)::int end
       from generate_series(1, 5000) n order by n`
-    // They want none of the history.
+    // These clients request no history.
     const late = { first: 2 ** 31 - 1 }
     const crowd = await Promise.all(Array.from({ length: 500 }, (_, index) => meeting.join(index + 2, late)))
     t.after(() => crowd.forEach(({ ws }) => ws.terminate()))
@@ -148,7 +148,7 @@ suite('the page of a large meeting', { skip }, async () => {
     const heap = (metrics.find(({ name }) => name === 'JSHeapUsedSize')?.value ?? 0) / 1e6
     assert.ok(heap < 60, `${heap} MB`)
 
-    /** The longest times between two frames of the screen while something goes on. */
+    /** Records the longest gaps between animation frames during an activity. */
     const watchFrames = () =>
       page.evaluate(`window.gaps = []; { let last = performance.now()
         const step = () => { const now = performance.now(); gaps.push(now - last); last = now; requestAnimationFrame(step) }

@@ -11,7 +11,7 @@ import { openServerFixture } from '../support/server-fixture.ts'
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
 
 test(
-  'minutes in Chromium: for all to read and to print, and for the chair to correct',
+  'minutes in Chromium: everyone can read and print them, and the chair can correct them',
   { skip },
   async (t) => {
     const flags = ['-rate', '0', '-timezone', 'Europe/Berlin']
@@ -41,7 +41,7 @@ test(
       return page
     }
 
-    // The page of an evening has the last digest at its end, with the way to the minutes.
+    // The meeting page ends with the last digest and a link to the minutes.
     const evening = await createMeetingFixture(sql, plenum, 3)
     await enroll(sql, evening, [0, 1])
     const leader = await evening.join(0, { protocols: ['plenum.v1'] })

@@ -8,7 +8,7 @@ import { currentRuntime, startPlenum } from '../support/server.ts'
 import { TopicClient } from '../support/topic-client.ts'
 import { until } from '../support/until.ts'
 
-// Pages that were written for Moksha's hub, each with its own way to connect and to come back, on a site of their own.
+// Pages written for Moksha's hub, served from their own site. Each connects and reconnects in its own way.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
 
@@ -23,7 +23,7 @@ const envelope = (name: string): object => ({
 
 /** Each page records the fields that it reads in `heard`. */
 const pages = {
-  // The socket of its widgets: a message for each topic, a fixed delay, and a filter of its own.
+  // Moksha's widget socket: one message per topic, a fixed reconnect delay, and its own filter.
   widget: `
     const topics = ['org.example.prod.bodhi.*', 'org.example.prod.wiki.*']
     function connect() {
@@ -46,7 +46,7 @@ const pages = {
       ws.onmessage = (event) => heard.push(JSON.parse(event.data).body.msg_id)
     }
     connect()`,
-  // Everything, and back at once, for ever.
+  // Subscribes to everything, and always reconnects immediately.
   news: `
     function connect() {
       const ws = new WebSocket(address)
@@ -57,7 +57,7 @@ const pages = {
     connect()`,
 }
 
-suite('pages of Moksha’s hub', { skip }, async () => {
+suite('pages written for Moksha’s hub', { skip }, async () => {
   const site = createServer((_request, response) => {
     response.setHeader('content-type', 'text/html').end('<!doctype html><title>A site</title>')
   }).listen(0, '127.0.0.1')
@@ -72,7 +72,7 @@ suite('pages of Moksha’s hub', { skip }, async () => {
     await plenum.kill()
   })
 
-  test('they hear what they ask for, as they are, and are back when the server is', async () => {
+  test('unmodified pages receive what they subscribe to, and reconnect when the server is back', async () => {
     const { port } = site.address() as AddressInfo
     const open = async (script: string) => {
       const page = await browser.newPage()

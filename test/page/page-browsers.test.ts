@@ -14,11 +14,11 @@ import { scaledTimeout } from '../support/timeouts.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-// Browsers that keep nothing, refuse much, or cannot run a page at all: no page stays blank.
+// Browsers that store nothing, block features, or cannot run a page at all: no page stays blank.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
-suite('in an odd browser', { skip }, async () => {
+suite('in an unusual browser', { skip }, async () => {
   const db = await createDatabase()
   const { sql } = db
   const port = await freePort()
@@ -30,7 +30,8 @@ suite('in an odd browser', { skip }, async () => {
   })
   const meeting = await createMeetingFixture(sql, plenum, 1)
   const key = await invite(sql, 'Alice', 1)
-  // A page is trusted by its browser with TLS or from this machine itself: not from this address, which leads here too.
+  // A browser treats a page as secure over TLS or from localhost, but not from this address, which also leads
+  // here.
   const far = `http://192.0.2.7:${port}`
   const profile = await mkdtemp(join(tmpdir(), 'plenum-profile-'))
   await mkdir(join(profile, 'Default'))
@@ -51,7 +52,7 @@ suite('in an odd browser', { skip }, async () => {
     await rm(profile, { recursive: true, force: true })
   })
 
-  /** Each page, and what it shows once it has begun. */
+  /** Each page, and what it shows once it has started. */
   const pages = {
     meeting: [`/meeting/${meeting.id}/${meeting.key(0)}`, 'Connected'],
     chat: [`/chat?session_key=${key}`, 'You speak as Alice'],
@@ -59,7 +60,7 @@ suite('in an odd browser', { skip }, async () => {
     status: ['/status', 'Serving the meetings'],
   } as const
 
-  /** Opens a page with this script run before it; `errors` are those that nobody has caught. */
+  /** Opens a page after running this script. `errors` collects uncaught errors. */
   async function open(
     context: BrowserContext,
     address: string,
@@ -74,7 +75,7 @@ suite('in an odd browser', { skip }, async () => {
   }
 
   for (const [name, [path, words]] of Object.entries(pages)) {
-    test(`that blocks cookies and all storage the ${name} works, also when it is loaded anew`, async () => {
+    test(`with cookies and all storage blocked, the ${name} works, also after a reload`, async () => {
       const { page, errors } = await open(forgetful, plenum.url(path))
       await assert.rejects(page.evaluate('localStorage.length'), /SecurityError|Access is denied/)
       for (let times = 0; times < 2; times++) {
@@ -86,7 +87,7 @@ suite('in an odd browser', { skip }, async () => {
       await page.close()
     })
 
-    test(`that has no room to store anything the ${name} works, also when it is loaded anew`, async () => {
+    test(`with storage full, the ${name} works, also after a reload`, async () => {
       const context = await browser.newContext({ locale: 'en-GB' })
       const full = `Storage.prototype.setItem = () => { throw new DOMException('', 'QuotaExceededError') }`
       const { page, errors } = await open(context, plenum.url(path), full)
@@ -98,7 +99,7 @@ suite('in an odd browser', { skip }, async () => {
       await context.close()
     })
 
-    test(`that does not trust the address the ${name} works`, async () => {
+    test(`in an insecure context, the ${name} works`, async () => {
       const context = await browser.newContext({ locale: 'en-GB' })
       const { page, errors } = await open(context, far + path)
       await page.getByText(words).first().waitFor()
@@ -107,7 +108,7 @@ suite('in an odd browser', { skip }, async () => {
       await context.close()
     })
 
-    test(`with locales that are none the ${name} works`, async () => {
+    test(`with invalid locales, the ${name} works`, async () => {
       const context = await browser.newContext()
       const languages = `['en-US@posix', 'en_US.UTF-8', 'C', 'de-DE@euro']`
       const { page, errors } = await open(
@@ -120,7 +121,7 @@ suite('in an odd browser', { skip }, async () => {
       await context.close()
     })
 
-    test(`that runs no script, or fails before it shows anything, the ${name} says so`, async () => {
+    test(`if scripts are off or fail before showing anything, the ${name} reports that`, async () => {
       const mute = await browser.newContext({ javaScriptEnabled: false })
       const { page } = await open(mute, plenum.url(path))
       const context = await browser.newContext()
@@ -143,7 +144,7 @@ suite('in an odd browser', { skip }, async () => {
     })
   }
 
-  test('what fails while it is shown for the first time leaves no page blank either', async () => {
+  test('a failure during the first render does not leave a page blank either', async () => {
     const context = await browser.newContext()
     const { page } = await open(
       context,
@@ -154,7 +155,7 @@ suite('in an odd browser', { skip }, async () => {
     await context.close()
   })
 
-  test('a line with characters that are not stored is there once, and waits no longer', async () => {
+  test('a line with characters that cannot be stored appears once, and does not stay pending', async () => {
     const context = await browser.newContext({ locale: 'en-GB' })
     const { page } = await open(context, plenum.url(pages.chat[0]))
     await page.getByText('Connected').waitFor()

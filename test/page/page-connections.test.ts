@@ -12,12 +12,12 @@ import { scaledTimeout } from '../support/timeouts.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-// Connections that are dead and look alive, as after a sleep or in another network: nothing arrives, and nobody is told. The
-// pages' clocks are the tests', so that nobody waits.
+// Half-open connections, as after a sleep or a network change: nothing arrives, and neither side is notified.
+// The tests control the pages' clocks, so that they need not wait.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
-suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 }, async () => {
+suite('a page whose connection is dead but looks alive', { skip, concurrency: 3 }, async () => {
   const db = await createDatabase()
   const { sql } = db
   const listen = `127.0.0.1:${await freePort()}`
@@ -31,7 +31,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
   })
   let lastRoom = 0
 
-  /** Opens a page by way of a network that can be made to swallow everything, with a clock that the test sets forward. */
+  /** Opens a page through a proxy that can drop all data, with a clock that the test advances. */
   async function visit(t: TestContext, path: string): Promise<{ page: Page; network: TcpProxy }> {
     const network = await openTcpProxy(plenum.port)
     t.after(() => network.close())
@@ -62,7 +62,9 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
 
   const wake = (page: Page): Promise<unknown> => page.evaluate('window.dispatchEvent(new Event("focus"))')
 
-  /** Lets the page's time go by as long as it takes to doubt a silent connection, again and again, and hears the answers. */
+  /**
+   * Repeatedly advances the page's clock until it probes the silent connection, and waits for the replies.
+   */
   async function staysIn(page: Page, sent: () => number): Promise<void> {
     for (let times = 1; times <= 3; times++) {
       const before = sent()
@@ -73,8 +75,8 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
   }
 
   /**
-   * A quiet connection is kept; one that is dead is found out within 40 s and another made, and again at once after a sleep, in
-   * which `meanwhile` happens.
+   * Asserts that an idle connection is kept, and that a dead one is detected and replaced within 40 s, or
+   * immediately after a sleep. `meanwhile` runs during the sleep.
    */
   async function staysInUntilDead({
     page,
@@ -118,7 +120,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
       return { page, network, heard }
     }
 
-    test('what is said into it is said once, when there is another', async (t) => {
+    test('a line sent on a dead connection is posted once after reconnecting', async (t) => {
       const { page, network } = await join(t)
       const say = async (text: string): Promise<void> => {
         await page.getByLabel('Your message').fill(text)
@@ -142,7 +144,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
       assert.deepEqual(await texts(), ['into the void', 'heard by all but me'])
     })
 
-    test('it is found out within 40 s, and at once after a sleep; a quiet one is kept', async (t) => {
+    test('a dead connection is detected within 40 s, or immediately after a sleep; an idle one is kept', async (t) => {
       const { page, network, heard } = await join(t)
       const connected = page.getByText('Connected', { exact: true })
       await staysInUntilDead({ page, network, heard, connected })
@@ -150,8 +152,8 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
     })
   })
 
-  test('the status says that there is no answer, and goes on when there is', async (t) => {
-    // A request's own limit is not the page's clock, and 5 s.
+  test('the status page reports that the server is not responding, and resumes when it responds', async (t) => {
+    // The request's own timeout is 5 s, and does not use the page's clock.
     const { page, network } = await visit(t, '/status')
     await page.getByText('Serving the meetings').waitFor()
     network.swallow()
@@ -183,7 +185,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
       assert.deepEqual(bob.messages, messages)
     }
 
-    test('what is said into it is said once, when there is another', async (t) => {
+    test('a line sent on a dead connection is posted once after reconnecting', async (t) => {
       const { page, network, bob } = await join(t)
       await say(page, 'before')
       await bob.hears('before')
@@ -196,7 +198,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
       await endsWith(page, bob, 'before', 'into the void', 'and again')
     })
 
-    test('what had arrived there is not said twice', async (t) => {
+    test('a line that had already reached the server is not posted twice', async (t) => {
       const { page, network, bob } = await join(t)
       const lost = await expectLoss(page)
       network.holdAnswers()
@@ -207,7 +209,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
       await endsWith(page, bob, 'heard by all but me')
     })
 
-    test('it is found out within 40 s, and at once after a sleep; a quiet one is kept', async (t) => {
+    test('a dead connection is detected within 40 s, or immediately after a sleep; an idle one is kept', async (t) => {
       const { page, network, bob } = await join(t)
       const heard = await listenIn(page)
       const connected = page.getByText('Connected')
@@ -239,7 +241,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
       return { page, network, bob }
     }
 
-    test('what is drawn into it is there once, whether it had arrived or not', async (t) => {
+    test('a stroke drawn on a dead connection is stored once, whether or not it had reached the server', async (t) => {
       const { page, network, bob } = await join(t)
       let lost = await expectLoss(page)
       network.swallow()
@@ -260,7 +262,7 @@ suite('a page whose connection is dead and looks alive', { skip, concurrency: 3 
       await says(bob, '4 strokes by 2 people')
     })
 
-    test('it is found out within 40 s, and at once after a sleep; a quiet one is kept', async (t) => {
+    test('a dead connection is detected within 40 s, or immediately after a sleep; an idle one is kept', async (t) => {
       const { page, network, bob } = await join(t)
       const heard = await listenIn(page)
       const connected = page.getByText('Connected')

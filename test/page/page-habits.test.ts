@@ -35,7 +35,7 @@ suite('people and their devices', { skip }, async () => {
     return openPage(t, browser, plenum, `/chat?session_key=${key}`, options)
   }
 
-  /** Both pages with a field to write in. */
+  /** Opens both pages that have a message field. */
   async function openBoth(t: TestContext, options: { hasTouch?: boolean } = {}): Promise<Page[]> {
     const meeting = await createMeetingFixture(sql, plenum, 1)
     const pages = [await visit(t, browser, plenum, meeting, 0, options), await openChat(t, options)]
@@ -43,10 +43,11 @@ suite('people and their devices', { skip }, async () => {
     return pages
   }
 
-  test('the Enter that confirms a word of an input method does not send it', async (t) => {
+  test('the Enter that confirms a word in an input method does not send the message', async (t) => {
     for (const page of await openBoth(t)) {
       await field(page).click()
-      // Composed as by an input method, whose Enter comes as Safari tells it: after the end, and with a code of its own.
+      // Simulates an input method in Safari, which reports Enter after the composition ends, with a special
+      // key code.
       const session = await page.context().newCDPSession(page)
       await session.send('Input.imeSetComposition', { text: 'かんじ', selectionStart: 3, selectionEnd: 3 })
       await page.evaluate(`{ const field = document.getElementById('message')
@@ -63,7 +64,7 @@ suite('people and their devices', { skip }, async () => {
     }
   })
 
-  test('on a tablet with a keyboard Ctrl or Cmd and Enter send, and Enter alone begins a new line', async (t) => {
+  test('on a tablet with a keyboard, Ctrl+Enter or Cmd+Enter sends, and Enter alone starts a new line', async (t) => {
     for (const page of await openBoth(t, { hasTouch: true })) {
       assert.equal(await page.evaluate(`matchMedia('(pointer: coarse)').matches`), true)
       await field(page).fill('one')
@@ -83,7 +84,7 @@ suite('people and their devices', { skip }, async () => {
   const draft = { type: 'newpoll', question: 'Shall we?', answers: ['Yes', 'No'], minutes: 59 }
   const openNow = { state: 1, allowrejoin: true } as const
 
-  test('a clock that is wrong, or is set while the page is open, changes nothing', async (t) => {
+  test('a clock that is wrong, or is changed while the page is open, has no effect', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 2, openNow)
     const chair = await meeting.join(0)
     t.after(() => chair.ws.terminate())
@@ -114,14 +115,14 @@ suite('people and their devices', { skip }, async () => {
       await page.locator('.chunk').getByText(text).waitFor()
       lines.push(text)
       const answer = ['Yes', 'No'][index % 2]!
-      // The ballot folds when one has voted.
+      // The ballot collapses after voting.
       if (index > 0) await page.getByRole('button', { name: 'Show the whole poll' }).click()
       await page.getByRole('radio', { name: answer }).check()
       await page.getByRole('button', { name: `“${answer}”` }).click()
       await page.getByText(`You have voted “${answer}”.`).waitFor()
       // It must also hold after the once-a-second checks.
       await until('it is asked whether the connection still lives', () => probes.length >= index)
-      // All of this may take its time, but less than a clock is wrong by.
+      // These steps may take a while, but less than the clock's error.
       assert.match(await timer.innerText(), /^5\d:\d\d$/)
       await page.getByText('Connected', { exact: true }).waitFor()
     }
@@ -154,7 +155,7 @@ suite('people and their devices', { skip }, async () => {
         for each row when (new.message like '%${word}%') execute function refuse_${word}()`)
   }
 
-  /** A poll that is under way, and a vote for each call. */
+  /** Starts a poll, and returns a function that casts a vote. */
   async function voter(page: Page, chair: Member): Promise<(answer: 'Yes' | 'No') => Promise<void>> {
     chair.send(draft)
     await page.getByRole('timer').waitFor()
@@ -165,7 +166,7 @@ suite('people and their devices', { skip }, async () => {
     }
   }
 
-  test('what the database refuses is given back, also after a reload, and holds up nothing', async (t) => {
+  test('input that the database refuses is returned to its author, also after a reload, and blocks nothing', async (t) => {
     await refuseWord('forbidden', 'P0001')
     const meeting = await createMeetingFixture(sql, plenum, 2, { ...openNow, admins: 2 })
     const chair = await meeting.join(0)
@@ -198,7 +199,7 @@ suite('people and their devices', { skip }, async () => {
     await connected(page)
     assert.equal(await page.getByRole('alert').filter({ hasText: 'This was not said' }).count(), 0)
 
-    // The chair's question is given back with its answers, to where it was written.
+    // The chair's question and its answers are restored to the form.
     await page.getByRole('tab', { name: 'Chair’s desk' }).click()
     chair.send({ type: 'abortpoll' })
     await page.getByText('The poll was aborted').first().waitFor()
@@ -220,7 +221,7 @@ suite('people and their devices', { skip }, async () => {
     await page.getByRole('heading', { name: 'An allowed question?' }).waitFor()
   })
 
-  test('what the database refuses in a chat is given back too', async (t) => {
+  test('a chat line that the database refuses is also returned to its author', async (t) => {
     await sql.unsafe(`
       create function refuse_chat() returns trigger language plpgsql as $$
         begin raise exception 'no such words here'; end $$;
@@ -249,7 +250,7 @@ suite('people and their devices', { skip }, async () => {
     await german.getByRole('alert').filter({ hasText: 'Die Datenbank nimmt das nicht an: ' }).waitFor()
   })
 
-  test('what cannot be stored for long is shown, can be taken back, and holds up no vote', async (t) => {
+  test('a line that cannot be stored for a long time is shown, can be withdrawn, and blocks no vote', async (t) => {
     await refuseWord('unstorable', '53100')
     const meeting = await createMeetingFixture(sql, plenum, 2, openNow)
     const chair = await meeting.join(0)
@@ -279,7 +280,7 @@ suite('people and their devices', { skip }, async () => {
     await page.locator('.chunk').getByText('and one more').waitFor()
   })
 
-  test('a connection that only seems to be there is found out after a sleep, and nothing is lost', async (t) => {
+  test('a dead connection is detected after a sleep, and nothing is lost', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 1)
     const routes: { page: WebSocketRoute; server: WebSocketRoute; isDead: boolean }[] = []
     const page = await visit(t, browser, plenum, meeting, 0, {
@@ -305,7 +306,7 @@ suite('people and their devices', { skip }, async () => {
     await until('it connects anew', () => routes.length === 2)
     await page.locator('.chunk').getByText('said into a dead connection').waitFor()
 
-    // Nothing is said: the page asks whether the connection lives, and gives up when nothing answers.
+    // Nothing is sent: the page probes the connection, and gives up when there is no reply.
     routes[1]!.isDead = true
     await page.evaluate(`document.dispatchEvent(new Event('visibilitychange'))`)
     await page.clock.runFor(8000)
@@ -314,7 +315,7 @@ suite('people and their devices', { skip }, async () => {
     assert.equal((await meeting.texts()).filter((text) => text.startsWith('said')).length, 1)
   })
 
-  test('a draft is the same in all tabs: what one has sent does not stay in another', async (t) => {
+  test('a draft is shared by all tabs: sending it in one clears it in the others', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 1, openNow)
     const first = await visit(t, browser, plenum, meeting, 0)
     await connected(first)
@@ -336,7 +337,7 @@ suite('people and their devices', { skip }, async () => {
     await first.getByRole('button', { name: 'Start the poll “Shall we?”' }).waitFor()
   })
 
-  test('a question that is too long is refused in words at its field, and not cut', async (t) => {
+  test('a question that is too long gets an error at its field, and is not truncated', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 1, openNow)
     const page = await visit(t, browser, plenum, meeting, 0)
     await connected(page)
@@ -344,7 +345,7 @@ suite('people and their devices', { skip }, async () => {
     const question = page.getByRole('textbox', { name: 'Question' })
     const answer = page.getByLabel('Answer 2')
     const keep = page.getByRole('button', { name: 'Keep for later' })
-    // Pasted, as a hand would be stopped by a field that takes no more.
+    // Paste the text, because typing would stop at a field's length limit.
     const paste = async (into: Locator, text: string): Promise<void> => {
       await into.fill('')
       await into.focus()
@@ -374,7 +375,7 @@ suite('people and their devices', { skip }, async () => {
     assert.equal(isWider, false)
   })
 
-  test('on paper there is the whole talk, black on white, whatever is on the screen', async (t) => {
+  test('a printout has the whole conversation in black on white, whatever is on the screen', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 1, openNow)
     await sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)

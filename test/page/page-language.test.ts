@@ -27,7 +27,7 @@ suite('the language of the meeting page', { skip }, () => {
     await db.drop()
   })
 
-  test('what the system says is read in German, what is not known is marked as English, what members say is theirs', async (t) => {
+  test("system lines are shown in German, unknown ones are marked as English, and members' lines are unchanged", async (t) => {
     const meeting = await createMeetingFixture(db.sql, plenum, 2, { state: 0 })
     await db.sql`update membership_member set fullname = 'Ada <b>' where user_id = ${meeting.user(0)}`
     await db.sql`
@@ -42,7 +42,7 @@ suite('the language of the meeting page', { skip }, () => {
     await came.waitFor()
     assert.equal(await came.getAttribute('lang'), null)
     assert.equal(await came.locator('bdi').innerText(), 'Ada <b>')
-    // A screen reader is told the same.
+    // A screen reader gets the same text.
     await announced(page, 'Ada <b> ist eingetreten')
     chair.say('Member Eve left the meeting')
     chair.send({ type: 'open' })
@@ -50,7 +50,7 @@ suite('the language of the meeting page', { skip }, () => {
     const said = page.locator('p.text', { hasText: 'Member Eve left the meeting' })
     assert.equal(await said.getAttribute('dir'), 'auto')
     await assertAccessible(page, 'the meeting page in German')
-    // The record is as it was.
+    // The record is unchanged.
     assert.ok((await meeting.texts()).includes('Member Ada <b> joined the meeting'))
 
     const other = await visit(t, browser, plenum, meeting, 1, { locale: 'en-GB' })

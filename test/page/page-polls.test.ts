@@ -11,7 +11,7 @@ import { until } from '../support/until.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
-suite('polls and talk on one screen', { skip }, async () => {
+suite('polls and conversation on one screen', { skip }, async () => {
   const { sql, plenum, browser } = await servePages((origin) => [
     '-rate',
     '0',
@@ -22,7 +22,7 @@ suite('polls and talk on one screen', { skip }, async () => {
   ])
 
   const field = (page: Page) => page.getByLabel('Your message')
-  /** How much of the log is to be seen, in lines of text. */
+  /** How much of the log is visible, in lines of text. */
   const linesSeen = (page: Page): Promise<number> =>
     page.evaluate<number>(`(() => {
       const log = document.querySelector('.log')
@@ -47,7 +47,7 @@ suite('polls and talk on one screen', { skip }, async () => {
     minutes: 5,
   })
 
-  test('the field and four lines of the talk stay, whatever is asked, on a phone with its keyboard too', async (t) => {
+  test('the input field and four lines of conversation stay visible during any poll, even on a phone with its keyboard open', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 2, { state: 1, allowrejoin: true })
     const chair = await meeting.join(0)
     for (let n = 0; n < 20; n++) chair.say(`line ${n}`)
@@ -75,14 +75,14 @@ suite('polls and talk on one screen', { skip }, async () => {
       assert.equal(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), true)
       await picture(page, `poll-long-${width}-${height}`)
     }
-    // Long answers stand below each other.
+    // Long answers are stacked.
     const lefts = await page
       .locator('.answer')
       .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().left))
     assert.equal(new Set(lefts).size, 1)
   })
 
-  test('who has voted sees the sums, and the ballot folds; before, the chair alone sees them', async (t) => {
+  test('after voting, a member sees the tally and the ballot collapses; before voting, only the chair sees the tally', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 3, { state: 1, allowrejoin: true })
     const other = await meeting.join(2)
     const chair = await visit(t, browser, plenum, meeting, 0)
@@ -109,24 +109,24 @@ suite('polls and talk on one screen', { skip }, async () => {
     await chair.getByRole('radio', { name: /^Yes/ }).check()
     await chair.getByRole('button', { name: 'Vote “Yes”' }).click()
     await page.getByText('“Yes” has the most votes: 2 of 3. 3 of 3 present voted.').waitFor()
-    // The chair's vote has ended it, and what had the focus is gone.
+    // The chair's vote has ended the poll, and the focused element is gone.
     await until('the focus is at the result', () =>
       chair.evaluate<boolean>(`document.activeElement.id === 'result-question'`),
     )
     await picture(page, 'result-whole')
-    // It folds after 20 seconds, and when somebody speaks.
+    // It collapses after 20 seconds, or when somebody speaks.
     await page
       .getByRole('button', { name: 'Show the whole result' })
       .click({ timeout: scaledTimeout(40_000) })
     await say(chair, 'Thank you all')
     await page.getByRole('button', { name: 'Show the whole result' }).waitFor()
     assert.equal(await page.locator('.verdict').innerText(), '“Yes” has the most votes: 2 of 3.')
-    // The record has a line for each answer; on the page they are one that unfolds.
+    // The record has a line for each answer; the page combines them into one expandable line.
     await page.locator('.run summary').getByText('3 votes: 2 Yes, 1 No, and 0 Abstain.').waitFor()
     await picture(page, 'result-folded')
   })
 
-  test('answers: three fields and more; a fault stands at its field; the same answers once more', async (t) => {
+  test('the poll form has three answer fields and can add more, shows errors at their field, and can reuse answers', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 1, { state: 1, allowrejoin: true })
     const chair = await visit(t, browser, plenum, meeting, 0)
     await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
@@ -167,7 +167,7 @@ suite('polls and talk on one screen', { skip }, async () => {
     await chair.getByText('was held').waitFor()
   })
 
-  test('what one says is seen, from wherever one has scrolled; what makes the box another one scrolls nothing', async (t) => {
+  test('sending a line scrolls to it from any position; resizing the log keeps it at the end', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 2, { state: 1, allowrejoin: true })
     const other = await meeting.join(1)
     for (let n = 0; n < 80; n++) other.say(`line ${n}`)
@@ -188,7 +188,7 @@ suite('polls and talk on one screen', { skip }, async () => {
     await page.getByRole('button', { name: /^To the end/ }).waitFor({ state: 'detached' })
   })
 
-  test('those who come are folded, and a proxy is named', async (t) => {
+  test('arrivals are collapsed, and a proxy is shown by name', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 5, { state: 1, allowrejoin: true })
     await sql`
       update membership_membermeetingkey set proxyname = 'Ivan Petrov', proxyaccesskey = 'x'
@@ -220,7 +220,7 @@ suite('polls and talk on one screen', { skip }, async () => {
     for (const other of others) await other.close()
   })
 
-  test('opening a meeting is no red button; a page of an address that is not let in is told so', async (t) => {
+  test('the button that opens a meeting is not red; a page from a disallowed origin explains the refusal', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 1, { state: 0 })
     const chair = await visit(t, browser, plenum, meeting, 0)
     await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
@@ -228,7 +228,7 @@ suite('polls and talk on one screen', { skip }, async () => {
     await chair.getByRole('dialog').getByText('One member is here.').waitFor()
     assert.equal(await chair.getByRole('dialog').locator('button.danger').count(), 0)
     await chair.keyboard.press('Escape')
-    // The same server by another name.
+    // The same server under another name.
     const elsewhere = `http://${plenum.listen.replace('127.0.0.1', 'localhost')}`
     const page = await browser.newPage({ locale: 'en-GB' })
     t.after(() => page.close())

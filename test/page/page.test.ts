@@ -14,7 +14,7 @@ import { until } from '../support/until.ts'
 
 // Plenum's own meeting page, in a real browser with a real server.
 
-/** The page is the same, so that one meeting says all there. */
+/** The page is the same on both runtimes, so one meeting is enough on Deno. */
 const onDeno = currentRuntime() === 'deno' && 'it is played on Node alone, as the page is the same'
 
 let browser: Browser
@@ -40,14 +40,14 @@ async function say(page: Page, text: string): Promise<void> {
   await page.getByRole('button', { name: 'Send', exact: true }).click()
 }
 
-/** The lines on the page that people have said, as they read. */
+/** Returns the text of the members' lines on the page. */
 const said = (page: Page) => page.locator('.chunk .line.is-said .text').allInnerTexts()
 
 const line = (page: Page, text: string) => page.locator('.chunk .line .text').getByText(text, { exact: true })
 
 const times = (texts: string[], text: string) => texts.filter((one) => one === text).length
 
-/** Presses a button that asks first, and says yes. */
+/** Clicks a button and confirms its dialog. */
 async function clickAndConfirm(page: Page, button: string | RegExp, yes: string | RegExp): Promise<void> {
   await page.getByRole('button', { name: button }).click()
   const dialog = page.getByRole('dialog')
@@ -86,7 +86,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     assert.equal(await link.getAttribute('rel'), 'noopener noreferrer nofollow')
     await picture(chair, 'pending-chair-desktop')
 
-    // A double click opens the dialog, and is not its answer.
+    // A double click opens the dialog, but does not confirm it.
     await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
     const openIt = chair.getByRole('button', { name: 'Open the meeting …' })
     await openIt.dblclick()
@@ -129,7 +129,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await chair.getByText('2 have not voted yet:').waitFor()
     await picture(chair, 'poll-chair-desktop')
 
-    // Reloaded in the middle of the poll: the vote is shown, and can be changed.
+    // After a reload in the middle of the poll, the vote is shown and can be changed.
     await say(ben, 'a line')
     await ben.getByLabel('Your message').fill('a draft')
     await ben.reload()
@@ -140,7 +140,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await ben.getByRole('button', { name: 'Change to “No”' }).click()
     await ben.getByText('You have voted “No”.').waitFor()
 
-    // The server goes away; what is said and voted meanwhile counts once when it is back.
+    // The server goes down; lines and votes entered meanwhile count once when it is back.
     await plenum.kill()
     await cleo.getByText('Connection lost – what you write is kept.').waitFor()
     await say(cleo, 'said while the server was away')
@@ -152,7 +152,8 @@ suite('the meeting page', { skip: noChromium }, () => {
     await cleo.reload({ waitUntil: 'commit' }).catch(() => {})
     const second = await restart(fixture, plenum)
     const address = second.url(`/meeting/${meeting.id}/${meeting.key(2)}`)
-    // The browser may still be on its way to its own page of the failed reload, which interrupts this one.
+    // The browser may still be navigating to its error page for the failed reload, which interrupts this
+    // navigation.
     const opened = () =>
       cleo.goto(address).then(
         () => true,
@@ -177,7 +178,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await picture(cleo, 'result-desktop-dark')
     await cleo.getByRole('button', { name: 'Close the result' }).click()
 
-    // A network that is lost, and comes back.
+    // The network is lost, and comes back.
     await cleo.context().setOffline(true)
     await cleo.getByText('No network – what you write is kept').waitFor()
     await say(cleo, 'said without a network')
@@ -186,7 +187,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await line(ben, 'said without a network').waitFor()
     await cleo.getByText('will be sent when the connection is back').waitFor({ state: 'detached' })
 
-    // Another window of the same member takes over, and is taken over from.
+    // Another window of the same member takes over, and the first one takes over again.
     const other = await cleo.context().newPage()
     await other.goto(cleo.url())
     await connected(other)
@@ -197,13 +198,13 @@ suite('the meeting page', { skip: noChromium }, () => {
     await other.getByRole('heading', { name: 'You are in this meeting in another window' }).waitFor()
     await other.close()
 
-    // A poll that is aborted, with a question before.
+    // A poll is aborted, after a confirmation.
     await chair.getByRole('button', { name: 'Start the poll “Who writes the minutes?”' }).click()
     await cleo.getByRole('heading', { name: 'Who writes the minutes?' }).waitFor()
     await clickAndConfirm(chair, 'Abort the poll …', 'Abort the poll')
     await cleo.getByText('The poll was aborted: it has no result.').first().waitFor()
 
-    // Removed with leave to return, and for good.
+    // One member is removed with permission to rejoin, and another permanently.
     await chair.getByRole('tab', { name: 'Present' }).click()
     await picture(chair, 'people-chair-desktop')
     await clickAndConfirm(chair, `Remove ${meeting.name(1)} …`, /^Remove/)
@@ -256,7 +257,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     assert.deepEqual(first, expected)
   })
 
-  test('what people write stays text, however hostile', { skip: onDeno }, async (t) => {
+  test('user input stays plain text, however hostile', { skip: onDeno }, async (t) => {
     const { fixture, plenum } = await open(t)
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 3, {
       name: '<img src=x onerror="window.hit=1">',
@@ -318,7 +319,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     }
   })
 
-  test('axe-core finds nothing, whatever is on the page', { skip: onDeno }, async (t) => {
+  test('axe-core finds no problems, whatever is on the page', { skip: onDeno }, async (t) => {
     const { fixture, plenum } = await open(t)
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 3, {
       name: 'Annual General Meeting 2026',
@@ -372,7 +373,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await stranger.close()
   })
 
-  test('all of it by keyboard alone, with focus that nothing takes away', { skip: onDeno }, async (t) => {
+  test('everything works by keyboard alone, and nothing steals the focus', { skip: onDeno }, async (t) => {
     const { fixture, plenum } = await open(t)
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, { name: 'By keyboard' })
     const chair = await visit(t, browser, plenum, meeting, 0)
@@ -383,7 +384,7 @@ suite('the meeting page', { skip: noChromium }, () => {
         const { activeElement: one } = document
         return one.getAttribute('aria-label') ?? one.labels?.[0]?.innerText ?? one.innerText ?? one.tagName
       })()`)
-    /** Presses Tab until something of this name has the focus. */
+    /** Presses Tab until an element with this name has the focus. */
     const tabTo = async (page: Page, name: string | RegExp, key = 'Tab'): Promise<void> => {
       for (let n = 0; n < 60; n++) {
         const now = (await focused(page)).trim()
@@ -419,7 +420,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await keyboard.type('By keyboard?')
     await tabTo(chair, 'Start')
 
-    // Somebody who is writing goes on writing when a poll begins.
+    // A member who is typing can keep typing when a poll starts.
     await tabTo(ben, 'Your message')
     await ben.keyboard.type('I am writ')
     await keyboard.press('Enter')
@@ -447,7 +448,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await until('the focus is on the result', async () => (await focused(ben)) === 'By keyboard?')
     await until('the focus is at the desk', async () => (await focused(chair)) === 'Prepared polls')
 
-    // The log can be scrolled, and is left and entered.
+    // The log can be scrolled, and the focus can move into and out of it.
     await tabTo(ben, 'What was said')
     await ben.keyboard.press('PageUp')
     await tabTo(ben, 'Leave the meeting', 'Shift+Tab')
@@ -458,7 +459,7 @@ suite('the meeting page', { skip: noChromium }, () => {
   })
 
   test(
-    'each in their own language and zone, by a clock that may be wrong; at every zoom, without motion',
+    'each member gets their own language and time zone, even with a wrong clock, at every zoom and without motion',
     { skip: onDeno },
     async (t) => {
       const { fixture, plenum } = await open(t)
@@ -512,7 +513,7 @@ suite('the meeting page', { skip: noChromium }, () => {
       await sv.getByText('Omröstning – din röst behövs').waitFor()
       assert.match(await sv.getByRole('timer').innerText(), /^(5:00|4:5\d)$/)
       await fi.getByRole('radio', { name: /^Ja/ }).waitFor()
-      // A color may change, and nothing else.
+      // Only a color may be animated.
       const changing = `document.getAnimations().flatMap(({ effect }) => effect.getKeyframes().flatMap(Object.keys))
         .filter((name) => !/^(background|offset|computedOffset|easing|composite)/.test(name))`
       assert.deepEqual(await fi.evaluate(changing), [])
@@ -523,7 +524,8 @@ suite('the meeting page', { skip: noChromium }, () => {
       await picture(fr, 'poll-phone-dark-fr')
       await picture(fi, 'poll-zoom-200')
 
-      // 200 % and 400 % of a usual window, and the narrowest phone: everything can be reached, nothing to the side.
+      // At 200 % and 400 % zoom of a typical window, and on the narrowest phone, everything is reachable
+      // without scrolling sideways.
       for (const viewport of [
         { width: 640, height: 400 },
         { width: 320, height: 256 },
@@ -550,7 +552,7 @@ suite('the meeting page', { skip: noChromium }, () => {
       )
       assert.deepEqual(small, [], 'too small for a finger')
 
-      // The sound can be turned off, for good.
+      // The sound can be turned off permanently.
       await de.getByRole('button', { name: 'Ton bei Abstimmungen', pressed: true }).click()
       await de.reload()
       await de.getByRole('button', { name: 'Ton bei Abstimmungen', pressed: false }).waitFor()
@@ -558,29 +560,25 @@ suite('the meeting page', { skip: noChromium }, () => {
     },
   )
 
-  test(
-    'while the server is away the page says so, and enters when it is there',
-    { skip: onDeno },
-    async (t) => {
-      const { fixture, plenum } = await open(t)
-      const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
-      const page = await visit(t, browser, plenum, meeting, 0)
-      await connected(page)
-      await page.context().setOffline(true)
-      await page.getByText('No network – what you write is kept').waitFor()
-      await plenum.stop()
-      await page.context().setOffline(false)
-      const now = page.getByRole('button', { name: 'Try now' })
-      await now.waitFor()
-      await picture(page, 'away-desktop')
-      await restart(fixture, plenum)
-      // It may have tried by itself meanwhile.
-      await now.click({ timeout: 1000 }).catch(() => {})
-      await connected(page)
-    },
-  )
+  test('the page reports that the server is down, and joins when it is back', { skip: onDeno }, async (t) => {
+    const { fixture, plenum } = await open(t)
+    const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
+    const page = await visit(t, browser, plenum, meeting, 0)
+    await connected(page)
+    await page.context().setOffline(true)
+    await page.getByText('No network – what you write is kept').waitFor()
+    await plenum.stop()
+    await page.context().setOffline(false)
+    const now = page.getByRole('button', { name: 'Try now' })
+    await now.waitFor()
+    await picture(page, 'away-desktop')
+    await restart(fixture, plenum)
+    // The page may have retried automatically meanwhile.
+    await now.click({ timeout: 1000 }).catch(() => {})
+    await connected(page)
+  })
 
-  test('what the browser keeps does not tell the key', { skip: onDeno }, async (t) => {
+  test("the browser's stored data does not reveal the key", { skip: onDeno }, async (t) => {
     const { fixture, plenum } = await open(t)
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
     const page = await visit(t, browser, plenum, meeting, 0)

@@ -10,9 +10,9 @@ import type { Database } from '../support/database.ts'
 import { startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 
-// How Plenum's own pages are served; what they do is in page.test.ts.
+// Tests how Plenum's own pages are served. Their behaviour is tested in page.test.ts.
 
-suite('the meeting page is served', () => {
+suite('serving the meeting page', () => {
   let db: Database
   let plenum: Plenum
   const key = newKey()
@@ -44,7 +44,7 @@ suite('the meeting page is served', () => {
     })
   }
 
-  test('whoever follows a link that leads nowhere is told so in their language, a program in a word', async () => {
+  test("a dead link gets an explanation in the browser's language, or a brief one for programs", async () => {
     const cut = path.slice(0, -5)
     const asked = { accept: 'text/html,application/xhtml+xml,*/*;q=0.8', 'accept-language': 'sv-SE,de;q=0.5' }
     const { status, headers, body } = await ask(cut, asked)
@@ -57,7 +57,7 @@ suite('the meeting page is served', () => {
     assert.equal((await ask(cut, asked, 'POST')).body.toString(), 'not found\n')
   })
 
-  test('so is whoever opens the address of a websocket', async () => {
+  test("opening a websocket's address gets an explanation too", async () => {
     const door = `/ws${path}/0`
     const asked = { accept: 'text/html', 'accept-language': 'fr' }
     const { status, headers, body } = await ask(door, asked)
@@ -67,7 +67,7 @@ suite('the meeting page is served', () => {
     assert.deepEqual([plain.status, plain.body.toString()], [426, 'a websocket is served here\n'])
   })
 
-  test('compressed as it is asked for, the same document each time, below 60 KB', async () => {
+  test('the page is compressed as requested, identical each time, and below 60 KB', async () => {
     const plain = await ask(path)
     const br = await ask(path, { 'accept-encoding': 'gzip, deflate, br, zstd' })
     const gzip = await ask(path, { 'accept-encoding': 'gzip;q=0.5, br;q=0' })
@@ -92,7 +92,7 @@ suite('the meeting page is served', () => {
     assert.equal(head.headers['content-length'], String(br.body.length))
   })
 
-  test('who has it already gets 304, by whatever way they got it', async () => {
+  test('a client that has the page cached gets 304, however it fetched it', async () => {
     const { etag } = (await ask(path, { 'accept-encoding': 'br' })).headers
     for (const encoding of ['br', 'gzip', 'identity']) {
       const again = await ask(path, { 'accept-encoding': encoding, 'if-none-match': `W/"x", ${etag}` })
@@ -102,7 +102,7 @@ suite('the meeting page is served', () => {
     assert.equal((await ask(path, { 'if-none-match': '"other-br"' })).status, 200)
   })
 
-  test('its policy allows its own scripts and style, and nothing else', async () => {
+  test("the page's policy allows only its own scripts and style", async () => {
     const { headers, body } = await ask(path)
     const html = body.toString()
     const hashOf = (text = ''): string => `'sha256-${createHash('sha256').update(text).digest('base64')}'`
@@ -135,7 +135,7 @@ suite('the meeting page is served', () => {
     assert.equal(headers['cache-control'], 'no-cache')
   })
 
-  test('what it loads in an assembly alone is there by the name that it knows, and stays the same', async () => {
+  test('the module for assemblies is served under the name that the page uses, and is immutable', async () => {
     const [file] = /assembly-[\w-]+\.js/.exec((await ask(path)).body.toString()) ?? []
     const { status, headers, body } = await ask(`/meeting/11/${file}`, { 'accept-encoding': 'gzip' })
     assert.deepEqual([status, headers['content-type']], [200, 'text/javascript; charset=utf-8'])
@@ -145,7 +145,7 @@ suite('the meeting page is served', () => {
     assert.equal((await ask(`/meeting/11/${file?.replace('.js', 'x.js')}`)).status, 404)
   })
 
-  test('the same for every key, and 404 for what is no address of a meeting', async () => {
+  test("the page is the same for every key, and anything but a meeting's address gets 404", async () => {
     const one = await ask(path)
     const other = await ask(`/meeting/999999/${newKey()}`)
     assert.ok(one.body.equals(other.body))

@@ -19,7 +19,7 @@ import { until } from '../support/until.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
 
-suite('the page of presence with the application of the demo', { skip }, async () => {
+suite('the presence page with the demo application', { skip }, async () => {
   const database = await createDatabase()
   const listen = `127.0.0.1:${await freePort()}`
   const origin = `http://${listen}`
@@ -36,7 +36,7 @@ suite('the page of presence with the application of the demo', { skip }, async (
   const visit = (t: TestContext, path: string, options: Visit = {}): Promise<Page> =>
     openPage(t, browser, plenum, path, options)
 
-  test('it counts tabs, greets all of them, logs one device out, and shows a lost connection', async (t) => {
+  test('the page counts tabs, greets all of them, logs one device out, and shows a lost connection', async (t) => {
     const ada = await visit(t, adaPath, { viewport: phone })
     const [laptop, tablet] = [await visit(t, benPath), await visit(t, benPath)]
     const second = await laptop.context().newPage()
@@ -87,7 +87,7 @@ suite('the page of presence with the application of the demo', { skip }, async (
     assert.equal(await ada.getByText('Ben has gone offline').count(), 0)
   })
 
-  test('the application tells nothing of strangers, and believes only what Plenum has signed', async () => {
+  test('the application reveals nothing about strangers, and trusts only what Plenum has signed', async () => {
     const ada = new PresenceClient(plenum)
     ada.say({ type: 'hello', token: new URLSearchParams(adaPath).get('token') })
     const act = (name: string, body: object) =>

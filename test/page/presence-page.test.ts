@@ -21,11 +21,12 @@ import { hasNginx, startNginx } from '../support/nginx.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-// The page of presence in Chromium, and with it the module that applications load: links are the browser's own connections.
+// Tests the presence page in Chromium, and with it the module that applications load. Links are the browser's
+// own connections.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
 
-suite('the page of presence', { skip }, async () => {
+suite('the presence page', { skip }, async () => {
   const database = await createDatabase()
   const listen = `127.0.0.1:${await freePort()}`
   const more = ['-presence-watch', 'all', '-presence-links', 'any', '-presence-grace', '3', '-rate', '0']
@@ -71,7 +72,7 @@ suite('the page of presence', { skip }, async () => {
   const news = (page: Page): Promise<string[]> =>
     page.locator('.news p').evaluateAll((lines) => lines.map((line) => line.lastChild?.textContent ?? ''))
 
-  test('a link leads to each tab of somebody, for as long as there is one', async (t) => {
+  test("a link connects to each of a user's tabs, for as long as they have one", async (t) => {
     const ada = await visit(t, 'ada', 'ben')
     const ben = await visit(t, 'ben', 'ada')
     const second = await another(ben)
@@ -92,7 +93,7 @@ suite('the page of presence', { skip }, async () => {
     await say(third, 'ada', 'from the new one')
     await ada.getByText('from the new one').waitFor()
 
-    // Nobody is there for a moment, which nobody hears of.
+    // The user has no tab for a moment, which is not reported to anybody.
     await ben.reload()
     await third.close()
     await ben.getByText('Online as ben').waitFor()
@@ -109,7 +110,7 @@ suite('the page of presence', { skip }, async () => {
     assert.equal((await news(ada)).length, 4)
   })
 
-  test('who is logged out on one device stays online on the other', async (t) => {
+  test('a user logged out on one device stays online on the other', async (t) => {
     const [laptop, phone] = [await visit(t, 'eva', ''), await visit(t, 'eva', '')]
     const client = await laptop.locator('dd').nth(1).textContent()
     assert.notEqual(await phone.locator('dd').nth(1).textContent(), client)
@@ -118,7 +119,7 @@ suite('the page of presence', { skip }, async () => {
     assert.equal(await phone.getByText('Online as eva').count(), 1)
   })
 
-  test('whoever has no good token is told where to get one, and who leaves that they are offline', async (t) => {
+  test('a visitor without a valid token is told where to get one, and a user who leaves is told that they are offline', async (t) => {
     const stranger = await openPage(t, browser, plenum, '/presence#watch=ada&token=x')
     await stranger.getByText('This page is for those who have an access link').waitFor()
     assert.equal(await stranger.getByRole('alert').textContent(), '')
@@ -130,7 +131,7 @@ suite('the page of presence', { skip }, async () => {
     await hal.getByText('Online as hal').waitFor()
   })
 
-  test('a tab that is duplicated is another one, and its address has no token', async (t) => {
+  test('a duplicated tab counts as a separate tab, and its URL has no token', async (t) => {
     const page = await visit(t, 'fay', 'gus')
     const [copy] = await Promise.all([
       page.waitForEvent('popup'),
@@ -142,7 +143,7 @@ suite('the page of presence', { skip }, async () => {
     assert.notEqual(await sidOf(copy), await sidOf(page))
   })
 
-  test('a lost connection comes back by itself, and the links do not notice', async (t) => {
+  test('a lost connection is restored automatically, without affecting the links', async (t) => {
     const ida = await visit(t, 'ida', 'jon')
     const jon = await visit(t, 'jon', 'ida')
     await ida.getByRole('button', { name: 'Link with jon' }).click()
@@ -162,7 +163,7 @@ suite('the page of presence', { skip }, async () => {
       await page.getByText(`The link with ${name} has ended`).waitFor()
   })
 
-  test('a page that comes back while the database fails takes nobody for gone, and watches again later', async (t) => {
+  test('a page that reconnects during a database failure marks nobody as offline, and resumes watching later', async (t) => {
     const pia = await visit(t, 'pia', 'quin, rae')
     await visit(t, 'quin', '')
     await pia.getByText('quin has come online').waitFor()
@@ -181,7 +182,7 @@ suite('the page of presence', { skip }, async () => {
     assert.deepEqual(await news(pia), ['quin has come online', 'rae has come online'])
   })
 
-  test('one gets everywhere by keyboard, on a phone too, and by listening', async (t) => {
+  test('everything is reachable by keyboard, on a phone, and with a screen reader', async (t) => {
     const page = await visit(t, 'kim', 'lea, max', { viewport: phone, locale: 'en-GB' })
     const lea = await visit(t, 'lea', 'kim')
     await page.getByText('lea has come online').waitFor()
@@ -203,7 +204,7 @@ suite('the page of presence', { skip }, async () => {
   })
 
   test(
-    'behind nginx it goes on at another node, also when its own dies, and its channels never end',
+    'behind nginx the page continues on another node, also when its own dies, and its channels stay open',
     { skip: !hasNginx && 'there is no nginx here' },
     async (t) => {
       const db = await createDatabase()
@@ -275,7 +276,7 @@ suite('the page of presence', { skip }, async () => {
     },
   )
 
-  test('what docs/presence.md shows of the module works on a page of another site', async (t) => {
+  test("the module example in docs/presence.md works on another site's page", async (t) => {
     const [, example = ''] = /```html\n(.*?)```/s.exec(readFileSync('docs/presence.md', 'utf8')) ?? []
     application.set('/', example.replace('https://plenum.example.org', `http://${listen}`))
     application.set('/my-token', await tokenOf('ada'))
@@ -294,7 +295,7 @@ suite('the page of presence', { skip }, async () => {
     assert.match(types.body, /export declare function connect\(/)
   })
 
-  test('the module goes on watching those whom the next token still allows', async (t) => {
+  test('the module keeps watching the users that the next token still allows', async (t) => {
     application.set('/watching', `<pre id="log"></pre><script type="module">${watching(listen)}</script>`)
     application.set('/token', await tokenOf('sam'))
     const joined = await Promise.all(['tia', 'uli'].map((user) => PresenceClient.join(plenum, user)))
@@ -311,7 +312,7 @@ suite('the page of presence', { skip }, async () => {
     assert.equal(await sam.locator('#log').textContent(), 'tia,uli; uli false; val true')
   })
 
-  test('pages with an old client of Socket.IO are linked too, by whom their cookies say', async (t) => {
+  test('pages with an old Socket.IO client are linked too, and identified by their cookies', async (t) => {
     const client = createRequire(import.meta.url).resolve('socket.io-client-1/dist/socket.io.js')
     application.set('/socket.io.js', readFileSync(client, 'utf8'))
     application.set(
@@ -323,7 +324,7 @@ suite('the page of presence', { skip }, async () => {
       const context = await browser.newContext()
       t.after(() => context.close())
       const cookies = { session: String(body['session']), domestic: String(body['domestic']) }
-      // Cookies know no ports.
+      // Cookies are not specific to a port.
       const url = `http://${elsewhere}`
       await context.addCookies(Object.entries(cookies).map(([name, value]) => ({ name, value, url })))
       const page = await context.newPage()
@@ -338,7 +339,7 @@ suite('the page of presence', { skip }, async () => {
   })
 })
 
-/** How the focused element is called, for those who hear it. */
+/** The accessible name of the focused element. */
 const focused = `document.activeElement.getAttribute('aria-label') ?? document.activeElement.textContent`
 
 /** How many connections to other browsers a page has made. */
@@ -348,7 +349,7 @@ const countsConnections = `
     construct: (target, given) => (window.made++, new target(...given)),
   })`
 
-/** This page writes down what the module says of three people. */
+/** This page records what the module reports about three people. */
 const watching = (listen: string): string => `
   import { connect } from 'http://${listen}/presence/client.js'
   window.presence = connect({ token: async () => (await fetch('/token')).text() })

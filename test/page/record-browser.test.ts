@@ -9,12 +9,12 @@ import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 
-// How the page of a record is in a browser; what is in it is in record-page.test.ts.
+// Tests the record page in a browser. Its content is tested in record-page.test.ts.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
 const hostile = '<script>document.title = "owned"</script><img src=x onerror="document.title=1">'
 
-suite('the page of a record in Chromium', { skip }, () => {
+suite('the record page in Chromium', { skip }, () => {
   let db: Database
   let plenum: Plenum
   let meeting: MeetingFixture
@@ -35,7 +35,7 @@ suite('the page of a record in Chromium', { skip }, () => {
         case n when 0 then 'This meeting is now open' when 1 then ${hostile} when 2 then repeat('x', 3000)
           else 'line ' || n end, ${meeting.id}, case when n > 0 then ${meeting.user(1)}::int end
       from generate_series(0, 150) n`
-    // More than a screen has room for.
+    // More than fits on a screen.
     await db.sql`
       insert into plenum.attendance (meeting_id, member_id) select ${meeting.id}, n from generate_series(1, 70) n`
     for (const [question, ending] of [
@@ -70,7 +70,7 @@ suite('the page of a record in Chromium', { skip }, () => {
     return { page, said }
   }
 
-  test('it asks for nothing else, runs only what prints, and what is hostile is text', async () => {
+  test('the page makes no other requests, runs only its print script, and shows hostile input as text', async () => {
     const { page, said } = await visit()
     assert.deepEqual(said, [`/meeting/${meeting.id}/${meeting.key(0)}/record`])
     assert.match(
@@ -91,7 +91,7 @@ suite('the page of a record in Chromium', { skip }, () => {
     assert.match(download.suggestedFilename(), /^Assembly .* 2026-03-14 record\.csv$/)
   })
 
-  test('its button prints, and is not there without scripts; its link leads back to the meeting', async () => {
+  test('the button prints, and is absent without scripts; the link leads back to the meeting', async () => {
     const { page } = await visit()
     await page.evaluate('window.print = () => { document.body.dataset.printed = "yes" }')
     await page.getByRole('button', { name: 'Print' }).click()
@@ -107,7 +107,7 @@ suite('the page of a record in Chromium', { skip }, () => {
     ['a desktop', {}],
     ['a phone, in German', { viewport: phone, locale: 'de-DE' }],
   ] as const)
-    test(`axe-core finds nothing wrong, nothing is wider than the screen: ${name}`, async () => {
+    test(`axe-core finds no problems, and nothing overflows the screen: ${name}`, async () => {
       const { page } = await visit(options)
       await assertAccessible(page, 'the record')
       assert.equal(
@@ -116,7 +116,7 @@ suite('the page of a record in Chromium', { skip }, () => {
       )
     })
 
-  test('printed: black on white, without what is for the screen only, and in several pages', async () => {
+  test('a printout is black on white, omits screen-only elements, and spans several pages', async () => {
     const { page } = await visit({ colorScheme: 'dark' })
     const pdf = await page.pdf({ preferCSSPageSize: true })
     const pages = /\/Type \/Pages[^>]*\/Count (\d+)/.exec(pdf.toString('latin1'))?.[1]

@@ -61,7 +61,7 @@ async function json(plenum: Plenum, meeting: MeetingFixture, member = 0): Promis
 
 const texts = ({ lines }: Json): string[] => lines.map(({ text }) => text)
 
-/** The rows of a CSV file by RFC 4180; fails where it is none. */
+/** Parses a CSV file according to RFC 4180, and fails if it is invalid. */
 function rowsOf(csv: string): string[][] {
   assert.equal(csv[0], '\uFEFF')
   const rows: string[][] = []
@@ -91,14 +91,16 @@ function shownLines(page: string): string[] {
 const readable = (markup: string): string =>
   markup.replace(/<[^>]*>/g, '').replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)))
 
-/** The names of those who were present on a page, with what stands beside them. */
+/** Returns the attendees' names on a page, with the text next to them. */
 const shownPeople = (page: string): string[] =>
   Array.from(
     (/<ul class="people">(.*?)<\/ul>/s.exec(page)?.[1] ?? '').matchAll(/<li>(.*?)<\/li>/gs),
     ([, inner = '']) => readable(inner),
   )
 
-/** Puts lines into a record as another server, or the site, could have: `after` are seconds from a fixed time. */
+/**
+ * Inserts lines into a record, as another server or the site might. `after` is in seconds from a fixed time.
+ */
 async function write(
   meeting: MeetingFixture,
   db: { sql: Sql },
@@ -112,7 +114,7 @@ async function write(
 }
 
 suite('the record of a meeting', { concurrency: 3 }, () => {
-  test('from opening to end, with its polls, the same in all forms', async (t) => {
+  test('the record runs from the opening to the end, includes the polls, and is the same in all formats', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 3, {
@@ -239,11 +241,11 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     )
   })
 
-  test('who was present, by whom, and how many of them voted', async (t) => {
+  test('the record shows who was present, who represented them, and how many of them voted', async (t) => {
     const fixture = await openServerFixture(t, { grace: 0 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
-    // 0 and 1 are admins. 5 has the name of 4, and 6 leaves before the opening.
+    // 0 and 1 are admins. 5 has the same name as 4, and 6 leaves before the opening.
     const meeting = await createMeetingFixture(sql, plenum, 7, { state: 0, admins: 2 })
     const called = ['Chair', 'Cleo', 'Ann', 'Bob', 'Eve', 'Eve', 'Zoe']
     for (const [index, name] of called.entries())
@@ -272,7 +274,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     await chair.line('Member Cleo left the meeting')
     chair.send({ type: 'finish' })
     await chair.line('This meeting is now finished')
-    // Admins who come back after the end were there all the same, at the opening or later.
+    // Admins who rejoin after the end still count as having attended, from the opening or later.
     await chair.close()
     await (await meeting.join(1)).line('Member Cleo re-joined the meeting')
     await (await meeting.join(0)).line('Member Chair re-joined the meeting')
@@ -293,7 +295,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     assert.deepEqual(shownPeople(page), ['Ann represented by Ivan <i>', 'Bob', 'Chair', 'Cleo', 'Eve', 'Eve'])
     assert.match(readable(page), /6 members1 of them by proxy/)
     assert.match(readable(page), /1 of the 4 present voted\./)
-    // The Go server, and versions before this one, wrote down neither.
+    // The Go server and earlier versions recorded neither of these.
     await sql`update plenum.attendance set attended_at = null`
     await sql`update plenum.poll set present = null`
     const earlier = await json(plenum, meeting)
@@ -307,7 +309,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     assert.ok(!none.includes('id="present"') && !none.includes('>Present<'))
   })
 
-  test('a meeting that was opened again: from the first opening to the last end, in order of time', async (t) => {
+  test("a reopened meeting's record runs from the first opening to the last end, in time order", async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, { state: 2 })
@@ -354,7 +356,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     assert.deepEqual([endless.finished, endless.final, texts(endless).at(-1)], [null, true, 'too late'])
   })
 
-  test('a meeting that was not opened has none, and the page says so in words', async (t) => {
+  test('a meeting that was never opened has no record, and the page explains that', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
@@ -381,7 +383,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     assert.match((await page('en')).body, /it was never opened/)
   })
 
-  test('whatever members say and are called stays text', async (t) => {
+  test("members' messages and names always stay plain text", async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const hostile = [
@@ -453,7 +455,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     assert.ok(performance.now() - begun < scaledTimeout(10_000), 'a long run of line breaks costs much')
   })
 
-  test('headers: private, unscripted, not kept, and no key in them or in what is shown', async (t) => {
+  test('headers make the record private, script-free and uncached, and no key appears in them or on the page', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start({ flags: ['-loglevel', 'debug'] })
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1, { state: 1, name: 'Årsmöte' })
@@ -495,7 +497,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     assert.ok(plenum.stderr.every((line) => line.startsWith('{')))
   })
 
-  test('asked for its head alone it has no body; by HTTP/1.0 the body has no chunks', async (t) => {
+  test('a HEAD response has no body, and an HTTP/1.0 response is not chunked', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1, { state: 1 })
@@ -518,7 +520,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
   })
 })
 
-suite('what is shown of a record', () => {
+suite('the content of a record', () => {
   let db: Database
   let plenum: Plenum
 
@@ -531,7 +533,7 @@ suite('what is shown of a record', () => {
     await db.drop()
   })
 
-  test('a thousand who were present: all their names, in the order of names', async () => {
+  test('all of a thousand attendees are listed, sorted by name', async () => {
     const { sql } = db
     const meeting = await createMeetingFixture(sql, plenum, 1, { state: 1 })
     await write(meeting, db, [{ text: 'This meeting is now open', after: 0 }])
@@ -557,7 +559,7 @@ suite('what is shown of a record', () => {
     assert.deepEqual([people.length, people[0]], [1201, 'somebody who is no longer a member'])
   })
 
-  test('what the system said is shown in the language of the reader, and stays English in the files', async () => {
+  test("system lines are shown in the reader's language, and stay in English in the files", async () => {
     const meeting = await createMeetingFixture(db.sql, plenum, 1, { state: 2 })
     const said = [
       'This meeting is now open',
@@ -597,7 +599,7 @@ suite('what is shown of a record', () => {
     }
   })
 
-  test('minutes are shown, and seconds where a poll took less', async () => {
+  test('times are shown to the minute, with seconds for a poll that starts and ends in the same minute', async () => {
     const meeting = await createMeetingFixture(db.sql, plenum, 1, { state: 2 })
     await write(meeting, db, [
       { text: 'This meeting is now open', after: 11 },
@@ -620,8 +622,8 @@ suite('what is shown of a record', () => {
   })
 })
 
-suite('who may read the record', { concurrency: 3 }, () => {
-  test('any member with a key, in any state; all others get one and the same answer', async (t) => {
+suite('access to the record', { concurrency: 3 }, () => {
+  test('any member with a key can read it in any state; everyone else gets an identical response', async (t) => {
     const fixture = await openServerFixture(t, { flags: ['-behindproxy', '-rate', '0'] })
     const plenum = await fixture.start()
     const { sql } = fixture.db
@@ -657,7 +659,7 @@ suite('who may read the record', { concurrency: 3 }, () => {
     assert.equal((await plenum.get(pathOf(meeting, 'record', 2))).status, 200)
   })
 
-  test('an address that guesses is answered late, whether it asks here or by websocket', async (t) => {
+  test('an address that guesses keys gets delayed responses, here and over websockets', async (t) => {
     const fixture = await openServerFixture(t, { flags: ['-behindproxy', '-rate', '0'] })
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1)
@@ -700,7 +702,7 @@ suite('a record of 20,000 lines', () => {
     return { fixture, plenum, meeting }
   }
 
-  /** Asks, and leaves the answer unread. */
+  /** Sends a request, and leaves the response unread. */
   const ask = (plenum: Plenum, path: string): Promise<IncomingMessage> =>
     new Promise((resolve, reject) => {
       get(plenum.url(path), { agent: false }, resolve).on('error', reject)
@@ -718,7 +720,7 @@ suite('a record of 20,000 lines', () => {
   const memoryOf = ({ pid }: Plenum): number =>
     (Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) || 0) / 1024
 
-  test('comes whole in each form, and those who do not read hold next to nothing', async (t) => {
+  test('is delivered complete in each format, and clients that do not read use almost no memory', async (t) => {
     const { fixture, plenum, meeting } = await longRecord(t)
     const record = await json(plenum, meeting)
     assert.equal(record.lines.length, count + 1)
@@ -740,21 +742,22 @@ suite('a record of 20,000 lines', () => {
       },
       60_000,
     )
-    // Whole they would be 210 MB and more. A reader holds a page, and what the kernel takes is not the process's.
+    // Fully buffered, these would take 210 MB or more. Each reader holds one page, and kernel buffers do not
+    // count towards the process.
     assert.ok(grown < 140, `${grown} MB`)
-    // They hold nobody up.
+    // They block nobody.
     assert.equal((await json(plenum, meeting)).lines.length, count + 1)
     for (const response of stalled) response.destroy()
   })
 
-  test('a client that goes away ends it, and the meeting goes on meanwhile', async (t) => {
+  test('stops being sent when the client disconnects, and the meeting continues meanwhile', async (t) => {
     const { fixture, plenum, meeting } = await longRecord(t)
     const [newest] = await fixture.db.sql<
       { id: number }[]
     >`select max(id) id from membership_meetingmessagelog`
     const first = newest?.id ?? 0
     const [chair, member] = [await meeting.join(0, { first }), await meeting.join(1, { first })]
-    // They ask again as soon as they have all of it.
+    // They request it again as soon as they have all of it.
     let leaving = false
     const responses: IncomingMessage[] = []
     const readers = Array.from({ length: 20 }, async (_, n) => {
@@ -781,7 +784,7 @@ suite('a record of 20,000 lines', () => {
     assert.ok(plenum.stderr.every((line) => line.startsWith('{')))
   })
 
-  test('a reader who takes longer than a request may is not cut off', async (t) => {
+  test('is not cut off when a reader takes longer than the request timeout', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start({ flags: ['-requesttimeout', '1', '-rate', '0'] })
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1, { state: 1 })
@@ -801,7 +804,7 @@ suite('a record of 20,000 lines', () => {
     assert.ok(performance.now() - begun > 2500)
   })
 
-  test('a database that goes away in the middle leaves a part that nobody takes for the whole', async (t) => {
+  test('is recognizably incomplete if the database fails part-way through', async (t) => {
     let proxy: Awaited<ReturnType<typeof openTcpProxy>> | undefined
     const { plenum, meeting } = await longRecord(t, async (own) => {
       const { port } = new URL(own)
@@ -838,7 +841,7 @@ suite('a record of 20,000 lines', () => {
   })
 })
 
-test('a process that stands by gives the record out as well', async (t) => {
+test('is also served by a standby', async (t) => {
   const fixture = await openServerFixture(t)
   const plenum = await fixture.start()
   const meeting = await createMeetingFixture(fixture.db.sql, plenum, 1, { state: 1 })

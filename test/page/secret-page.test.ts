@@ -14,7 +14,8 @@ import { currentRuntime, startPlenum } from '../support/server.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
 import { until } from '../support/until.ts'
 
-// A secret vote as two people see it, one who chairs and one on a phone; three more vote by script, and one has drawn no paper.
+// A secret vote as two people see it: the chair, and a member on a phone. Three more vote by script, and one
+// has drawn no paper.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -22,7 +23,7 @@ const question = 'Shall the board be discharged?'
 
 const v1 = { protocols: ['plenum.v1'] }
 
-/** Chooses, and puts it into the urn. */
+/** Chooses an answer, and casts the ballot. */
 async function cast(page: Page, answer: string): Promise<void> {
   await page.getByRole('radio', { name: answer }).check()
   await page.getByRole('button', { name: 'Review your vote …' }).click()
@@ -34,7 +35,7 @@ async function cast(page: Page, answer: string): Promise<void> {
 
 suite('a secret vote in the browser', { skip }, async () => {
   const db = await createDatabase()
-  // The pages come by way of a proxy, which has a port of its own.
+  // The pages connect through a proxy, which has its own port.
   const plenum = await startPlenum({ database: db.url, origin: '*', flags: ['-rate', '0'] })
   const browser = await launchChromium()
   after(async () => {
@@ -43,7 +44,7 @@ suite('a secret vote in the browser', { skip }, async () => {
     await db.drop()
   })
 
-  /** An open meeting with secret votes, and four of its six members, who have no page. */
+  /** Creates an open meeting with secret votes, and joins four of its six members without a page. */
   async function beginMeeting(): Promise<{ meeting: MeetingFixture; scripts: Member[] }> {
     const meeting = await createMeetingFixture(db.sql, plenum, 6, { allowrejoin: true })
     await enroll(db.sql, meeting, [0, 1, 2, 3, 4, 5])
@@ -55,7 +56,7 @@ suite('a secret vote in the browser', { skip }, async () => {
     return { meeting, scripts }
   }
 
-  test('from the question to the count, over connections that never carried a key', async (t) => {
+  test('a vote runs from the question to the count, over connections that never carried a key', async (t) => {
     const { meeting, scripts } = await beginMeeting()
 
     const network = await openTcpProxy(plenum.port)
@@ -70,7 +71,7 @@ suite('a secret vote in the browser', { skip }, async () => {
         `/meeting/${meeting.id}/${meeting.key(index)}`,
         {
           ...options,
-          // Nobody waits for a moment of their own.
+          // Skip the random delay before a ballot is cast.
           beforehand: async (page) => {
             await page.addInitScript('Math.random = () => 0')
           },
@@ -152,7 +153,7 @@ suite('a secret vote in the browser', { skip }, async () => {
     const published = await checkBallots((await plenum.get(list)).body)
     assert.equal(published?.ballots.get(code)?.choice, 0)
 
-    // The next question takes no alarm away, and the browser keeps no ballot.
+    // The next question does not clear the warning, and the browser keeps no ballot.
     await chair.getByLabel('Question', { exact: true }).fill('Tea?')
     await chair.getByLabel('Who sees the votes').selectOption('named')
     await chair.getByRole('button', { name: 'Start', exact: true }).click()
@@ -171,7 +172,7 @@ suite('a secret vote in the browser', { skip }, async () => {
       assert.doesNotMatch(words, new RegExp(`${meeting.key(0)}|${meeting.key(1)}|^(cookie|referer):`, 'im'))
   })
 
-  test('a teller’s page signs papers, keeps its keys over a reload, and opens the sealed urn at the end', async (t) => {
+  test('a teller’s page signs papers, keeps its keys across a reload, and opens the sealed urn at the end', async (t) => {
     const { meeting, scripts } = await beginMeeting()
     const visit = (index: number, options = {}): Promise<Page> =>
       openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(index)}`, {
@@ -209,7 +210,7 @@ suite('a secret vote in the browser', { skip }, async () => {
     await teller.getByText(ready).waitFor()
     await teller.reload()
     await teller.getByText(isKept).waitFor()
-    // The last one votes by their page, and waits for the teller's as the others do.
+    // The last member votes on their page, and waits for the teller's page as the others do.
     const voter = await visit(5)
     await voter.getByText(ready).waitFor()
     const papers = []
@@ -250,7 +251,7 @@ suite('a secret vote in the browser', { skip }, async () => {
     )
   })
 
-  test('names that read as the lines with the keys block no vote; a void one leaves no key behind', async (t) => {
+  test('names that imitate the key lines block no vote; a void vote leaves no key behind', async (t) => {
     const meeting = await createMeetingFixture(db.sql, plenum, 6, { allowrejoin: true })
     await enroll(db.sql, meeting, [0, 1, 2, 3, 4, 5])
     const hash = `${'0000-'.repeat(7)}0000`

@@ -17,8 +17,8 @@ async function report(listen: string): Promise<StatusReport> {
   return JSON.parse(body) as StatusReport
 }
 
-suite('what the status page is told', { concurrency: 3 }, () => {
-  test('meetings, figures, rates of the last minutes, and warnings', async (t) => {
+suite('the data for the status page', { concurrency: 3 }, () => {
+  test('the report has meetings, figures, recent rates and warnings', async (t) => {
     const fixture = await openServerFixture(t, { grace: 60, origin: 'https://www.example.org' })
     const plenum = await fixture.start()
     const first = await report(plenum.listen)
@@ -98,7 +98,7 @@ suite('what the status page is told', { concurrency: 3 }, () => {
     assert.ok(max('commitP50') <= max('commitP99') && max('commitP99') < 5000)
   })
 
-  test('with -adminlisten it is there alone; a record is not', async (t) => {
+  test('with -adminlisten the status page is served only there, and records are not', async (t) => {
     const fixture = await openServerFixture(t)
     const admin = `127.0.0.1:${await freePort()}`
     const plenum = await fixture.start({ flags: ['-adminlisten', admin], readyAt: admin })
@@ -111,7 +111,7 @@ suite('what the status page is told', { concurrency: 3 }, () => {
     assert.equal((await fetchFrom(admin, `/meeting/11/${newKey()}/record`)).body, 'not found\n')
   })
 
-  test('who stands by says what they wait for', async (t) => {
+  test('a standby reports what it is waiting for', async (t) => {
     const fixture = await openServerFixture(t)
     await fixture.start()
     const standby = await fixture.start({ ready: false })
@@ -126,7 +126,7 @@ suite('what the status page is told', { concurrency: 3 }, () => {
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
 
 suite('the status page in Chromium', { skip }, () => {
-  test('it lists the nodes, and says which of them is not heard', async (t) => {
+  test('the page lists the nodes, and marks those that are silent', async (t) => {
     const { nodes } = await openNodes(t, ['node', 'node'])
     const browser = await launchChromium()
     t.after(() => browser.close())
@@ -139,7 +139,7 @@ suite('the status page in Chromium', { skip }, () => {
     await other.getByText('not heard').waitFor()
   })
 
-  test('it shows what is, follows it, pauses unseen, and says when nobody answers', async (t) => {
+  test('the page shows the current state, updates it, pauses while hidden, and reports when the server does not respond', async (t) => {
     const fixture = await openServerFixture(t, { origin: 'https://www.example.org' })
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 2, { name: 'Assembly <i>' })
@@ -196,7 +196,7 @@ suite('the status page in Chromium', { skip }, () => {
     await again.stop()
   })
 
-  test('an operator finds in it what they know: throughput, delays, the process, and the ids that commands take', async (t) => {
+  test('the page shows what an operator expects: throughput, delays, the process, and the ids that commands take', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const { sql } = fixture.db
@@ -231,7 +231,7 @@ suite('the status page in Chromium', { skip }, () => {
     assert.match(await card('Database commit').innerText(), /\n[\d.,]+ \/ [\d.,]+ (ms|µs|s)\n/)
     assert.ok((await page.getByText(`pid ${plenum.pid}`).count()) === 1)
 
-    // The scale has round ends, and its bars the heights that it says.
+    // The scale ends at round numbers, and the bar heights match it.
     const lines = card('Lines stored')
     const [top = NaN, half, zero] = (await lines.locator('.ends span').allInnerTexts()).map(Number)
     assert.ok([10, 20, 50].includes(top), `${top}`)
@@ -240,7 +240,7 @@ suite('the status page in Chromium', { skip }, () => {
     const max = Math.max(...(series.linesPerSecond ?? []).map((value) => value ?? 0))
     const height = Number(await page.evaluate("document.querySelector('path.bars').getBBox().height"))
     assert.ok(Math.abs(height - (64 * max) / top) < 0.2, `${height} for ${max} of ${top}`)
-    // Each measured delay has a bar of a width that can be seen: none is a crumb.
+    // Each measured delay has a bar wide enough to see.
     const delays = card('Database commit').locator('path.bars.pale')
     const drawn = ((await delays.getAttribute('d')) ?? '').split('Z').filter((bar) => bar !== '')
     const measured = (series.commitP99 ?? []).filter((value) => value !== null)
@@ -251,7 +251,7 @@ suite('the status page in Chromium', { skip }, () => {
     )
     assert.deepEqual(await lines.locator('.times span').allInnerTexts(), ['−10 min', '−5 min', 'now'])
 
-    // A meeting that is over is nothing to worry about.
+    // A meeting that is over is no cause for concern.
     const state = page.getByText('finished', { exact: true })
     await state.waitFor()
     const colors = (await page.evaluate(`['.meeting-state.finished', '.pill.on'].map((selector) => {

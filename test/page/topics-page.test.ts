@@ -24,11 +24,11 @@ import { openTcpProxy } from '../support/tcp-proxy.ts'
 import { TopicReader } from '../support/topic-reader.ts'
 import { until } from '../support/until.ts'
 
-// The page of live messages in Chromium, with a server that has no database, and a bus.
+// Tests the live messages page in Chromium, with a server that has a bus but no database.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
 
-suite('the page of topics', { skip }, async () => {
+suite('the topics page', { skip }, async () => {
   const listen = `127.0.0.1:${await freePort()}`
   const flags = ['-topic', 'local:', '-topic-publish', '#', '-rate', '0']
   const options = { database: 'none', listen, flags }
@@ -60,7 +60,7 @@ suite('the page of topics', { skip }, async () => {
     })
   }
 
-  test('what comes appears as a row, which opens; a filter stands in the address, and a link shares it', async (t) => {
+  test('each message appears as an expandable row; the filter is in the URL, and a link shares it', async (t) => {
     const page = await visit(t)
     await page.getByText('Connected. The message bus answers').waitFor()
     await publish('org.example.wiki.edit', { page: 'Home' })
@@ -85,14 +85,14 @@ suite('the page of topics', { skip }, async () => {
     await shows(page, 'page: Home', 'a text of two lines')
   })
 
-  test('a pattern that is none is named, and the others count', async (t) => {
+  test('an invalid pattern is reported, and the others still apply', async (t) => {
     const page = await visit(t, '#topic=org..x+org.example.bad.%23')
     await page.getByText('org..x: a word is missing between two dots.').waitFor()
     await publish('org.example.bad.x', 1)
     await shows(page, '1')
   })
 
-  test('it can be paused, searched, and read from further up, and nothing moves', async (t) => {
+  test('the list can be paused, searched and scrolled back without anything moving', async (t) => {
     const page = await visit(t, '#topic=many.%23')
     await page.getByText('Connected').waitFor()
     for (let n = 1; n <= 40; n++) await publish(`many.${n % 2 ? 'odd' : 'even'}`, `number ${n}.`)
@@ -115,12 +115,12 @@ suite('the page of topics', { skip }, async () => {
     await page.getByText('later', { exact: true }).waitFor()
   })
 
-  test('one gets everywhere by keyboard, and hears what is new unless that is silenced', async (t) => {
+  test('everything is reachable by keyboard, and new messages are announced unless muted', async (t) => {
     const page = await visit(t, '#topic=keys')
     await page.getByText('Connected').waitFor()
     for (const text of ['first', 'second', 'third']) await publish('keys', text)
     await shows(page, 'first', 'second', 'third')
-    // The page gathers messages for three seconds, which may end between these.
+    // The page batches messages for three seconds, and a batch may end between these.
     await announced(page, /^((keys: first\n)?keys: second\n)?keys: third$/)
     await page.getByRole('button', { name: 'Read out new messages' }).focus()
     await page.keyboard.press('Tab')
@@ -135,7 +135,7 @@ suite('the page of topics', { skip }, async () => {
     await page.getByText('Paused').waitFor()
   })
 
-  test('where no websocket gets through it takes server-sent events', async (t) => {
+  test('the page falls back to server-sent events when websockets are blocked', async (t) => {
     const network = await openOldNetwork(plenum.port)
     t.after(() => network.close())
     const page = await openPage(t, browser, network, '/topics#topic=events.%23')
@@ -144,7 +144,7 @@ suite('the page of topics', { skip }, async () => {
     await shows(page, 'heard')
   })
 
-  test('a token leaves the address, and says what may be read', async (t) => {
+  test('a token is removed from the URL, and determines what may be read', async (t) => {
     const key = 'of thirty-two characters, or more'
     const closed = await startPlenum({
       database: 'none',
@@ -166,7 +166,7 @@ suite('the page of topics', { skip }, async () => {
     await stranger.getByText('This page is for those who have an access link').waitFor()
   })
 
-  test('it comes back by itself when the server was away', async (t) => {
+  test('the page reconnects automatically after an outage', async (t) => {
     const page = await visit(t, '#topic=back')
     await page.getByText('Connected').waitFor()
     await publish('back', 'before')
@@ -181,7 +181,7 @@ suite('the page of topics', { skip }, async () => {
     await page.getByRole('cell', { name: 'Messages are missing here' }).waitFor()
   })
 
-  test('after a night it begins anew, and says so', async (t) => {
+  test('after a night offline the page starts afresh, and reports that', async (t) => {
     const line = await openTcpProxy(plenum.port)
     t.after(() => line.close())
     const listen = `127.0.0.1:${line.port}`
@@ -196,7 +196,7 @@ suite('the page of topics', { skip }, async () => {
     await page.getByText('Connection lost').waitFor()
     await publish('night', 'midnight')
     await setClock(page, 8 * 3_600_000)
-    // A try that began before may last until there is a connection again.
+    // An earlier attempt may still be pending when the connection is restored.
     await page.getByRole('button', { name: 'Try now' }).click()
     const again = await openTcpProxy(plenum.port, line.port)
     t.after(() => again.close())
@@ -206,7 +206,7 @@ suite('the page of topics', { skip }, async () => {
     await page.getByRole('cell', { name: 'Messages are missing here' }).waitFor()
   })
 
-  test('it says when the server has lost its bus, when it is back, and that something may be missing', async (t) => {
+  test('the page reports when the server loses its bus, when it is back, and that messages may be missing', async (t) => {
     if (!hasNats) return t.skip('there is no NATS here (package nats-server of Debian)')
     const broker = await startNats()
     const line = await openTcpProxy(broker.port)
@@ -242,7 +242,7 @@ suite('the page of topics', { skip }, async () => {
     ['fr-CA', 'Connecté. Le bus de messages répond'],
     ['sv-SE', 'Ansluten. Meddelandebussen svarar'],
   ] as const)
-    test(`it speaks ${locale}`, async (t) => {
+    test(`the page is translated into ${locale}`, async (t) => {
       const page = await visit(t, '', { locale })
       await page.getByText(words).waitFor()
       assert.equal(await page.getAttribute('html', 'lang'), locale.slice(0, 2))
@@ -254,7 +254,7 @@ suite('the page of topics', { skip }, async () => {
     [768, 1000],
     [1280, 800],
   ] as const)
-    test(`axe-core finds nothing, and nothing is wider than the screen of ${width} pixels`, async (t) => {
+    test(`axe-core finds no problems, and nothing overflows a screen ${width} pixels wide`, async (t) => {
       const page = await visit(t, '#topic=look.%23', { viewport: { width, height } })
       await page.getByText('Connected').waitFor()
       for (let n = 0; n < 30; n++)
@@ -271,7 +271,7 @@ suite('the page of topics', { skip }, async () => {
     })
 })
 
-/** A way to a server that ends whatever asks for a websocket, as some companies' proxies do. */
+/** Opens a proxy that drops every websocket request, as some corporate proxies do. */
 async function openOldNetwork(port: number): Promise<Pick<Plenum, 'listen' | 'url'> & { close: () => void }> {
   const server = createServer((near) => {
     near.on('error', () => undefined)

@@ -9,7 +9,7 @@ import { test } from 'node:test'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { runPlenum } from '../support/server.ts'
 
-test('plenum verify --page takes a brand, and no other change of the page or of what it loads', async (t) => {
+test('plenum verify --page accepts a brand, but no other change to the page or to what it loads', async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'plenum-brand-'))
   t.after(() => rm(folder, { recursive: true }))
   const brand = join(folder, 'brand.json')

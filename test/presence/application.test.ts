@@ -19,12 +19,12 @@ import {
 import { startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-// What the application is asked and told, and how browsers are led to each other.
+// Tests the requests and events sent to the application, and how browsers are connected to each other.
 
 type Asked = { method: string; path: string; headers: IncomingHttpHeaders; body: string }
 const hookSecret = 'a-fourth-secret-of-thirty-two-characters'
 
-/** The application: it answers each path as it is told to, and 200 with nothing else. */
+/** The stub application. It answers each path as configured, and otherwise with an empty 200. */
 const asked: Asked[] = []
 const answers = new Map<string, (request: Asked) => { status?: number; body?: unknown }>()
 const application = createServer((request, response) => {
@@ -48,7 +48,7 @@ const folder = await presenceFolder()
 await writeFile(join(folder, 'hooks'), `${hookSecret}\n`)
 const database = await createDatabase()
 const apiPort = await freePort()
-/** Where applications ask, and nobody else. */
+/** The endpoint reserved for applications. */
 const endpoint = { url: (path: string) => `http://127.0.0.1:${apiPort}${path}` }
 const plenum = await startPlenum({
   database: database.url,
@@ -70,14 +70,14 @@ const joinAs = (user: string, claims: object = {}): Promise<PresenceClient> =>
   PresenceClient.join(plenum, user, claims)
 const api = (path: string, body: object | null = null) => callApi(endpoint, path, body)
 
-/** Fails unless this was signed by the secret: what is `signed`, and when. */
+/** Fails unless the request has a signature, made with the secret, over `signed` and the time. */
 function assertSigned({ headers }: Asked, signed: string): void {
   const [, seconds, signature] =
     /^t=(\d+),v1=([\da-f]{64})$/.exec(String(headers['x-plenum-signature'])) ?? []
   assert.equal(signature, createHmac('sha256', hookSecret).update(`${seconds}.${signed}`).digest('hex'))
 }
 
-test('the application is told of all who come and go, in order, also what it did not take at first', async () => {
+test('the application receives all arrivals and departures in order, including those it did not accept at first', async () => {
   type Told = { domain: string; events: { seq: number; event: string; user: string }[] }
   const told: Told[] = []
   let times = 0
@@ -119,7 +119,7 @@ test('the application is told of all who come and go, in order, also what it did
   reader.close()
 })
 
-test('a new connection first gets what the application has for it; without an answer it is let in all the same', async () => {
+test("a new connection first gets the application's data for it, and still joins if the application does not answer", async () => {
   answers.set('/connect', ({ body }) => {
     const { user } = JSON.parse(body) as { user: string }
     return user === 'cleo' ? { body: { events: [['hello', user], 'nonsense'] } } : { status: 500 }
@@ -130,7 +130,7 @@ test('a new connection first gets what the application has for it; without an an
   answers.delete('/connect')
 })
 
-test('an action is answered by the application, which knows who asks', async () => {
+test('an action is answered by the application, which knows who sent it', async () => {
   const eve = await joinAs('eve', { client: 'pho ne' })
   answers.set('/actions/things/7', ({ headers, path, method, body }) => ({
     status: 201,
@@ -163,7 +163,7 @@ test('an action is answered by the application, which knows who asks', async () 
   assert.equal(asked.length, count)
 })
 
-/** What a page hears of the other side of its links, each in one word. */
+/** Returns the events that a page received about its link peers, one word each. */
 const newsOf = (client: PresenceClient): string[] =>
   client.of('peer').map((frame: PresenceFrame) => {
     const word = ['init', 'sdp', 'ice', 'bye', 'gone', 'closed', 'error'].find((word) => word in frame)
@@ -171,7 +171,7 @@ const newsOf = (client: PresenceClient): string[] =>
     return `${word} ${from}`.trim()
   })
 
-test('each pair of tabs of two linked people is introduced once, the older one makes the offer, and none hears strangers', async () => {
+test('each pair of tabs of two linked users is introduced once, the older tab makes the offer, and none hears from strangers', async () => {
   answers.set('/peer', ({ body }) => {
     const { query, user } = JSON.parse(body) as { query: unknown; user: string }
     return { body: query === 'a gus' ? { user: 'gus', info: { called: user } } : { deny: true } }
@@ -216,7 +216,7 @@ test('each pair of tabs of two linked people is introduced once, the older one m
   assert.deepEqual([...(await database.sql`select from plenum.presence_link`)], [])
 })
 
-test('an application links people by itself, and ends it', async () => {
+test('an application can link users itself, and end the link', async () => {
   const parties = { a: { user: 'ida' }, b: { user: 'jon' } }
   assert.equal((await api('links', parties)).status, 409)
   const [ida, jon] = [await joinAs('ida'), await joinAs('jon')]
@@ -244,12 +244,12 @@ test('a link is unavailable while the hook fails, and only its parties can end i
   assert.equal(kim.of('peer').at(-1)?.['error'], 'FORBIDDEN')
 })
 
-test('an action that the application never answers has a reply all the same', async () => {
+test('an action still gets a reply if the application never answers', async () => {
   const max = await joinAs('max')
   assert.equal((await max.ask({ type: 'action', method: 'GET', url: '/never' }))['status'], 504)
 })
 
-test('an action follows no redirect, and takes no answer over 1 MiB', async () => {
+test('an action follows no redirect, and accepts no response over 1 MiB', async () => {
   const ned = await joinAs('ned')
   answers.set('/actions/moved', () => ({ status: 307 }))
   answers.set('/actions/long', () => ({ body: 'x'.repeat(1024 * 1024 + 1) }))
@@ -258,7 +258,7 @@ test('an action follows no redirect, and takes no answer over 1 MiB', async () =
   assert.equal((await ned.ask({ type: 'action', method: 'GET', url: '/long' }))['status'], 502)
 })
 
-test('applications ask where they are to alone, and no secret is in the log', async () => {
+test('the application API is served only on its own listener, and the log contains no secret', async () => {
   assert.equal((await plenum.get('/presence/active?user=ada')).status, 404)
   const { figures } = JSON.parse((await plenum.get('/status.json')).body) as {
     figures: { presence: { devices: number } }

@@ -63,14 +63,14 @@ function greet(hello: object, headers: Record<string, string> = {}, server: Plen
   return client
 }
 
-test('each published key lets people in, and the welcome has the configured domain and ICE servers', async () => {
+test('each published key authenticates users, and the welcome has the configured domain and ICE servers', async () => {
   for (const alg of ['EdDSA', 'ES256', 'RS256'] as const) {
     const welcome = await greet({ token: await tokenBy(alg) }).welcomed()
     assert.deepEqual([welcome['user'], welcome['domain'], welcome['iceServers']], ['ada', 'club', iceServers])
   }
 })
 
-test('a JWT is refused if it is for another audience or none, never expires, or is forged', async () => {
+test('a JWT is refused if it has the wrong audience or none, never expires, or is forged', async () => {
   for (const token of [
     await tokenBy('EdDSA', { aud: 'shop' }),
     await tokenBy('EdDSA', { aud: undefined }),
@@ -80,7 +80,7 @@ test('a JWT is refused if it is for another audience or none, never expires, or 
     assert.equal(await greet({ token }).ended(), 4520)
 })
 
-test('a public key in a file verifies EdDSA, and is never taken for a secret of HS256', async (t) => {
+test('a public key in a file verifies EdDSA, and is never used as an HS256 secret', async (t) => {
   const pem = pairs.EdDSA.publicKey.export({ type: 'spki', format: 'pem' })
   await writeFile(join(folder, 'public'), pem)
   const own = await createDatabase()
@@ -99,7 +99,7 @@ async function logIn(user: string): Promise<{ session: string; domestic: string;
   return { session, domestic: String(body['domestic']), cookie: `login=${session}` }
 }
 
-test('with -presence-foreign a page without the proof is told apart, and a wrong proof is refused', async () => {
+test('with -presence-foreign a page without the proof is marked as foreign, and a wrong proof is refused', async () => {
   const { session, domestic, cookie } = await logIn('ben')
   assert.equal((await greet({}, { origin, cookie }).welcomed())['domestic'], false)
   assert.equal((await greet({ domestic }, { origin, cookie }).welcomed())['domestic'], true)
@@ -107,7 +107,7 @@ test('with -presence-foreign a page without the proof is told apart, and a wrong
   assert.equal(await greet({ domestic }, { origin, cookie: `session=${session}` }).ended(), 4520)
 })
 
-test('a foreign origin is refused on both wires despite a good cookie, and the log has no secret', async () => {
+test('a foreign origin is refused in both protocols despite a valid cookie, and the log contains no secret', async () => {
   const { session, domestic, cookie } = await logIn('cleo')
   const upgrade = {
     connection: 'upgrade',
@@ -145,7 +145,7 @@ test('a session is idle after 3 days without use, and 14 days after its login', 
   }
 })
 
-test('a machine that answers no ping goes offline by -presence-ping, whatever -ping says', async () => {
+test('a machine that answers no ping goes offline according to -presence-ping, regardless of -ping', async () => {
   const client = greet({ token: await tokenBy('EdDSA', { sub: 'dan' }) })
   await client.welcomed()
   client.ws.pause()
@@ -156,7 +156,7 @@ test('a machine that answers no ping goes offline by -presence-ping, whatever -p
   client.lose()
 })
 
-test('the log is kept for -presence-keep; a reader goes on from Last-Event-ID, or is told of a gap', async () => {
+test('the log is kept for -presence-keep; a reader resumes from Last-Event-ID, or is notified of a gap', async () => {
   const kept = () => database.sql`select from plenum.presence_event where domain = 'past'`
   await until('the old events are deleted', async () => (await kept()).length === 3, 15_000)
   const read = async (from: number, headers: Record<string, string> = {}): Promise<string[]> => {

@@ -23,7 +23,7 @@ const plenum = await startPlenum({
   origin: 'https://app.example',
   flags: [
     ...(await presenceFlags(['-presence-grace', '3', '-presence-watch', 'all', '-rate', '0'])),
-    // A reader that stops is to be cut for what it has not read, before it is cut for its silence.
+    // A stalled reader must be dropped for its unread data before it is dropped for its silence.
     ...['-presence-ping', '600'],
   ],
 })
@@ -42,7 +42,7 @@ const logOf = async (user: string): Promise<string[]> =>
       select kind, client, why from plenum.presence_event where user_id = ${user} order by seq`
   ).map(({ kind, client, why }) => [kind, client, why].filter((part) => part !== null).join(' '))
 
-test('who is welcome is reachable: by name, by device, by connection, each connection once', async () => {
+test('a welcomed client is reachable by name, device and connection, and each connection gets an event once', async () => {
   const [tab, other, phone] = [await join('ada'), await join('ada'), await join('ada', { client: 'phone' })]
   assert.deepEqual(
     [tab.welcome['user'], tab.welcome['client'], phone.welcome['client'], tab.welcome['resumed']],
@@ -90,7 +90,7 @@ test('who is welcome is reachable: by name, by device, by connection, each conne
   assert.equal((await logOf('ada')).length, 6)
 })
 
-test('a short loss is no departure, and what came meanwhile is told to who comes back for it', async () => {
+test('a brief disconnect is not a departure, and a client that resumes gets the events it missed', async () => {
   const first = await join('ben')
   const send = (n: number) => api('send', { user: 'ben', event: ['n', n] })
   await send(1)
@@ -102,7 +102,7 @@ test('a short loss is no departure, and what came meanwhile is told to who comes
   assert.deepEqual([second.welcome['resumed'], second.sid], [true, first.sid])
   const missed = await second.hears(1)
   assert.deepEqual(missed[0], ['n', 2])
-  // A key is good once, and for nobody else.
+  // A resume key works once, and only for its owner.
   const third = await join('ben', {}, { resume })
   const thief = await join('eve', {}, { resume: { key: second.welcome['resume'], n: 1 } })
   for (const { welcome, sid } of [third, thief])
@@ -118,7 +118,7 @@ test('a short loss is no departure, and what came meanwhile is told to who comes
   ])
 })
 
-test('who watches others hears who is online, then each change once', async () => {
+test('a watcher receives who is online, then each change once', async () => {
   const watcher = await join('watcher', {}, { watch: ['carl'] })
   const changes = (): unknown[] => watcher.of('presence').flatMap(({ changes }) => changes as unknown[])
   await until('it is told how things are', () => changes().length === 1)
@@ -141,7 +141,7 @@ test('who watches others hears who is online, then each change once', async () =
   assert.equal((await restricted.ask({ type: 'watch', users: ['team-a'] })).type, 'ack')
 })
 
-test('who has no good credential is refused in one way', async () => {
+test('all invalid credentials are refused in the same way', async () => {
   const [good, expired] = [await tokenOf('gus'), await tokenOf('gus', {}, -10)]
   const [head, body, signature] = good.split('.')
   const other = (await tokenOf('hal')).split('.')[1]
@@ -158,7 +158,7 @@ test('who has no good credential is refused in one way', async () => {
     assert.equal(await client.ended(), 4520)
     assert.deepEqual(client.frames, [{ type: 'bye', reason: 'refused', again: false }])
   }
-  // What address was asked for is of no account.
+  // The requested host name makes no difference.
   for (const host of ['shop', 'shop.example', 'localhost:1']) {
     const headers = { authorization: `Bearer ${good}`, host, 'x-forwarded-host': 'shop' }
     const program = new PresenceClient(plenum, { headers })
@@ -171,7 +171,7 @@ test('who has no good credential is refused in one way', async () => {
   assert.equal(await rude.ended(), 4521)
 })
 
-test('a session lets in a page of its own origin that can read the other cookie, until its user is logged out', async () => {
+test('a session authenticates a same-origin page that can read the other cookie, until its user is logged out', async () => {
   const login = await api('sessions', { user: 'ida', client: 'laptop', remember: true })
   const { session, domestic, cookies } = login.body as {
     session: string
@@ -207,11 +207,11 @@ test('a session lets in a page of its own origin that can read the other cookie,
     const { session: next, domestic: proof } = (await api('sessions/renew', { session })).body
     return { session: String(next), domestic: String(proof) }
   }
-  // A browser has several requests under way, and keeps the cookies of any of them.
+  // A browser has several requests in flight, and may keep the cookies from any of them.
   const [renewed, again] = await Promise.all([renew(), renew()])
   assert.deepEqual(again, renewed)
   assert.notEqual(renewed.session, session)
-  // Others may be under way with the old one.
+  // Other requests with the old cookie may still be in flight.
   assert.equal((await check(session))['state'], 'active')
   assert.equal((await check(renewed.session))['domestic'], false)
   const byToken = await join('ida', { iat: Math.floor(Date.now() / 1000) - 5 })
@@ -224,7 +224,7 @@ test('a session lets in a page of its own origin that can read the other cookie,
   assert.deepEqual((await logOf('ida')).at(-1), 'userOffline kick')
 })
 
-test('kicked is who was meant, and nobody else', async () => {
+test('a kick disconnects only its target', async () => {
   const [desk, phone] = [await join('jan', { client: 'desk' }), await join('jan', { client: 'phone' })]
   assert.deepEqual((await api('kick', { user: 'jan', client: 'phone' })).body, { kicked: 1, silent: 0 })
   assert.equal(await phone.ended(), 4511)
@@ -236,7 +236,7 @@ test('kicked is who was meant, and nobody else', async () => {
   assert.equal(await desk.ended(), 4011)
 })
 
-test('an application without a good key is told so, and one of another domain reaches nobody here', async () => {
+test('an application with an invalid key gets an error, and one from another domain reaches nobody here', async () => {
   const event = ['hi']
 
   const cases: [body: object | string, secret: string | null, status: number, error: RegExp][] = [
@@ -263,7 +263,7 @@ test('an application without a good key is told so, and one of another domain re
   assert.deepEqual(kim.events, [])
 })
 
-test('an application lists who is online page by page, and asks about many at once', async () => {
+test('an application can page through online users, and query many in one request', async () => {
   for (const user of ['b', 'ä', 'a', 'B']) await join(user, { dom: 'list' })
   await join('a', { dom: 'list', client: 'phone' })
   await join('outsider')
@@ -287,7 +287,7 @@ test('an application lists who is online page by page, and asks about many at on
   assert.equal((await api('users?domain=list', null, shopSecret)).status, 403)
 })
 
-test('a bad request names its field, and does not reach the database', async () => {
+test('the error for a bad request names the field, and the request does not reach the database', async () => {
   const cases: [path: string, body: object | null, error: string][] = [
     ['users?limit=1001', null, 'limit is a number up to 1000'],
     ['users?after=%00', null, 'Invalid after'],
@@ -315,14 +315,14 @@ test('a body over 1 MiB is refused, whether its length is declared or not', asyn
   assert.match(await rawConnection(plenum.port, [head, small]).ended, /^HTTP\/1.1 200 /)
 })
 
-test('the module for pages has an ETag, and the answers of the API beside it have none', async () => {
+test('the module for pages has an ETag, but the API responses next to it do not', async () => {
   const etagOf = async (path: string) =>
     (await plenum.get(`/presence/${path}`, { authorization: `Bearer ${apiSecret}` })).headers.etag
   assert.ok(await etagOf('client.js'))
   assert.equal(await etagOf('users'), undefined)
 })
 
-test('a binary frame and a second hello are refused in words, and an oversized frame ends the connection', async () => {
+test('a binary frame and a second hello are refused with a message, and an oversized frame closes the connection', async () => {
   const lea = await join('lea')
   lea.ws.send(Buffer.from('{}'))
   await lea.ask({ type: 'hello' })
@@ -340,7 +340,7 @@ test('an upgrade that does not offer the subprotocol gets 426', async () => {
   await open(['other', 'plenum.v1'])
 })
 
-test('a tab that stops reading is cut, and the other tab of that user misses nothing', async () => {
+test("a tab that stops reading is disconnected, and that user's other tab misses nothing", async () => {
   const [stopped, reading] = [await join('max'), await join('max')]
   stopped.ws.pause()
   const padding = 'x'.repeat(60_000)
@@ -363,7 +363,7 @@ test('a tab that stops reading is cut, and the other tab of that user misses not
 test('connections that are reset while they upgrade or join leave no ghost', async () => {
   const count = isLong ? 1000 : 40
   for (let n = 0; n < count; n++) {
-    // The old wire joins without a frame from the client.
+    // The old protocol joins without a frame from the client.
     const { socket, ended } = rawConnection(plenum.port, [
       'GET /socket.io/?EIO=3&transport=websocket HTTP/1.1\r\nHost: x\r\nConnection: upgrade\r\nUpgrade: websocket\r\n',
       `Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: ${Buffer.alloc(16).toString('base64')}\r\n`,
@@ -372,7 +372,7 @@ test('connections that are reset while they upgrade or join leave no ghost', asy
     socket.once(n % 2 ? 'data' : 'connect', () => setTimeout(() => socket.resetAndDestroy(), n % 10))
     await ended
   }
-  // This one joins behind all of them.
+  // This client joins after all of them.
   const last = await join('last', { dom: 'reset' })
   last.say({ type: 'leave' })
   const { sql } = database

@@ -10,7 +10,7 @@ import { startPlenum } from '../support/server.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
 import { until } from '../support/until.ts'
 
-// The clients of Socket.IO themselves, of each version that there is, before two nodes of which a proxy takes turns.
+// Tests the real Socket.IO clients, in every version, against two nodes behind a round-robin proxy.
 
 const database = await createDatabase()
 const flags = await presenceFlags(['-bus', 'postgres', '-rate', '0', '-presence-links', 'any'])
@@ -27,7 +27,7 @@ after(async () => {
 })
 const [first] = nodes as [(typeof nodes)[0]]
 
-/** As much of a client as all versions have. */
+/** The client interface that all versions share. */
 type Client = {
   on: (event: string, listener: (...values: unknown[]) => void) => void
   emit: (event: string, ...values: unknown[]) => void
@@ -37,7 +37,7 @@ type Connect = (url: string, options: object) => Client
 
 const require = createRequire(import.meta.url)
 
-/** A client that writes down what it hears. */
+/** Connects a client that records the events it receives. */
 function connect(t: TestContext, version: string, options: object) {
   const io = require(`socket.io-client-${version}`) as Connect
   const client = io(`http://127.0.0.1:${proxy.port}`, { forceNew: true, ...options })
@@ -54,9 +54,9 @@ function connect(t: TestContext, version: string, options: object) {
 }
 
 for (const version of ['1', '2', '3', '4'])
-  test(`socket.io-client ${version} comes by polling, wherever that leads, and is as present as others`, async (t) => {
+  test(`socket.io-client ${version} connects by polling, whichever node it reaches, and is present like any other client`, async (t) => {
     const token = await tokenOf(`user ${version}`)
-    // Browsers of the newer ones say it in `auth`.
+    // In browsers, newer versions send the token in `auth`.
     const credential =
       version < '3' ? { extraHeaders: { authorization: `Bearer ${token}` } } : { auth: { token } }
     const { client, heard, hears } = connect(t, version, credential)
@@ -79,17 +79,17 @@ for (const version of ['1', '2', '3', '4'])
   })
 
 for (const version of ['1', '4'])
-  test(`socket.io-client ${version} shows why it is refused, and stays away`, async (t) => {
+  test(`socket.io-client ${version} reports why it is refused, and does not reconnect`, async (t) => {
     const { heard, hears } = connect(t, version, { reconnectionDelay: 10 })
     const [, error] = await hears(version === '1' ? 'error' : 'connect_error')
     assert.equal(error instanceof Error ? error.message : error, 'not authorized')
-    // It would be back before this one has come.
+    // If it were going to reconnect, it would do so before this client has connected.
     const other = connect(t, version, { extraHeaders: { authorization: `Bearer ${await tokenOf('other')}` } })
     await other.hears('connect')
     assert.equal(heard.filter(([event]) => event === 'error' || event === 'connect_error').length, 1)
   })
 
-test('two of them are linked, and their offers and candidates come through as they were', async (t) => {
+test('two clients are linked, and their offers and candidates are relayed unchanged', async (t) => {
   const join = async (user: string, version: string) => {
     const headers = { authorization: `Bearer ${await tokenOf(user)}` }
     const one = connect(t, version, { extraHeaders: headers })
@@ -101,7 +101,7 @@ test('two of them are linked, and their offers and candidates come through as th
   assert.deepEqual(await ada.hears('peer'), ['peer', { error: 'OFFLINE', query: 'nobody' }])
   ada.heard.length = 0
   ada.client.emit('link', 'ben')
-  // The one who was there before makes the offer.
+  // The client that connected first makes the offer.
   const [, init] = (await ada.hears('peer')) as [
     string,
     { token: string; from: string; query: unknown; init: true },
@@ -127,7 +127,7 @@ const newTicket = async (): Promise<string> =>
 const ticketAged = async (seconds: number): Promise<string> =>
   new Tickets((await readCluster(database.sql)).secret).issue(Date.now() - seconds * 1000)
 
-test('a handshake is binary unless text is asked for, is never cached, and allows its origin credentials', async () => {
+test('a handshake is binary unless text is requested, is never cached, and allows credentials for its origin', async () => {
   for (const node of nodes) {
     const { headers, body } = await node.get(polling, { origin: options.origin })
     assert.deepEqual(
@@ -163,7 +163,7 @@ test("bad requests are refused with the codes of Socket.IO's own server", async 
   }
 })
 
-test('a client that only polls is refused, and counted once, by its polls or by the end of its ticket', async () => {
+test('a client that only polls is refused and counted once, after too many polls or when its ticket expires', async () => {
   const counted = async (): Promise<number> =>
     Number(/^plenum_presence_polling_only_total (\d+)/m.exec((await first.get('/metrics')).body)?.[1] ?? 0)
   const poll = async (ticket: string): Promise<number> => (await first.get(`${polling}&sid=${ticket}`)).status

@@ -6,7 +6,7 @@ import { callApi, PresenceClient, presenceFlags } from '../support/presence-clie
 import { startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-test('without a bus a second process answers 503, and serves once the first has ended', async (t) => {
+test('without a bus a second process answers 503, and serves once the first has exited', async (t) => {
   const database = await createDatabase()
   const options = { database: database.url, flags: await presenceFlags() }
   const plenum = await startPlenum(options)

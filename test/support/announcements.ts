@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core'
 import { until } from './until.ts'
 
-// A page takes an announcement back after a few seconds, and a test on a busy machine may look later than that.
-// So, like a screen reader, we follow the changes of the live regions, and keep what they said.
+// A page removes an announcement after a few seconds, and a test on a busy machine may check later than that.
+// So, like a screen reader, we observe changes to the live regions and record their text.
 
 /** This script runs in each page before the page's own. */
 export const recordAnnouncements = `{
@@ -19,8 +19,9 @@ export const recordAnnouncements = `{
 }`
 
 /**
- * Waits until a live region has said `text`, and forgets what was said before it: so the same words count again only
- * if they are said again. Rejects with all that was said instead.
+ * Waits until a live region has announced `text`, and discards earlier announcements, so that the same text
+ * matches again only if it is announced again. On failure, rejects with everything that was announced
+ * instead.
  */
 export async function announced(
   page: Page,

@@ -6,7 +6,7 @@ import type { Frame, Member } from './meeting-client.ts'
 import type { MeetingFixture } from './meeting-fixture.ts'
 import { until } from './until.ts'
 
-/** Half of the members are a quorum; a tie is the chair's, and statutes need two thirds. */
+/** Half of the members are a quorum, the chair decides a tie, and statutes need two thirds. */
 export const houseRules: Rules = {
   version: 1,
   preset: null,
@@ -35,7 +35,7 @@ export async function enroll(sql: Sql, meeting: MeetingFixture, indexes: readonl
 
 let asked = 0
 
-/** Sends a command of `plenum.v1` and waits for its answer: 'done', or why not. */
+/** Sends a `plenum.v1` command and waits for its reply: 'done', or the reason for refusal. */
 export async function ask(member: Member, command: object): Promise<string> {
   const id = `ask-${++asked}`
   member.send({ ...command, id })

@@ -15,7 +15,10 @@ const makeOwnKey = () => generateKeyPairSync('ec', { namedCurve: 'P-256' })
 const pkOf = ({ publicKey }: ReturnType<typeof makeOwnKey>): string =>
   publicKey.export({ type: 'spki', format: 'der' }).toString('base64url', 26)
 
-/** A ballot as a page makes it; its paper is signed in the open, which gives the same kind of signature. `signers`: by these tellers too. */
+/**
+ * Builds a ballot as a page does, but signs its paper unblinded, which gives the same kind of signature.
+ * `signers` are the tellers who also sign it.
+ */
 export function makeBallot(
   vote: Vote,
   { privateKey }: Pick<BallotKeys, 'privateKey'>,
@@ -110,7 +113,7 @@ export async function publishSealed(
   }
 }
 
-/** The list as it would be if only some had voted, two at least. */
+/** Returns the list as it would be if only some members, at least two, had voted. */
 export function someOf(list: Published, random: Random): Published {
   const left = [...list.ballots]
   while (left.length > 2 && random.chance(0.7)) left.splice(random.below(left.length), 1)

@@ -4,7 +4,7 @@ import { join } from './meeting-client.ts'
 import type { Member } from './meeting-client.ts'
 import type { Plenum } from './server.ts'
 
-/** Members who behave. They talk and vote, and everything must go on for them whatever others do. */
+/** Well-behaved members who talk and vote. Nothing that other clients do may disturb them. */
 export class BehavedMembers {
   /** The question of the latest poll. */
   question = 'Nothing so far?'
@@ -31,7 +31,7 @@ export class BehavedMembers {
     return new BehavedMembers(people, timeoutMs)
   }
 
-  /** Each says a line that all see, and all but the chair vote in a poll of the chair's. */
+  /** Each member sends a line that all receive, and all but the chair vote in a poll that the chair opens. */
   async confer(): Promise<void> {
     const timeoutMs = this.#timeoutMs
     for (const { member } of this.#people) {
@@ -54,7 +54,9 @@ export class BehavedMembers {
     for (const { member } of this.#people) await member.next('poll', ({ data }) => data === null, timeoutMs)
   }
 
-  /** Nobody was cut off, refused anything, or told anything twice, out of order or not at all. */
+  /**
+   * Asserts that nobody was disconnected or refused, and that no message was duplicated, reordered or lost.
+   */
   assertUndisturbed(): void {
     for (const { id, member } of this.#people) {
       const who = `member ${id}`
@@ -71,7 +73,7 @@ export class BehavedMembers {
         )
       const counts = new Map<string, number>()
       for (const { message } of lines) counts.set(message, (counts.get(message) ?? 0) + 1)
-      // Those who came later have the first lines from their history.
+      // Members who joined later got the first lines as history.
       for (const text of this.#said) assert.equal(counts.get(text), 1, `${who} was told '${text}'`)
     }
   }

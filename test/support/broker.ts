@@ -9,32 +9,32 @@ import { tether } from '../../src/edge/tether.ts'
 import { makeCertificate } from './certificate.ts'
 import { until } from './until.ts'
 
-/** A message broker of a test, on a port and in a folder of its own. */
+/** A message broker for a test, with its own port and folder. */
 export interface Broker {
   readonly port: number
   readonly pid: number
   readonly folder: string
-  /** Kills it, and starts it again with what it has on disk, once `meanwhile` is over. */
+  /** Kills the broker, and restarts it from its data on disk once `meanwhile` has finished. */
   restart(meanwhile?: () => Promise<void>): Promise<void>
   stop(): Promise<void>
 }
 
-/** A broker that also speaks TLS, at a port of its own and with a self-signed certificate in the file `ca`. */
+/** A broker that also serves TLS on a separate port, with a self-signed certificate in the file `ca`. */
 export type SecureBroker = Broker & Readonly<{ tlsPort: number; ca: string }>
 
 /** How a broker is started. */
 export type BrokerProgram = {
   command: string
-  /** Writes its files, and gives its arguments. */
+  /** Writes the broker's files, and returns its arguments. */
   prepare: (place: {
     folder: string
     port: number
   }) => Promise<{ args: string[]; env?: Record<string, string> }>
-  /** How long it takes to listen on a quiet machine, in milliseconds. */
+  /** How long the broker takes to start listening on a quiet machine, in milliseconds. */
   startMs?: number
 }
 
-/** Whether this machine has a program; where it has none, its tests have to be skipped. */
+/** Whether a program is installed. If not, its tests must be skipped. */
 export const hasProgram = (command: string): boolean =>
   spawnSync('/bin/sh', ['-c', `command -v ${command}`]).status === 0
 
@@ -90,7 +90,7 @@ export async function startBroker({ command, prepare, startMs = 5000 }: BrokerPr
   }
 }
 
-/** Starts a broker whose `prepare` is also given a second port, and the files of a certificate for it. */
+/** Starts a broker whose `prepare` also receives a second port, and the certificate files for it. */
 export async function startSecureBroker(
   command: string,
   prepare: (place: {
@@ -114,7 +114,7 @@ export async function startSecureBroker(
   return Object.assign(broker, { tlsPort, ca })
 }
 
-/** Whether something accepts connections at a port of this machine. */
+/** Whether something accepts connections on a local port. */
 export async function isListening(port: number): Promise<boolean> {
   const socket = connect(port, '127.0.0.1')
   try {

@@ -32,7 +32,7 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/
 export const phone = { width: 360, height: 740 }
 export const desktop = { width: 1280, height: 800 }
 
-/** Starts a browser, with further switches if there are any. */
+/** Starts a browser, with optional extra switches. */
 export async function launchChromium(...switches: string[]): Promise<Browser> {
   const defaultArgs = [
     '--no-sandbox',
@@ -57,8 +57,8 @@ function findProgram(...names: string[]): string | undefined {
 }
 
 /**
- * A server with a database of its own, whose pages may connect to it, and a browser, for the tests of a suite; they end with
- * it.
+ * Starts a browser, and a server that has its own database and accepts its own pages, for the duration of a
+ * suite.
  */
 export async function servePages(
   flags: (origin: string) => string[],
@@ -85,7 +85,7 @@ export type Visit = BrowserContextOptions & {
   beforehand?: (page: Page) => Promise<void>
 }
 
-/** The browser itself says so when a request meets a server that a test has just killed, or a network that it has cut. */
+/** The browser logs these errors itself when a test has just killed the server or cut the network. */
 const lostConnection = /WebSocket|net::ERR_(INTERNET_DISCONNECTED|CONNECTION_(REFUSED|RESET)|EMPTY_RESPONSE)/
 
 /**
@@ -123,7 +123,7 @@ export async function openPage(
   return page
 }
 
-/** Timers and performance.now() go on as they are, as when somebody sets a device's clock. */
+/** Timers and performance.now() are unaffected, as when somebody sets a device's clock. */
 const wrongClock = (error: number): string => `{
   const Real = Date
   window.clockError = ${error}
@@ -161,7 +161,10 @@ export async function picture(page: Page, name: string, fullPage = false): Promi
 
 const standards = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']
 
-/** Fails if axe-core finds anything wrong with the page; in dark it looks at the colors alone, as all else is the same. */
+/**
+ * Fails if axe-core finds a problem on the page. In dark mode it checks only the colors, as all else is the
+ * same.
+ */
 export async function assertAccessible(page: Page, what: string): Promise<void> {
   // The page's policy forbids adding it as a script.
   if (!(await page.evaluate(`'axe' in window`))) await page.evaluate(axeSource)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 
 export type CertificateKind = 'rsa' | 'ec'
 
-/** The files of a new certificate for this machine, which is its own authority, and of its key. */
+/** Creates the files of a self-signed certificate for this machine, and of its key. */
 export function makeCertificate(
   folder: string,
   kind: CertificateKind = 'rsa',
@@ -22,7 +22,9 @@ export function makeCertificate(
   return { cert, key }
 }
 
-/** The files of a certificate for a client of this name, given by the authority whose files these are, and of its key. */
+/**
+ * Creates the files of a client certificate with this name, signed by the given authority, and of its key.
+ */
 export function signCertificate(
   folder: string,
   authority: { cert: string; key: string },

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { builtBundle } from './server.ts'
 
-/** Another build of the server, and what removes it. */
+/** A modified build of the server, and a function that removes it. */
 export type ChangedBundle = { bundle: string; remove: () => Promise<void> }
 
-/** Makes a copy of the built server that has something else at a place of its text, as `String.replace` takes it. */
+/** Copies the built server with one replacement in its text. The arguments are those of `String.replace`. */
 export async function changeBundle(place: RegExp, instead: string): Promise<ChangedBundle> {
   const built = await readFile(builtBundle, 'utf8')
   const changed = built.replace(place, instead)

@@ -18,7 +18,7 @@ export type ChatFrame = Partial<Omit<ChatLine, 'id'>> & {
   now?: number
 }
 
-/** Makes a session of this user in this room, as an embedding application does, and returns its key. */
+/** Creates a session for this user in this room, as an embedding application does, and returns its key. */
 export async function invite(
   sql: Sql,
   user: string,
@@ -67,7 +67,7 @@ export class ChatClient {
     return this.frames.flatMap(({ error }) => error ?? [])
   }
 
-  /** The answers to lines with an id: what is stored, what is refused. */
+  /** The replies to lines sent with an id, whether stored or refused. */
   get acks(): string[] {
     return this.frames.flatMap(({ ack }) => ack ?? [])
   }
@@ -77,13 +77,13 @@ export class ChatClient {
     this.ws.send(JSON.stringify({ message, ...(id !== undefined && { id }) }))
   }
 
-  /** Waits until it is in. */
+  /** Waits until the client has joined. */
   async joined(): Promise<this> {
     await until('the chat lets it in', () => this.isIn)
     return this
   }
 
-  /** Waits until this line has come. */
+  /** Waits until this line has arrived. */
   async hears(message: string, milliseconds = 5000): Promise<ChatLine> {
     const find = () => this.lines.findLast((line) => line.message === message)
     await until(`it hears '${message}'`, () => find() !== undefined, milliseconds)

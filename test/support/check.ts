@@ -2,7 +2,7 @@ import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { promisify } from 'node:util'
 
-/** Runs a script of package.json, and resolves to whether it has succeeded. */
+/** Runs a package.json script, and resolves to whether it succeeded. */
 export async function runScript(name: string, ...args: string[]): Promise<boolean> {
   const child = spawn('npm', ['run', '--silent', name, '--', ...args], { stdio: 'inherit' })
   const [code] = (await once(child, 'exit')) as [number | null]
@@ -22,8 +22,8 @@ async function changedFiles(): Promise<string[] | null> {
 }
 
 /**
- * Does what `npm run check` does, and resolves to whether it has passed. The lint rules that need types take most of
- * its time, so here they look only at the files that differ from the last commit.
+ * Does what `npm run check` does, and resolves to whether it passed. The lint rules that need types take most
+ * of the time, so here they check only the files that differ from the last commit.
  */
 export async function checkQuickly(): Promise<boolean> {
   const changed = await changedFiles()

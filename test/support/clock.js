@@ -1,5 +1,5 @@
-// Preloaded into a server: at SIGUSR2 its wall clock goes wrong by the milliseconds that stand in the file
-// CLOCK_OFFSET_FILE. Timers and performance.now() go on as they are, as when an administrator sets the clock.
+// Preloaded into a server: on SIGUSR2 its wall clock is offset by the milliseconds in the file
+// CLOCK_OFFSET_FILE. Timers and performance.now() are unaffected, as when an administrator sets the clock.
 import { readFileSync } from 'node:fs'
 
 const RealDate = Date

@@ -6,7 +6,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 import type { Plugin } from 'esbuild'
 
-/** The place of a test in its source. */
+/** A test's location in its source. */
 export type Place = { file: string; line: number; column: number }
 
 /**

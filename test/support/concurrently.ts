@@ -30,7 +30,7 @@ export async function always<T>(
     const property = fc.asyncProperty(values, async (value) => {
       if (hasStopped()) return
       try {
-        // The first to fail may have been slowed down by the other lanes; from then on it is alone.
+        // The first failing lane may have been slowed down by the others; from then on it runs alone.
         await predicate(value, failed ? 1500 : 10_000)
       } catch (error) {
         if (hasStopped()) return

@@ -49,7 +49,7 @@ export interface TestMeeting {
   keyIds: Map<number, number>
 }
 
-/** The databases that tests are copied from. Their ids start apart from each other: a mix-up must not go unnoticed. */
+/** Creates the template databases for tests. Their id ranges start far apart, so that a mix-up is noticed. */
 export async function createTemplate(cluster: Postgres): Promise<void> {
   await cluster.exec('postgres', `create database ${siteTemplateName}`)
   await cluster.exec(
@@ -80,7 +80,7 @@ export function connect(url: string, max = 1, idleSeconds = 2): Sql {
   return postgres(url, options as unknown as Options<Record<string, never>>)
 }
 
-/** A new database with empty pgeu tables, and Plenum's own too where the runner has made them. */
+/** Creates a database with empty pgeu tables, and Plenum's own tables if the runner has created them. */
 export async function createDatabase({
   clusterUrl = process.env['PLENUM_TEST_PG'],
   encoding,
@@ -113,7 +113,10 @@ export async function createDatabase({
   }
 }
 
-/** A new role that may log in to this database, and its address for it. It may do what is granted to it, or has `attributes`. */
+/**
+ * Creates a role that can log in to this database, and returns it with its URL. It has only what is granted
+ * to it, and `attributes`.
+ */
 export async function createRole(
   { sql, url }: Pick<Database, 'sql' | 'url'>,
   attributes = '',
@@ -149,7 +152,7 @@ export async function copyCluster(from: string, to: string): Promise<void> {
   await promisify(execFile)('cp', ['-a', join(from, 'data'), join(from, 'password'), to])
 }
 
-/** Makes n members and returns them. */
+/** Creates n members and returns them. */
 export async function createAssociation(sql: Sql, n: number): Promise<TestUser[]> {
   const batch = randomBytes(4).toString('hex') // user names are unique in a database
   const members = await sql<TestUser[]>`
@@ -164,7 +167,10 @@ export async function createAssociation(sql: Sql, n: number): Promise<TestUser[]
   return [...members].sort((a, b) => a.id - b.id)
 }
 
-/** Makes a meeting with a key for each of its members: one statement, so that thousands are no burden. */
+/**
+ * Creates a meeting with a key for each member. It uses one statement, so that thousands of members are
+ * cheap.
+ */
 export async function createMeeting(sql: Sql, options: MeetingOptions): Promise<TestMeeting> {
   const {
     members,

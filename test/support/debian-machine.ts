@@ -10,8 +10,8 @@ import { tether } from '../../src/edge/tether.ts'
 
 export type Answer = Readonly<{ status: number; output: string }>
 
-// A layer in memory over this machine's own files, in a mount namespace that ends with its last process. Nothing in it
-// reaches this machine's services: /run, with the sockets of systemd and others, is empty.
+// An in-memory overlay of this machine's files, in a mount namespace that ends with its last process. Nothing
+// in it can reach this machine's services: /run, which holds the sockets of systemd and others, is empty.
 const enter = `
 set -e
 mount --make-rprivate /

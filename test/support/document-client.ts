@@ -4,7 +4,7 @@ import { WebSocket } from 'ws'
 import type { Target } from './meeting-client.ts'
 import { until } from './until.ts'
 
-/** The bytes of a hex text; white space is for readers. */
+/** Decodes hex text, ignoring white space. */
 export const hex = (text: string): Buffer => Buffer.from(text.replaceAll(/\s/g, ''), 'hex')
 
 const number = (value: number | bigint, bytes: 1 | 2 | 4 | 8): Buffer => {
@@ -71,7 +71,7 @@ export function setKeyMessage({ request = 1, stored = true, old, version, name, 
   ])
 }
 
-/** A message cut into frames of at most `maxFrameBytes` bytes, as a client cuts it. */
+/** Splits a message into frames of at most `maxFrameBytes` bytes, as a client does. */
 export function cut(message: Buffer, maxFrameBytes: number): Buffer[] {
   if (message.length <= maxFrameBytes) return [message]
   const frames = [Buffer.from(message.subarray(0, maxFrameBytes))]
@@ -131,14 +131,14 @@ export function parseServerMessage(bytes: Buffer): ServerMessage {
   }
 }
 
-/** A client at the document door that sends what it is told to, and keeps all that comes. */
+/** A document client that sends whatever the test asks for, and records everything it receives. */
 export class DocumentClient {
   readonly ws: WebSocket
-  /** Frames as they came. */
+  /** The frames as received. */
   readonly frames: Buffer[] = []
   readonly heard: ServerMessage[] = []
   closeCode: number | null = null
-  /** Hears of each message when it is whole. */
+  /** Called for each complete message. */
   onHeard: (heard: ServerMessage) => void = () => {}
   #parts: Buffer[] = []
 
@@ -165,7 +165,7 @@ export class DocumentClient {
     return this.heard.filter((heard) => heard.type === type) as Extract<ServerMessage, { type: Type }>[]
   }
 
-  /** Waits for the next frame that was not waited for yet, as hex. */
+  /** Waits for the next unconsumed frame, and returns it as hex. */
   async nextFrame(milliseconds = 5000): Promise<string> {
     await until('a frame comes', () => this.frames.length > 0, milliseconds)
     return (this.frames.shift() as Buffer).toString('hex')

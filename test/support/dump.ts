@@ -6,11 +6,12 @@ import { dirname, join } from 'node:path'
 import { findBinaries } from '../../demo/postgres-binaries.ts'
 import { holdTransaction } from './held-transaction.ts'
 
-/** Dumps a database, with a snapshot and locks on all tables that are held `during` something. */
+/** Dumps a database, holding a snapshot and locks on all tables while `during` runs. */
 export async function dump(url: string, during: () => Promise<void>): Promise<void> {
   const program = join(dirname((await findBinaries(undefined)).postgres), 'pg_dump')
   if (!existsSync(program)) return await imitateDump(url, during)
-  // Inserts are longer than rows to copy: they fill the pipe, where the program waits with its transaction open.
+  // INSERT statements are longer than COPY rows. They fill the pipe, so the program blocks with its
+  // transaction open.
   const child = spawn(program, ['--column-inserts', url], { stdio: ['ignore', 'pipe', 'inherit'] })
   const exited = once(child, 'exit')
   await during()

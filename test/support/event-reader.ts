@@ -1,10 +1,10 @@
 import { get, type IncomingMessage } from 'node:http'
 import { until } from './until.ts'
 
-/** One server-sent event: `event` is empty where it has no name. */
+/** One server-sent event. `event` is empty if it has no name. */
 export type ServerEvent = { event: string; id: string; data: string }
 
-/** A request for server-sent events, as a browser's `EventSource` makes it, which reads until it is closed. */
+/** Requests server-sent events as a browser's `EventSource` does, and reads them until closed. */
 export class EventReader {
   status = 0
   headers: IncomingMessage['headers'] = {}
@@ -49,7 +49,7 @@ export class EventReader {
     return this.messages.map(({ body }) => body)
   }
 
-  /** Waits for an event of this name. */
+  /** Waits for an event with this name. */
   async tells(name: string): Promise<ServerEvent> {
     const find = (): ServerEvent | undefined => this.events.find(({ event }) => event === name)
     await until(`the event ${name} comes`, () => find() !== undefined)

@@ -18,7 +18,7 @@ import { denoPermissions, type Plenum, type Runtime } from './server.ts'
 import { forStandby, openStandby } from './standby.ts'
 import { type Direction, openTcpProxy, type TcpProxy } from './tcp-proxy.ts'
 
-/** A node's own way to the others or to the database. */
+/** A node's own network path to the other nodes or to the database. */
 type Way = Pick<TcpProxy, 'port' | 'isolate' | 'heal' | 'lead'>
 
 /** A node's runtime and network paths. `bus` is null if the database is the bus. */
@@ -33,7 +33,7 @@ type Place = {
 }
 
 const clock = fileURLToPath(new URL('clock.js', import.meta.url))
-/** The flags by which each runtime loads the clock that can be set. */
+/** The flags with which each runtime loads the adjustable clock. */
 const withClock = {
   node: ['--import', clock],
   deno: [
@@ -43,7 +43,7 @@ const withClock = {
   ],
 }
 
-/** Several nodes to which all can happen that happens to machines, networks, databases and buses. */
+/** Several nodes that can be subjected to any fault of machines, networks, databases and buses. */
 export class FaultyNodes {
   readonly house: NodesFixture
   readonly #places: Place[] = []
@@ -74,8 +74,8 @@ export class FaultyNodes {
   }
 
   /**
-   * Starts a node of each of these runtimes, every other one in a network of its own where there can be any. `random`
-   * chooses their bus.
+   * Starts a node for each of these runtimes. Where possible, every second node gets its own network.
+   * `random` chooses their bus.
    */
   static async open(
     t: TestContext,
@@ -86,7 +86,7 @@ export class FaultyNodes {
     const { postgres } = await createCluster(forStandby)
     const way = await openTcpProxy(postgres.port)
     const clusterUrl = withPort(postgres.url('postgres'), way.port)
-    // The choice is drawn also without NATS, so that a seed means the same on every machine.
+    // Draw the choice even without NATS, so that a seed means the same on every machine.
     const nats = random.chance(0.5) && hasNats ? await startNats() : null
     const house = new NodesFixture(await openServerFixture(t, options, createDatabase({ clusterUrl })))
     const faulty = new FaultyNodes(house, { postgres, way, nats, random })
@@ -169,7 +169,7 @@ export class FaultyNodes {
         await lasts()
         node.signal('SIGCONT')
       },
-      // It stays wrong until the node is replaced, or its clock is set again.
+      // The clock stays wrong until it is set again or the node is replaced.
       'another time': async () => {
         await writeFile(offsetFile, String((this.#random.fraction() - 0.5) * 48 * 3_600_000))
         node.signal('SIGUSR2')
@@ -185,7 +185,7 @@ export class FaultyNodes {
     }
   }
 
-  /** The database crashes, and a standby that has all that it has acknowledged takes its place. */
+  /** Crashes the database, and replaces it with a standby that has every acknowledged write. */
   async #failOver(): Promise<void> {
     const former = this.#postgres
     this.#postgres = await openStandby(former, { synchronous: true })
@@ -228,7 +228,7 @@ function withPort(address: string, port: number, host = '127.0.0.1'): string {
   return url.href
 }
 
-/** The way to a proxy from another network, on which packets are lost instead of connections. */
+/** The path to a proxy from another network. Faults on it drop packets instead of connections. */
 function onCable(proxy: TcpProxy, network: Network): Way {
   const { port } = proxy
   return {

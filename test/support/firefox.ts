@@ -13,8 +13,8 @@ export const noFirefox =
   'there is no Firefox here (package firefox-esr of Debian)'
 
 /**
- * A page in Debian's Firefox, by WebDriver BiDi: playwright drives only a Firefox of its own. It trusts any certificate; `beforehand` is a
- * script that runs before those of the page.
+ * A page in Debian's Firefox, driven by WebDriver BiDi, because playwright supports only its own Firefox. It
+ * trusts any certificate. `beforehand` is a script that runs before the page's own.
  */
 export class FirefoxPage {
   readonly #socket: WebSocket
@@ -65,7 +65,7 @@ export class FirefoxPage {
     return page
   }
 
-  /** The value of an expression in the page: text, a number or a truth value. */
+  /** Evaluates an expression in the page. The value must be a string, a number or a boolean. */
   async evaluate(expression: string): Promise<unknown> {
     const target = { context: this.#context }
     const { result } = await this.#send('script.evaluate', { expression, target, awaitPromise: true })

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Frame, Line } from './meeting-client.ts'
 import type { Model, Told } from './model.ts'
 
-/** The server did what the model did not expect. */
+/** The server did something that the model did not expect. */
 export class Difference extends Error {}
 
 /** The details of each record line as seen in frames, by position. */
@@ -25,7 +25,10 @@ export class FrameOracle {
   /** The number of greeting frames received. */
   #joined = 0
   #others = 0
-  /** How many of the expected polls may have come: several numbers where the same sum is expected twice. */
+  /**
+   * The possible counts of expected polls received so far. There are several if the same tally is expected
+   * twice.
+   */
   #polls = new Set([0])
 
   constructor(model: Model, connection: number, lines: LineFacts) {
@@ -39,7 +42,7 @@ export class FrameOracle {
     const { others, polls, entry } = this.#expected()
     for (const frame of frames.slice(this.#frames)) {
       this.#frames++
-      // A sum may come while a history is being read.
+      // A tally may arrive while history is being read.
       const early = frame.type === 'poll' && entry[this.#joined] === 'messages'
       const type = early ? undefined : entry[this.#joined++]
       const difference =
@@ -170,7 +173,7 @@ export class FrameOracle {
 
 const ascending = (a: number, b: number): number => a - b
 
-/** A frame without ids and times of lines, and with sets in one order. */
+/** Returns the frame without the ids and times of lines, and with sets sorted. */
 function strip(frame: Frame): Record<string, unknown> & { type: string } {
   const { type } = frame
   const line = ({ from, fromname, color, message }: Line): object => ({ from, fromname, color, message })

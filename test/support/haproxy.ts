@@ -18,9 +18,9 @@ export const noHaproxy =
   !(isHere('haproxy', '-v') && isHere('stunnel4', '-version')) &&
   'there is no haproxy with stunnel here (packages haproxy and stunnel4 of Debian)'
 
-/** The project's deploy/haproxy.cfg in a real haproxy, and its deploy/stunnel.conf in a stunnel before it. */
+/** A real haproxy running deploy/haproxy.cfg, behind a stunnel running deploy/stunnel.conf. */
 export interface Haproxy {
-  /** Both speak TLS. */
+  /** Both ports use TLS. */
   readonly port: number
   readonly stunnelPort: number
   readonly certificate: Buffer

@@ -68,7 +68,7 @@ export async function settledHeap(
   }
 }
 
-/** How many websockets the server says that it has. */
+/** Returns the number of websockets that the server reports. */
 export async function connectionsOf(plenum: Plenum): Promise<number> {
   const { body } = await plenum.get('/metrics')
   return Number(/^plenum_connections (\d+)$/m.exec(body)?.[1])
@@ -86,7 +86,7 @@ export async function residentMiB(pid: number): Promise<number> {
   return Number(/^VmRSS:\s+(\d+) kB$/m.exec(status)?.[1]) / 1024
 }
 
-/** The processor time that a process has used. */
+/** The CPU time that a process has used. */
 export async function cpuSeconds(pid: number): Promise<number> {
   const stat = await readFile(`/proc/${pid}/stat`, 'utf8')
   const [user = 0, system = 0] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12, 14).map(Number)

@@ -2,7 +2,7 @@ import type { TransactionSql } from 'postgres'
 import { administrator, connect } from './database.ts'
 import { until } from './until.ts'
 
-/** A transaction that is under way and keeps what it has locked. */
+/** An open transaction that holds its locks. */
 export interface HeldTransaction {
   /** Resolves when another session is blocked by this transaction. */
   waitedFor(): Promise<void>
@@ -53,8 +53,9 @@ export async function holdTransaction(
   return {
     async waitedFor() {
       await until('somebody waits for what is held', async () => {
-        // The statement that meetings share gives up on a row at once, and each then tries alone. A test that went on at
-        // its sight would find nobody waiting, so it counts only once it is seen to stay.
+        // The statement shared by all meetings gives up on a locked row immediately, and each meeting then
+        // retries alone. A test that continued on seeing it would find nobody waiting, so it counts only if
+        // it stays blocked.
         const waiting = await administrator(url)`
           select from pg_locks join pg_stat_activity using (pid)
           where not granted and ${pid}::int = any(pg_blocking_pids(pid)) and state = 'active'

@@ -8,16 +8,16 @@ export type Outcome = 'done' | 'refused' | 'unknown'
 export interface MemberHistory {
   member: number
   name: string
-  /** Lines that they said, in their order. No text was said twice. */
+  /** The lines that the member sent, in order. No text was sent twice. */
   said: readonly { text: string; outcome: Outcome }[]
   /** The votes, in the order sent. */
   votes: readonly { poll: number; answer: number; outcome: Outcome }[]
-  /** Ids of the lines that they were shown, in their order, from the first one on that is after `first`. */
+  /** The ids of the lines that the member was shown, in order, starting after `first`. */
   first: number
   shown: readonly number[]
   /** The poll results that the member received. */
   endings: readonly PollResult[]
-  /** Whether they have never left, and have all that there is. */
+  /** Whether the member never left, and has received everything. */
   isHere: boolean
 }
 
@@ -123,7 +123,7 @@ function faultsOfPresence({ name }: MemberHistory, { record }: History): string[
   )
 }
 
-/** A poll ends once, and in one way for all. */
+/** A poll ends once, and with the same result for everybody. */
 function faultsOfEndings({ members, polls }: History): string[] {
   const told = new Map<number, { name: string; result: PollResult }>()
   return members.flatMap(({ name, endings }) =>

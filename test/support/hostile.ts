@@ -7,15 +7,15 @@ export interface Knowledge {
   users: readonly number[]
   /** The current poll's question, or an arbitrary one. */
   question: string
-  /** The id of the newest poll that it was told of. */
+  /** The id of the latest poll that the client received. */
   poll?: number
-  /** Whether it speaks plenum.v1, and the meeting decides by rules. */
+  /** Whether the client uses plenum.v1, and the meeting decides by rules. */
   isAssembly?: boolean
 }
 
 export interface HostileFrames {
   bytes: Buffer
-  /** Whether a server has to end the connection after these. */
+  /** Whether the server must close the connection after these frames. */
   fatal: boolean
 }
 
@@ -24,7 +24,7 @@ const bracketed = 60 * 1024
 const commandTypes = words('message vote open finish newpoll abortpoll kick')
 const prototypeNames = words('__proto__ constructor prototype toString valueOf hasOwnProperty')
 
-// Text of JSON, not values: most of these have no value that JSON.stringify would write so.
+// These are JSON texts, not values, because JSON.stringify could not produce most of them.
 const wildNumbers = words(`
   1e999 -1e999 1e-999 -0 0.5 -1 1.0 4e0 1E+2 2147483647 2147483648 -2147483649 9007199254740992 9007199254740993
   18446744073709551616 1${'0'.repeat(400)}`)
@@ -152,12 +152,12 @@ export function wildText(random: Random, knowledge: Knowledge): string {
   return random.chance(0.5) ? deep.repeat(depth) : '['.repeat(depth / 2) + ']'.repeat(depth / 2)
 }
 
-/** Frames that are allowed by the websocket protocol, whatever they contain; the connection stays. */
+/** Returns frames that the websocket protocol allows, whatever they contain. The connection stays open. */
 function allowedFrames(random: Random, knowledge: Knowledge): Buffer {
   const kind = random.below(100)
   if (kind < 80) return clientFrame(wildText(random, knowledge))
   if (kind < 85) return clientFrame(random.bytes(random.below(300)), { opcode: opcodes.binary })
-  // The server's answer to bytes that are no text is an error, as to any other nonsense.
+  // The server answers binary data with an error, like any other nonsense.
   if (kind < 87)
     return clientFrame(Buffer.from([0x22, random.pick([0xff, 0xc0, 0xed, 0xf8]), 0xa0, 0x80, 0x22]))
   if (kind < 90)
@@ -179,7 +179,9 @@ function allowedFrames(random: Random, knowledge: Knowledge): Buffer {
 const closeCodes = words(`
   0 1 999 1000 1001 1004 1005 1006 1009 1015 1016 2999 3000 4000 4999 5000 65535`).map(Number)
 
-/** Frames after which the websocket protocol or our limits leave nothing but to end the connection. */
+/**
+ * Returns frames that violate the websocket protocol or our limits, so that the connection must be closed.
+ */
 function fatalFrames(random: Random, knowledge: Knowledge): Buffer {
   const text = wildText(random, knowledge)
   switch (random.below(13)) {
@@ -313,7 +315,10 @@ const garbage = [
   'HTTP/1.1 200 OK\r\n\r\n',
 ]
 
-/** Bytes that are, or begin as, or should be, a request. `path` leads into a meeting. */
+/**
+ * Returns bytes that are a request, start like one, or are sent in place of one. `path` returns a meeting's
+ * path.
+ */
 export function hostileRequest(random: Random, path: () => string): HostileRequest {
   const next = random.pick(['wait', 'wait', 'wait', 'finish', 'reset'] as const)
   const kind = random.below(100)
@@ -343,7 +348,7 @@ function request(random: Random, path: () => string): Buffer {
   return Buffer.concat([...before, whole.subarray(0, first), ...lines, whole.subarray(first), ...after])
 }
 
-/** Returns bytes to pipeline behind an upgrade request. */
+/** Returns bytes to pipeline after an upgrade request. */
 function behind(random: Random): Buffer {
   switch (random.below(4)) {
     case 0:

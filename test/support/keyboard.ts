@@ -23,12 +23,14 @@ export class KeyboardUser {
     await this.#page.getByRole(role).filter({ hasText: text }).first().waitFor()
   }
 
-  /** Waits until a live region has said this text, which a screen reader does without moving the focus. */
+  /**
+   * Waits until a live region has announced this text, which a screen reader reads without moving the focus.
+   */
   async isTold(text: string | RegExp): Promise<void> {
     await announced(this.#page, text)
   }
 
-  /** The same for an alert, which interrupts the screen reader. */
+  /** Like `isTold`, but for an alert, which interrupts the screen reader. */
   async isAlerted(text: string): Promise<void> {
     await announced(this.#page, text, 'assertive')
   }
@@ -40,7 +42,7 @@ export class KeyboardUser {
     await this.#page.keyboard.press(role === 'checkbox' ? 'Space' : 'Enter')
   }
 
-  /** A group of radio buttons is one tab stop, within which the arrows move. */
+  /** A radio group is one tab stop, and the arrow keys move within it. */
   async choose(name: string): Promise<void> {
     const target = this.#page.getByRole('radio', { name: new RegExp(`^${name}`), disabled: false })
     await target.waitFor()

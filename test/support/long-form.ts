@@ -4,5 +4,5 @@ export const isLong = process.env['PLENUM_LONG'] === '1'
 /** Whether this is a run of `--quick`. Its few random cases need not reach every situation. */
 export const isQuick = process.env['PLENUM_QUICK'] === '1'
 
-/** How many of its `usual` cases a costly randomized test plays: with `--quick` it is a tenth. */
+/** Returns how many of its `usual` cases a costly randomized test runs: a tenth with `--quick`. */
 export const casesOf = (usual: number): number => (isQuick ? Math.ceil(usual / 10) : usual)

@@ -10,14 +10,14 @@ import type { Plenum, PlenumOptions } from './server.ts'
 
 /** The main thread's activity since the last report. */
 export interface LoopReport {
-  /** Processor time of the longest turn of its event loop, in milliseconds. */
+  /** CPU time of the longest event loop turn, in milliseconds. */
   maxTurnMs: number
   turns: number
-  /** Processor time in all, in milliseconds. */
+  /** Total CPU time, in milliseconds. */
   cpuMs: number
 }
 
-/** Watches the event loop of a program that is started with these flags and variables on Node; Linux it has to be. */
+/** Watches the event loop of a Node program started with these flags and variables. It requires Linux. */
 export function loopProbe(): {
   runtimeFlags: string[]
   env: Record<string, string>
@@ -48,13 +48,15 @@ export async function startWatched(
   return { plenum, loop: probe.ask }
 }
 
-/** The longest turn of the event loop that one client may cost, in processor time. */
+/** The maximum CPU time that one client may cost in a turn of the event loop. */
 export const maxTurnMs = 20
 /**
  * Compilation, garbage collection or page faults can slow any one attempt. Only a turn that is slow this often counts.
  */
 const attempts = 5
-/** On a busy machine the same work takes up to this many times the processor time, as its caches are shared. */
+/**
+ * On a busy machine the same work takes up to this many times as much CPU time, because caches are shared.
+ */
 const maxSlowness = 2.5
 
 /** Returns an assertion that `attack`, after a warm-up, keeps every turn of the event loop below `max` milliseconds. */

@@ -22,7 +22,7 @@ export interface ManageOptions {
   path?: string
 }
 
-/** Asks the management of documents, as an application does. */
+/** Sends a request to the document management API, as an application does. */
 export async function manage(
   plenum: Plenum,
   fields: Fields,

@@ -97,7 +97,7 @@ export type Frame =
 
 export type FrameOf<T extends Frame['type']> = Extract<Frame, { type: T }>
 
-/** Whatever can be connected to: a Plenum, or a stand-in for one. */
+/** Anything a client can connect to: a Plenum, or a stand-in for one. */
 export interface Target {
   /** The server's certificate, if it is self-signed. */
   readonly certificate?: Buffer
@@ -108,11 +108,11 @@ export interface JoinOptions {
   first?: number | string
   headers?: Record<string, string>
   protocols?: string[]
-  /** False: never answers a ping. */
+  /** If false, the client never answers a ping. */
   autoPong?: boolean
 }
 
-/** A websocket connection to a meeting that keeps everything it is told. */
+/** A websocket connection to a meeting that records everything it receives. */
 export class Member {
   readonly frames: Frame[] = []
   readonly ws: WebSocket
@@ -163,8 +163,8 @@ export class Member {
   }
 
   /**
-   * The next frame of a type that satisfies the predicate: the first one that no earlier `next` of that type has
-   * passed, whether it has arrived already or not.
+   * Waits for the next frame of a type that satisfies the predicate: the first one that no earlier `next` for
+   * that type has consumed or skipped. It may have arrived already.
    */
   async next<T extends Frame['type']>(
     type: T,
@@ -187,7 +187,7 @@ export class Member {
     }
   }
 
-  /** Waits for the line of the record with this text, in `message` frames and in history. Returns its id. */
+  /** Waits for the line of the record with this text, in `message` frames and in history. */
   async line(text: string, milliseconds = 5000): Promise<Line> {
     const deadline = new Deadline(milliseconds)
     for (;;) {
@@ -199,7 +199,7 @@ export class Member {
     }
   }
 
-  /** Waits and fails if any frame (of these types) came meanwhile. */
+  /** Waits, and fails if any frame (of these types) arrives meanwhile. */
   async quiet(milliseconds: number, ...types: Frame['type'][]): Promise<void> {
     const from = this.frames.length
     await wait(milliseconds)
@@ -207,11 +207,14 @@ export class Member {
     if (came.length > 0) throw new Error(`expected quiet, but there came ${JSON.stringify(came)}`)
   }
 
-  /** Waits until all that the server has written has arrived, also while a command of the meeting is under way. */
+  /**
+   * Waits until everything the server has written has arrived, even while a meeting command is in progress.
+   */
   async caughtUp(): Promise<void> {
     // Nothing else may keep the test's process alive until then.
     this.#socket?.ref()
-    // Frames are written at the end of a turn, a pong in the middle of one: the second comes after all of the first.
+    // Frames are written at the end of a turn, but a pong in the middle of one. So the second pong follows
+    // all frames of the first one's turn.
     for (let turn = 0; turn < 2; turn++) {
       const answered = new Promise((resolve) => this.ws.once('pong', resolve))
       this.ws.ping()
@@ -220,7 +223,7 @@ export class Member {
     this.#socket?.unref()
   }
 
-  /** All lines of the record that were received, in the order of their arrival. */
+  /** All received lines of the record, in order of arrival. */
   lines(): Line[] {
     return this.frames.flatMap((frame) =>
       frame.type === 'message' ? [frame.data] : frame.type === 'messages' ? frame.data : [],
@@ -237,9 +240,13 @@ export class Member {
     await this.closed
   }
 
-  /** Ends the TCP connection without a close frame, as when a network is lost; `rst` by a reset instead of FIN. */
+  /**
+   * Closes the TCP connection without a close frame, as when a network is lost. `rst` uses a reset instead of
+   * FIN.
+   */
   async reset(how: 'fin' | 'rst' = 'fin'): Promise<void> {
-    // Unix sockets have no reset, and one that is being shut down refuses it without ever reporting its end.
+    // Unix sockets cannot be reset, and a socket that is shutting down refuses a reset and never reports its
+    // close.
     const canReset = this.ws.readyState === WebSocket.OPEN && this.#socket?.remoteAddress
     if (how === 'rst' && canReset) this.#socket?.resetAndDestroy()
     else this.ws.terminate()
@@ -277,7 +284,7 @@ export class UpgradeRefused extends Error {
   }
 }
 
-/** Connects to a meeting. Resolves when the websocket is open, which is before the server has admitted anybody. */
+/** Connects to a meeting. Resolves when the websocket is open, which is before the member has joined. */
 export async function join(
   target: Target,
   meetingId: number | string,
@@ -309,7 +316,7 @@ function isOfType<T extends Frame['type']>(frame: Frame, type: T): frame is Fram
   return frame.type === type
 }
 
-/** Reads what the `ws` package hands over; it is a Buffer, also for fragmented messages. */
+/** Parses the data from the `ws` package, which is a Buffer even for fragmented messages. */
 export function parseFrame(data: RawData): Frame {
   return JSON.parse((data as Buffer).toString()) as Frame
 }

@@ -10,11 +10,14 @@ import { until } from './until.ts'
 import { Deadline } from './timeouts.ts'
 
 export type MeetingFixtureOptions = Omit<MeetingOptions, 'members' | 'admins' | 'proxynames'> & {
-  /** How many of the members are admins: the first ones. */
+  /** The number of admins. They are the first members. */
   admins?: number
 }
 
-/** A meeting with members of its own, who are named by their number here: 0 is the chair unless there are no admins. */
+/**
+ * A meeting with its own members, identified here by index. Member 0 is the chair, unless there are no
+ * admins.
+ */
 export class MeetingFixture {
   readonly members: TestUser[]
   readonly #sql: Sql
@@ -32,7 +35,7 @@ export class MeetingFixture {
     return this.#meeting.id
   }
 
-  /** The member's user id, by which all frames name them. */
+  /** The member's user id, which identifies them in all frames. */
   user(index: number): number {
     return this.#testUser(index).id
   }
@@ -49,12 +52,12 @@ export class MeetingFixture {
     return this.#meeting.keyIds.get(this.user(index)) ?? -1
   }
 
-  /** Connects, and does not wait for more. */
+  /** Connects, without waiting for the join. */
   connect(index: number, options: JoinOptions = {}): Promise<Member> {
     return join(this.#target, this.id, this.key(index), options)
   }
 
-  /** Connects and waits until they are in. */
+  /** Connects and waits until the member has joined. */
   async join(index: number, options: JoinOptions = {}): Promise<Member> {
     const member = await this.connect(index, options)
     await member.next('messages')
@@ -140,7 +143,7 @@ export async function toldDuring(
   return watcher.frames.slice(from).filter((frame) => frame.type !== 'message' || !isMark(frame.data.message))
 }
 
-/** The next poll that a member is shown, and for which `predicate` holds. */
+/** Waits for the next poll that a member receives and that satisfies `predicate`. */
 export async function shown(
   member: Member,
   predicate: (poll: PollState) => boolean = () => true,
@@ -160,7 +163,7 @@ export function elsewhere(): JoinOptions {
   return { headers: { 'x-forwarded-for': `203.0.${n >> 8}.${n & 255}` } }
 }
 
-/** The text with which the server ends a connection for good. */
+/** Returns the text with which the server permanently disconnects a member. */
 export async function disconnectText(member: Member): Promise<string> {
   const { data } = await member.next('disconnect')
   await until('the connection ends after the word', () => member.isClosed)
@@ -180,7 +183,7 @@ export async function answerTo(member: Member): Promise<'entered' | 'refused' | 
   throw new Error(`neither let in nor refused nor dropped: ${JSON.stringify(member.frames)}`)
 }
 
-/** The lines among frames. */
+/** Extracts the lines from frames. */
 export function linesOf(frames: Frame[]): Line[] {
   return frames.flatMap((frame) => (frame.type === 'message' ? [frame.data] : []))
 }

@@ -75,7 +75,7 @@ export async function runScripts(
           vote: scriptStep.answer,
         })
       case 'newpoll':
-        // After ten seconds a question may be asked again; the model knows of none so old.
+        // After ten seconds a question may be asked again, which the model does not cover.
         if (Date.now() > begun + 8000) return
         return member.send({ type: 'newpoll', ...polls[scriptStep.poll]!, minutes: 5 })
       case 'kick':

@@ -8,7 +8,7 @@ import { noteText } from '../../src/meeting/minutes/notes.ts'
 import { canonical, readSigner, sha256 } from '../../src/meeting/minutes/sign.ts'
 import { houseRules } from './assembly.ts'
 
-/** A key that signs the minutes of tests, and nothing else. */
+/** A key used only to sign minutes in tests. */
 const signer = readSigner(`-----BEGIN PRIVATE KEY-----
 MC4CAQAwBQYDK2VwBCIEIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f
 -----END PRIVATE KEY-----
@@ -21,7 +21,7 @@ const census: Census = { entitled: 5, present: 4, represented: 1, needed: 3, quo
 
 type Asked = Partial<QuestionTerms> & Pick<MinutesPoll, 'id' | 'question' | 'answers'> & { cast: number[] }
 
-/** A question that was decided; `cast`: which answer each of `names` has given. */
+/** Builds a decided question. `cast` holds the answer that each of `names` gave. */
 function pollOf({ id, question, answers, cast, ...changes }: Asked): MinutesPoll {
   const terms = {
     ...{ number: id, kind: 'motion', mode: 'named', roles: ['yes', 'no', 'abstain'], repeats: null, census },
@@ -150,7 +150,7 @@ function placesIn(value: unknown): Place[] {
   return Object.keys(holder).flatMap((name) => [{ holder, name }, ...placesIn(holder[name])])
 }
 
-/** Changes one thing in a copy of `file`, whichever `pick` gives; says what it was. */
+/** Changes one thing, chosen by `pick`, in a copy of `file`, and describes the change. */
 export function edit(file: object, pick: <T>(of: readonly T[]) => T): { file: object; how: string } {
   const copy = structuredClone(file)
   const { holder, name } = pick(placesIn(copy))

@@ -22,7 +22,7 @@ export interface World {
   sql: Sql
   /** The first two are the admins of each meeting, the last one has a proxy. */
   testUsers: TestUser[]
-  /** Whether the grace time forgives every loss of a connection, or none. */
+  /** Whether the grace period covers every lost connection, or none. */
   forgiving: boolean
 }
 
@@ -42,13 +42,16 @@ const proxyName = 'Petra'
 const beyondAllIds = 2 ** 31 - 1
 let addresses = 0
 
-/** Makes a connection one from elsewhere: the server slows down addresses that are often refused. */
+/**
+ * Gives a connection a different client address, because the server slows down addresses that are often
+ * refused.
+ */
 export function fromElsewhere(): Record<string, string> {
   const n = ++addresses
   return { 'x-forwarded-for': `10.${(n >> 16) & 255}.${(n >> 8) & 255}.${n & 255}` }
 }
 
-/** Makes a meeting, and what the model has to know of it. */
+/** Creates a meeting, and the facts about it that the model needs. */
 export async function openMeeting(
   { testUsers, sql, forgiving }: World,
   { open, invited }: Setting,
@@ -101,7 +104,7 @@ export class ModelRunner {
     return new ModelRunner(world, meeting, createModel(given.people, given), setting.timeoutMs)
   }
 
-  /** Does one action on the server and in the model, and compares what everyone is told. */
+  /** Performs one action on the server and in the model, and compares what everyone receives. */
   async perform(action: Action, how: Ending): Promise<void> {
     if (action.type === 'join') await this.#join(action)
     else if (action.type === 'leave' || action.type === 'lose') await this.#end(action, how)
@@ -141,13 +144,13 @@ export class ModelRunner {
     await this.#untilTold(false)
   }
 
-  /** The id of the last one of the first `n` lines. */
+  /** The id of the nth line. */
   async #idOfLast(n: number): Promise<number> {
     if (n === 0) return 0
     if (n > this.model.lines.length) return beyondAllIds
     const told = this.#lines[n - 1]
     if (told) return told.id
-    // Nobody was there to be told.
+    // Nobody was connected to receive it.
     const { record } = await readTables(this.#world.sql, this.meeting.id)
     return record[n - 1]!.id
   }
@@ -157,7 +160,7 @@ export class ModelRunner {
     act(this.model, action)
     await endConnection(member, how)
     await this.#untilTold(false)
-    // Nobody is told that someone is away, and nobody may be left to be told that someone has left.
+    // An absence is not announced, and there may be nobody left to receive a departure.
     if (this.model.present.has(action.who)) await this.#untilSeen(() => this.#statusDifference())
     else if (this.#connected().length === 0) await this.#untilSeen(() => this.#attendanceDifference())
   }
@@ -213,7 +216,7 @@ export class ModelRunner {
     return `the tables were to have ${JSON.stringify(expected)}, they have ${JSON.stringify({ state, present })}`
   }
 
-  /** Waits for frames, and for ends of connections. */
+  /** Waits for the expected frames and disconnects. */
   async #untilTold(last: boolean): Promise<void> {
     const deadline = new Deadline(this.#timeoutMs)
     for (let missing = this.#told(last); missing !== null; missing = this.#told(last)) {
@@ -229,7 +232,7 @@ export class ModelRunner {
     }
   }
 
-  /** Asks until there is no difference. */
+  /** Polls until there is no difference. */
   async #untilSeen(difference: () => Promise<string | null>): Promise<void> {
     for (const deadline = new Deadline(this.#timeoutMs); ; await wait(3)) {
       const found = await difference()

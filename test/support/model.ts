@@ -1,7 +1,8 @@
 /**
- * A reference model of one meeting, written from the meeting door spec alone (Who may enter, What the server says,
- * Lines of the record, What the client may say, Polls). Plain data: an action goes in, and what each connection is
- * told, the record and the tables come out. Nothing here knows sockets, clocks or the ids of lines.
+ * A reference model of one meeting, written from the protocol and not from the code (docs/protocol.md: Who may enter,
+ * What the server says, The record, What the client may say, Polls).
+ * It is plain data: an action goes in, and each connection's frames, the record and the tables come out. It has no
+ * sockets, clocks or line ids.
  */
 export interface Person {
   id: number
@@ -27,16 +28,16 @@ export interface PollSum {
   voted: number[] | null
 }
 
-/** A frame for one connection. Lines are named by their place in the record, counted from 0. */
+/** A frame for one connection. Lines are identified by their position in the record, counted from 0. */
 export type Told =
   | { type: 'message'; line: number }
   | { type: 'messages'; from: number; to: number }
   | { type: 'adduser' | 'removeuser'; who: number }
   | { type: 'users'; who: number[] }
   | { type: 'status'; isopen: boolean; isfinished: boolean }
-  /** A gathered tally may be superseded by a later one. */
+  /** A coalesced tally may be superseded by a later one. */
   | { type: 'poll'; poll: PollSum | null; gathered: boolean }
-  /** `text` is null where the spec leaves the words open. */
+  /** `text` is null if the protocol does not fix the wording. */
   | { type: 'error'; text: string | null }
   | { type: 'disconnect'; text: string }
 
@@ -44,7 +45,7 @@ export type Told =
 export type Command =
   | { type: 'say'; who: number; text: unknown }
   | { type: 'vote'; who: number; question: unknown; answer: unknown }
-  /** Anything that is no command. */
+  /** Anything that is not a command. */
   | { type: 'garble'; who: number; frame: string | Buffer }
   | AdminCommand
 
@@ -65,7 +66,7 @@ export interface Model {
   /** Whether members stay after losing their connection, because the grace period outlasts the test. */
   forgiving: boolean
   state: 'pending' | 'open' | 'finished' | 'closed'
-  /** `from` is null for what the system says. */
+  /** `from` is null for system lines. */
   lines: { from: number | null; text: string }[]
   /** Maps each attendee to their connection's number, or to null while they are away. */
   present: Map<number, number | null>
@@ -152,7 +153,7 @@ function join(model: Model, who: number, has: number): void {
   tell(model, connection, { type: 'poll', poll: null, gathered: false })
   if (poll) {
     tell(model, connection, { type: 'poll', poll: sum(poll, person), gathered: false })
-    // The sums of votes that were cast just before may still be under way to everyone.
+    // The tallies of votes cast just before may still be in flight to everyone.
     tell(model, connection, { type: 'poll', poll: sum(poll, person), gathered: true })
   }
   tell(model, connection, {
@@ -285,7 +286,7 @@ function newPoll(model: Model, given: Command & { type: 'newpoll' }, refuse: Ref
   record(model, `A new poll has been posted for ${question}`)
 }
 
-/** `line` is null for a poll that was aborted, which tells no result. */
+/** `line` is null for an aborted poll, which announces no result. */
 function endPoll(model: Model, poll: Poll, line: string | null): void {
   poll.ended = true
   tellPoll(model, false)
@@ -319,7 +320,7 @@ function status({ state }: Model): Told {
   return { type: 'status', isopen: state === 'open', isfinished: state === 'finished' }
 }
 
-/** Nobody is told where there is no connection. */
+/** Does nothing if there is no connection. */
 function tell(model: Model, connection: number | null, ...told: Told[]): void {
   if (connection !== null) model.connections[connection]!.told.push(...told)
 }

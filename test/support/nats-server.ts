@@ -4,7 +4,10 @@ import { type Broker, hasProgram, startBroker } from './broker.ts'
 
 export const hasNats = hasProgram('nats-server')
 
-/** NATS with JetStream and two users, whose password is `secret word`: `plenum`, and `reader`, who publishes nothing. */
+/**
+ * NATS with JetStream and two users, both with the password `secret word`: `plenum`, and `reader`, which
+ * cannot publish.
+ */
 export function startNats(): Promise<Broker> {
   return startBroker({
     command: 'nats-server',
@@ -26,7 +29,9 @@ export function startNats(): Promise<Broker> {
   })
 }
 
-/** Starts NATS with deploy/nats.conf at another address, with the password `secret`, and with what `change` makes of it. */
+/**
+ * Starts NATS with deploy/nats.conf as edited by `change`, at another address and with the password `secret`.
+ */
 export async function startOurNats(change = (conf: string): string => conf): Promise<Broker> {
   const ours = await readFile(new URL('../../deploy/nats.conf', import.meta.url), 'utf8')
   return await startBroker({

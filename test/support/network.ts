@@ -2,7 +2,9 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import type { Direction } from './tcp-proxy.ts'
 
-/** Whether networks with packet filters of their own can be made on this machine, which takes Linux, root, ip and nft. */
+/**
+ * Whether this machine can create networks with their own packet filters. That needs Linux, root, ip and nft.
+ */
 export const hasNetworks =
   spawnSync(
     'unshare',
@@ -15,11 +17,11 @@ export interface Network {
   /** The namespace's address, and this machine's address as seen from it. */
   readonly address: string
   readonly host: string
-  /** Its namespace, as nsenter takes it. */
+  /** The namespace, in the form that nsenter takes. */
   readonly namespace: string
   /** Silently drops packets to (`questions`) or from (`answers`) this port of the host. */
   lose(port: number, direction: Direction): void
-  /** They arrive again. */
+  /** Stops dropping the packets. */
   heal(port: number): void
   close(): void
 }
@@ -33,7 +35,7 @@ const filter = `
     chain input { type filter hook input priority 0; tcp sport @answers drop; }
   }`
 
-/** Makes a network. It goes with this process, at the latest. */
+/** Creates a network. It is removed when this process exits, at the latest. */
 export async function openNetwork(): Promise<Network> {
   // A namespace lives as long as a process is in it. This one runs until its input ends.
   const keeper = spawn('unshare', ['--net', '/bin/sh', '-c', 'echo; read -r _'], {
@@ -68,7 +70,7 @@ export async function openNetwork(): Promise<Network> {
       within('nft -f -', sets.map((set) => change('add', port, set)).join(''))
     },
     heal(port) {
-      // Only what is there can be deleted.
+      // Only existing elements can be deleted.
       within('nft -f -', both.map((set) => change('add', port, set) + change('delete', port, set)).join(''))
     },
     close: () => keeper.stdin.end(),

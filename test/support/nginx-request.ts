@@ -12,7 +12,7 @@ export type Answer = Readonly<{
 export type Question = Readonly<{
   method?: string
   headers?: Record<string, string>
-  /** `1` over TLS, `2` over TLS, or in clear. */
+  /** HTTP/1.1 over TLS, HTTP/2 over TLS, or unencrypted. */
   http?: '1' | '2' | 'clear'
   ipv6?: boolean
   /** The request body and local address, for HTTP/1.1. */
@@ -22,7 +22,7 @@ export type Question = Readonly<{
   abortMs?: number
 }>
 
-/** Asks nginx, on a connection of its own. Rejects when there is no whole answer. */
+/** Sends a request to nginx on a new connection. Rejects if the response is incomplete or missing. */
 export function ask(nginx: Nginx, path: string, question: Question = {}): Promise<Answer> {
   const { method = 'GET', headers = {}, http = '1', ipv6 = false, body: sent, from, abortMs } = question
   const host = ipv6 ? '::1' : '127.0.0.1'

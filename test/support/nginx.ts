@@ -10,15 +10,15 @@ import { tether } from '../../src/edge/tether.ts'
 import { makeCertificate } from './certificate.ts'
 import { until } from './until.ts'
 
-/** Whether this machine has nginx; where it has none, its tests have to be skipped. */
+/** Whether nginx is installed. If not, its tests must be skipped. */
 export const hasNginx = spawnSync('nginx', ['-v']).status === 0
 
-/** Whether this machine has an IPv6 address of its own: then nginx listens there, too. */
+/** Whether this machine has an IPv6 address. If so, nginx listens there too. */
 export const hasIpv6 = Object.values(networkInterfaces()).some((all) =>
   all?.some(({ address }) => address === '::1'),
 )
 
-/** The project's nginx.conf in a real nginx, with names, certificate and addresses of a test. */
+/** A real nginx running the project's nginx.conf, with a test's names, certificate and addresses. */
 export interface Nginx {
   readonly port: number
   readonly plainPort: number

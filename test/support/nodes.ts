@@ -28,7 +28,7 @@ export class NodesFixture implements Target {
     return node?.socketUrl(path) ?? ''
   }
 
-  /** Starts another process at the address of one that has ended. */
+  /** Starts a new process at the address of one that has exited. */
   async restart(node: Plenum, options: ServerFixtureOptions = {}): Promise<Plenum> {
     const next = await this.fixture.restart(node, options)
     this.nodes[this.nodes.indexOf(node)] = next
@@ -48,7 +48,10 @@ export async function openNodes(
   return house
 }
 
-/** Asserts that two members of a new meeting, each at the next node, hear each other and nobody else. */
+/**
+ * Asserts that two members of a new meeting, on consecutive nodes, receive each other's lines and nobody
+ * else's.
+ */
 export async function talkAcross(house: NodesFixture): Promise<void> {
   const meeting = await createMeetingFixture(house.fixture.db.sql, house, 2)
   const [first, second] = await meeting.joinAll(0, 1)

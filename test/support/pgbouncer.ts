@@ -8,7 +8,7 @@ import { freePort } from '../../demo/port.ts'
 import { tether } from '../../src/edge/tether.ts'
 import { until } from './until.ts'
 
-/** Whether this machine has PgBouncer; where it has none, its tests have to be skipped. */
+/** Whether PgBouncer is installed. If not, its tests must be skipped. */
 export const hasPgBouncer = spawnSync('pgbouncer', ['--version']).status === 0
 
 export interface PgBouncer {

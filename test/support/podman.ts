@@ -19,15 +19,15 @@ const checkout = fileURLToPath(new URL('../..', import.meta.url))
 const buildBase = 'localhost/build-base'
 const runtimeBase = 'localhost/runtime-base'
 
-/** podman asks for more than a root without all capabilities may give. */
+/** podman's default limits are higher than a root without all capabilities can grant. */
 export const limits = ['--ulimit=nofile=4096:4096', '--ulimit=nproc=4096:4096']
 
 /** The restrictions on every container in this suite. */
 export const confined = ['--read-only', '--cap-drop=all', '--security-opt=no-new-privileges']
 
 /**
- * podman with a storage of its own, in which there are two base images made of this machine's files: one to build in,
- * with Node and npm, and one with the runtime and its libraries alone, as the public ones have it.
+ * podman with its own storage, holding two base images made from this machine's files: a build image with
+ * Node and npm, and one with only the runtime and its libraries, like the public images.
  */
 export class Podman {
   readonly #folder: string
@@ -73,7 +73,7 @@ export class Podman {
     )
   }
 
-  /** Every file of an image that is not one of its base's. */
+  /** Lists the files of an image that are not in its base. */
   async filesBesidesBase(image: string): Promise<string[]> {
     const [base, all] = [await this.#files(runtimeBase), await this.#files(image)]
     return [...all].filter((file) => !base.has(file))
@@ -90,8 +90,8 @@ export class Podman {
   }
 
   /**
-   * `podman run` in the foreground, with what the server says; it ends by itself if this process cannot end it.
-   * `passedSocket` is the descriptor of a listening socket, which is passed as systemd does.
+   * Runs `podman run` in the foreground, capturing the server's output. It exits by itself if this process
+   * cannot stop it. `passedSocket` is the descriptor of a listening socket, which is passed as systemd would.
    */
   run(listen: string, args: string[], passedSocket?: number): Plenum {
     const command = ['podman', ...this.#globals, 'run', '--timeout=240', ...args]
@@ -102,7 +102,7 @@ export class Podman {
     return new Plenum(child, listen)
   }
 
-  /** Runs a podman command to its end. */
+  /** Runs a podman command to completion. */
   ask(...args: string[]): Promise<Said> {
     return new Promise((resolve) => {
       execFile('podman', [...this.#globals, ...args], { maxBuffer: 1 << 26 }, (error, stdout, stderr) => {
@@ -119,7 +119,7 @@ export class Podman {
     return stdout
   }
 
-  /** Ends what runs and removes everything. */
+  /** Stops all containers and removes everything. */
   async remove(): Promise<void> {
     await this.ask('rm', '--all', '--force', '--time=0')
     await this.ask('image', 'unmount', '--all')
@@ -127,7 +127,7 @@ export class Podman {
     await rm(this.#folder, { recursive: true, force: true })
   }
 
-  /** On some arrangements of control groups one of them works and the other does not. */
+  /** With some cgroup configurations, only one of the runtimes works. */
   async #chooseRuntime(): Promise<void> {
     const installed = ['crun', 'runc'].filter((name) => spawnSync(name, ['--version']).status === 0)
     const tries: Said[] = []

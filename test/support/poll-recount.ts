@@ -3,7 +3,7 @@ import type { Frame, PollState } from './meeting-client.ts'
 import type { Tables } from './stored-tables.ts'
 import { Difference } from './frame-oracle.ts'
 
-/** A poll as the record tells it. */
+/** A poll as it appears in the record. */
 export interface RecordedPoll {
   question: string
   answers: string[]
@@ -26,8 +26,8 @@ export interface Recount {
 const ascending = (a: number, b: number): number => a - b
 
 /**
- * Counts the polls of a record again, from its lines alone; throws a `Difference` where a line cannot stand where it is.
- * `members`: ids by name. `answersOf`: what each question was asked with.
+ * Recounts a record's polls from its lines alone, and throws a `Difference` if a line is out of place.
+ * `members` maps names to ids. `answersOf` gives the answers offered for each question.
  */
 export function recount(
   record: Tables['record'],

@@ -19,14 +19,14 @@ process.once('exit', () => {
   for (const folder of folders) rmSync(folder, { recursive: true, force: true })
 })
 
-/** A folder for what such a server reads, until this process ends. */
+/** Creates a folder for such a server's files. It lasts until this process exits. */
 export async function presenceFolder(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'plenum-presence-'))
   folders.push(folder)
   return folder
 }
 
-/** Flags of a server with the presence door, whose files are written to a folder of their own. */
+/** Returns the flags for a server with the presence door, and writes its files to a separate folder. */
 export async function presenceFlags(more: readonly string[] = []): Promise<string[]> {
   const folder = await presenceFolder()
   const [key, keys] = [join(folder, 'key'), join(folder, 'keys')]
@@ -35,7 +35,7 @@ export async function presenceFlags(more: readonly string[] = []): Promise<strin
   return ['-presence', '-presence-jwtkey', key, '-presence-keys', keys, ...more]
 }
 
-/** A JWT of somebody. */
+/** Creates a JWT for a user. */
 export const tokenOf = async (user: string, claims: object = {}, seconds = 3600): Promise<string> => {
   const now = Math.floor(Date.now() / 1000)
   return await sign({ sub: user, iat: now, exp: now + seconds, ...claims }, jwtSecret, 'HS256')
@@ -82,7 +82,7 @@ export class PresenceClient {
     return String(this.welcome['sid'])
   }
 
-  /** The events that came, each with its name and arguments. */
+  /** The received events, each with its name and arguments. */
   get events(): unknown[] {
     return this.frames.filter(({ type }) => type === 'event').map(({ event }) => event)
   }

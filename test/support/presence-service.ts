@@ -38,7 +38,7 @@ export const presenceConfig: PresenceConfig = {
 
 type Options = Partial<PresenceConfig> & { ratePerSecond?: number; now?: () => number; database?: Bulkhead }
 
-/** The presence door with a real database, without a server around it: for the tests of one file. */
+/** The presence door with a real database but no server, shared by the tests of one file. */
 export class PresenceFixture {
   #db: Database | null = null
   #database: Bulkhead | null = null
@@ -94,7 +94,7 @@ export function openPresenceDatabase(url: string): Bulkhead {
 export type Frame = Readonly<Record<string, unknown>> &
   Partial<{ type: string; sid: string; from: string; init: true; msg: string; reason: string }>
 
-/** A JWT of somebody. */
+/** Creates a JWT for a user. */
 export const tokenOf = async (user: string, claims: object = {}): Promise<string> =>
   await sign({ sub: user, exp: Math.floor(Date.now() / 1000) + 600, ...claims }, secret, 'HS256')
 

@@ -7,9 +7,9 @@ import { createServer } from 'node:net'
 const times = openSync(`/proc/self/task/${process.pid}/schedstat`, 'r')
 const buffer = Buffer.alloc(64)
 
-/** Processor time of the main thread in milliseconds. */
+/** The main thread's CPU time in milliseconds. */
 function used() {
-  // Brings what the kernel has counted of this thread up to date.
+  // Makes the kernel update its accounting for this thread.
   process.cpuUsage()
   const length = readSync(times, buffer, 0, buffer.length, 0)
   return Number(buffer.toString('latin1', 0, length).split(' ', 1)[0]) / 1e6
@@ -20,7 +20,7 @@ let maxTurnMs = 0
 let turns = 0
 let askedAt = at
 
-// Runs once in each turn, behind what came from sockets, and does not itself make the loop turn.
+// Runs once per turn, after socket input, and does not itself wake the loop.
 function turn() {
   const now = used()
   maxTurnMs = Math.max(maxTurnMs, now - at)

@@ -19,13 +19,16 @@ export interface Rabbit extends Broker {
   readonly certificates: { ca: string; cert: string; key: string }
 }
 
-/** RabbitMQ with two users: `plenum` whose password is `secret word`, and `fedora`, who shows a certificate. */
+/**
+ * RabbitMQ with two users: `plenum`, with the password `secret word`, and `fedora`, which presents a
+ * certificate.
+ */
 export async function startRabbit({
   plugins = [] as readonly string[],
   settings = '',
 } = {}): Promise<Rabbit> {
   const [tlsPort, names, distribution] = [await freePort(), await freePort(), await freePort()]
-  // Erlang's names of nodes. Left to itself it would start a daemon that stays.
+  // Erlang's node name service. By default Erlang would start it as a daemon that keeps running.
   const epmd = spawn('epmd', ['-port', String(names)], { stdio: 'ignore' })
   tether(epmd, 'KILL')
   let certificates = { ca: '', cert: '', key: '' }
@@ -56,7 +59,7 @@ export async function startRabbit({
           RABBITMQ_LOG_BASE: file('log'),
           RABBITMQ_MNESIA_BASE: file('data'),
           RABBITMQ_NODENAME: `plenum${port}@localhost`,
-          // It would keep the cores busy while it has nothing to do.
+          // By default Erlang busy-waits when it is idle.
           RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: '+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none',
         },
       }

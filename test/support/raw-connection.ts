@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { connect as connectSocket } from 'node:net'
 import type { Socket } from 'node:net'
 
-/** A TCP connection for whatever bytes a test wants to send, with everything that came back. */
+/** A TCP connection that sends arbitrary bytes and records everything it receives. */
 export class RawConnection {
   readonly socket: Socket
   readonly #chunks: Buffer[] = []
@@ -17,7 +17,7 @@ export class RawConnection {
       this.#wake()
     })
     socket.on('error', () => {}) // 'close' follows
-    // The server's end is the end: half a connection is of no use to a test.
+    // Close when the server does: a half-closed connection is of no use to a test.
     socket.on('end', () => socket.destroy())
     this.#ended = new Promise((resolve) => {
       socket.once('close', () => {
@@ -28,7 +28,7 @@ export class RawConnection {
     })
   }
 
-  /** Settles when the connection has ended, whoever ended it. */
+  /** Settles when either side has closed the connection. */
   get ended(): Promise<void> {
     return this.#ended
   }
@@ -37,7 +37,7 @@ export class RawConnection {
     return this.#hasEnded
   }
 
-  /** Everything that came so far, as the bytes that they are. */
+  /** The raw bytes received so far. */
   get received(): Buffer {
     const all = Buffer.concat(this.#chunks)
     this.#chunks.splice(0, this.#chunks.length, all)
@@ -114,7 +114,7 @@ export const opcodes = { continuation: 0, text: 1, binary: 2, close: 8, ping: 9,
 
 export interface FrameOptions {
   opcode?: number
-  /** False: more of the message follows. */
+  /** If false, more of the message follows. */
   fin?: boolean
   /** The three reserved bits, as a number. */
   reserved?: number
@@ -123,7 +123,7 @@ export interface FrameOptions {
   mask?: readonly number[]
   /** Forces the size of the extended length field, instead of the shortest encoding. */
   lengthBytes?: 0 | 2 | 8
-  /** The length that the frame claims to have instead of its own. */
+  /** The length that the frame claims, instead of its real length. */
   announced?: bigint
 }
 
@@ -156,11 +156,16 @@ export function clientFrame(content: Buffer | string | object, options: FrameOpt
 export interface ServerFrame {
   opcode: number
   payload: Buffer
-  /** Whole, without reserved bits and unmasked, as this server sends them all. */
+  /**
+   * Whether the frame is unfragmented, unmasked and without reserved bits, like all frames that this server
+   * sends.
+   */
   isPlain: boolean
 }
 
-/** Takes the whole frames from the front of what a server sent, and returns them with the rest. */
+/**
+ * Parses the complete frames at the start of a server's output, and returns them with the remaining bytes.
+ */
 export function readServerFrames(bytes: Buffer): { frames: ServerFrame[]; rest: Buffer } {
   const frames: ServerFrame[] = []
   let at = 0
@@ -191,7 +196,7 @@ const ownPing = 'ping number '
 /** A websocket for frames that no websocket library would send. */
 export class RawWebSocket {
   readonly connection: RawConnection
-  /** The texts that the server sent, as far as they were read. */
+  /** The texts from the server that have been read so far. */
   readonly texts: string[] = []
   /** The code of the server's close frame, if there was one. */
   closeCode: number | undefined
@@ -199,19 +204,19 @@ export class RawWebSocket {
   #pings = 0
   #lastPong = 0
 
-  /** `early`: what came with the answer to the upgrade request. */
+  /** `early` holds the bytes that arrived with the upgrade response. */
   constructor(connection: RawConnection, early: Buffer) {
     this.connection = connection
     this.#rest = early
   }
 
-  /** Waits for the first text frame; undefined where the connection ended before. */
+  /** Waits for the first text frame. Returns undefined if the connection closes first. */
   async firstText(): Promise<string | undefined> {
     await this.connection.until(() => this.#read() && this.texts.length > 0)
     return this.texts[0]
   }
 
-  /** Whether the server has read everything that was sent before. False when it has ended the connection. */
+  /** Whether the server has read everything sent so far. False if it has closed the connection. */
   async reachesServer(): Promise<boolean> {
     const mark = ++this.#pings
     this.connection.write(clientFrame(`${ownPing}${mark}`, { opcode: opcodes.ping }))
@@ -237,7 +242,7 @@ export class RawWebSocket {
   }
 }
 
-/** Upgrades without waiting for more than the server's first answer; throws where that is a refusal. */
+/** Upgrades, waiting only for the server's first response. Throws if that is a refusal. */
 export async function openRawWebSocket(
   port: number,
   path: string,

@@ -2,7 +2,10 @@ import { connect } from 'node:net'
 import type { Socket } from 'node:net'
 import { scaledTimeout } from './timeouts.ts'
 
-/** Sends the bytes in one write; `ended` settles with all that came back once the server has ended the connection. */
+/**
+ * Sends the bytes in one write. `ended` resolves to the whole response once the server has closed the
+ * connection.
+ */
 export function rawConnection(
   port: number,
   bytes: readonly (Buffer | string)[],

@@ -1,7 +1,7 @@
 import type { Socket } from '../../src/edge/socket.ts'
 import { readServerFrames } from './raw-connection.ts'
 
-/** A connection that goes nowhere: it records what it is given to write, and how it is ended. */
+/** A fake connection that records what is written to it, and how it is closed. */
 export class RecordingSocket implements Socket {
   static #last = 0
   readonly id = ++RecordingSocket.#last
@@ -9,7 +9,7 @@ export class RecordingSocket implements Socket {
   readonly request = 'r'
   readonly protocol: string
   readonly unsentBytes: number = 0
-  /** The close code by which it was ended, null for an end without one; undefined while it is open. */
+  /** The close code; null if it was closed without one, and undefined while it is open. */
   endedBy: number | null | undefined = undefined
   #written: Buffer[] = []
 

@@ -2,7 +2,7 @@ import { hasProgram, type SecureBroker, startSecureBroker } from './broker.ts'
 
 export const hasRedis = hasProgram('redis-server')
 
-/** Redis whose password is `secret word`; all that it has confirmed is on disk. */
+/** Redis with the password `secret word`. Every acknowledged write is on disk. */
 export function startRedis(): Promise<SecureBroker> {
   return startSecureBroker('redis-server', async ({ folder, port, tlsPort, cert, key }) => {
     const settings = {

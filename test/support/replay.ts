@@ -8,7 +8,7 @@ interface Circumstances {
   forgiving: boolean
   open: boolean
   mayRejoin: number[]
-  /** The answers that each question was asked with. */
+  /** The answers offered for each question. */
   polls: { question: string; answers: string[] }[]
 }
 

@@ -12,12 +12,12 @@ export class Resender {
   readonly endings: PollResult[] = []
   /** The last poll's result, even if it ended while the client was disconnected. */
   result: PollResult | null = null
-  /** The texts of errors that were final, by the ids of their commands. */
+  /** The texts of final errors, by command id. */
   readonly rejected = new Map<string, string>()
-  /** How often something was sent again. */
+  /** The number of resends. */
   repeats = 0
   poll: (PollState & { id: number }) | null = null
-  /** The signatures of ballot papers, by poll and by whose vote it is. */
+  /** The signatures of ballot papers, by poll and vote owner. */
   readonly papers = new Map<string, string>()
   readonly #meeting: MeetingFixture
   readonly #index: number
@@ -42,7 +42,7 @@ export class Resender {
     return this.#member !== null
   }
 
-  /** Gives the id under which it is sent. */
+  /** Sends a command, and returns its id. */
   send(command: object): string {
     const id = `${this.#index}-${++this.#count}`
     this.#pending.set(id, { command, sentOn: null })
@@ -56,7 +56,7 @@ export class Resender {
     return this.rejected.has(id) ? 'refused' : 'done'
   }
 
-  /** Whether it has no answer yet. */
+  /** Whether the command has no answer yet. */
   isPending(id: string): boolean {
     return this.#pending.has(id)
   }
@@ -79,14 +79,16 @@ export class Resender {
         this.#sendNext()
         await member.closed
       } catch {
-        // refused or lost while it came in: it comes back
+        // refused or lost while joining: it will reconnect
       }
       this.#member = null
       await wait(retryMs)
     }
   }
 
-  /** The next one waits for the answer to the one before: else an answer `again` would change their order. */
+  /**
+   * Each command waits for the previous one's answer, because an `again` answer would otherwise reorder them.
+   */
   #sendNext(): void {
     const [next] = this.#pending
     if (!this.#member || !next) return

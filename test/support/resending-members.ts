@@ -8,7 +8,10 @@ import { until } from './until.ts'
 
 type Asked<What> = What & { id: string }
 
-/** Members who talk and vote, and send all of it again until it is answered; the first one opens polls and ends them. */
+/**
+ * Members who talk and vote, and resend every command until it is answered. The first one opens and ends
+ * polls.
+ */
 export class ResendingMembers {
   readonly clients: readonly Resender[]
   readonly #sql: Sql
@@ -17,7 +20,7 @@ export class ResendingMembers {
   /** These lists are indexed by member. */
   readonly #said: Asked<{ text: string }>[][]
   readonly #votes: Asked<{ poll: number; answer: number }>[][]
-  /** The index of the member whom the chair kicks again and again, and who comes back at once. */
+  /** The index of the member whom the chair kicks repeatedly, and who rejoins immediately. */
   readonly #kicked: number | null
   #talking: Promise<void> | null = null
   #isOver = true
@@ -39,7 +42,7 @@ export class ResendingMembers {
     this.#said[index]?.push({ text, id })
   }
 
-  /** They talk until `settle`; each says something every `paceMs`. */
+  /** Each member sends something every `paceMs`, until `settle` is called. */
   resume(paceMs = 10): void {
     if (this.#talking) return
     this.#isOver = false
@@ -62,7 +65,7 @@ export class ResendingMembers {
       'all have read all',
       () => this.clients.every(({ lines }) => (lines.at(-1)?.id ?? 0) >= last),
       readWithin,
-    ).catch(() => undefined) // The history says who lacks what.
+    ).catch(() => undefined) // The history will show who is missing what.
   }
 
   async leave(): Promise<void> {

@@ -14,7 +14,7 @@ const shared: Route[] = [
  * Returns the public and operator routes of a server with all doors. `router` names Hono's router for the public ones.
  */
 export async function allRoutes(): Promise<{ everyones: Route[]; operators: Route[]; router: string }> {
-  // Nothing is asked of them: the routes are counted, not run.
+  // These are never called: the routes are only listed.
   const page = { policy: '', tag: '', brotli: '' }
   Object.assign(globalThis, {
     PLENUM_PAGES: {

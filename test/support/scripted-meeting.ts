@@ -43,7 +43,7 @@ class Speaker {
   /** The unconfirmed lines in order, each with the connection attempt on which it was sent. */
   readonly #awaited = new Map<string, number>()
   #read = 0
-  /** How many errors and attempts to connect there were before the last mark. */
+  /** The number of errors and connection attempts before the last marker. */
   #marked = 0
   #joinedAt = 0
 
@@ -54,7 +54,7 @@ class Speaker {
     this.page = page
   }
 
-  /** Whether they are in, as far as they know. */
+  /** Whether the speaker believes that they are in the meeting. */
   get isIn(): boolean {
     this.read()
     return this.page.state === 'open' && this.#joinedAt === this.page.attempts.length
@@ -70,7 +70,7 @@ class Speaker {
     this.say(text)
   }
 
-  /** Whether the last mark may be lost: the page was refused something since, or has connected again. */
+  /** Whether the last marker may be lost, because the page has since had an error or reconnected. */
   get mayHaveLostMark(): boolean {
     return this.isIn && this.#troubles > this.#marked
   }
@@ -79,17 +79,17 @@ class Speaker {
     return this.page.errors.length + this.page.attempts.length
   }
 
-  /** Goes on with another page, in place of one that has been left. */
+  /** Continues on another page, after the previous one was closed. */
   moveTo(page: StockPage): void {
     this.read()
     this.page = page
     this.#read = 0
     this.#joinedAt = 0
-    // Nothing of the former page is known to be under way.
+    // Nothing from the previous page is known to be in flight.
     for (const text of this.#awaited.keys()) this.#awaited.set(text, 0)
   }
 
-  /** Says the next line, or once more one that was lost. */
+  /** Sends the next line, or resends a lost one. */
   speak(random: Random): void {
     const { length } = this.page.attempts
     const underWay = [...this.#awaited.values()].filter((attempt) => attempt === length)
@@ -131,7 +131,7 @@ class Speaker {
 interface Life {
   index: number
   page: StockPage
-  /** The highest id that it began with. */
+  /** The highest id that the page had when it started. */
   first: number
 }
 
@@ -158,7 +158,7 @@ export class ScriptedMeeting {
   #marks = 0
   #votesSent = 0
 
-  /** The pages are those of the first members; all of them are in. */
+  /** The pages belong to the first members, all of whom have joined. */
   constructor(sql: Sql, meeting: MeetingFixture, pages: StockPage[], options: ScriptedMeetingOptions) {
     this.#sql = sql
     this.#meeting = meeting
@@ -183,14 +183,14 @@ export class ScriptedMeeting {
     for (const { page } of this.#lives) page.leave()
   }
 
-  /** A page of somebody who is no speaker, or a speaker's new one. */
+  /** Tracks the page of a member who is not a speaker, or a speaker's new page. */
   watch(index: number, page: StockPage): void {
     this.#lives.add({ index, page, first: page.attempts[0] ?? 0 })
     this.speakers[index]?.moveTo(page)
     if (this.pages[index]) this.pages[index] = page
   }
 
-  /** Ends the talk when all that was said is shown, or known to be lost, to everybody who is here. */
+  /** Ends the conversation once every line sent is either shown to everybody present or known to be lost. */
   async settle(milliseconds = 20_000): Promise<void> {
     this.pause()
     await until('all are in', () => this.speakers.every(({ isIn }) => isIn), milliseconds)
@@ -359,7 +359,9 @@ export class ScriptedMeeting {
     return counted.sums.at(-1) !== null
   }
 
-  /** Checks that no stored line is duplicated, invented, or known to be lost. Waiting would mend none of these. */
+  /**
+   * Checks that no stored line is duplicated, invented, or known to be lost. Waiting would fix none of these.
+   */
   #compareWords({ record }: Tables): void {
     const stored = new Set<string>()
     for (const { from, text } of record) {
@@ -390,7 +392,7 @@ export class ScriptedMeeting {
   }
 }
 
-/** Lines are those of the record, from the first one on, each one once. */
+/** Checks that the lines match the record from its start, each exactly once. */
 function compareLines(lines: readonly Line[], record: Tables['record'], name: string): void {
   for (const [place, { id, from, message, time, date }] of lines.entries()) {
     const shown = { id, from: from === -1 ? null : from, text: message, time, date }

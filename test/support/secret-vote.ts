@@ -55,7 +55,7 @@ export async function secretPollOf(
   return data as SecretPoll
 }
 
-/** Casts a ballot, by a connection of its own. */
+/** Casts a ballot over a separate connection. */
 export async function post(
   plenum: Pick<Plenum, 'url'>,
   poll: number | string,
@@ -65,14 +65,14 @@ export async function post(
   return { status: answer.status, text: (await answer.text()).trim() }
 }
 
-/** The stamp of a ballot, which has to be taken. */
+/** Returns the stamp of a ballot, which must be accepted. */
 export async function stampOf(plenum: Pick<Plenum, 'url'>, poll: number, ballot: Ballot): Promise<string> {
   const { status, text } = await post(plenum, poll, ballot)
   assert.equal(status, 200, text)
   return (JSON.parse(text) as { stamp: string }).stamp
 }
 
-/** Makes a choice on a ballot paper; `tellers`: by whose keys it is sealed. */
+/** Marks a choice on a ballot paper, and seals it with the keys of `tellers`. */
 export type WriteBallot = (choice: Choice | null, tellers?: readonly string[]) => Promise<Ballot>
 
 /**
@@ -133,7 +133,7 @@ export async function makeTeller(): Promise<TestTeller> {
   }
 }
 
-/** Countersigns the papers that the member is told of next. */
+/** Countersigns the next papers that the member receives. */
 export async function countersign(member: Member, { sign }: TestTeller): Promise<void> {
   const { poll, papers } = (await member.next('countersign')).data
   const signed = papers.map(({ for: principal, blinded }) => ({ for: principal, signed: sign(blinded) }))

@@ -11,7 +11,10 @@ import type { Plenum, PlenumOptions } from './server.ts'
 /** The options for the fixture's servers. `database` defaults to the fixture's own. */
 export type ServerFixtureOptions = Partial<PlenumOptions>
 
-/** A database with servers of its own, for tests that end and start them. All of it goes when the test ends. */
+/**
+ * A database with its own servers, for tests that stop and start them. Everything is removed when the test
+ * ends.
+ */
 export class ServerFixture {
   readonly db: Database
   readonly #options: ServerFixtureOptions
@@ -32,7 +35,7 @@ export class ServerFixture {
     return server
   }
 
-  /** Starts another server at the address of one that has ended. */
+  /** Starts a new server at the address of one that has exited. */
   restart(former: Plenum, options: ServerFixtureOptions = {}): Promise<Plenum> {
     return this.start({ ...options, listen: former.listen })
   }
@@ -73,7 +76,7 @@ export async function openPages<const Indexes extends number[]>(
   return pages as { [Place in keyof Indexes]: StockPage }
 }
 
-/** Waits until the page has lost its connection `times` times and is in again. */
+/** Waits until the page has lost its connection `times` times and has rejoined. */
 export async function returned(page: StockPage, times = 1, milliseconds = 15_000): Promise<void> {
   const entries = ({ frames }: StockPage) => frames.filter(({ type }) => type === 'messages').length
   await page.until(
@@ -82,7 +85,7 @@ export async function returned(page: StockPage, times = 1, milliseconds = 15_000
   )
 }
 
-/** Fails unless what was shown is the record: each line once, in its order. */
+/** Fails unless the lines shown match the record: each line once, in order. */
 export function assertShows(
   shown: readonly Line[],
   record: readonly { id: number; text: string }[],

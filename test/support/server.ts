@@ -36,7 +36,7 @@ export interface LaunchOptions {
   /** An alternative bundle and working directory. */
   bundle?: string
   cwd?: string
-  /** Arguments of the runtime itself, under Deno in place of its permissions. */
+  /** Arguments for the runtime itself. Under Deno they replace the permissions. */
   runtimeFlags?: string[]
   /** Descriptors of listening sockets, to be passed as systemd does, and their names. */
   passedSockets?: number[]
@@ -45,7 +45,7 @@ export interface LaunchOptions {
   descriptors?: number
   /** The destination that the server sees for its stderr. A terminal needs script(1). */
   stderrTo?: 'journald' | 'a terminal'
-  /** The network namespace that it is in, as nsenter takes it. */
+  /** The server's network namespace, in the form that nsenter takes. */
   namespace?: string
   /** A shell redirection for the server's output. */
   redirect?: string
@@ -54,7 +54,9 @@ export interface LaunchOptions {
 export interface PlenumOptions extends LaunchOptions {
   /** The database URL. */
   database: string
-  /** Further arguments, among them a subcommand if it comes first. `-listen` is taken from here if it is here. */
+  /**
+   * Extra arguments, optionally starting with a subcommand. If they include `-listen`, that address is used.
+   */
   flags?: string[]
   /** An address to listen on instead of a free port: '127.0.0.1:1234' or the path of a Unix socket. */
   listen?: string
@@ -63,11 +65,14 @@ export interface PlenumOptions extends LaunchOptions {
   bare?: boolean
   /** Seconds before an absence becomes a departure. */
   grace?: number
-  /** Seconds for which a finished meeting waits for those who were lost; where `grace` is given, else its default. */
+  /**
+   * Seconds that a finished meeting waits for disconnected members. Without `grace`, the server's default
+   * applies.
+   */
   closeAfter?: number
-  /** Seconds between two looks at the site's tables. */
+  /** Seconds between polls of the site's tables. */
   poll?: number
-  /** False: do not wait until it is ready. */
+  /** If false, do not wait until the server is ready. */
   ready?: boolean
   /** The certificate that clients must trust, if the server uses TLS. */
   certificate?: Buffer
@@ -93,7 +98,7 @@ export class Plenum {
   readonly listen: string
   /** The certificate that clients must trust, if the server uses TLS. */
   readonly certificate?: Buffer
-  /** Every line of stderr as it came. */
+  /** Every raw line of stderr. */
   readonly stderr: string[] = []
   /** The lines that are JSON objects, parsed. */
   readonly logs: LogLine[] = []
@@ -138,7 +143,7 @@ export class Plenum {
     return `http://${this.listen}${path}`
   }
 
-  /** The URL for the `ws` package, which reaches Unix sockets by a scheme of its own. */
+  /** The URL for the `ws` package, which has its own scheme for Unix sockets. */
   socketUrl(path: string): string {
     const secure = this.certificate ? 's' : ''
     if (this.listen.startsWith('/')) return `ws${secure}+unix://${this.listen}:${path}`
@@ -153,7 +158,7 @@ export class Plenum {
     this.#child.kill(name)
   }
 
-  /** Reads its log no more, for a while (until the returned function is called) or for good. */
+  /** Stops reading the server's log, either until the returned function is called or permanently. */
   ignoreLog(how: 'pause' | 'close'): () => void {
     const { stderr } = this.#child
     if (how === 'close') stderr?.destroy()
@@ -167,7 +172,7 @@ export class Plenum {
     await this.exited
   }
 
-  /** Asks it to end and returns the exit code; null when it had to be killed. */
+  /** Asks the server to stop, and returns the exit code, or null if it had to be killed. */
   async stop(signal: NodeJS.Signals = 'SIGTERM', seconds = 15): Promise<number | null> {
     this.#child.kill(signal)
     const timer = setTimeout(() => this.#child.kill('SIGKILL'), scaledTimeout(seconds * 1000))
@@ -176,7 +181,7 @@ export class Plenum {
     return code
   }
 
-  /** Waits for a log line, also one that has been written before. */
+  /** Waits for a log line, which may have been written already. */
   async logged(predicate: (line: LogLine) => boolean, milliseconds = 5000): Promise<LogLine> {
     for (const deadline = new Deadline(milliseconds); ; await wait(10)) {
       const line = this.logs.find(predicate)
@@ -202,7 +207,7 @@ export class Plenum {
       const entry: unknown = JSON.parse(line)
       if (typeof entry === 'object' && entry !== null) this.logs.push(entry as LogLine)
     } catch {
-      // not a log entry: usage, or the runtime's own words
+      // not a log entry: usage text, or output of the runtime itself
     }
   }
 }
@@ -224,14 +229,17 @@ export async function startPlenum(options: PlenumOptions): Promise<Plenum> {
       await untilReady(plenum, options.readyAt ?? listen, options.readyAt ? undefined : options.certificate)
       return plenum
     } catch (error) {
-      // Somebody may have taken the free port between our look and the server's.
+      // Another process may have taken the free port between our check and the server's bind.
       const taken = options.listen === undefined && plenum.stderr.some((line) => line.includes('EADDRINUSE'))
       if (!taken || attempt === 3) throw error
     }
   }
 }
 
-/** Runs the server with exactly these arguments to its end: for wrong flags, --version, migrate, check. */
+/**
+ * Runs the server to completion with exactly these arguments: for invalid flags, --version, migrate and
+ * check.
+ */
 export async function runPlenum(
   args: string[],
   options: LaunchOptions & { seconds?: number } = {},
@@ -243,7 +251,7 @@ export async function runPlenum(
   return { code, stdout: plenum.stdout.join('\n'), stderr: plenum.stderr.join('\n') }
 }
 
-/** An HTTP request to an address as -listen takes it, over TLS where there is a certificate to trust. */
+/** Sends an HTTP request to an address in -listen format, over TLS if a certificate to trust is given. */
 export function fetchFrom(
   listen: string,
   path: string,
@@ -268,7 +276,7 @@ export function fetchFrom(
   })
 }
 
-/** The runtime that this run of the tests is about. */
+/** The runtime under test. */
 export function currentRuntime(): Runtime {
   return process.env['PLENUM_RUNTIME'] === 'deno' ? 'deno' : 'node'
 }
@@ -292,19 +300,19 @@ function launch(args: string[], options: LaunchOptions): ChildProcess {
       'sh',
     )
   }
-  // Both limits: Node raises the soft one to the hard one.
+  // Set both limits, because Node raises the soft one to the hard one.
   if (descriptors !== undefined)
     command.unshift('/bin/sh', '-c', `ulimit -n ${descriptors} && exec "$@"`, 'sh')
   if (options.stderrTo === 'journald')
     command.unshift('/bin/sh', '-c', 'JOURNAL_STREAM=$(stat -Lc %d:%i /proc/self/fd/2) exec "$@"', 'sh')
   if (options.stderrTo === 'a terminal') {
     const quoted = command.map((word) => `'${word.replaceAll("'", `'\\''`)}'`)
-    // It would outlive its terminal.
+    // Otherwise the server would outlive its terminal.
     const mortal = `exec setpriv --pdeathsig KILL ${quoted.join(' ')} >/dev/null`
     command.splice(0, command.length, 'script', '-qefc', mortal, '/dev/null')
   }
   if (options.redirect !== undefined) {
-    // Signals are for the server itself, unless there is somebody behind it.
+    // Use exec so that signals reach the server itself, unless its output is piped to another process.
     const exec = options.redirect.startsWith('|') ? '' : 'exec '
     command.unshift('/bin/sh', '-c', `${exec}"$@" ${options.redirect}`, 'sh')
   }
@@ -321,7 +329,8 @@ function launch(args: string[], options: LaunchOptions): ChildProcess {
 
 async function untilReady(plenum: Plenum, address: string, certificate?: Buffer): Promise<void> {
   let last = 'nothing'
-  // Another test's server may have taken the address first: ours has said that it listens, unless it is to be quiet.
+  // Another test's server may have taken the address first. Ours logs that it is listening, unless it is set
+  // to be quiet.
   let answered: number | null = null
   const isOurs = (): boolean =>
     plenum.stderr.some((line) => line.includes('started')) || Date.now() - (answered ?? Infinity) > 500

@@ -7,12 +7,12 @@ import type { RoomCodec } from '../../src/hub/nodes/contracts.ts'
 import { Nodes } from '../../src/hub/nodes/nodes.ts'
 import { SharedRoom } from '../../src/hub/nodes/shared-room.ts'
 
-/** `from`: the node where it was said. */
+/** `from` is the node where the word was sent. */
 type Word = Readonly<{ name: string | null; text: string; from: number }>
 /** These markers are not chat: they mean that a node's connections are present, or considered lost. */
 const here = 'here'
 const lost = 'lost'
-/** Concerns owners alone. */
+/** A message meant only for the room's owner. */
 export const ownerly = 'of the site'
 type View = { words: string[] }
 
@@ -85,7 +85,7 @@ export function openNode(database: Database, number: number, bus: Bus) {
     onBus: () => undefined,
     onError: (error) => assert.fail(String(error)),
   })
-  /** How many words each view had that replaced the one before. */
+  /** The number of words in each reloaded view. */
   const reloads: number[] = []
   const replica = {
     view: null as View | null,
@@ -98,7 +98,7 @@ export function openNode(database: Database, number: number, bus: Bus) {
     finish: () => undefined,
   }
   const answered: string[] = []
-  /** The nodes whose connections it has taken for lost. */
+  /** The nodes whose connections the room considers lost. */
   const lostNodes = new Set<number>()
   const unreached: number[] = []
   /** Whether somebody is connected here. */
@@ -202,7 +202,7 @@ export function openNode(database: Database, number: number, bus: Bus) {
     get forgotten() {
       return forgotten
     },
-    /** When its clients were let go, as nobody can be heard. */
+    /** The times at which its clients were disconnected because no node was reachable. */
     unreached,
     get words() {
       return replica.view?.words ?? []

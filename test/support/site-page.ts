@@ -84,7 +84,7 @@ for (const [n, button] of document.querySelectorAll('button').entries())
 
 const buttons = [0, 1, 2, 3, 4].map((n) => `<button id="answer-${n}"></button>`).join('')
 
-/** Opens the page of pgeu-system for a member. The test fails if its script does. */
+/** Opens pgeu-system's page for a member. The test fails if the page's script fails. */
 export async function openSitePage(
   t: TestContext,
   browser: Browser,
@@ -98,7 +98,7 @@ export async function openSitePage(
   const body = `<!doctype html><html lang="en"><title>Meeting</title><body data-given='${given}'>
     <p id="status"></p><ul id="people"></ul><ol id="lines"></ol>
     <section id="poll" hidden><h2></h2>${buttons}<meter></meter></section><script>${script}</script>`
-  // It has to come from this machine: Chromium lets no other page speak with it.
+  // The page must come from this machine, because Chromium lets no other page connect to it.
   const page = await openPage(t, browser, plenum, '/', { bypassCSP: true })
   await page.setContent(body)
   return page

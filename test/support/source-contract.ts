@@ -119,9 +119,9 @@ export function sourceContract<B extends Broker>(
     // These run one at a time, because they keep the cores busy.
     if (isLong)
       for (const kind of kinds)
-        test(`${kind.name}: of 100,000 messages none is lost`, async () =>
+        test(`${kind.name}: none of 100,000 messages is lost`, async () =>
           playFlood(await toolsOf(kind, place)))
-    test('the broker is killed and comes back', (t) => playRestart(kinds, place, t))
+    test('sources reconnect after the broker is killed and restarted', (t) => playRestart(kinds, place, t))
   })
 }
 
@@ -130,9 +130,9 @@ function playOne(kind: SourceKind, place: () => Place<Broker>): void {
   const play = (title: string, body: (tools: Tools, t: TestContext) => Promise<void>): void =>
     void test(title, async (t) => body(await toolsOf(kind, place()), t))
 
-  play('messages come in the order of the bus, byte for byte, and are confirmed', playOrder)
+  play('messages arrive in bus order, byte for byte, and are confirmed', playOrder)
 
-  play('who is not there at the start is tried again and again', async ({ topic, publish }, t) => {
+  play('a broker that is down at startup is retried', async ({ topic, publish }, t) => {
     const { broker, sources } = place()
     const port = await freePort()
     const source = sources.open(url(port, topic))
@@ -151,12 +151,12 @@ function playOne(kind: SourceKind, place: () => Place<Broker>): void {
     await source.stop()
   })
 
-  const missed = retains ? 'comes' : 'is told as a gap'
+  const missed = retains ? 'arrive' : 'are reported as a gap'
   for (const [how, lose] of [
     ['cut', 'cut'],
     ['half-open', 'swallow'],
   ] as const)
-    play(`a connection that is ${how} is made again; what was missed ${missed}`, async (tools, t) => {
+    play(`a ${how} connection is reopened; missed messages ${missed}`, async (tools, t) => {
       const { topic, open, publish } = tools
       const proxy = await openTcpProxy(place().broker.port)
       t.after(() => proxy.close())
@@ -174,7 +174,7 @@ function playOne(kind: SourceKind, place: () => Place<Broker>): void {
       await source.stop()
     })
 
-  play(`nothing comes while it pauses; then ${waits ? 'all does' : 'a gap is told'}`, async (tools) => {
+  play(`a paused source gets nothing, then ${waits ? 'every message' : 'reports a gap'}`, async (tools) => {
     const { topic, open, publish } = tools
     const source = await open()
     await publish('before')
@@ -193,7 +193,7 @@ function playOne(kind: SourceKind, place: () => Place<Broker>): void {
     else assert.equal(source.of('gap').length, 1)
   })
 
-  play('a wrong password is said in words, without the password', async ({ topic }) => {
+  play('a wrong password gives a readable error that omits the password', async ({ topic }) => {
     const source = place().sources.open(url(place().broker.port, topic, 'not/this one'))
     await until('it is down', () => source.of('down').length > 0, 20_000)
     assert.equal(source.of('down')[0]?.reason, 'the message bus refuses the user or the password')
@@ -201,7 +201,7 @@ function playOne(kind: SourceKind, place: () => Place<Broker>): void {
     await source.stop()
   })
 
-  play('what is too large is dropped and counted; the next message comes', async (tools) => {
+  play('an oversized message is dropped and counted; the next one arrives', async (tools) => {
     const { topic, open, publish } = tools
     const source = await open(undefined, { maxBodyBytes: 100 })
     const fits = 'y'.repeat(100)
@@ -211,7 +211,7 @@ function playOne(kind: SourceKind, place: () => Place<Broker>): void {
     assert.ok(source.of('dropped').some(({ fault, count }) => fault === 'large' && count === 1))
   })
 
-  play('after its end a source says nothing', async ({ topic, open, publish }) => {
+  play('a stopped source reports nothing', async ({ topic, open, publish }) => {
     const [source, other] = [await open(), await open()]
     await source.stop()
     const { length } = source.told
@@ -221,7 +221,7 @@ function playOne(kind: SourceKind, place: () => Place<Broker>): void {
   })
 
   if (retains)
-    play('another process reads what the broker retains, at the same places', async (tools) => {
+    play('another process reads the retained messages at the same positions', async (tools) => {
       const { topic, open, publish } = tools
       const first = await open()
       const doomed = await SourceProcess.start()
@@ -247,25 +247,20 @@ function playOne(kind: SourceKind, place: () => Place<Broker>): void {
     })
 
   if (retains)
-    play(
-      'the end of what the broker retains is told, also if its last message is unusable',
-      async (tools) => {
-        const { topic, open, publish } = tools
-        await publish(...numbers(120), 'x'.repeat(101))
-        const source = await open(undefined, { retained: 100_000, maxBodyBytes: 100 })
-        await until('it has caught up', () => source.of('caughtUp').length > 0, 20_000)
-        const end = source.told.findIndex(({ type }) => type === 'caughtUp')
-        const before = source.told
-          .slice(0, end)
-          .filter((one) => one.type === 'message' && one.topic === topic)
-        assert.equal(before.length, 120)
-        await source.stop()
-      },
-    )
+    play('the end of the retained messages is reported, even if the last one is unusable', async (tools) => {
+      const { topic, open, publish } = tools
+      await publish(...numbers(120), 'x'.repeat(101))
+      const source = await open(undefined, { retained: 100_000, maxBodyBytes: 100 })
+      await until('it has caught up', () => source.of('caughtUp').length > 0, 20_000)
+      const end = source.told.findIndex(({ type }) => type === 'caughtUp')
+      const before = source.told.slice(0, end).filter((one) => one.type === 'message' && one.topic === topic)
+      assert.equal(before.length, 120)
+      await source.stop()
+    })
 
   const { shortStream } = kind
   if (shortStream)
-    test('what a stream drops while a source pauses or lags is told as a gap, in its place', async (t) =>
+    test('messages trimmed while a source pauses or lags are reported as a gap, in order', async (t) =>
       playTrimming(await shortStream(place().broker.port), place(), t))
 }
 
@@ -321,7 +316,9 @@ export async function playFlood({ topic, open, publish }: Tools): Promise<void> 
   await source.stop()
 }
 
-/** Reads and publishes the topic `secure` at a URL with TLS, which works only where the broker's authority is known. */
+/**
+ * Reads and publishes the topic `secure` at a TLS URL, which works only if the broker's certificate authority is known.
+ */
 export async function playTls(place: Place<SecureBroker>, url: string): Promise<void> {
   const source = await place.open(url, { ca: await readFile(place.broker.ca, 'utf8') })
   await publishAll(source, 'secure', ['1'])

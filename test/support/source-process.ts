@@ -72,13 +72,13 @@ export class RemoteSource {
     return this.told.filter((told): told is Extract<Told, { type: Type }> => told.type === type)
   }
 
-  /** Bodies of the messages whose topic begins like this, in their order. */
+  /** Returns the bodies of the messages whose topic starts with `prefix`, in order. */
   bodies(prefix = ''): string[] {
     return this.of('message').flatMap(({ topic, body }) => (topic.startsWith(prefix) ? [body] : []))
   }
 }
 
-/** A process with sources in it, built as the server is, on the runtime that this run of the tests is about. */
+/** A process that hosts sources. It is built like the server, and runs on the runtime under test. */
 export class SourceProcess {
   readonly #child
   readonly #folder: string
@@ -140,13 +140,16 @@ export class SourceProcess {
     return source
   }
 
-  /** Halts it until the returned function is called: its connections stay, and it reads nothing. */
+  /**
+   * Suspends the process until the returned function is called. Its connections stay open, but it reads
+   * nothing.
+   */
   freeze(): () => void {
     this.#child.kill('SIGSTOP')
     return () => void this.#child.kill('SIGCONT')
   }
 
-  /** Ends it at once. Fails if it has ended by itself, or complained. */
+  /** Kills the process. Fails if it has already exited, or has reported an error. */
   async kill(): Promise<void> {
     const hadEnded = this.#child.exitCode !== null
     const exited = hadEnded ? null : once(this.#child, 'exit')

@@ -24,7 +24,7 @@ export async function openStandby(
   const sql = connect(first.url('postgres'), 1, 600)
   try {
     await sql`select pg_backup_start('standby', true)`
-    // Files that go while they are copied are none that it needs.
+    // Files that disappear during the copy are not needed.
     await copyCluster(first.folder, folder).catch(() => undefined)
     const [backup] = await sql<{ labelfile: string }[]>`select labelfile from pg_backup_stop(false)`
     await writeFile(join(data, 'backup_label'), backup?.labelfile ?? '')

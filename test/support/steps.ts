@@ -91,7 +91,7 @@ export const steps: fc.Arbitrary<Step> = fc.oneof(
 
 export const joinStep = (who: number): Step => ({ do: 'join', who, has: 'nothing' })
 
-/** Makes an action of a step, or null where nobody can do it. */
+/** Turns a step into an action, or returns null if nobody can perform it. */
 export function resolve(step: Step, model: Model): Action | null {
   const known = [...model.people.keys()]
   const pick = (list: number[], n: number): number | undefined => list[n % list.length]

@@ -25,8 +25,8 @@ const known = [
 ]
 
 /**
- * A client with the rules of pgeu-system's own page: it resumes after the highest message id it has seen, tries
- * again after two seconds when it sees close code 1006, and gives up for good at a `disconnect` message or at any
+ * A client that behaves like pgeu-system's own page: it resumes after the highest message id it has seen,
+ * retries after two seconds on close code 1006, and gives up permanently on a `disconnect` message or any
  * other code.
  */
 export class StockPage {
@@ -36,7 +36,7 @@ export class StockPage {
   /** Every line that was shown, in order, repetitions included. */
   readonly lines: Line[] = []
   readonly people = new Map<number, Person>()
-  /** One entry for each attempt to connect: the `first` that it sent. */
+  /** The `first` value sent with each connection attempt. */
   readonly attempts: number[] = []
   readonly closeCodes: number[] = []
   readonly errors: string[] = []
@@ -69,17 +69,17 @@ export class StockPage {
     this.send({ type: 'vote', question: this.poll?.question, vote: answer })
   }
 
-  /** The button of the page. */
+  /** Simulates the page's disconnect button. */
   disconnect(): void {
     this.#ws?.close()
   }
 
-  /** The network goes away under the page. */
+  /** Simulates losing the network. */
   lose(): void {
     this.#ws?.terminate()
   }
 
-  /** The person leaves the page: what the browser does then, and no more attempts. */
+  /** Simulates leaving the page: closes as a browser would, and stops reconnecting. */
   leave(): void {
     this.state = 'stopped'
     clearTimeout(this.#retry)
@@ -112,7 +112,7 @@ export class StockPage {
     ws.on('upgrade', (response) => response.socket.unref()) // a page left open must not keep the test alive
     ws.on('open', () => (this.state = 'open'))
     ws.on('message', (data) => this.#receive(parseFrame(data)))
-    ws.on('error', () => {}) // a browser tells the page nothing but the 1006 that follows
+    ws.on('error', () => {}) // a browser reports only the 1006 that follows
     ws.on('close', (code) => this.#closed(code))
   }
 

@@ -42,7 +42,7 @@ export async function readTables(sql: Sql, meeting: number): Promise<Tables> {
   return { ...row, state: states[row.state] ?? 'closed' }
 }
 
-/** Throws at the first thing that is not as the model has it. `lines`: what is known of them from frames. */
+/** Throws at the first difference from the model. `lines` holds the line details known from frames. */
 export function compareTables(model: Model, tables: Tables, lines: LineFacts): void {
   const ascending = (ids: Iterable<number>): number[] => [...ids].toSorted((a, b) => a - b)
   const compare = (what: string, found: unknown, expected: unknown): void => {
@@ -71,7 +71,7 @@ export function compareTables(model: Model, tables: Tables, lines: LineFacts): v
     compare(`poll ${index + 1}`, polls[index], expected[index])
 }
 
-/** Takes a meeting away from the server, so that neither that nor its poller is kept busy by it. */
+/** Withdraws a meeting, so that it keeps neither the server nor its poller busy. */
 export async function withdrawMeeting(sql: Sql, meeting: number): Promise<void> {
   await sql`update membership_meeting set meetingtype = 0 where id = ${meeting}`
 }

@@ -1,4 +1,4 @@
-/** The lines of a unit's section, with those that a backslash continues put together. */
+/** Returns the lines of a unit's section, with backslash continuations joined. */
 export function readSection(unit: string, section: string): [key: string, value: string][] {
   const text = unit.replace(/\\\n\s*/g, '').split(`\n[${section}]\n`)[1]
   if (text === undefined) throw new Error(`there is no section ${section}`)

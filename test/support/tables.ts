@@ -1,7 +1,7 @@
 import type { Sql } from 'postgres'
 import type { Member } from './meeting-client.ts'
 
-/** Locks tables, against everything or only against being written, until the function that it returns is called. */
+/** Locks tables, against all access or only against writes, until the returned function is called. */
 export async function holdTables(
   sql: Sql,
   tables: string[],

@@ -8,12 +8,12 @@ type Ended = EventData.TestPass | EventData.TestFail
 const slowestShown = 10
 const reasonLines = 12
 
-/** Counts the tests of many files, for the last lines of a run. */
+/** Counts the tests of many files, for the summary of a run. */
 export class Tally {
   passed = 0
   failed = 0
   readonly #failures: string[] = []
-  /** Names by the reason for which they were skipped. */
+  /** The names of skipped tests, by reason. */
   readonly #skipped = new Map<string, string[]>()
   readonly #files: { name: string; seconds: number; cpu: number }[] = []
 
@@ -25,7 +25,7 @@ export class Tally {
       const reason = typeof skip === 'string' ? skip : 'no reason is given'
       this.#skipped.set(reason, [...(this.#skipped.get(reason) ?? []), name])
     } else if (type === 'test:fail' && !todo) {
-      // A suite fails with its tests, unless it is itself what failed.
+      // A suite fails whenever its tests do, so it counts only if the suite itself failed.
       const cause = (details as EventData.TestFail['details']).error as Error & { failureType?: string }
       if (isSuite && cause.failureType === 'subtestsFailed') return
       this.failed++
@@ -70,7 +70,7 @@ const column = (seconds: number): string => seconds.toFixed(1).padStart(6)
 
 const summary = /^(tests|suites|pass|fail|cancelled|skipped|todo|duration_ms) [\d.]+$/
 
-/** Whether the event is one of the numbers that `run` tells at the end of each file. */
+/** Whether the event is one of the totals that `run` reports at the end of each file. */
 export function isSummary({ type, data }: TestEvent): boolean {
   return type === 'test:diagnostic' && summary.test((data as EventData.TestDiagnostic).message)
 }

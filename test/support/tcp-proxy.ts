@@ -12,15 +12,15 @@ export interface TcpProxy {
   holdAnswers(): void
   /** Silently drops all data on existing connections, in both directions. */
   swallow(): void
-  /** Nothing arrives that way any more, on later connections too, until `heal`. */
+  /** Blocks that direction until `heal`, on later connections too. */
   isolate(direction: Direction): void
-  /** Ends `isolate`, and all connections: what was lost on them is missing. */
+  /** Ends `isolate`, and closes all connections, because they have lost data. */
   heal(): void
-  /** Leads to another port from now on, and ends all connections. */
+  /** Forwards to another port from now on, and closes all connections. */
   lead(target: number): void
   /** Records the bytes that clients send on later connections, as one latin1 string per connection. */
   listenIn(): readonly string[]
-  /** Ends all connections at once. New ones are forwarded as before, answers included. */
+  /** Closes all connections immediately. New ones are forwarded as before, in both directions. */
   cut(): void
   close(): Promise<void>
 }
@@ -32,7 +32,7 @@ function hold(pair: Pair, direction: Direction): void {
   const from = { questions: [near], answers: [far], both: [near, far] }[direction]
   for (const side of from) {
     side.unpipe()
-    side.resume() // read, and thrown away
+    side.resume() // read and discarded
   }
   if (direction === 'both') pair.isSwallowed = true
 }

@@ -3,7 +3,7 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 // Timeouts in tests catch hangs, not slowness. They are written as generous values for a quiet machine, and scaled by a
 // factor that the runner measures and writes to a file, which every test process reads.
 
-/** A quiet machine, too, may halt a process for a moment; and a limit that is never reached costs nothing. */
+/** Even a quiet machine may pause a process briefly, and a timeout that is never reached costs nothing. */
 const minFactor = 3
 const maxFactor = 40
 /** Scaled timeouts are capped at this, unless a quiet machine would wait longer. */
@@ -22,10 +22,10 @@ export function slowness(): number {
   return factor() / minFactor
 }
 
-/** A point in time that moves away while the machine is slow, and comes nearer as usual as soon as it is not. */
+/** A deadline that is extended while the machine is slow, and runs down at normal speed otherwise. */
 export class Deadline {
   readonly #latest: number
-  /** Milliseconds of a machine without any hindrance. */
+  /** The remaining time, in milliseconds of an unloaded machine. */
   #left: number
   #at = performance.now()
 
@@ -34,7 +34,7 @@ export class Deadline {
     this.#latest = this.#at + maxFor(milliseconds)
   }
 
-  /** Milliseconds that are left as things are; 0 when it is over. */
+  /** The milliseconds left at the current load; 0 once the deadline has passed. */
   get left(): number {
     const now = performance.now()
     const times = factor()

@@ -23,7 +23,7 @@ export type TopicFrame = {
   }
 }
 
-/** A client at the topic door: one of Moksha, or with a subprotocol one of `plenum.v1`. */
+/** A topic client. It speaks Moksha's protocol, or `plenum.v1` if it has a subprotocol. */
 export class TopicClient {
   readonly ws: WebSocket
   readonly texts: string[] = []
@@ -78,7 +78,7 @@ export class TopicClient {
     this.ws.send(JSON.stringify({ topic, body }))
   }
 
-  /** Resolves when the server has read all that was sent: it answers pings in their order. */
+  /** Resolves when the server has read everything sent so far, relying on pings being answered in order. */
   async isHeard(): Promise<void> {
     let isHeard = false
     this.ws.once('pong', () => (isHeard = true))
@@ -86,7 +86,7 @@ export class TopicClient {
     await until('the server answers', () => isHeard)
   }
 
-  /** Sends a command of `plenum.v1`, and returns its answer. */
+  /** Sends a `plenum.v1` command, and returns its answer. */
   async ask(command: object): Promise<TopicFrame> {
     const id = String(++this.#lastId)
     this.ws.send(JSON.stringify({ ...command, id }))

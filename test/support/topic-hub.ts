@@ -11,7 +11,7 @@ import { RecordingSocket } from './recording-socket.ts'
 
 // An in-process topic hub, with a scripted bus and scripted connections.
 
-/** A bus on which the test says what happens. */
+/** A bus controlled by the test. */
 export class ScriptedSource implements Source {
   heard: SourceHandlers | null = null
   paused = false
@@ -49,7 +49,7 @@ export class ScriptedSource implements Source {
   async stop(): Promise<void> {}
 }
 
-/** Reads when it is told to. */
+/** A socket that reads only when the test tells it to. */
 export class SlowSocket extends RecordingSocket {
   override unsentBytes = 0
   #onDrained: (() => void)[] = []
@@ -115,7 +115,7 @@ export const settled = async (): Promise<void> => {
   for (let turns = 0; turns < 12; turns++) await turn()
 }
 
-/** A connection with what it got. */
+/** A connection, and what it has received. */
 export class Client {
   readonly socket = new SlowSocket()
   readonly reader: Reader

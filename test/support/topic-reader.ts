@@ -12,14 +12,14 @@ type Frame = {
 }
 
 /**
- * A client of `plenum.v1` at the topic door that comes back with its cursor whenever its connection ends, and remembers all that
- * it was told.
+ * A `plenum.v1` topic client that reconnects with its cursor whenever its connection closes, and records
+ * everything it receives.
  */
 export class TopicReader {
   readonly bodies: unknown[] = []
   /** The replay status from each subscription's `ack`. */
   readonly replays: string[] = []
-  /** The nodes to which it has been connected, the last one last. */
+  /** The nodes that it has connected to, in order. */
   readonly nodes: string[] = []
   readonly #address: string
   readonly #options: { ca?: Buffer; localAddress?: string }
@@ -41,13 +41,13 @@ export class TopicReader {
     this.#connect()
   }
 
-  /** Resolves when it gets messages. */
+  /** Resolves once the reader is subscribed and can receive messages. */
   async joined(times = 1): Promise<this> {
     await until(`a reader has entered ${times} times`, () => this.replays.length >= times, 20_000)
     return this
   }
 
-  /** Resolves when the bus has it. */
+  /** Resolves when the bus has accepted the message. */
   async publish(topic: string, body: unknown): Promise<void> {
     const id = `p${++this.#published}`
     const error = await new Promise<string | null>((resolve) => {

@@ -8,7 +8,7 @@ import type { Change } from '../../src/meeting/rules/facts.ts'
 import type { Poll } from '../../src/meeting/rules/poll.ts'
 import type { Attendee, Meeting } from '../../src/meeting/rules/view.ts'
 
-/** An attendee who is connected. Their name says who they are; nobody but Ada is an admin. */
+/** Builds a connected attendee, identifiable by name. Only Ada is an admin. */
 export function attendeeOf(id: number, changes: Partial<Attendee> = {}): Attendee {
   return {
     id,
@@ -35,7 +35,7 @@ export const away = (attendee: Attendee, until: number): Attendee => ({
   presence: { type: 'away', until },
 })
 
-/** An open meeting of Ada, Bob and Eve at revision 10, in which nothing is under way. */
+/** Builds an open meeting of Ada, Bob and Eve at revision 10, with nothing in progress. */
 export function meetingOf(
   changes: Partial<Omit<Meeting, 'attendees' | 'departed' | 'banned' | 'awaited'>> & {
     attendees?: Attendee[]
@@ -71,11 +71,11 @@ export function meetingOf(
   })
 }
 
-/** An assembly whose roll is fixed and empty, but for what is given. */
+/** Builds an assembly with a fixed roll, which is empty unless one is given. */
 export const assemblyWith = (given: Pick<StoredAssembly, 'rules'> & Partial<StoredAssembly>): Assembly =>
   buildAssembly({ isFixed: true, recorded: true, roll: [], mandates: [], questions: [], ...given }, 0, 0)
 
-/** A poll that ends at 100,000; `votes`: an answer's index by member. */
+/** A poll that ends at 100,000. `votes` maps each member to an answer's index. */
 export const teaPoll = (
   votes: [member: number, answer: number][] = [],
   changes: Partial<Poll> = {},
@@ -114,7 +114,7 @@ export function outcomeOf(decided: Change | Rejection | null): Change {
   return decided
 }
 
-/** A line of the system. */
+/** Builds a system line. */
 export const system = (text: string): { sender: null; text: string } => ({ sender: null, text })
 
 /** Runs `decide`, which must not change the view. */
@@ -125,7 +125,7 @@ export function withoutMutation<Outcome>(meeting: Meeting, decide: (meeting: Mee
   return outcome
 }
 
-/** The texts of unmasked text frames, one behind the other (RFC 6455, 5.2). */
+/** Returns the texts of consecutive unmasked text frames (RFC 6455, 5.2). */
 export function textsOf(bytes: Buffer): string[] {
   const texts: string[] = []
   for (let at = 0; at < bytes.length;) {

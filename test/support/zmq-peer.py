@@ -1,4 +1,4 @@
-"""ZeroMQ sockets for tests. Each line of stdin is a command as JSON, and is answered by a line."""
+"""ZeroMQ sockets for tests. Each line of stdin is a JSON command, and gets a one-line reply."""
 
 import json
 import sys
@@ -13,7 +13,7 @@ authenticator = None
 
 
 def authenticate(passwords=None, keys=None):
-    """Who may connect to servers: by passwords, or by the folder of their certificates, "*" for all."""
+    """Sets the clients that may connect: by password, or by a folder of certificates ("*" allows all)."""
     global authenticator
     if authenticator is None:
         authenticator = ThreadAuthenticator(context)
@@ -58,7 +58,7 @@ def count(name, topic, first, last):
 
 
 def receive(name, count, milliseconds):
-    """Returns the parts of the last one of so many messages, or null if they do not come."""
+    """Receives several messages and returns the parts of the last, or null if they do not arrive."""
     for _ in range(count):
         if not sockets[name].poll(milliseconds):
             return None

@@ -5,12 +5,12 @@ import { fileURLToPath } from 'node:url'
 import { tether } from '../../src/edge/tether.ts'
 import { scaledTimeout } from './timeouts.ts'
 
-// Debian's own Python has Debian's package; another one may come first in the path.
+// Debian's package is installed for Debian's own Python, but another Python may come first in the path.
 export const python = ['/usr/bin/python3', 'python3'].find(
   (python) => spawnSync(python, ['-c', 'import zmq.auth.thread']).status === 0,
 )
 
-/** Whether this machine has ZeroMQ for Python; where it has none, its tests have to be skipped. */
+/** Whether ZeroMQ for Python is installed. If not, its tests must be skipped. */
 export const hasZmq = python !== undefined
 
 export type ZmqSocket = Readonly<{
@@ -23,7 +23,10 @@ export type ZmqSocket = Readonly<{
 
 type Answer = { result?: unknown; error?: string }
 
-/** A process with real ZeroMQ sockets (libzmq, by Python). It is killed when the test's process ends, at the latest. */
+/**
+ * A process with real ZeroMQ sockets (libzmq, through Python). It is killed when the test's process ends, at
+ * the latest.
+ */
 export class ZmqPeer {
   readonly #child: ChildProcess
   readonly #waiting: ((answer: Answer) => void)[] = []
@@ -63,7 +66,7 @@ export class ZmqPeer {
     return this.#ask('count', { name, topic, first, last })
   }
 
-  /** The parts of the next message, or of the last one of so many, byte by byte; null where they do not come. */
+  /** Receives `count` messages, and returns the raw parts of the last one, or null if they do not arrive. */
   receive(name: string, count = 1, milliseconds = scaledTimeout(5000)): Promise<string[] | null> {
     return this.#ask('receive', { name, count, milliseconds })
   }

@@ -1,4 +1,4 @@
-"""A relay of ZeroMQ for tests: what is published to one port is sent to who subscribes at the other."""
+"""A ZeroMQ relay for tests: messages published to one port are sent to subscribers at the other."""
 
 import sys
 

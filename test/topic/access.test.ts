@@ -32,7 +32,7 @@ const publish = (body: object | string, token: string | null = member): Promise<
 
 const join = (token: string): Promise<TopicClient> => TopicClient.v1(plenum, `/ws/topics?token=${token}`)
 
-test('who asks for more gets what is allowed, and who asks for something else is refused', async () => {
+test('a subscription that is too broad gets the allowed topics, and one to other topics is refused', async () => {
   const stranger = await TopicClient.v1(plenum)
   const known = await join(member)
   const request = { type: 'subscribe', topics: ['#'] }
@@ -41,7 +41,7 @@ test('who asks for more gets what is allowed, and who asks for something else is
   assert.deepEqual([data?.topics, data?.prefixes], [['news.#', 'team.#'], ['club']])
   const refused = await known.ask({ type: 'subscribe', topics: ['*.secret'] })
   assert.match(refused.msg ?? '', /may not read "\*\.secret"/)
-  // An old page that asks for all goes on working.
+  // An old page that subscribes to everything keeps working.
   const old = new TopicClient(plenum, { path: `/?token=${member}` })
   await old.opened()
   old.say('__topic_subscribe__', '*')
@@ -58,14 +58,14 @@ test('who asks for more gets what is allowed, and who asks for something else is
   for (const client of [stranger, known, old]) client.leave()
 })
 
-test('an old page that asks for a forbidden topic stays, and gets the public one', async () => {
+test('an old page that subscribes to a forbidden topic stays connected, and gets the public one', async () => {
   const old = await TopicClient.old(plenum, 'team.a', 'news.')
   await publish({ topic: 'news.a', body: 'public' })
   await old.hears('public')
   old.leave()
 })
 
-test('a connection ends with its token, unless it shows a newer one; that takes away what it lacks', async () => {
+test('a connection closes when its token expires, unless it presents a newer one, which drops the topics it does not allow', async () => {
   const brief = await tokenFor({ topics: ['team.#'] }, 3)
   const [ends, stays] = [await join(brief), await join(brief)]
   await stays.ask({ type: 'subscribe', topics: ['team.a', 'team.b'] })
@@ -81,7 +81,7 @@ test('a connection ends with its token, unless it shows a newer one; that takes 
   stays.leave()
 })
 
-test('nobody becomes anonymous unnoticed: a token that is wrong is refused for public topics too', async () => {
+test('no client silently becomes anonymous: an invalid token is refused even for public topics', async () => {
   const wrong = {
     expired: await tokenFor({ topics: ['#'] }, -10),
     'of another key': await sign({ exp: 1e10, topics: ['#'] }, `${key}!`, 'HS256'),
@@ -105,7 +105,7 @@ test('nobody becomes anonymous unnoticed: a token that is wrong is refused for p
   assert.equal(await stranger.ended(), 4520)
 })
 
-test('an application publishes what its token and the server allow, and is told what became of it', async () => {
+test('an application can publish what its token and the server allow, and receives the outcome', async () => {
   for (const [status, body, token] of [
     [200, { topic: 'team.a', body: null }, member],
     [401, { topic: 'team.a', body: 1 }, null],

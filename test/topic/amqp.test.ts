@@ -37,7 +37,7 @@ async function shortStream(port: number): Promise<ShortStream> {
   }
 }
 
-/** Relays to the broker, but holds back all that it sends for `ms` from its first delivery on. Returns the port. */
+/** Relays to the broker, but holds back all its output for `ms` from its first delivery. Returns the port. */
 async function stallAtDelivery(port: number, ms: number, t: TestContext): Promise<number> {
   /** The class and method of basic.deliver. */
   const deliver = Buffer.from([0, 60, 0, 60])
@@ -80,7 +80,7 @@ sourceContract(
     ],
   },
   (place) => {
-    test('a certificate signs in without a password, and a message of Fedora’s gets its envelope', async () => {
+    test('a certificate authenticates without a password, and a Fedora message gets its envelope', async () => {
       const { sources, broker } = place()
       const read = (file: string): string => readFileSync(file, 'utf8')
       const { ca, cert, key } = broker.certificates
@@ -111,7 +111,7 @@ sourceContract(
       await doubtful.stop()
     })
 
-    test('a stream that is removed and made again is read as another one', async (t) => {
+    test('a stream that is deleted and recreated is read as a new stream', async (t) => {
       const { broker } = place()
       const connection = await connect(url(broker.port))
       t.after(() => connection.close())
@@ -140,7 +140,7 @@ sourceContract(
       assert.ok(before && after && before.tag !== after.tag)
     })
 
-    test('a stream is not taken for empty because its broker stalls', async (t) => {
+    test('a stream is not mistaken for empty when its broker stalls', async (t) => {
       const { broker } = place()
       const connection = await connect(url(broker.port))
       t.after(() => connection.close())
@@ -153,7 +153,7 @@ sourceContract(
       await source.stop()
     })
 
-    test('what cannot be read or published is said in words', async () => {
+    test('failures to read or publish are reported with a message', async () => {
       const { sources, broker } = place()
       const wrong = {
         '/none': 'the message bus has no such virtual host, or not for us',

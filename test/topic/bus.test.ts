@@ -12,7 +12,7 @@ import { hasZmq, ZmqPeer } from '../support/zmq-peer.ts'
 
 // These tests follow valid and invalid messages from publishers through the bus to readers.
 
-suite('messages of the bus', { skip: hasZmq ? false : 'python3-zmq is not installed' }, async () => {
+suite('messages from the bus', { skip: hasZmq ? false : 'python3-zmq is not installed' }, async () => {
   const peer = new ZmqPeer()
   const folder = await mkdtemp(join(tmpdir(), 'plenum-bus-'))
   after(async () => {
@@ -25,7 +25,9 @@ suite('messages of the bus', { skip: hasZmq ? false : 'python3-zmq is not instal
     bind: ['tcp://127.0.0.1:*'],
   })
 
-  /** A server that reads the publisher, by a name that Moksha refused, and clients of it. */
+  /**
+   * Starts a server that reads the publisher under a name that Moksha refused, and connects clients to it.
+   */
   async function serve(flags: string[], ...patterns: string[]) {
     const plenum = await startPlenum({
       database: 'none',
@@ -38,7 +40,7 @@ suite('messages of the bus', { skip: hasZmq ? false : 'python3-zmq is not instal
     return { plenum, clients }
   }
 
-  test('what cannot be told is left out and counted, and keeps nobody from what comes behind it', async () => {
+  test('invalid messages are dropped and counted, and do not block later ones', async () => {
     const { plenum, clients } = await serve(['-topic-maxbody', '1'], '*', 'a', 'b')
     const bad = ['{"secret":NaN}', '{', '', 'secret']
     for (const body of bad) await peer.send('bus', 'a', body)
@@ -70,7 +72,7 @@ suite('messages of the bus', { skip: hasZmq ? false : 'python3-zmq is not instal
     assert.ok(!plenum.stderr.join().includes('secret'))
   })
 
-  test('bodies may be any text, lose keys that nobody needs, and patterns may be whole topics', async () => {
+  test('bodies can be any text, unneeded keys can be stripped, and patterns can match whole topics', async () => {
     const { clients } = await serve(['-topic-body', 'text', '-topic-strict'], 'a', 'a.*', 'a.b*')
     await peer.send('bus', 'a.b', 'no JSON')
     await peer.send('bus', 'a', 'whole')
@@ -86,7 +88,7 @@ suite('messages of the bus', { skip: hasZmq ? false : 'python3-zmq is not instal
     assert.deepEqual(stripping.clients[0]?.bodies, [{ msg: { signature: 1 } }])
   })
 
-  test('with -topic-verify only what is signed is told', async () => {
+  test('with -topic-verify only signed messages are delivered', async () => {
     const { cert, key } = makeCertificate(folder)
     const { plenum, clients } = await serve(['-topic-verify', cert], '*')
     const message = { i: 1, topic: 'a' }

@@ -30,7 +30,7 @@ async function hearTopics(listen: string, path: string, certificate?: Buffer): P
   client.leave()
 }
 
-test('at / are the chat and topics, told apart by the key of a session; at an address of their own only topics', async () => {
+test('/ serves chat and topics, distinguished by a session key; the dedicated address serves only topics', async () => {
   const own = `127.0.0.1:${await freePort()}`
   const plenum = await startPlenum({
     database: db.url,
@@ -57,7 +57,7 @@ test('at / are the chat and topics, told apart by the key of a session; at an ad
   }
 })
 
-test('with -tlscert the address of their own speaks TLS too', async (t) => {
+test('with -tlscert the dedicated address uses TLS too', async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'plenum-topic-tls-'))
   t.after(() => rm(folder, { recursive: true }))
   const { cert, key } = makeCertificate(folder, 'ec')
@@ -71,7 +71,7 @@ test('with -tlscert the address of their own speaks TLS too', async (t) => {
   await hearTopics(own, '/', certificate)
 })
 
-test('without a chat a session’s key means nothing', async () => {
+test('without a chat, a session key is ignored', async () => {
   const plenum = await startPlenum({ database: 'none', flags: topics })
   try {
     await hearTopics(plenum.listen, '/?session_key=x')
@@ -80,7 +80,7 @@ test('without a chat a session’s key means nothing', async () => {
   }
 })
 
-test('without a database there are topics alone, and who asks for more is told', async () => {
+test('without a database only topics are served, and enabling more gives an error', async () => {
   for (const [flags, words] of [
     [[...topics, '-chat'], /-chat needs a database/],
     [[...topics, '-document'], /-document needs a database/],

@@ -16,7 +16,7 @@ after(() => plenum.kill())
 const read = (query: string, headers: Record<string, string> = {}): EventReader =>
   new EventReader(plenum.url(`/topics/events?${query}`), headers)
 
-test('many patterns are read by one connection, each message once, whatever is between its lines', async () => {
+test('one connection reads many patterns, and gets each message once, whatever line breaks it contains', async () => {
   const reader = read('topic=a.%23&topic=a.*&topic=b&prefix=a.x', { origin: site })
   assert.equal((await reader.tells('replay')).data, 'live')
   const first = (await reader.tells('replay')).id
@@ -50,7 +50,7 @@ test('many patterns are read by one connection, each message once, whatever is b
   reader.close()
 })
 
-test('a browser that comes back gets what it has missed, and is told when something is lost', async () => {
+test('a browser that reconnects gets the messages it missed, and is notified of any loss', async () => {
   const reader = read('topic=back')
   const { id: beginning } = await reader.tells('replay')
   publisher.say('back', 1)
@@ -75,7 +75,7 @@ test('a browser that comes back gets what it has missed, and is told when someth
   for (const each of [back, page]) each.close()
 })
 
-test('only what will never be otherwise is refused by a status', async () => {
+test('only permanent failures are refused with an HTTP status', async () => {
   for (const [query, headers, status] of [
     ['', {}, 400],
     ['topic=a.%23.b', {}, 400],
@@ -101,7 +101,7 @@ test('only what will never be otherwise is refused by a status', async () => {
   }
 })
 
-test('a page of another site may ask whether it may read', async () => {
+test("another site's page can ask whether it may read", async () => {
   const answer = await fetch(plenum.url('/topics/events'), { method: 'OPTIONS', headers: { origin: site } })
   assert.equal(answer.status, 204)
   assert.equal(answer.headers.get('access-control-allow-origin'), site)

@@ -4,8 +4,8 @@ import { isLong } from '../support/long-form.ts'
 import { hears, isUp, playFlood, playOrder, publishAll, type Tools } from '../support/source-contract.ts'
 import { type RemoteSource, SourceProcess } from '../support/source-process.ts'
 
-// `local:` plays those parts of the source contract that need no connection. It hears only what it publishes
-// itself, and refuses to publish what other sources would hold back or drop.
+// These tests run the parts of the source contract that need no connection against `local:`. It receives only
+// what it publishes itself, and refuses to publish what other sources would hold back or drop.
 
 const sources = await SourceProcess.start()
 after(() => sources.kill())
@@ -23,11 +23,11 @@ async function open(options = {}): Promise<Tools & { source: RemoteSource }> {
   }
 }
 
-test('messages come in their order, byte for byte, and are confirmed', async () => playOrder(await open()))
+test('messages arrive in order, byte for byte, and are confirmed', async () => playOrder(await open()))
 
-if (isLong) test('of 100,000 messages none is lost', async () => playFlood(await open()))
+if (isLong) test('none of 100,000 messages is lost', async () => playFlood(await open()))
 
-test('nothing is taken while it pauses, when it is too large, or after the end', async () => {
+test('a message is refused while the source is paused, when it is too large, or after the source is closed', async () => {
   const { source, publish } = await open({ maxBodyBytes: 6 })
   source.pause()
   source.pause()

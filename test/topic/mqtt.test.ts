@@ -15,10 +15,10 @@ sourceContract(
     kinds: [{ name: 'topics', url, retains: false, waits: false }],
   },
   (place) => {
-    test('mqtts speaks TLS, with a broker that it trusts', () =>
+    test('mqtts connects over TLS to a trusted broker', () =>
       playTls(place(), url(place().broker.tlsPort, 'secure').replace('mqtt:', 'mqtts:')))
 
-    test('a topic with a wildcard is refused, and costs nobody the connection', async () => {
+    test('a topic with a wildcard is refused, without closing any connection', async () => {
       const source = await place().open(url(place().broker.port, 'a/+/c'))
       const refusal = { text: 'MQTT has no such topics', again: false }
       assert.deepEqual(await source.publish(['a/#', '1']), refusal)

@@ -47,7 +47,7 @@ sourceContract(
     ],
   },
   (place) => {
-    test('who may not publish is told so', async () => {
+    test('a user without permission to publish gets an error', async () => {
       const { broker } = place()
       const reader = await place().open(url(broker.port, undefined, 'reader'))
       const refusal = { text: 'the message bus does not let us publish there', again: false }
@@ -65,7 +65,7 @@ sourceContract(
       })
     })
 
-    test('what a filter leaves out is no gap', async () => {
+    test('messages that a filter skips are not reported as a gap', async () => {
       const { broker } = place()
       const source = await place().open(`${url(broker.port)}?stream=log&subject=plenum.odd`)
       const all = Array.from({ length: 40 }, (_, n): [string, string] => [
@@ -84,7 +84,7 @@ sourceContract(
       await source.stop()
     })
 
-    test('nobody publishes to subjects by which the server is managed', async () => {
+    test("nobody can publish to the server's management subjects", async () => {
       const { broker } = place()
       for (const rest of ['?subject=plenum.quiet', '?stream=log']) {
         const source = await place().open(url(broker.port) + rest)
@@ -96,7 +96,7 @@ sourceContract(
       }
     })
 
-    test('a connection that stands too late takes nothing from the one that stands', async (t) => {
+    test('a connection that is established too late does not disturb the active one', async (t) => {
       const { broker } = place()
       const credentials = { user: 'plenum', password: 'secret word', credentials: null, tls: null }
       const dial = async () => {

@@ -50,7 +50,7 @@ sourceContract(
     ],
   },
   (place) => {
-    test('whoever comes back gets what they have missed of a stream, also on a node that has just started', async (t) => {
+    test('a client that reconnects gets the stream messages it missed, even on a node that has just started', async (t) => {
       const flags = ['-topic', url(place().broker.port, 'stream=missed'), '-topic-publish', '#']
       const serve = async () => {
         const plenum = await startPlenum({ database: 'none', flags })
@@ -73,10 +73,10 @@ sourceContract(
       }
     })
 
-    test('the newest entries are read at the start, each at a place of its own', async () => {
+    test('the newest entries are read at startup, each with its own sequence number', async () => {
       const { port } = place().broker
       const now = Date.now()
-      // Redis counts on like this where its clock was set back.
+      // Redis generates ids like these after its clock is set back.
       const ids = Array.from({ length: 250 }, (_, n) => `${now}-${2000 + n}`)
       const commands = [...ids, `${now + 1}-0`].map((id) => ['XADD', 'crowded', id, 'topic', 'a', 'body', id])
       await order(port, commands)
@@ -94,10 +94,10 @@ sourceContract(
       }
     })
 
-    test('rediss speaks TLS, with a broker that it trusts', () =>
+    test('rediss connects over TLS to a trusted broker', () =>
       playTls(place(), url(place().broker.tlsPort, 'channel=secure').replace('redis:', 'rediss:')))
 
-    test('nobody publishes to channels of Redis itself', async () => {
+    test("nobody can publish to Redis's own channels", async () => {
       const source = await place().open(url(place().broker.port, 'channel=quiet'))
       for (const topic of ['__sentinel__:hello', '__keyspace@0__:a'])
         assert.deepEqual(await source.publish([topic, '1']), {

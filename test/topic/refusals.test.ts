@@ -16,7 +16,10 @@ let pings = 0
 reader.ws.on('ping', () => pings++)
 after(() => plenum.kill())
 
-/** Asks for a websocket; `answered` says after how many pings to the reader the refusal came, null while it waits. */
+/**
+ * Requests a websocket. `answered` returns how many pings the reader got before the refusal, or null while it
+ * is pending.
+ */
 async function ask(): Promise<{ answered: () => number | null; text: () => string }> {
   const connection = await openRaw(plenum.port)
   let text = ''
@@ -48,7 +51,7 @@ const unwelcome = await Promise.all(
   }),
 )
 
-test('who is refused waits for that; where too many wait the oldest is answered', async () => {
+test('a refusal is delayed; when too many are pending, the oldest is sent', async () => {
   const first = await ask()
   await until('it is answered', () => first.answered() !== null, 10_000)
   assert.match(first.text(), /^HTTP\/1\.1 503 /)
@@ -63,7 +66,7 @@ test('who is refused waits for that; where too many wait the oldest is answered'
   assert.match(body, /^plenum_topic_refused_total\{reason="full"\} 12$/m)
 })
 
-test('an old client is refused without a good token, and any client from another site', async () => {
+test('an old client without a valid token is refused, as is any client from another site', async () => {
   for (const { status, connection } of unwelcome) {
     await until('it is answered', () => connection.received.length > 0, 10_000)
     assert.match(connection.received.toString(), new RegExp(`^HTTP/1.1 ${status} `))

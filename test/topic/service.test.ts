@@ -35,7 +35,7 @@ const config: Omit<TopicConfig, 'source'> = {
 /** More than the broker sends for one request. */
 const retained = 600
 
-suite('the start, the health and the stop of the door', { skip: !hasNats && 'no nats-server here' }, () => {
+suite("the door's startup, health and shutdown", { skip: !hasNats && 'no nats-server here' }, () => {
   let broker: Broker
   let connection: NatsConnection
   before(async () => {
@@ -66,7 +66,7 @@ suite('the start, the health and the stop of the door', { skip: !hasNats && 'no 
     return { service, time, isUp }
   }
 
-  test('what a stream retains is no news, even to readers who came before the broker', async (t) => {
+  test("a stream's retained messages are not delivered as new, even to readers that connected before the broker was up", async (t) => {
     await fill('late')
     const port = await freePort()
     const { service, time, isUp } = await open(t, port, 'stream=late')
@@ -103,7 +103,7 @@ suite('the start, the health and the stop of the door', { skip: !hasNats && 'no 
     )
   })
 
-  test('a stop fails the health check while readers stay, and then ends them one after another', async (t) => {
+  test('on shutdown the health check fails while readers are still connected, then they are disconnected one by one', async (t) => {
     const { service, isUp } = await open(t, broker.port, 'subject=quiet')
     await until('it is up', isUp)
     const clients = [1, 2, 3].map(() => new Client(service.topics))
@@ -118,7 +118,7 @@ suite('the start, the health and the stop of the door', { skip: !hasNats && 'no 
     assert.deepEqual(ends(), [1012, 1012, 1012])
   })
 
-  test('the health check fails after 30 s without the bus, and passes once that is back', async (t) => {
+  test('the health check fails after 30 s without the bus, and passes once the bus is back', async (t) => {
     const port = await freePort()
     let proxy = await openTcpProxy(broker.port, port)
     t.after(() => proxy.close())

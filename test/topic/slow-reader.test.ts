@@ -9,7 +9,7 @@ const plenum = await startPlenum({
 })
 after(() => plenum.kill())
 
-test('who does not read costs a megabyte at most, holds up nobody, and has missed nothing when they read again', async () => {
+test('a client that does not read costs at most a megabyte, blocks nobody, and has missed nothing when it resumes', async () => {
   const [slow, other, publisher] = [
     await TopicClient.v1(plenum),
     await TopicClient.v1(plenum),
@@ -17,7 +17,7 @@ test('who does not read costs a megabyte at most, holds up nobody, and has misse
   ]
   for (const client of [slow, other]) await client.ask({ type: 'subscribe', topics: ['#'] })
   slow.ws.pause()
-  // More than both ends' kernel takes for them.
+  // More than the kernel buffers at both ends can hold.
   const all = Array.from({ length: 400 }, (_, n) => `${n} ${'x'.repeat(60_000)}`)
   for (const body of all) {
     publisher.say('long', body)

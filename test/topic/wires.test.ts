@@ -15,7 +15,7 @@ after(() => plenum.kill())
 
 let last = 0
 
-/** Publishes to each of these topics, each test below a topic of its own; returns what was said. */
+/** Publishes to each of these topics, and returns the bodies sent. Each test uses its own topic prefix. */
 function publish(...topics: string[]): number[] {
   return topics.map((topic) => {
     publisher.say(topic, ++last)
@@ -29,8 +29,8 @@ async function settle(...clients: TopicClient[]): Promise<void> {
   for (const client of clients) await client.hears(mark)
 }
 
-suite("Moksha's wire", () => {
-  test('one gets what begins like a pattern, once, and nothing else', async () => {
+suite("Moksha's protocol", () => {
+  test('a client gets each message whose topic starts with one of its patterns once, and nothing else', async () => {
     const cases: [patterns: string[], places: number[]][] = [
       [['*'], [0, 1, 2, 3]],
       [[''], [0, 1, 2, 3]],
@@ -56,7 +56,7 @@ suite("Moksha's wire", () => {
     for (const client of clients) client.leave()
   })
 
-  test('what one no longer wants does not come, and what cannot be understood hurts nobody', async () => {
+  test('unsubscribed topics are no longer delivered, and malformed frames do no harm', async () => {
     const client = await TopicClient.old(plenum, 'two', 'mark')
     const nonsense = [
       '',
@@ -81,7 +81,7 @@ suite("Moksha's wire", () => {
     client.leave()
   })
 
-  test('what txWS could not do: fragments, pings, header names of any case, subprotocols of others', async () => {
+  test('the server handles what txWS could not: fragments, pings, header names in any case, foreign subprotocols', async () => {
     const headers = {
       Host: null,
       Connection: null,
@@ -107,7 +107,7 @@ suite("Moksha's wire", () => {
     raw.connection.socket.destroy()
   })
 
-  test('a silent client is pinged, and a frame without end is not read', async () => {
+  test('a silent client is pinged, and an endless frame is not read', async () => {
     const client = await TopicClient.old(plenum)
     let isPinged = false
     client.ws.once('ping', () => (isPinged = true))
@@ -118,9 +118,9 @@ suite("Moksha's wire", () => {
     client.leave()
   })
 
-  test('200 patterns are taken at once; who goes on like that is not heard', async () => {
+  test('a burst of 200 patterns is accepted, and further ones at that rate are ignored', async () => {
     const client = await TopicClient.old(plenum, 'mark')
-    // Half of them are the others again.
+    // Half of them are duplicates.
     for (let index = 0; index < 190; index++) client.say('__topic_subscribe__', `five.${index % 95}.`)
     await client.isHeard()
     for (let index = 0; index < 100; index++) client.say('__topic_subscribe__', `six.${index}`)
@@ -134,7 +134,7 @@ suite("Moksha's wire", () => {
 })
 
 suite('plenum.v1', () => {
-  test('one is told what is in force, what is wrong, and how far one is', async () => {
+  test('a client is informed of the settings in force, of errors, and of its position', async () => {
     const client = await TopicClient.v1(plenum)
     const [welcome] = client.frames
     assert.equal(welcome?.type, 'welcome')
@@ -170,7 +170,7 @@ suite('plenum.v1', () => {
     client.leave()
   })
 
-  test('commands that are wrong are refused under their id, and the next one works', async () => {
+  test('invalid commands are refused with their id, and the next command works', async () => {
     const client = await TopicClient.v1(plenum)
     const wrong: [command: object, msg: RegExp][] = [
       [{}, /type/],
@@ -199,7 +199,7 @@ suite('plenum.v1', () => {
     client.leave()
   })
 
-  test('who comes back by a cursor gets what was missed, once, before what is new', async () => {
+  test('a client that reconnects with a cursor gets the messages it missed once, before new ones', async () => {
     const client = await TopicClient.v1(plenum)
     await client.ask({ type: 'subscribe', topics: ['eleven.#'] })
     const [first] = publish('eleven')
@@ -222,7 +222,7 @@ suite('plenum.v1', () => {
     back.leave()
   })
 
-  test('too much at once is refused, to be sent again', async () => {
+  test('commands beyond the burst limit are refused as retryable', async () => {
     const client = await TopicClient.v1(plenum)
     for (let count = 0; count < 250; count++) client.ws.send('{"type":"unsubscribe","id":"x"}')
     await until('it is refused', () => client.frames.some(({ again }) => again === true))
@@ -231,7 +231,7 @@ suite('plenum.v1', () => {
   })
 })
 
-test('a restart is told first by the health check, then by a code, and to old clients by the end', async () => {
+test('a restart is signalled first by the health check, then by a close code, and to old clients by a plain disconnect', async () => {
   const other = await startPlenum({ database: 'none', flags: ['-topic', 'local:'] })
   const clients = [await TopicClient.old(other, '*'), await TopicClient.v1(other)]
   const health = async (): Promise<number> => (await other.get('/topics/health')).status

@@ -26,14 +26,14 @@ const options = {
   clock: () => performance.now(),
 }
 
-suite('a subscriber of ZeroMQ', { skip: hasZmq ? false : 'python3-zmq is not installed' }, () => {
+suite('a ZeroMQ subscriber', { skip: hasZmq ? false : 'python3-zmq is not installed' }, () => {
   const peer = new ZmqPeer()
   const ends: (() => unknown)[] = [() => peer.stop()]
   after(async () => {
     for (const end of ends) await end()
   })
 
-  /** Subscribes, and notes what a hub would be told. */
+  /** Subscribes, and records what a hub would receive. */
   async function subscribe(url: string, others: Partial<SourceOptions> = {}) {
     const source = await openSource(parseSourceUrl(`zmq://${url}`), { ...options, ...others })
     const heard: string[] = []
@@ -58,7 +58,7 @@ suite('a subscriber of ZeroMQ', { skip: hasZmq ? false : 'python3-zmq is not ins
     return { source, heard, told, troubles, hears, isUp }
   }
 
-  /** A publisher, and its port. It knows who has subscribed. */
+  /** Opens a publisher that tracks its subscribers, and returns its port. */
   async function publisher(
     name: string,
     socketOptions: Record<string, string | number> = {},
@@ -71,7 +71,7 @@ suite('a subscriber of ZeroMQ', { skip: hasZmq ? false : 'python3-zmq is not ins
     return port
   }
 
-  test('messages come whole and in order, those it has asked for', async () => {
+  test('the subscribed messages arrive complete and in order', async () => {
     const port = await publisher('plain')
     const all = await subscribe(`localhost:${port}`)
     const some = await subscribe(`127.0.0.1:${port}?prefix=a.`)
@@ -95,7 +95,7 @@ suite('a subscriber of ZeroMQ', { skip: hasZmq ? false : 'python3-zmq is not ins
     assert.deepEqual([sum('large'), sum('parts')], [1, 2])
   })
 
-  test('PLAIN: the password opens, another one is told as trouble', async () => {
+  test('PLAIN: the right password is accepted, and a wrong one is reported as a problem', async () => {
     await peer.authenticate({ passwords: { fedora: 'p@ss' } })
     const port = await publisher('password', { PLAIN_SERVER: 1 })
     const right = await subscribe(`fedora:p%40ss@127.0.0.1:${port}`)
@@ -116,7 +116,7 @@ suite('a subscriber of ZeroMQ', { skip: hasZmq ? false : 'python3-zmq is not ins
     assert.doesNotMatch(wrong.troubles.join(), /fedora|pass@/)
   })
 
-  test('publishers may connect to it, by a password if it has one', async () => {
+  test('publishers can connect to the subscriber, with a password if it has one', async () => {
     const port = await freePort()
     const relay = await subscribe(`fedora:secret@?bind=127.0.0.1:${port}`)
     await relay.isUp()
@@ -142,7 +142,7 @@ suite('a subscriber of ZeroMQ', { skip: hasZmq ? false : 'python3-zmq is not ins
     for (const name of ['second', 'stranger']) await peer.close(name)
   })
 
-  test('CURVE: keys open, either way', async () => {
+  test('CURVE: keys authenticate in either direction', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'plenum-zmq-'))
     ends.push(() => rm(folder, { recursive: true }))
     const [ours, theirs] = await peer.certificates(folder, ['ours', 'theirs', 'others'])
@@ -173,7 +173,7 @@ suite('a subscriber of ZeroMQ', { skip: hasZmq ? false : 'python3-zmq is not ins
     assert.match(wrong.troubles.join(), /refuses our key, or has another one/)
   })
 
-  test('a publisher that hangs up on silent subscribers does not on this one', async () => {
+  test('a publisher that disconnects silent subscribers keeps this one', async () => {
     const limit = scaledTimeout(200)
     const port = await publisher('pings', { HEARTBEAT_IVL: 40, HEARTBEAT_TIMEOUT: limit })
     const { told, hears, isUp } = await subscribe(`127.0.0.1:${port}`)
@@ -185,7 +185,7 @@ suite('a subscriber of ZeroMQ', { skip: hasZmq ? false : 'python3-zmq is not ins
     assert.deepEqual(told, ['up'])
   })
 
-  test('of a thousand endpoints the dead ones do not hold up the others', async () => {
+  test('among a thousand endpoints, dead ones do not block the others', async () => {
     const mute: Server = createServer(() => {}).listen(0)
     ends.push(() => mute.close())
     await once(mute, 'listening')
@@ -206,7 +206,7 @@ suite('a subscriber of ZeroMQ', { skip: hasZmq ? false : 'python3-zmq is not ins
     await source.stop()
   })
 
-  test('what is published goes to the relay, and is confirmed when it has been read', async (t) => {
+  test('a published message goes to the relay, and is confirmed once it has been read', async (t) => {
     const port = await publisher('out')
     const [relay = 0] = await peer.open('relay', {
       kind: 'SUB',

@@ -4,7 +4,7 @@ import { TokenBucket } from '../../hub/rate.ts'
 import { viewOf } from '../view.ts'
 import { DocumentOwner } from './owner.ts'
 
-test('snapshots count toward the limit of the bus, because a mere join can ask for all keys', async () => {
+test('snapshots count toward the bus limit, because a mere join can ask for all keys', async () => {
   const value = Buffer.alloc(100_000)
   const keys = [{ name: Buffer.from('long'), value, version: 1 }]
   const view = viewOf({ number: '1', counted: false, length: 0, keys })

@@ -3,13 +3,13 @@ import { test } from 'node:test'
 import { begin, openNode, pass, time } from '../../../test/support/simulated-nodes.ts'
 import { MemoryBus } from '../memory-bus.ts'
 
-test('a new owner holds deadlines back until it has what the followers had kept', async (t) => {
+test('a new owner defers deadlines until it has received what the followers had kept', async (t) => {
   const { database, medium } = begin(t)
   const [first, ...others] = [1, 2, 3].map((number) => openNode(database, number, new MemoryBus(medium)))
   await pass(5000)
   assert.equal(first?.room.isCatchingUp, false)
   first?.kill()
-  // It only hangs, so both of the others take the room by force.
+  // It only hangs, so both other nodes take the room by force.
   database.living.add(1)
   for (const node of others) node.say(`at ${node.number}`)
   const hasCaughtUp = (): boolean => others.some(({ room }) => room.isOwner && !room.isCatchingUp)
@@ -18,7 +18,7 @@ test('a new owner holds deadlines back until it has what the followers had kept'
   assert.deepEqual(database.words.map(({ text }) => text).toSorted(), ['at 2', 'at 3'])
 })
 
-test('an owner holds deadlines back when it wakes, before its first tick too, and when it drains', async (t) => {
+test('an owner defers deadlines when it wakes, even before its first tick, and when it drains', async (t) => {
   const { database, medium } = begin(t)
   const { room } = openNode(database, 1, new MemoryBus(medium))
   await pass(5000)
@@ -32,7 +32,7 @@ test('an owner holds deadlines back when it wakes, before its first tick too, an
   assert.equal(room.isCatchingUp, true)
 })
 
-test('an owner that hears no follower holds deadlines back until they could take the room, and not for ever', async (t) => {
+test('an owner that hears from no follower defers deadlines until they could take the room, but not for ever', async (t) => {
   const { database, medium } = begin(t)
   const buses = [new MemoryBus(medium), new MemoryBus(medium)]
   const [owner] = buses.map((bus, n) => openNode(database, n + 1, bus))

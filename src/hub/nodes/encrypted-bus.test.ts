@@ -20,7 +20,7 @@ function listen(bus: EncryptedBus, topic: string): string[] {
   return heard
 }
 
-test('a text arrives whole, however long it is and whoever else speaks', async () => {
+test('a text arrives whole, however long it is and whoever else is publishing', async () => {
   const bus = new MemoryBus()
   const [one, other] = [open(bus, 1), open(bus, 2)]
   const heard = listen(one, 'room')
@@ -35,7 +35,7 @@ test('a text arrives whole, however long it is and whoever else speaks', async (
   assert.deepEqual(heard.toSorted(), [`1 ${long}`, `1 ${long}2`, '2 '].toSorted())
 })
 
-test('who has not the key neither reads nor says anything, nor says again elsewhere what was said', async () => {
+test('a party without the key cannot read messages, publish them, or replay them elsewhere', async () => {
   const bus = new MemoryBus()
   const dropped: string[] = []
   const ours = open(bus, 1, { dropped: (why) => void dropped.push(why) })
@@ -71,7 +71,7 @@ test('who has not the key neither reads nor says anything, nor says again elsewh
   assert.deepEqual(dropped, Array(6).fill('key'), 'each of it is counted')
 })
 
-test('what is said in another version is counted, and not heard; nor is the other version disturbed by ours', async () => {
+test('messages of another version are counted but not delivered, and ours do not disturb that version', async () => {
   const bus = new MemoryBus()
   const dropped: string[] = []
   const count = (whose: string) => (why: string) => void dropped.push(`${whose}: ${why}`)

@@ -66,7 +66,7 @@ function open() {
   }
 }
 
-test('nodes that ask how a room is are told together', async () => {
+test('nodes that request a room’s view are answered together', async () => {
   const { owner, told, alone } = open()
   for (const node of [2, 2, 3, 2]) owner.receive(node, { type: 'attach', mark: 0 })
   assert.equal(alone.length, 1)
@@ -80,7 +80,7 @@ test('nodes that ask how a room is are told together', async () => {
   ])
 })
 
-test('what a node asks for is done in its order, once, and not before all that came before it', () => {
+test('a node’s jobs are done in order, once each, and never before all earlier ones', () => {
   const { owner, directMessages, pushed, say } = open()
   say(2, 0, [1, 'a'])
   assert.deepEqual(directMessages.splice(0), [[2, 'attachAgain']], 'who it is has to be known first')
@@ -102,7 +102,7 @@ test('what a node asks for is done in its order, once, and not before all that c
   assert.deepEqual(pushed, ['a', 'b', 'c'])
 })
 
-test('nothing is told where nobody listens; how far it is is said once more', () => {
+test('nothing is published if no node listens; the latest sequence number is repeated once', () => {
   const { owner, told, numbers, publish } = open()
   publish('unheard')
   owner.flush()

@@ -9,7 +9,7 @@ function open(...jobs: string[]): Pending<string> {
   return pending
 }
 
-test('what waits is sent once to each owner; who is here comes before what they have asked for', () => {
+test('pending jobs are sent once to each owner; the report of who is connected precedes their jobs', () => {
   const pending = open('a', 'b')
   assert.deepEqual(pending.takeUnsent(), {
     after: 0,
@@ -34,7 +34,7 @@ test('what waits is sent once to each owner; who is here comes before what they 
   })
 })
 
-test('what has no answer is asked for again after 4 s, then ever more seldom, until something is finished', () => {
+test('unanswered jobs are resent after 4 s, then less and less often, until one is finished', () => {
   const pending = open('a', 'b')
   const late = (until: number): number[] =>
     Array.from({ length: until / 1000 + 1 }, (_, second) => second * 1000).filter((now) =>
@@ -47,7 +47,7 @@ test('what has no answer is asked for again after 4 s, then ever more seldom, un
   assert.equal(pending.isLate(90_000), false, 'nothing waits')
 })
 
-test('its end is heard of when all is finished, or taken back', async () => {
+test('empty() resolves when all jobs are finished or taken back', async () => {
   for (const end of [
     (pending: Pending<string>) => pending.finished([1, 2], 0),
     (pending: Pending<string>) => void pending.takeAll(),

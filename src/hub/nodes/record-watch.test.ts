@@ -26,7 +26,7 @@ async function open(t: TestContext) {
   return { database, way, owner, follower, look }
 }
 
-test('a follower that stays behind the record attaches again, though the bus has shown no gap', async (t) => {
+test('a follower that stays behind the record attaches again, even though the bus showed no gap', async (t) => {
   const { way, owner, follower, look } = await open(t)
   way.holds = ['room.1']
   owner.say('a')
@@ -38,7 +38,7 @@ test('a follower that stays behind the record attaches again, though the bus has
   assert.deepEqual(follower.words, ['a'])
 })
 
-test('a line that the owner does not know of costs one snapshot', async (t) => {
+test('a line that the owner does not know about costs one snapshot', async (t) => {
   const { database, follower, look } = await open(t)
   database.words.push({ name: null, text: 'of another program', from: 0 })
   for (let n = 0; n < 6; n++) await look()

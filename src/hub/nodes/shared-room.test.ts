@@ -13,7 +13,7 @@ import {
 import { type Bus, type BusMessage, type BusSubscriber } from '../bus.ts'
 import { MemoryBus } from '../memory-bus.ts'
 
-/** A bus that loses some of what it carries without a word, and carries some of it twice. */
+/** A bus that silently drops some messages and duplicates others. */
 class BadBus implements Bus {
   readonly maxBodyBytes: number
   readonly #bus: MemoryBus
@@ -37,7 +37,7 @@ class BadBus implements Bus {
   }
 }
 
-test('what is said at any node is stored by the owner, and told at all; a lone one is told of nobody', async (t) => {
+test('a line sent at any node is stored by the owner and announced on all nodes', async (t) => {
   const { database, medium } = begin(t)
   const first = openNode(database, 1, new MemoryBus(medium))
   await turns()
@@ -49,12 +49,12 @@ test('what is said at any node is stored by the owner, and told at all; a lone o
   assert.equal(second.room.isOwner, false)
   assert.deepEqual(first.words, second.words)
   assert.deepEqual(new Set(first.words), new Set(['a', 'b']))
-  // Whose answer it is the door finds by the connection.
+  // The door finds an answer's recipient by the connection.
   assert.deepEqual(second.answered, ['b'])
   assert.ok(first.answered.includes('a'))
 })
 
-test('a node that is killed is followed by another, and what it was asked for is done once', async (t) => {
+test('another node takes over from a killed one, and the jobs sent to the killed node are done once', async (t) => {
   const { database, medium } = begin(t)
   const nodes = [1, 2, 3].map((number) => openNode(database, number, new MemoryBus(medium)))
   await pass(3000)
@@ -79,7 +79,7 @@ test('the connections of a node that dies before its first heartbeat are lost', 
   assert.deepEqual(owner?.lostNodes, new Set([2]))
 })
 
-test('a room is taken over within 1.5 s where somebody waits', async (t) => {
+test('a room is taken over within 1.5 s if somebody is waiting', async (t) => {
   const { database, medium } = begin(t)
   const [owner, other] = [1, 2].map((number) => openNode(database, number, new MemoryBus(medium)))
   await pass(3000)
@@ -89,7 +89,7 @@ test('a room is taken over within 1.5 s where somebody waits', async (t) => {
   assert.deepEqual(other?.words, ['waits'])
 })
 
-test('what is just being stored when another node takes the room over is stored once', async (t) => {
+test('a line that is being stored when another node takes the room over is stored once', async (t) => {
   begin(t)
   for (let delay = 0; delay < 12; delay++) {
     const { database, medium } = { database: new Database(), medium: new Set<MemoryBus>() }
@@ -108,7 +108,7 @@ test('what is just being stored when another node takes the room over is stored 
   }
 })
 
-test('a room goes to where its people are, and what they say meanwhile is stored once', async (t) => {
+test('a room moves to the node where its people are, and lines sent meanwhile are stored once', async (t) => {
   const { database, medium } = begin(t)
   const [first, second] = [1, 2].map((number) => openNode(database, number, new MemoryBus(medium)))
   await pass(5000)
@@ -127,7 +127,7 @@ test('a room goes to where its people are, and what they say meanwhile is stored
   assert.deepEqual(second?.words, texts)
 })
 
-test('what concerns an owner alone is not handed on', async (t) => {
+test('jobs that concern only an owner are not forwarded', async (t) => {
   const { database, medium } = begin(t)
   const [first, second] = [1, 2].map((number) => openNode(database, number, new MemoryBus(medium)))
   await pass(3000)
@@ -144,7 +144,7 @@ test('what concerns an owner alone is not handed on', async (t) => {
   )
 })
 
-test('a node that has lost its rooms lets its clients go when it has heard nobody for 10 s, and not before', async (t) => {
+test('a node that has lost its rooms disconnects its clients after hearing from nobody for 10 s, and not before', async (t) => {
   const { database, medium } = begin(t)
   const bus = new MemoryBus(medium)
   const [first] = [openNode(database, 1, bus), openNode(database, 2, new MemoryBus(medium))]
@@ -161,7 +161,7 @@ test('a node that has lost its rooms lets its clients go when it has heard nobod
   assert.ok((first.unreached[0] ?? 0) >= movedAt + 10_000)
 })
 
-test('nodes that were halted neither take rooms from each other nor let their clients go when they wake', async (t) => {
+test('nodes that were suspended neither take rooms from each other nor disconnect their clients when they wake', async (t) => {
   const { database, medium } = begin(t)
   const bus = new MemoryBus(medium)
   const nodes = [openNode(database, 1, new MemoryBus(medium)), openNode(database, 2, bus)]
@@ -178,7 +178,7 @@ test('nodes that were halted neither take rooms from each other nor let their cl
   for (const { unreached } of nodes) assert.deepEqual(unreached, [])
 })
 
-test('an owner that is stopped gives the room up at once; one that hangs loses it, and follows when it wakes', async (t) => {
+test('a stopped owner gives up the room immediately; one that hangs loses it, and becomes a follower when it wakes', async (t) => {
   const { database, medium } = begin(t)
   const [first, second] = [1, 2].map((number) => openNode(database, number, new MemoryBus(medium)))
   await pass(3000)
@@ -187,7 +187,7 @@ test('an owner that is stopped gives the room up at once; one that hangs loses i
   assert.equal(second?.room.isOwner, true)
   const third = openNode(database, 3, new MemoryBus(medium))
   await pass(1000)
-  // It has been taken over by force, and does not know it.
+  // Its room has been taken over by force, and it does not know that.
   database.claim(3, true)
   second?.say('late')
   await pass(6000)
@@ -196,7 +196,7 @@ test('an owner that is stopped gives the room up at once; one that hangs loses i
   assert.deepEqual(second?.words, ['late'])
 })
 
-test('a bus that loses and doubles what it carries makes things late, not wrong', async (t) => {
+test('a bus that drops and duplicates messages causes delays, but no wrong results', async (t) => {
   const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? Math.trunc(Math.random() * 2 ** 31))
   t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const random = new Random(seed)

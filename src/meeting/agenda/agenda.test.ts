@@ -43,7 +43,7 @@ const listed = ({ assembly }: InAssembly): string[] =>
 
 const add = (title: string, fields: object = {}) => ({ type: 'item', title, ...fields })
 
-/** A vote on an item ends. */
+/** Ends a vote on an item. */
 function voteOn(meeting: InAssembly, item: number, carried: boolean, ending: PollEnding = 'ended'): void {
   const census = { entitled: 3, present: 3, represented: 0, needed: 0, quorate: true, call: 1 } as const
   const terms = {
@@ -60,7 +60,7 @@ function voteOn(meeting: InAssembly, item: number, carried: boolean, ending: Pol
   apply(meeting, { type: 'pollEnded', ending, ...(outcome && { outcome }) }, 0)
 }
 
-test('before the opening items are numbered by their order, later each keeps its number', () => {
+test('items are numbered in order before the opening, and keep their numbers afterwards', () => {
   const { meeting, ask } = agendaOf('pending')
   for (const title of ['Accounts', 'Budget', 'Elections']) assert.deepEqual(ask(add(title)), [])
   assert.deepEqual(ask({ type: 'item', item: 3, before: 1 }), [])
@@ -73,7 +73,7 @@ test('before the opening items are numbered by their order, later each keeps its
   assert.deepEqual(listed(meeting), ['4 Budget', '5 Fees', '1 Welcome', '2 Elections', '3 Accounts'])
 })
 
-test('the record says what is dealt with, closed, postponed and withdrawn', () => {
+test('the record says which items are taken up, closed, postponed and withdrawn', () => {
   const { meeting, ask } = agendaOf('pending')
   for (const title of ['Accounts', 'Budget', 'Elections']) ask(add(title))
   meeting.state = 'open'
@@ -100,7 +100,7 @@ test('the record says what is dealt with, closed, postponed and withdrawn', () =
   assert.equal(itemNow(meeting.assembly.parts.agenda), undefined)
 })
 
-test('amendments are put before their motion, whose text is confirmed when one was carried', () => {
+test('amendments are put to the vote before their motion, whose text is confirmed if one was carried', () => {
   const { meeting, ask } = agendaOf('pending')
   ask(add('Fees', { kind: 'motion', text: 'The fee is 10.' }))
   ask(add('Other'))
@@ -115,7 +115,7 @@ test('amendments are put before their motion, whose text is confirmed when one w
   meeting.state = 'open'
   const go = (item: number) => ask({ type: 'goto', item })
   assert.deepEqual(go(1), ['Item 1: Fees'])
-  // The motion is not over with it.
+  // Going to the amendment does not close the motion.
   assert.deepEqual(go(3), ['Item 1.1: 20'])
   const refusal = () => putRefusal(meeting.assembly.parts.agenda, 1)?.text
   const first = 'An amendment is to be put first: put it to the vote, or withdraw it'
@@ -135,7 +135,7 @@ test('amendments are put before their motion, whose text is confirmed when one w
   assert.deepEqual(ask({ type: 'item', item: 1, notes: 'Discussed at length' }), [])
 })
 
-test('a question is on the item under way, but where that is a motion', () => {
+test('a question belongs to the current item by default, unless that item is a motion', () => {
   const { meeting, ask } = agendaOf('pending')
   ask(add('Accounts', { kind: 'report' }))
   ask(add('Fees', { kind: 'motion' }))
@@ -148,7 +148,7 @@ test('a question is on the item under way, but where that is a motion', () => {
   assert.equal(usual(), null)
 })
 
-test('members propose, chair and secretary decide', () => {
+test('members propose items, and the chair and the secretary decide', () => {
   const { meeting, ask } = agendaOf('open')
   assert.equal(ask(add('Fees'), eve), 'Permission denied')
   assert.equal(ask({ type: 'goto', item: 1 }, eve), 'Permission denied')
@@ -161,7 +161,7 @@ test('members propose, chair and secretary decide', () => {
   assert.deepEqual(listed(meeting), [' A', '1 B', ' C'])
 })
 
-test('members cannot fill the agenda, and what a chair is sent at entry has its limit', () => {
+test('members cannot fill up the agenda, and the data sent to a chair on joining is limited', () => {
   const { meeting, ask } = agendaOf('open')
   const text = 'x'.repeat(9000)
   const propose = (id: number) => ask({ type: 'propose', title: 'Fees', text }, { ...eve, id })
@@ -174,6 +174,10 @@ test('members cannot fill the agenda, and what a chair is sent at entry has its 
   ask({ type: 'item', item: 2, state: 'planned' })
   assert.deepEqual(propose(10), [])
   for (let n = 0; n < 4; n++) assert.deepEqual(ask(add('Budget', { text })), [])
+  assert.equal(
+    ask(add('Budget', { text: 'x'.repeat(10_000) })),
+    'The texts of all items are too long together, at most 100000 characters',
+  )
 
   const write = (item: number) => ask({ type: 'item', item, notes: 'x'.repeat(20_000) })
   for (let item = 1; item <= 10; item++) assert.deepEqual(write(item), [])
@@ -189,7 +193,7 @@ test('an agenda has at most 200 items', () => {
   assert.equal(ask(add('One more')), 'Too many items, at most 200')
 })
 
-test('a prepared question is no deeper than questions are, and has no characters that cannot be stored', () => {
+test('a prepared question is nested no deeper than other questions, and has no characters that cannot be stored', () => {
   const { meeting, ask } = agendaOf('pending')
   const majority = { base: 'cast', need: [1, 2], minimum: { need: [1, 4], atLeast: true } }
   assert.deepEqual(ask(add('Fees', { draft: { question: 'Sh\0all we\ud800?', majority } })), [])
@@ -198,7 +202,7 @@ test('a prepared question is no deeper than questions are, and has no characters
   assert.equal(ask(add('Fees', { draft: { question: 'Shall we?', deep } })), 'Invalid draft')
 })
 
-test('what only the desk sees is told to it alone', () => {
+test('data that only the desk may see is sent only to the desk', () => {
   const { meeting, ask } = agendaOf('open')
   ask(add('Fees'))
   const before = meeting.assembly.parts.agenda
@@ -220,7 +224,7 @@ test('what only the desk sees is told to it alone', () => {
   assert.match(JSON.stringify(desk), /Quiet/)
 })
 
-test('whoever is nominated stands once they accept, and only who stands is on the paper', () => {
+test('a nominee stands once they accept, and only those who stand are on the ballot paper', () => {
   const { meeting, ask } = agendaOf('pending')
   ask(add('The board', { kind: 'election' }))
   ask(add('Accounts'))
@@ -249,7 +253,7 @@ test('whoever is nominated stands once they accept, and only who stands is on th
   assert.equal(ask(stand), 'There is no election to come on this item')
 })
 
-test('chairs and secretaries name who is no member, and record what others have said', () => {
+test('chairs and secretaries nominate non-members, and record what others have declared', () => {
   const { meeting, ask } = agendaOf('open')
   ask(add('The board', { kind: 'election' }))
   const grace = { item: 1, name: ' Grace  Hopper ' }
@@ -261,7 +265,7 @@ test('chairs and secretaries name who is no member, and record what others have 
   assert.deepEqual(ask({ type: 'stand', ...grace }, ada), [
     'Ada recorded that Grace Hopper stands for election on item 1',
   ])
-  // Typed as a name before they came.
+  // Their name was typed in before they joined.
   ask({ type: 'stand', item: 1, name: 'Eve' })
   assert.deepEqual(ask({ type: 'stand', item: 1, accept: false }, eve), [
     'Eve does not stand for election on item 1',
@@ -274,7 +278,7 @@ test('chairs and secretaries name who is no member, and record what others have 
   assert.equal(ask({ type: 'nominate', item: 1, user: 7 }), 'Another candidate has this name')
 })
 
-test('many nominations keep nobody from standing, and each is told by itself', () => {
+test('many nominations keep nobody from standing, and each is announced separately', () => {
   const { meeting, ask } = agendaOf('open')
   ask(add('The board', { kind: 'election', text: 'Long' }))
   for (let n = 1; n <= 30; n++) ask({ type: 'nominate', item: 1, name: `Member ${n}` })

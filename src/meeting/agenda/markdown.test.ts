@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { itemsFrom } from './markdown.ts'
 
-test('headings are items, what stands under them is their text, and the title of the page is none', () => {
+test('headings become items and the text under them their text; the page title is not an item', () => {
   const page = '# General assembly\n\nAt 8 pm.\n\n## 1. Accounts\r\n\nFirst.\n\nSecond.\n## Fees ##\n'
   assert.deepEqual(itemsFrom(page), [
     { title: 'Accounts', text: 'First.\n\nSecond.' },

@@ -88,7 +88,7 @@ function greeted(meeting: Meeting, who: Attendee): Map<string, unknown> {
   )
 }
 
-test('who comes in is not told how somebody has voted for them in a hidden vote', () => {
+test('a member who joins is not shown how their proxy voted in a hidden vote', () => {
   const question = { casters: new Map([[2, 3]]) }
   const meeting = assemblyOf(3, [ada, eve], [mandateOf(2, 3)], question)
   const hello = greeted(meeting, bob)
@@ -102,7 +102,7 @@ test('who comes in is not told how somebody has voted for them in a hidden vote'
   assert.equal((own.get('welcome') as { vote: unknown }).vote, 1)
 })
 
-test('everybody knows their mandates, also that there are none (any more)', () => {
+test('everybody is sent their mandates, even if they have none (any more)', () => {
   assert.deepEqual(greeted(assemblyOf(4, [ada, eve], []), bob).get('mandates'), [])
   const held = { ...mandateOf(4, 3), counts: true }
   const meeting = assemblyOf(4, [ada, bob, eve], [mandateOf(4, 3)])
@@ -120,7 +120,7 @@ test('everybody knows their mandates, also that there are none (any more)', () =
   assert.deepEqual(toldAlone(rules.tell(meeting, fact, now), 'mandates'), [[102, [held]]])
 })
 
-test('however many come and go, chairs are told all mandates only now and then', () => {
+test('however many people join and leave, chairs are sent the full list of mandates only occasionally', () => {
   const principals = Array.from({ length: 300 }, (_, index) => 10 + index)
   const meeting = assemblyOf(
     310,
@@ -132,7 +132,7 @@ test('however many come and go, chairs are told all mandates only now and then',
     apply(meeting, fact, at)
     return toldAlone(rules.tell(meeting, fact, at), 'mandates').length
   }
-  /** How often chairs and holders are told in what is due by itself. */
+  /** Counts the messages that due changes send to chairs and holders. */
   const due = (): number => {
     let told = 0
     for (let change = assemblyDue(meeting, at); change; change = assemblyDue(meeting, at))
@@ -154,7 +154,7 @@ test('however many come and go, chairs are told all mandates only now and then',
   assert.equal(due(), 2)
   at += 60_000
   assert.equal(due(), 0)
-  // A member hears of their own at once.
+  // A member is notified of their own mandate immediately.
   apply(meeting, joined(dan), at)
   const mandated: Fact = {
     type: 'assembly',
@@ -166,7 +166,7 @@ test('however many come and go, chairs are told all mandates only now and then',
   ])
 })
 
-/** Counts how often somebody goes through all of it. */
+/** Counts how often it is iterated in full. */
 class Walked<Key, Value> extends Map<Key, Value> {
   walks = 0
   override [Symbol.iterator](): MapIterator<[Key, Value]> {
@@ -179,7 +179,7 @@ class Walked<Key, Value> extends Map<Key, Value> {
   }
 }
 
-test('what it costs to tell everybody their votes does not grow by mandates times people', () => {
+test('the cost of sending everybody their votes does not grow as mandates times people', () => {
   const people = Array.from({ length: 300 }, (_, index) => attendeeOf(index + 1))
   const meeting = assemblyOf(400, people, [mandateOf(301, 2)], {})
   assert.ok(meeting.assembly)

@@ -61,7 +61,7 @@ const fixed = 'The roll is fixed, its rules cannot be changed'
 const late = 'It is too late to give a proxy'
 const notYet = 'The roll is fixed when the meeting is opened'
 
-test('who may do what in which state', () => {
+test('each command is allowed only for certain roles and states', () => {
   const states = {
     pending: () => assemblyIn('pending'),
     open: () => assemblyIn('open'),
@@ -84,7 +84,7 @@ test('who may do what in which state', () => {
     tiebreak: [[...Array<string>(4).fill('This question is not tied'), closed, none], denied],
     endpoll: [[noPoll, noPoll, 'done', noPoll, closed, noPoll], denied],
     extendpoll: [[noPoll, noPoll, 'done', noPoll, closed, noPoll], denied],
-    // None of these polls is secret: ballot/rules.test.ts has the phases of one that is.
+    // None of these polls is secret: ballot/rules.test.ts covers the phases of a secret one.
     paper: [notSecret, notSecret],
     openurn: [notSecret, denied],
   }
@@ -97,7 +97,7 @@ test('who may do what in which state', () => {
     }
 })
 
-test('a vote is given to one who can use it', () => {
+test('a vote can be delegated only to somebody who can use it', () => {
   const give = (by: Attendee, holder: number | null): V1Command & { by: Attendee } => ({
     ...{ type: 'assembly', command: { type: 'delegate', holder }, by },
   })
@@ -143,7 +143,7 @@ test('a vote is given to one who can use it', () => {
   }
 })
 
-test('a plain poll takes no vote by proxy', () => {
+test('a plain poll accepts no proxy votes', () => {
   const meeting = assemblyIn('open', { poll: teaPoll() })
   assert.equal(voteRefusal(meeting, 2, 2), null)
   assert.equal(voteRefusal(meeting, 2, 4)?.text, 'You do not hold the vote of this member')

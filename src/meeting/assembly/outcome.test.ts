@@ -14,7 +14,7 @@ function isCarried(majority: Majority, yes: number, of: number): boolean {
   return of > 0 && (majority.atLeast ? votes >= base : votes > base)
 }
 
-test('300 majorities are decided as fractions are compared, and one vote less than needed is too few', () => {
+test('300 majorities are decided as by comparing fractions, and one vote fewer than needed is not enough', () => {
   const fractions = [
     [1, 2],
     [2, 3],
@@ -65,7 +65,7 @@ const question = (changes: Partial<Question> = {}): Question => ({
   ...changes,
 })
 
-test('half of the votes is a tie where the rules have somebody decide it, and has failed where they do not', () => {
+test('exactly half of the votes is a tie if the rules have somebody break it, and fails otherwise', () => {
   const tied = outcomeOf(question(), [4, 4, 1])
   assert.deepEqual([tied.carried, tied.tied, tied.notVoted], [null, true, 1])
   for (const answer of [0, 1])
@@ -75,7 +75,7 @@ test('half of the votes is a tie where the rules have somebody decide it, and ha
     outcomeOf(question({ majority: { ...half, need: [1, 2], base: 'decided' } }), [4, 4, 1]).carried,
     false,
   )
-  // With abstentions counted half of those who have decided is less than half.
+  // When abstentions count, half of the yes and no votes is less than half.
   const cast = outcomeOf(
     question({ majority: { ...half, need: [1, 2], base: 'cast', tie: 'chair' } }),
     [4, 4, 1],
@@ -85,7 +85,7 @@ test('half of the votes is a tie where the rules have somebody decide it, and ha
   assert.deepEqual(outcomeOf(question(), [0, 0, 3]).carried, false)
 })
 
-test('a part of all entitled members may be needed besides, of whom those are none who are barred', () => {
+test('a minimum share of all entitled members may be required too; barred members do not count as entitled', () => {
   const majority: Majority = {
     ...{ base: 'decided', need: [1, 2], atLeast: false, tie: 'chair' },
     minimum: { need: [1, 4], atLeast: true },
@@ -102,11 +102,11 @@ test('a part of all entitled members may be needed besides, of whom those are no
   assert.ok(failed.includes('Of all entitled members 4 were for it, 5 needed'))
   const choice = question({ majority, kind: 'choice', roles: null })
   assert.deepEqual([outcomeOf(choice, [4, 1, 0]).winner, outcomeOf(choice, [5, 1, 0]).winner], [null, 0])
-  // The chair cannot carry what has too few votes.
+  // The chair cannot carry a motion that has too few votes.
   assert.equal(outcomeOf(question({ majority }), [4, 4, 0]).tied, false)
 })
 
-test('of several answers the one with the most votes wins, or with a majority; of equals none', () => {
+test('among several answers the one with the most votes, or with a majority, wins; in a tie none does', () => {
   const choice = { kind: 'choice', roles: null } as const
   const won = (majority: Majority | null, tally: number[]): number | null =>
     outcomeOf(question({ ...choice, majority }), tally).winner
@@ -118,7 +118,7 @@ test('of several answers the one with the most votes wins, or with a majority; o
   assert.equal(won(null, [0, 0, 0]), null)
 })
 
-test('what is needed is the least number that reaches the part', () => {
+test('the number of votes needed is the smallest that reaches the share', () => {
   assert.equal(neededOf(250, { need: [15, 100], atLeast: true }), 38)
   assert.equal(neededOf(100, { need: [1, 2], atLeast: false }), 51)
   assert.equal(neededOf(0, { need: [1, 2], atLeast: true }), 0)

@@ -26,7 +26,7 @@ const scriptSteps = fc.oneof(
 
 /** A literal model of the rules: attendance, mandates and the right to vote. */
 class Model {
-  /** Whether somebody else speaks for them. */
+  /** Whether somebody else represents them. */
   readonly here = new Map<number, boolean>([[0, false]])
   readonly held = new Map<number, number>()
   readonly roll = new Set(enrolled)
@@ -52,7 +52,7 @@ class Model {
   }
 }
 
-/** A meeting whose commits always succeed, and a replica that has its facts by way of JSON. */
+/** A meeting whose commits always succeed, and a replica that receives its facts as JSON. */
 class Play {
   readonly view: Meeting
   readonly replica: Meeting
@@ -94,7 +94,7 @@ class Play {
     if (revoked) this.commit(revoked)
   }
 
-  /** Does what is due, which has to end. */
+  /** Applies due changes until none is left; this must terminate. */
   settle(): void {
     for (let turn = 0; ; turn++) {
       assert.ok(turn < 10, 'something is due for ever')
@@ -105,7 +105,7 @@ class Play {
   }
 }
 
-test('whoever comes, goes, takes over and gives their vote away: each on the roll is counted once, on every node', () => {
+test('as people join, leave, take over and delegate, each member on the roll is counted once, on every node', () => {
   const play = fc.property(
     fc.constantFrom('suspends', 'revokes'),
     fc.array(scriptSteps, { maxLength: 40 }),

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { findMembers, type Roll } from './roll.ts'
 
-test('a chair finds whom they can name: on the roll, struck off it, or only in the meeting', () => {
+test('a chair’s search finds people on the roll, struck off it, or only in the meeting', () => {
   const roll: Roll = new Map([
     [1, { name: 'Zoë Müller', struck: false }],
     [2, { name: 'Ada Muller', struck: true }],
@@ -18,7 +18,7 @@ test('a chair finds whom they can name: on the roll, struck off it, or only in t
   assert.deepEqual(findMembers(null, guests, 'example'), { count: 0, people: [] })
 })
 
-test('of many who are found the first are named, and all counted', () => {
+test('if many people match, the first ones are listed and all are counted', () => {
   const roll: Roll = new Map(
     Array.from({ length: 250 }, (_, n) => [n, { name: `Member ${1249 - n}`, struck: false }] as const),
   )

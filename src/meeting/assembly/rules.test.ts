@@ -6,7 +6,7 @@ import { percent } from './lines.ts'
 import { presets } from './presets.ts'
 import { parseRules } from './rules.ts'
 
-test('each preset is read as it stands, and says where it is from', () => {
+test('each preset parses unchanged and cites its source', () => {
   assert.deepEqual(Object.keys(presets), ['pgeu', 'de', 'fr', 'sv'])
   for (const [name, rules] of Object.entries(presets)) {
     assert.deepEqual(parseRules(structuredClone(rules)), rules)
@@ -15,7 +15,7 @@ test('each preset is read as it stands, and says where it is from', () => {
   }
 })
 
-test('what is wrong with rules is said by its place', () => {
+test('an error in the rules is reported with its location', () => {
   const { majorities, quorum } = houseRules
   const ordinary = majorities['ordinary']
   for (const [changes, place] of [
@@ -36,7 +36,7 @@ test('what is wrong with rules is said by its place', () => {
   assert.deepEqual(parseRules('pgeu'), reject('Invalid rules: an object is expected'))
 })
 
-test('parts in per cent are cut, not rounded', () => {
+test('percentages are truncated, not rounded', () => {
   assert.equal(percent(2, 3), '66.6 %')
   assert.equal(percent(41, 250), '16.4 %')
   assert.equal(percent(1999, 2000), '99.9 %')

@@ -6,7 +6,7 @@ import { attendeeOf, meetingOf } from '../../../test/support/view.ts'
 import type { AssemblyFact } from './facts.ts'
 import { applyToAssembly, buildAssembly, countAssembly } from './state.ts'
 
-test('a count of the members concerned gives what a count of all gives, also where holders have too many mandates', () => {
+test('recounting the affected members gives the same result as a full count, even if holders have too many mandates', () => {
   const random = new Random(1)
   const roll = Array.from({ length: 10 }, (_, id): [number, string, boolean] => [id, '', false])
   const rules = { ...houseRules, mandates: { ...houseRules.mandates, perHolder: 1 } }

@@ -24,7 +24,7 @@ import type { QuestionDraft } from './question.ts'
 import type { Majority, Rules } from './rules.ts'
 import { countAssembly } from './state.ts'
 
-/** Ada, Bob, Eve and Dan are on the roll; `held`: by whose principal who holds a vote. */
+/** Ada, Bob, Eve and Dan are on the roll; `held` lists the mandates as principal and holder. */
 function assemblyOf(
   attendees: Attendee[],
   held: [principal: number, holder: number][] = [],
@@ -101,7 +101,7 @@ function refusal(meeting: Meeting, by: Attendee, command: Parameters<typeof deci
   return isRejection(made) ? made.text : 'done'
 }
 
-test('a question is not ended as voted by a lost network, however many stay who may not vote on it', () => {
+test('a network failure does not end a question as fully voted, however many ineligible attendees remain', () => {
   const meeting = assemblyOf([ada, away(bob, 10), away(eve, 10)])
   put(meeting, { barred: [1] })
   assert.deepEqual(settle(meeting, 20), ['Member Bob left the meeting', 'Member Eve left the meeting'])
@@ -113,13 +113,13 @@ test('a question is not ended as voted by a lost network, however many stay who 
   assert.equal(voted.result?.ending, 'voted')
 })
 
-test('votes of those who are represented stay awaited, whoever loses their line', () => {
+test('the votes of represented members are still awaited, whoever loses their connection', () => {
   const meeting = assemblyOf([ada, bob, eve], [[4, 2]])
   put(meeting)
   for (const member of [1, 2, 3]) cast(meeting, member, 0)
   apply(meeting, { type: 'away', people: [{ member: 3, subscriber: 103, told: null }], forMs: 100 }, 0)
   apply(meeting, { type: 'away', people: [{ member: 1, subscriber: 101, told: null }], forMs: 100 }, 50)
-  // The one whose time is up first comes to be looked at again.
+  // This makes the attendee whose grace time ends first be examined again.
   apply(meeting, { type: 'voted', votes: [{ member: 3, answer: 1 }] }, 60)
   assert.deepEqual(meeting.awaited.voters, new Set([4]))
   assert.deepEqual(settle(meeting, 60), [])
@@ -149,7 +149,7 @@ test('the permanent record begins with the proxies that were given before it', (
   ])
 })
 
-test('who may not vote on a question does not do so for others either', () => {
+test('a member who may not vote on a question cannot vote on it for others either', () => {
   const meeting = assemblyOf([ada, bob, eve], [[4, 2]])
   const said = put(meeting, { barred: [2] })
   assert.ok(said.includes('Not cast on question 1 by a proxy who may not vote on it: Bob (for Dan)'))
@@ -167,7 +167,7 @@ function joinDan(meeting: Meeting): void {
   settle(meeting, 0)
 }
 
-test('a latecomer votes on the question under way only where the rules say so', () => {
+test('a latecomer votes on the current question only if the rules allow it', () => {
   const answers = [true, false].map((latecomersVote) => {
     const meeting = assemblyOf([ada, bob], [], { rules: { latecomersVote } })
     put(meeting)
@@ -177,7 +177,7 @@ test('a latecomer votes on the question under way only where the rules say so', 
   assert.deepEqual(answers, ['done', 'You may not vote on this question'])
 })
 
-test('a principal who comes after their vote was cast is told by whom', () => {
+test('a principal who joins after their vote was cast is told who cast it', () => {
   const meeting = assemblyOf([ada, bob], [[4, 2]])
   put(meeting)
   assert.equal(cast(meeting, 2, 0, 4), 'done')
@@ -192,12 +192,12 @@ test('a second call needs no quorum, and the record says why', () => {
   assert.match(said.join('\n'), /1 of 4 .*; second call: no quorum is needed$/m)
 })
 
-test('the record says who holds votes that the page of the site cannot cast', () => {
+test('the record says who holds votes that the site’s page cannot cast', () => {
   const meeting = assemblyOf([ada, bob], [[3, 2], [4, 2]]) // oxfmt-ignore
   assert.ok(put(meeting).includes("Votes held for others, to be cast on Plenum's page: Bob 2"))
 })
 
-test('a mandate ends when its principal enters, not when they come back or take over', () => {
+test('a mandate ends when its principal joins, not when they reconnect or take over', () => {
   const mandates = { ...houseRules.mandates, presence: 'revokes' as const }
   const meeting = assemblyOf([ada, bob, away(dan, 10)], [[4, 2], [3, 2]], { rules: { mandates } }) // oxfmt-ignore
   assert.equal(revokeOnJoin(meeting, [4]), null)
@@ -207,7 +207,7 @@ test('a mandate ends when its principal enters, not when they come back or take 
   )
 })
 
-test('the roll stays as it is while a question is put to the vote', () => {
+test('the roll cannot change while a question is being voted on', () => {
   const meeting = assemblyOf([ada, bob, eve])
   const change = { member: 2, entitled: false, reason: 'has left' }
   const strike: V1Command = { type: 'assembly', command: { type: 'changeRoll', change } }
@@ -232,7 +232,7 @@ const breakTie = ({ id }: PollResult, by: 'chair' | 'lot'): V1Command => ({
   ...{ type: 'assembly', command: { type: 'breakTie', tiebreak: { poll: id, answer: 0, by } } },
 })
 
-test('a tie is decided by whom the rules name, who is not barred, before anything else goes on', () => {
+test('a tie is broken by whoever the rules name, unless they are barred, before anything else proceeds', () => {
   const lot = tiedBy('lot')
   assert.equal(
     refusal(lot.meeting, ada, breakTie(lot.result, 'chair')),
@@ -245,7 +245,7 @@ test('a tie is decided by whom the rules name, who is not barred, before anythin
   commit(meeting, outcomeOf(decide(meeting, ada, breakTie(result, 'chair'), 0)))
   for (const command of [motion(), { type: 'finish' } as const])
     assert.equal(refusal(meeting, ada, command), 'done')
-  // Nobody is here who could: the meeting is not held up for ever.
+  // Nobody present can break the tie, so it must not block the meeting for ever.
   const barred = tiedBy('chair', [1])
   assert.equal(
     refusal(barred.meeting, ada, breakTie(barred.result, 'chair')),
@@ -256,13 +256,13 @@ test('a tie is decided by whom the rules name, who is not barred, before anythin
   assert.equal(refusal(meeting, ada, { type: 'finish' }), 'The question under way has to be ended first')
 })
 
-test('a majority has a name of the rules, not one that every object has', () => {
+test('a majority’s name must come from the rules, not from the properties that every object has', () => {
   const meeting = assemblyOf([ada, bob, eve])
   for (const majority of ['constructor', 'toString', '__proto__'])
     assert.equal(refusal(meeting, ada, motion({ majority })), 'Invalid majority')
 })
 
-test('where only those count who are here, it is said so', () => {
+test('if only members who are present count for the quorum, the messages say so', () => {
   const quorum = { at: 'vote' as const, need: [3, 4] as [number, number], atLeast: true, represented: false }
   const meeting = assemblyOf([ada, bob], [[4, 2]], { rules: { quorum } })
   assert.equal(

@@ -18,13 +18,13 @@ function inverseOf(number: bigint, modulus: bigint): bigint {
   return ((x % modulus) + modulus) % modulus
 }
 
-/** A number as JWK has it. */
+/** Encodes a number as in JWK. */
 const field = (number: bigint): string => {
   const hex = number.toString(16)
   return Buffer.from(hex.length % 2 === 0 ? hex : `0${hex}`, 'hex').toString('base64url')
 }
 
-test('the vector of RFC 9474: blinded by the library, signed by OpenSSL, made a signature by the library', async (t) => {
+test('the RFC 9474 test vector: blinded by the library, signed by OpenSSL, finalized by the library', async (t) => {
   const [p, q] = [numberOf(vector.p), numberOf(vector.q)]
   const [n, e] = [p * q, 65_537n]
   const d = inverseOf(e, (p - 1n) * (q - 1n))
@@ -42,7 +42,7 @@ test('the vector of RFC 9474: blinded by the library, signed by OpenSSL, made a 
   const chance = [bytes(vector.salt), bytes(blinder)]
   const drawn = t.mock.method(crypto, 'getRandomValues', () => chance.shift())
   const { blindedMsg, inv } = await suite.blind(key, bytes(vector.preparedMessage))
-  // Deno leaves it to the test.
+  // Deno leaves restoring the mock to the test.
   drawn.mock.restore()
   assert.equal(Buffer.from(blindedMsg).toString('hex'), vector.blindedMessage)
   const signer = openSigner(
@@ -50,11 +50,11 @@ test('the vector of RFC 9474: blinded by the library, signed by OpenSSL, made a 
   )
   const signed = signBlinded(signer, blindedMsg)
   assert.equal(signed?.toString('hex'), vector.blindSignature)
-  // It throws where this is no signature of the message.
+  // This throws if the result is not a signature of the message.
   await suite.finalize(key, bytes(vector.preparedMessage), signed, inv)
 })
 
-test('a paper is signed unseen and takes one choice; it is one of this vote alone', async () => {
+test('a paper is signed blindly, carries one choice, and is valid for this vote only', async () => {
   const keys = await makeBallotKeys()
   const vote = { meeting: 3, poll: 7, question: 'Go on?', answers: ['Yes', 'No'] }
   const own = { key: toBase64url(keys.publicKey), stampKey: toBase64url(keys.stampPublic) }
@@ -79,7 +79,7 @@ test('a paper is signed unseen and takes one choice; it is one of this vote alon
 
 const papers = isLong ? 500 : 5
 
-test(`${papers} papers are signed by one key, each unseen, and all are good`, async () => {
+test(`${papers} papers are signed blindly with one key, and all are valid`, async () => {
   const keys = await makeBallotKeys()
   const vote = { meeting: 3, poll: 7, question: 'Go on?', answers: ['Yes', 'No'] }
   const checker = await openChecker(vote, {
@@ -95,7 +95,7 @@ test(`${papers} papers are signed by one key, each unseen, and all are good`, as
   }
 })
 
-test('a teller cannot make a key by which others get no paper', async () => {
+test('a teller cannot craft a key that keeps others from getting a paper', async () => {
   const { publicKey, stampPublic } = await makeBallotKeys()
   const keyOf = (modulus: bigint): string => {
     const digits = Buffer.from(modulus.toString(16), 'hex')

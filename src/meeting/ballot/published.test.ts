@@ -34,7 +34,7 @@ const verify = (text: string | null, ...args: string[]) =>
 
 const lists = casesOf(200)
 
-test(`both verifiers say the same of ${lists} lists that are right, and of ${lists} that are not`, async () => {
+test(`both verifiers agree on ${lists} valid lists and ${lists} invalid ones`, async () => {
   for (let seed = 0; seed < lists; seed++) {
     const random = new Random(seed)
     const list = someOf(seed % 2 === 0 ? all : election, random)
@@ -48,7 +48,7 @@ test(`both verifiers say the same of ${lists} lists that are right, and of ${lis
   }
 })
 
-test('a list is told by a line for each check, and a ballot by its code, however that is typed', async () => {
+test('the verifier prints a line for each check, and finds a ballot by its code, however the code is typed', async () => {
   const list = publish(keys, [0, 0, 1, null, 0])
   const text = JSON.stringify(list)
   const checked = await checkBallots(text)
@@ -70,7 +70,7 @@ test('a list is told by a line for each check, and a ballot by its code, however
   assert.equal(checkList(text, 'AAAA-AAAA').status, 1)
 })
 
-test('an election is counted for each name, and for and against where each is voted on', async () => {
+test('an election is counted per name, with votes for and against if each name is voted on separately', async () => {
   const text = JSON.stringify(election)
   assert.match((await verify(text)).text, /Counted: "Yes" 3 \(against: 1\), "No" 2 \(against: 1\), "Maybe" 1/)
   const code = [...((await checkBallots(text))?.ballots ?? [])].find(
@@ -88,7 +88,7 @@ test('an election is counted for each name, and for and against where each is vo
   )
 })
 
-test('a sealed urn is opened by the key of one teller, and both verifiers read the same in it', async () => {
+test('one teller’s key opens a sealed urn, and both verifiers read the same contents', async () => {
   const sealed = await publishSealed(keys, [0, 0, 1, null])
   const chosen = await publishSealed(keys, marks, { method: 'each', seats: 2 })
   for (const list of [sealed, chosen]) {
@@ -120,7 +120,7 @@ test('a sealed urn is opened by the key of one teller, and both verifiers read t
   }
 })
 
-test('where tellers countersign papers, both verifiers want the signature of each on every one', async () => {
+test('if tellers countersign papers, both verifiers require every teller’s signature on every paper', async () => {
   const [ann, ben, eve] = await Promise.all([makeBallotKeys(), makeBallotKeys(), makeBallotKeys()])
   const list = await publishSealed(keys, [0, 0, 1], undefined, [ann, ben])
   const verdicts = async (one: object): Promise<number[]> => {
@@ -148,7 +148,7 @@ test('where tellers countersign papers, both verifiers want the signature of eac
   for (const one of wrong) assert.deepEqual(await verdicts(one), [1, 1], JSON.stringify(one).slice(0, 2000))
 })
 
-test('a ballot whose key is written as a hybrid point, which OpenSSL reads and browsers do not, is none', async () => {
+test('a ballot is invalid if its key is encoded as a hybrid point, which OpenSSL reads and browsers do not', async () => {
   const own = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   const spki = own.publicKey.export({ type: 'spki', format: 'der' })
   spki[26] = 6 + ((spki.at(-1) ?? 0) & 1)
@@ -161,15 +161,15 @@ test('a ballot whose key is written as a hybrid point, which OpenSSL reads and b
   assert.deepEqual([(await verify(text)).status, checkList(text).status], [1, 1])
 })
 
-test('a key that is written in another way than the canonical one is none', async () => {
-  // The last letter has two bits that say nothing.
+test('a key in a non-canonical encoding is invalid', async () => {
+  // The last character has two unused bits.
   const respelled = all.stampKey.slice(0, -1) + String.fromCharCode(all.stampKey.charCodeAt(58) + 1)
   assert.deepEqual(Buffer.from(respelled, 'base64url'), Buffer.from(all.stampKey, 'base64url'))
   const text = JSON.stringify({ ...all, stampKey: respelled })
   assert.deepEqual([(await verify(text)).status, checkList(text).status], [1, 1])
 })
 
-test('what is no list of ballots is not called a wrong one', async () => {
+test('a file that is not a list of ballots is not reported as a wrong list', async () => {
   for (const text of ['', '{}', 'null', '[]', '{"format":"plenum-ballots-2"}']) {
     assert.equal((await verify(text)).status, 2, text)
     assert.equal(checkList(text).status, 2, text)

@@ -28,7 +28,7 @@ import { toBase64url } from './texts.ts'
 const tenOthers = Array.from({ length: 10 }, (_, n) => 10 + n)
 const tooManyTellers = 'An urn is sealed by at most 10 tellers'
 
-/** Ada, Bob and Eve may vote, and papers are given out; Bob is teller. */
+/** Ada, Bob and Eve may vote, and papers are being issued; Bob is the teller. */
 function secretVote(terms: Pick<QuestionTerms, 'seal' | 'signers'> = {}): Meeting {
   const roll = ['Ada', 'Bob', 'Eve'].map((name, n): [number, string, boolean] => [n + 1, name, false])
   const parts = { office: [{ user: 2, name: 'Bob', role: 'teller' as const }] }
@@ -47,7 +47,7 @@ function secretVote(terms: Pick<QuestionTerms, 'seal' | 'signers'> = {}): Meetin
   return meeting
 }
 
-test('the urn opens by itself ten seconds after everybody has a paper, and not again', () => {
+test('the urn opens automatically ten seconds after everybody has a paper, and only once', () => {
   const meeting = secretVote()
   const question = meeting.poll?.assembly
   const draw = (member: number, now: number): void => {
@@ -58,7 +58,7 @@ test('the urn opens by itself ten seconds after everybody has a paper, and not a
     assert.deepEqual([urnDueAt(question), urnDue(meeting, 1_000_000)], [null, null])
     draw(member, n * 1000)
   }
-  // Asked for again.
+  // The paper is requested again.
   draw(1, 9000)
   assert.equal(urnDueAt(question), 12_000)
   assert.equal(urnDue(meeting, 11_999), null)
@@ -68,7 +68,7 @@ test('the urn opens by itself ten seconds after everybody has a paper, and not a
   assert.deepEqual([meeting.poll?.endsAt, urnDue(meeting, 1_000_000)], [312_000, null])
 })
 
-test('when the urn opens the record names who has no paper, and they get none any more', () => {
+test('when the urn opens, the record names those without a paper, and they can no longer get one', () => {
   const meeting = secretVote()
   for (const member of [1, 4, 5, 6, 7])
     meeting.poll?.assembly?.secret?.papers.set(member, { member, by: member, blinded: '', signed: '' })
@@ -85,7 +85,7 @@ test('when the urn opens the record names who has no paper, and they get none an
   assert.equal('text' in late && late.text, 'The papers of this ballot have been given out')
 })
 
-test('who may draw a paper and open the urn in which phase', () => {
+test('drawing a paper and opening the urn are allowed only for certain people and phases', () => {
   const [late, denied] = ['The papers of this ballot have been given out', 'Permission denied']
   const guest = { ...bob, id: 7 }
   for (const [phase, drawn, opened] of [
@@ -115,7 +115,7 @@ test('who may draw a paper and open the urn in which phase', () => {
   }
 })
 
-test('a key, a paper, a signature and the opening of the urn are refused with their reasons', () => {
+test('refusals of a key, a paper, a signature and the opening of the urn give their reasons', () => {
   const sealed = { seal: 'tellers' } as const
   const signed = { ...sealed, signers: [{ member: 2, name: 'Bob' }] }
   const teller = (member: number) => ({ member, name: 'Gil', key: `key ${member}` })
@@ -167,7 +167,7 @@ test('an open vote is refused in a secret ballot', () => {
   assert.equal(answers[0]?.text, 'This is a secret ballot: open this meeting on the page of Plenum to vote')
 })
 
-test('a secret question needs five voters, two minutes and, if it is sealed, one to ten tellers who are here', () => {
+test('a secret question needs five voters, two minutes and, if it is sealed, one to ten tellers who are present', () => {
   const draft: QuestionDraft = {
     ...{ kind: 'choice', mode: 'secret', roles: null, majority: null, barred: [], repeats: null },
     ...{ anyway: false, seal: 'tellers', signers: true },
@@ -187,7 +187,7 @@ test('a secret question needs five voters, two minutes and, if it is sealed, one
   }
 })
 
-test('the urn does not open by itself before the tellers have signed all papers that they have to', () => {
+test('the urn does not open automatically before the tellers have signed all the papers they must sign', () => {
   const meeting = secretVote({ seal: 'tellers', signers: [{ member: 2, name: 'Bob' }] })
   const { secret } = meeting.poll?.assembly ?? {}
   assert.ok(secret)
@@ -206,7 +206,7 @@ test('the urn does not open by itself before the tellers have signed all papers 
 
 const timing = { graceMs: 0, joinWindowMs: null, closeAfterMs: 0 }
 
-test('who asks for a paper again, under the same id too, is given it again', () => {
+test('a voter who requests a paper again, even under the same id, gets it again', () => {
   const meeting = secretVote()
   const paper = { poll: 5, member: 2, blinded: 'Q'.repeat(342) }
   const job: CommandJob = {
@@ -222,7 +222,7 @@ test('who asks for a paper again, under the same id too, is given it again', () 
     )
   }
   const drawn = { member: 2, by: 2, blinded: paper.blinded, signed: 'signed' }
-  // The server may end between the commit and the answer, which has the paper.
+  // The server may stop between the commit and the answer that carries the paper.
   for (const isWritten of [true, false]) {
     const decision = decideRun(meeting, [job], 0, timing)
     assert.deepEqual(papersIn(decision), [drawn])
@@ -233,7 +233,7 @@ test('who asks for a paper again, under the same id too, is given it again', () 
   }
 })
 
-test('papers that are asked for together share a commit, up to the second one of a vote', () => {
+test('papers requested together share a commit, up to a second request for the same vote', () => {
   const meeting = secretVote()
   const ask = (member: number, by = member): CommandJob => ({
     ...{ type: 'command', subscriber: 100 + by, member: by, id: `p-${by}-${member}` },
@@ -252,7 +252,7 @@ test('papers that are asked for together share a commit, up to the second one of
   )
 })
 
-test('a paper that no teller’s page could sign is not taken', () => {
+test('a paper that no teller’s page could sign is not accepted', () => {
   const signers = [{ member: 2, name: 'Bob' }]
   const meeting = secretVote({ seal: 'tellers', signers })
   const { secret } = meeting.poll?.assembly ?? {}
@@ -270,7 +270,7 @@ test('a paper that no teller’s page could sign is not taken', () => {
   )
 })
 
-test('whose ballot is on its way when a chair ends the vote has a moment left', () => {
+test('a voter whose ballot is in transit when a chair ends the vote gets a moment longer', () => {
   const meeting = secretVote()
   const end = (now: number) => outcomeOf(decide(meeting, ada, { type: 'endPoll' }, now))
   const { poll } = meeting
@@ -287,7 +287,7 @@ test('whose ballot is on its way when a chair ends the vote has a moment left', 
   assert.deepEqual(end(101_000).facts, [])
 })
 
-test('a sealed urn opens to ballots once a teller has a key, and is counted once somebody gives one away', () => {
+test('a sealed urn accepts ballots once a teller has a key, and is counted once somebody reveals one', () => {
   const meeting = secretVote({ seal: 'tellers' })
   const make = ({ facts }: { facts: readonly Fact[] }, now: number): void => {
     for (const fact of facts) apply(meeting, fact, now)
@@ -312,7 +312,7 @@ test('a sealed urn opens to ballots once a teller has a key, and is counted once
   assert.equal(countUrn(meeting, 5, opened), null)
   make(endPoll(poll(), 'time', meeting.assembly), 400_000)
   assert.equal(poll().assembly?.secret?.phase, 'closed')
-  // Not even the end of the meeting takes it away from the tellers.
+  // Not even the end of the meeting takes the urn away from the tellers.
   meeting.state = 'finished'
   const others = new Map([['the assembly', Infinity]])
   const dueAt = (now: number) => due(meeting, now, others, { of: (all) => all }, 0)
@@ -330,7 +330,7 @@ test('a sealed urn opens to ballots once a teller has a key, and is counted once
   assert.deepEqual([meeting.result?.outcome?.unread, meeting.result?.outcome?.notVoted], [1, 1])
 })
 
-test('a secret vote that a chair cuts short was ended by them, unless they give it more time again', () => {
+test('a secret vote that a chair cuts short counts as ended by the chair, unless they extend it again', () => {
   const endingAfter = (...commands: V1Command[]) => {
     const meeting = secretVote()
     meeting.poll?.assembly?.secret?.papers.set(1, { member: 1, by: 1, blinded: '', signed: '' })

@@ -19,7 +19,7 @@ const motion: SealedVote = { meeting: 3, poll: 7, answers: ['Yes', 'No', 'Abstai
 const election = { ...motion, election: { method: 'each', seats: 2 } } as const
 const pk = cleo.key
 
-test('any one teller opens what was chosen, and nobody else does', async () => {
+test('any single teller can open a sealed choice, and nobody else can', async () => {
   const choices: [SealedVote, Choice | null][] = [
     [motion, 0],
     [motion, 2],
@@ -34,7 +34,7 @@ test('any one teller opens what was chosen, and nobody else does', async () => {
   }
 })
 
-test('a sealed choice is as long whatever it is, and never the same twice', async () => {
+test('a sealed choice always has the same length, and is never the same twice', async () => {
   const names = Array.from({ length: 30 }, (_, n) => `Member ${n}`)
   const long = { ...election, answers: names }
   const sealed = await Promise.all([
@@ -57,7 +57,7 @@ test('a sealed choice is as long whatever it is, and never the same twice', asyn
   )
 })
 
-test('what is damaged, copied to another paper, or no answer counts for nothing', async () => {
+test('a choice that is damaged, copied to another paper, or not an answer does not count', async () => {
   const choice = await sealChoice(motion, pk, 1)
   assert.equal(await openChoice(motion, ann, { pk: ben.key, choice }), 'unread')
   assert.equal(await openChoice({ ...motion, poll: 8 }, ann, { pk, choice }), 'unread')
@@ -76,7 +76,7 @@ test('what is damaged, copied to another paper, or no answer counts for nothing'
   }
 })
 
-test('who seals another choice for each teller has none', async () => {
+test('a voter who seals a different choice for each teller has no valid choice', async () => {
   const [yes, no] = await Promise.all([sealChoice(motion, pk, 0), sealChoice(motion, pk, 1)])
   const [one, other] = [fromBase64url(yes), fromBase64url(no)]
   const mixed = toBase64url(Uint8Array.from([...one.subarray(0, 65 + 144), ...other.subarray(65 + 144)]))
@@ -84,7 +84,7 @@ test('who seals another choice for each teller has none', async () => {
     assert.equal(await openChoice(motion, teller, { pk, choice: mixed }), 'unread')
 })
 
-test('a private key is that of a public one or not, also its mirror image', async () => {
+test('a private key matches only its own public key, and its mirror image does not match', async () => {
   assert.ok(await isPair(ann))
   assert.ok(!(await isPair({ ...ann, opens: ben.opens })))
   assert.ok(!(await isPair({ ...ann, opens: '' })))
@@ -93,7 +93,7 @@ test('a private key is that of a public one or not, also its mirror image', asyn
   const mirrored = Buffer.from((order - number).toString(16).padStart(64, '0'), 'hex')
   const ecdh = createECDH('prime256v1')
   ecdh.setPrivateKey(mirrored)
-  // It has the same x, and so opens the same.
+  // It has the same x, and so opens the same choices.
   assert.equal(
     ecdh.getPublicKey().toString('hex', 1, 33),
     Buffer.from(ann.key, 'base64url').toString('hex', 1, 33),
@@ -101,7 +101,7 @@ test('a private key is that of a public one or not, also its mirror image', asyn
   assert.ok(!(await isPair({ ...ann, opens: toBase64url(mirrored) })))
 })
 
-test('a choice that is sealed by a hybrid point counts for nothing here either: browsers cannot read it', async (t) => {
+test('a choice sealed with a hybrid point does not count here either, because browsers cannot read it', async (t) => {
   const { subtle } = crypto
   const exportKey = subtle.exportKey.bind(subtle) as (...asked: unknown[]) => Promise<ArrayBuffer>
   t.mock.method(subtle, 'exportKey', async (format: string, key: unknown) => {

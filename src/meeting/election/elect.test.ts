@@ -10,7 +10,7 @@ import { marksRefusal } from './vote.ts'
 const half: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' }
 const basis = { electors: 20, entitled: 30 }
 
-/** Papers with these names marked; a minus is a no. */
+/** Papers with these names marked; a minus means no. */
 const papers = (names: number, ...marked: string[]): Marks[] =>
   marked.map((text) => {
     const marks: Marks = Array.from({ length: names }, () => 0)
@@ -70,7 +70,7 @@ function modelOf(
   return groups.sort((a, b) => b.length - a.length)[0] ?? []
 }
 
-test('1,000 elections give seats to those to whom the words of the rule give them', () => {
+test('1,000 elections fill the seats as a literal reading of the rule does', () => {
   const random = new Random(16)
   let ties = 0
   for (let n = 0; n < 1000; n++) {
@@ -107,7 +107,7 @@ test('1,000 elections give seats to those to whom the words of the rule give the
     )
     if (!found.tied) continue
     ties++
-    // The lot fills what is left, one after another.
+    // The remaining seats are filled by lot, one at a time.
     let result: ReturnType<typeof draw> = found
     while (result.tied) result = draw(election, result, random.pick(result.runOff))
     assert.deepEqual([new Set(result.elected).size, result.runOff], [election.seats, []], about)
@@ -115,7 +115,7 @@ test('1,000 elections give seats to those to whom the words of the rule give the
   assert.ok(ties > 100, String(ties))
 })
 
-test('one person needs more than half of the papers with a name; else the best two have a run-off', () => {
+test('a single winner needs more than half of the papers that name somebody; otherwise the top two have a run-off', () => {
   const single = { method: 'single', seats: 1 } as const
   assert.deepEqual(elected(single, half, 3, '0', '0', '0', '1', '2', ''), {
     elected: [0],
@@ -142,7 +142,7 @@ test('one person needs more than half of the papers with a name; else the best t
   assert.deepEqual(elected(single, half, 2, '', ''), { elected: [], runOff: [], tied: false })
 })
 
-test('of those with equal votes across the last seat nobody is elected', () => {
+test('none of the candidates tied across the last seat is elected', () => {
   const limited = { method: 'limited', seats: 3 } as const
   assert.deepEqual(elected(limited, null, 5, '0 1 2', '0 1 3', '0 4'), {
     elected: [0, 1],
@@ -154,7 +154,7 @@ test('of those with equal votes across the last seat nobody is elected', () => {
     runOff: [],
     tied: false,
   })
-  // A least share leaves a seat empty.
+  // A minimum share leaves a seat empty.
   assert.deepEqual(elected(limited, half, 5, '0 1 2', '0 1 3', '0 4'), {
     elected: [0, 1],
     runOff: [],
@@ -162,7 +162,7 @@ test('of those with equal votes across the last seat nobody is elected', () => {
   })
 })
 
-test('each name has a vote of its own, and more yes than no is needed before it is counted who has most', () => {
+test('each name is voted on separately, and needs more yes than no votes before it is ranked', () => {
   const each = { method: 'each', seats: 1 } as const
   assert.deepEqual(elected(each, half, 3, '0 -1 2', '0 -1 -2', '-0 1', '-0'), {
     elected: [],
@@ -176,7 +176,7 @@ test('each name has a vote of its own, and more yes than no is needed before it 
   })
 })
 
-test('a paper has a mark for each name, of the kinds that its method has', () => {
+test('a paper has a mark for each name, of a kind that its method allows', () => {
   const [limited, each] = [{ method: 'limited', seats: 2 } as const, { method: 'each', seats: 2 } as const]
   assert.ok(areMarks(limited, 3, [1, 0, 1]) && areMarks(each, 3, [1, -1, 0]))
   for (const marks of [

@@ -24,14 +24,14 @@ function shown(yes: number[], showAll?: boolean | Threshold): (number | null)[] 
     .tally
 }
 
-test('of those who are not elected all votes are shown, none, or those that reach a part of the papers', () => {
+test('the counts of unelected candidates are all shown, all hidden, or shown if they reach a share of the papers', () => {
   for (const showAll of [undefined, true]) assert.deepEqual(shown([6, 2, 0], showAll), [6, 2, 0])
   assert.deepEqual(shown([6, 2, 0], false), [6, null, null])
   assert.deepEqual(shown([6, 2, 1], { need: [1, 5], atLeast: true }), [6, 2, null])
   assert.deepEqual(shown([6, 2, 3], { need: [1, 5], atLeast: false }), [6, null, 3])
 })
 
-test('whoever is elected, or still may be, is shown under the limit too', () => {
+test('a candidate who is elected, or still may be, is shown even below the threshold', () => {
   assert.deepEqual(shown([2, 1, 0], { need: [1, 2], atLeast: true }), [2, null, null])
   assert.deepEqual(shown([2, 1, 2], false), [2, null, 2])
 })

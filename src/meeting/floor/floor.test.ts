@@ -14,7 +14,7 @@ const ada = attendeeOf(1, { admin: false })
 const chair = attendeeOf(9, { name: 'Cleo', admin: true })
 const people = [ada, bob, eve, chair]
 
-/** A meeting of which only the floor matters, and a clock that goes by hand. */
+/** A meeting in which only the floor matters, with a manual clock. */
 class Evening {
   readonly meeting: InFloor
   now = 1000
@@ -29,7 +29,7 @@ class Evening {
     }
   }
 
-  /** The lines that it brings, or why it is refused. */
+  /** Returns the command's record lines, or the reason for its refusal. */
   do(by: Attendee, command: FloorCommand): string[] | string {
     const made = decideFloor(this.meeting, by, command, this.now)
     if (isRejection(made)) return made.text
@@ -56,7 +56,7 @@ class Evening {
   }
 }
 
-test('points of order come first, then replies to who speaks, then all others as they have asked', () => {
+test('points of order come first, then replies to the speaker, then all others in the order of their requests', () => {
   const evening = new Evening()
   assert.deepEqual(evening.raise(ada), [])
   assert.equal(evening.raise(ada), 'You have asked already')
@@ -73,7 +73,7 @@ test('points of order come first, then replies to who speaks, then all others as
   assert.equal(evening.order, 'Eve order, Bob reply, Eve question')
 })
 
-test('by some rules those come first who have spoken least; a point of order is no speech', () => {
+test('under some rules those who have spoken least come first; a point of order does not count as a speech', () => {
   const evening = new Evening({ quietFirst: true })
   evening.raise(bob, 'order')
   evening.call()
@@ -88,7 +88,7 @@ test('by some rules those come first who have spoken least; a point of order is 
   assert.equal(evening.order, 'Ada speak, Eve speak, Bob speak', 'each item begins anew')
 })
 
-test('a closed list takes points of order, and whom the chair puts on it', () => {
+test('a closed list still accepts points of order, and people whom the chair adds', () => {
   const evening = new Evening()
   evening.do(chair, { type: 'setList', isOpen: false })
   assert.equal(evening.raise(ada), 'The list of speakers is closed')
@@ -98,7 +98,7 @@ test('a closed list takes points of order, and whom the chair puts on it', () =>
   assert.equal(evening.order, 'Ada order, Bob speak')
 })
 
-test('hands are lowered by those whose they are, and by chairs', () => {
+test('a hand can be lowered by its owner and by chairs', () => {
   const evening = new Evening()
   evening.raise(ada)
   evening.raise(ada, 'question')
@@ -110,7 +110,7 @@ test('hands are lowered by those whose they are, and by chairs', () => {
   assert.deepEqual(evening.do(ada, { type: 'lower', user: null, kind: null }), [])
 })
 
-test('a speech has its time, which stands still in a pause and goes on after a restart', () => {
+test('a speech has a timer, which stops during a pause and continues after a restart', () => {
   const evening = new Evening({ seconds: { speak: 60 } })
   const { meeting } = evening
   const left = (): number | null | undefined => floorDataIn(meeting, evening.now)(null).speaker?.left
@@ -137,7 +137,7 @@ test('a speech has its time, which stands still in a pause and goes on after a r
   assert.equal(evening.do(chair, { type: 'pause', isPaused: true }), 'This speech has no time limit')
 })
 
-test('who loses the connection keeps their place, and nobody is told of them meanwhile', () => {
+test('a member who loses the connection keeps their place, but is not listed meanwhile', () => {
   const evening = new Evening()
   const { meeting } = evening
   for (const one of [ada, bob, eve]) evening.raise(one)
@@ -148,7 +148,7 @@ test('who loses the connection keeps their place, and nobody is told of them mea
   assert.equal(evening.order, 'Ada speak, Bob speak, Eve speak')
 })
 
-test('a show of hands is counted, and each hand once', () => {
+test('a show of hands counts each hand once', () => {
   const evening = new Evening()
   const show = (by: Attendee, isYes: boolean) => evening.do(by, { type: 'showHand', isYes })
   assert.equal(show(ada, true), 'Nobody asks for a show of hands')
@@ -163,7 +163,7 @@ test('a show of hands is counted, and each hand once', () => {
   assert.equal(floorDataIn(evening.meeting, 0)(ada.id).hands, null)
 })
 
-test('everybody is told the first twenty who wait, and each their own place', () => {
+test('everybody is sent the first twenty in the queue, and their own place', () => {
   const evening = new Evening()
   const many = Array.from({ length: 50 }, (_, index) => attendeeOf(100 + index, { name: `N${index}` }))
   for (const one of many) {
@@ -176,7 +176,7 @@ test('everybody is told the first twenty who wait, and each their own place', ()
   assert.equal(tell(ada.id), tell(null), 'one object for all who do not wait')
 })
 
-test('nothing can be asked for outside of an open meeting, and nothing of it is shown', () => {
+test('outside an open meeting the floor cannot be requested, and nothing of it is shown', () => {
   const evening = new Evening()
   evening.raise(ada)
   evening.call()
@@ -185,7 +185,7 @@ test('nothing can be asked for outside of an open meeting, and nothing of it is 
   assert.equal(floorDataIn(evening.meeting, 0)(null).speaker, null)
 })
 
-test('where speakers are called, only the speaker, chairs and secretaries write in an open meeting', () => {
+test('if speakers are called, only the speaker, chairs and secretaries can write in an open meeting', () => {
   const evening = new Evening()
   evening.raise(ada)
   evening.call()

@@ -8,8 +8,8 @@ const said = { id: 13, t: 1_773_511_332_500_000, sender: 7, text: 'Grüße' }
 const hashOf = (lines: readonly ChainLine[]): string =>
   lines.reduce<Buffer>(addLine, beginChain(3, 12)).toString('hex')
 
-test('the digest of a record is what docs/verify.md says, also by a tool that is not ours', () => {
-  // openssl hashes what stands there; ü and ß take two bytes.
+test('a record’s digest is as docs/verify.md specifies, also when computed with an independent tool', () => {
+  // openssl hashes the text as documented there; ü and ß take two bytes.
   const sha256 = (input: Buffer | string): Buffer =>
     execFileSync('openssl', ['dgst', '-sha256', '-binary'], { input })
   const h0 = sha256('plenum-record-1\n3\n12')
@@ -19,7 +19,7 @@ test('the digest of a record is what docs/verify.md says, also by a tool that is
   assert.equal(hashOf([opening, said]), h2.toString('hex'))
 })
 
-test('whatever is changed in a record changes its digest', () => {
+test('any change to a record changes its digest', () => {
   const whole = hashOf([opening, said])
   const others: readonly (readonly ChainLine[])[] = [
     [said, opening],

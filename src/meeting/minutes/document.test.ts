@@ -8,7 +8,7 @@ import { minutesDocument } from './document.ts'
 import { textOf } from './text.ts'
 import { minutesWords } from './words.ts'
 
-test('minutes read in each language as they are to', async () => {
+test('the minutes have the expected text in each language', async () => {
   for (const language of ['en', 'de', 'fr', 'sv']) {
     const words = chooseWords(language)
     const own = minutesWords(language)

@@ -33,7 +33,7 @@ async function addMeeting(): Promise<number> {
   return meeting?.id ?? 0
 }
 
-/** Adds lines, a microsecond apart; gives their ids. */
+/** Adds lines, a microsecond apart, and returns their ids. */
 async function say(meeting: number, ...texts: string[]): Promise<number[]> {
   const rows = await sql<{ id: number }[]>`
     insert into membership_meetingmessagelog (t, message, meeting_id)
@@ -45,14 +45,14 @@ async function say(meeting: number, ...texts: string[]): Promise<number[]> {
 const seal = (meeting: number, isWhole = false): Promise<Sealed | null> =>
   sealRecord(sql, (work) => work(), meeting, isWhole)
 
-test('a record is sealed from its opening to its end, and what is changed in it is found once', async () => {
+test('a record is sealed from its opening to its end, and a change to it is reported once', async () => {
   const meeting = await addMeeting()
   await say(meeting, 'early')
   assert.equal(await seal(meeting), null)
   const [opening = 0] = await say(meeting, 'This meeting is now open')
   const first = await seal(meeting)
   assert.equal(first?.seal.id, opening)
-  // More than a slice.
+  // More lines than fit in one slice.
   const lines = await say(meeting, ...Array.from({ length: 450 }, (_, n) => `line ${n}`))
   const second = await seal(meeting)
   assert.equal(second?.seal.id, lines.at(-1))
@@ -62,7 +62,7 @@ test('a record is sealed from its opening to its end, and what is changed in it 
   const last = await seal(meeting)
   assert.equal(last?.seal.id, more[2], 'what is said after the end is not sealed')
 
-  // Only the part is named in which something was changed, whatever the others are.
+  // Only the part that was changed is reported, regardless of the others.
   await sql`update membership_meetingmessagelog set message = 'line 7.' where id = ${lines[7] ?? 0}`
   assert.deepEqual(await seal(meeting, true), { seal: last?.seal, changed: [lines.at(-1)] })
   assert.deepEqual(await seal(meeting, true), { seal: last?.seal, changed: [] }, 'it was said before')
@@ -78,7 +78,7 @@ test('a record is sealed from its opening to its end, and what is changed in it 
   )
 })
 
-test('who opens a meeting again has its record go on where it was sealed', async () => {
+test('when a meeting is reopened, its record continues from the last seal', async () => {
   const meeting = await addMeeting()
   const [opening] = await say(meeting, 'This meeting is now open', 'This meeting is now finished', 'Wait')
   await sql`update membership_meeting set state = 2 where id = ${meeting}`

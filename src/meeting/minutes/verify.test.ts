@@ -27,7 +27,7 @@ const verify = (text: string, ...args: string[]) =>
 
 const edits = casesOf(300)
 
-test(`both verifiers find each of ${edits} edits, whatever was edited`, async () => {
+test(`both verifiers detect each of ${edits} edits, whatever was edited`, async () => {
   assert.deepEqual([(await verify(good)).text.match(/^(?!ok ).*/gm), checkMinutes(good).status], [null, 0])
   for (let seed = 0; seed < edits; seed++) {
     const random = new Random(seed)
@@ -38,7 +38,7 @@ test(`both verifiers find each of ${edits} edits, whatever was edited`, async ()
   }
 })
 
-test('minutes that were signed anew do not pass where their numbers are wrong, nor for those whose digest was kept', async () => {
+test('re-signed minutes fail if their numbers are wrong, and do not match the digest kept from the original', async () => {
   const [first] = minutes.facts.polls
   assert.ok(first?.decision?.outcome)
   const outcome = { ...first.decision.outcome, carried: !first.decision.outcome.carried }
@@ -55,7 +55,7 @@ test('minutes that were signed anew do not pass where their numbers are wrong, n
   assert.deepEqual([checkMinutes(good, digest).status, checkMinutes(forged, digest).status], [0, 1])
 })
 
-test('both count an election by its marks', async () => {
+test('both verifiers count an election by its marks', async () => {
   const [first] = minutes.facts.polls
   assert.ok(first?.decision)
   const election = { method: 'approval', seats: 1 } as const

@@ -44,7 +44,7 @@ test('a chair appoints and dismisses attendees and members on the roll', () => {
   ])
 })
 
-test('at most 50 have an office, and a dismissal makes room', () => {
+test('at most 50 people hold an office, and a dismissal makes room', () => {
   const meeting = meetingWith(
     Array.from({ length: 50 }, (_, n) => ({ user: 10 + n, name: 'Gil', role: 'teller' })),
   )

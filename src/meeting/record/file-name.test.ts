@@ -19,7 +19,7 @@ const head = (name: string, opened: string | null = '2026-03-14T19:00:02+01:00')
   byProxy: 0,
 })
 
-test('files are called by the name of the meeting and its day, whatever the name is', () => {
+test('files are named after the meeting and its date, whatever the meeting’s name is', () => {
   for (const [name, expected] of [
     ['General assembly', 'General assembly'],
     ['Årsmöte för föreningen', 'Årsmöte för föreningen'],

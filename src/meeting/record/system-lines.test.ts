@@ -7,7 +7,7 @@ import type { LineDraft } from '../rules/facts.ts'
 import { allLines as known, allPhrases, translate } from './lines/all.ts'
 import { translator } from './system-lines.ts'
 
-/** Each line that the rules can make. */
+/** Every line that the rules can produce. */
 function allLines(): LineDraft[] {
   const absent = meetingOf({ attendees: [ada], departed: [{ who: bob, lostAt: null }] })
   const joining = [bob, eve].flatMap((who) =>
@@ -134,7 +134,7 @@ const same = (line: string): [string, { de: string; fr: string; sv: string }] =>
   { de: line, fr: line, sv: line },
 ]
 
-test('whatever the system says is known, and is put together again as it was', () => {
+test('every system line is recognized, and is reassembled unchanged', () => {
   const inEnglish = translator(
     Object.fromEntries(keys.map(same)),
     Object.fromEntries(Object.keys(allPhrases).map(same)),
@@ -161,7 +161,7 @@ test('a translation has the same values in the same order', () => {
       assert.deepEqual(translated.match(/\{\}|#|\[\]/g), line.match(/\{\}|#|\[\]/g), translated)
 })
 
-test('what could be read in several ways, or is not known, is left as it is', () => {
+test('an ambiguous or unknown line is left unchanged', () => {
   for (const text of [
     'Ada voted No voted Yes',
     'User A has been disconnected by B has been disconnected by C',
@@ -175,7 +175,7 @@ test('what could be read in several ways, or is not known, is left as it is', ()
     assert.equal(translate(text, 'de'), null, text)
 })
 
-test('the longest line that members can make is looked at as fast as it is long', () => {
+test('the longest line that members can produce is matched in linear time', () => {
   // These would take minutes if the time grew polynomially with the length.
   for (const piece of [
     'a gave b a proxy (recorded by c: d',
@@ -188,7 +188,7 @@ test('the longest line that members can make is looked at as fast as it is long'
       translate(`${begin}${piece.repeat(1_000_000 / piece.length)} `, 'de')
 })
 
-test('what was asked, or what somebody is called, does not make another line of it', () => {
+test('a question or a name cannot make a line match a different pattern', () => {
   assert.deepEqual(translate('A new poll has been posted for who voted for Ada: and why', 'de'), [
     'Neue Abstimmung: ',
     'who voted for Ada: and why',
@@ -196,7 +196,7 @@ test('what was asked, or what somebody is called, does not make another line of 
   ])
 })
 
-test('a line comes in pieces, of which every second one is somebody’s', () => {
+test('a line is split into pieces, and every second piece is user-supplied text', () => {
   assert.deepEqual(translate('Answer "Yes": 2 votes', 'de'), ['Antwort „', 'Yes', '“: ', '2', ' Stimmen'])
   assert.deepEqual(translate('Member Ada left the meeting', 'fr'), ['', 'Ada', ' a quitté la réunion'])
   assert.deepEqual(translate('This meeting is now open', 'sv'), ['Mötet är öppnat'])

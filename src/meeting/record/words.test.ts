@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { chooseWords } from './words.ts'
 
-test('the language that is wanted most of those that there are, else English', () => {
+test('the most preferred available language is chosen, with English as the fallback', () => {
   for (const [accepted, language] of [
     ['', 'en'],
     ['*', 'en'],

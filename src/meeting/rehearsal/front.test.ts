@@ -14,7 +14,7 @@ const certificate = (from: number, to: number) => ({
 const judge = (from: number, to: number, host = 'meetings.example.org') =>
   judgeCertificate(certificate(from, to), host, now)
 
-test('a certificate that ends soon is wrong, and one that has ended or is for another name stops it', () => {
+test('a certificate that expires soon is reported as wrong; an expired one, or one for another name, stops the rehearsal', () => {
   assert.deepEqual(judge(-30, 60), { days: 60, isUsable: true, fault: null })
   // A six-day certificate is renewed every other day.
   assert.equal(judge(-2, 4).fault, null)
@@ -29,7 +29,7 @@ test('a certificate that ends soon is wrong, and one that has ended or is for an
     assert.match(judge(-1, 89, host).fault ?? '', /is not for .* but for DNS:meetings.example.org/)
 })
 
-test('whatever the web server answers, it is said what to do', () => {
+test('for any answer from the web server, the report says what to do', () => {
   const told = (status: number | null, body = '') =>
     explainRefusal(new Refused(status, body), new URL('https://meetings.example.org'), '/run/r.sock')
   assert.match(told(404), /take over "location .* proxy_pass http:\/\/unix:\/run\/r.sock:\/;/s)

@@ -6,7 +6,7 @@ import { Report } from './report.ts'
 const said: string[] = []
 const stage = { say: (line: string) => void said.push(line), version: '1.2.3', runtime: 'node 20' }
 
-test('a line a step as it goes on, then the figures, and whether all was well', () => {
+test('the report prints a line per step as it runs, then the figures and whether all was well', () => {
   const report = new Report(stage, false)
   report.add('entry', 'all are in')
   assert.deepEqual(said, ['ok    all are in'])

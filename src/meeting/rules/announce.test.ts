@@ -88,7 +88,7 @@ function joined(who: Attendee, subscriber: number, changes: Partial<Joined> = {}
 const joins = (subscriber: number, arrival: string) => ({ type: 'join', subscriber, arrival })
 const ends = (subscriber: number, word: string | null) => ({ type: 'end', subscriber, word })
 
-test('joined: first ends the connection that counts no more, then those who are new are told, then they join', () => {
+test('joined: the replaced connection ends first, then the newcomers are announced, then they join', () => {
   const meeting = meetingOf({ attendees: [ada, away(bob, 60_000), eve] })
   const people = [
     joined(dan, 41, { arrival: 'rejoined' }),
@@ -103,7 +103,7 @@ test('joined: first ends the connection that counts no more, then those who are 
     joins(42, 'returned'),
     joins(43, 'tookOver'),
   ])
-  // An admin is known as one to all.
+  // An admin is announced as such to everybody.
   const boss = { ...dan, admin: true }
   assert.deepEqual(told(meetingOf(), { type: 'joined', people: [joined(boss, 41)] }), [
     toAttendees(adding(4, 'Dan')),
@@ -113,7 +113,7 @@ test('joined: first ends the connection that counts no more, then those who are 
   ])
 })
 
-test('where many come or go, for the size of the meeting, one list tells it', () => {
+test('if many join or leave relative to the size of the meeting, a single list is sent', () => {
   const crowd = Array.from({ length: 28 }, (_, n) => attendeeOf(20 + n))
   const four = [50, 51, 52, 53].map((id) => attendeeOf(id))
   const toldOf = (attendees: Attendee[], newcomers: Attendee[]): unknown[] => {
@@ -138,7 +138,7 @@ test('where many come or go, for the size of the meeting, one list tells it', ()
   ])
 })
 
-test('departed, away: connections end by their word, and who is away is told to nobody', () => {
+test('departed, away: connections end with their given text, and being away is not announced', () => {
   const kicked = 'You have been forcibly disconnected from this meeting'
   const people = [
     { member: 2, subscriber: 102, told: kicked, lost: false },
@@ -163,7 +163,7 @@ test('departed, away: connections end by their word, and who is away is told to 
   ])
 })
 
-test('stateChanged, renamed: the meeting, for those who know that frame, and the status for all', () => {
+test('stateChanged, renamed: the meeting frame goes to clients that know it, and the status to all', () => {
   assert.deepEqual(told(meetingOf(), { type: 'stateChanged', state: 'finished' }), [
     v1Alone(meetingText([1], { state: 'finished' })),
     everyone('{"type":"status","data":{"isopen":false,"isfinished":true}}'),
@@ -173,7 +173,7 @@ test('stateChanged, renamed: the meeting, for those who know that frame, and the
   ])
 })
 
-test('attendeesChanged: whose role is another gets the poll as their role sees it; a new name is told to all', () => {
+test('attendeesChanged: an attendee whose role changed gets the poll for that role; a new name is announced to all', () => {
   const person = { admin: false, proxyName: null, isRenamed: false }
   const people = [
     { ...person, member: 1, name: 'Ada' },
@@ -197,7 +197,7 @@ test('attendeesChanged: whose role is another gets the poll as their role sees i
   ])
 })
 
-test('new lines are for who has all older ones, what admins see for admins, as the view has them now', () => {
+test('new lines go to subscribers that have all older ones, and admin data to admins, according to the current view', () => {
   const meeting = meetingOf()
   const audiencesOf = (member: number, behind: number | null) =>
     rules.audiences(meeting, { member, isScreen: false, format: 'stock', first: 0, behind })
@@ -217,7 +217,7 @@ test('new lines are for who has all older ones, what admins see for admins, as t
   assert.deepEqual(audiencesOf(2, null), ['attendees', 'admins', 'readers', 'readingAdmins'])
 })
 
-test('polls: the sums of a beginning and of an end are told at once, those of votes soon', () => {
+test('polls: totals are sent immediately at the start and the end, and with a short delay after votes', () => {
   const poll = { id: 5, question: 'Tea or coffee?', answers: ['Tea', 'Coffee'], endsInMs: 60_000 }
   const meeting = meetingOf()
   assert.deepEqual(told(meeting, { type: 'pollOpened', poll }), [{ type: 'sums', soon: false }])
@@ -240,7 +240,7 @@ test('polls: the sums of a beginning and of an end are told at once, those of vo
 const line = (id: number) =>
   `{"id":${id},"time":"19:02:11","date":"2026-03-14","from":2,"fromname":"Bob","color":"2","message":"Good evening"}`
 
-test('said: each line for those who read along, and for the tail', () => {
+test('said: each line goes to the live readers and to the tail', () => {
   const data = { time: '19:02:11', date: '2026-03-14', from: 2, fromname: 'Bob', color: '2' }
   const lines = [70, 71].map((id) => ({ id, ...data, message: 'Good evening' }))
   assert.deepEqual(
@@ -255,7 +255,7 @@ test('said: each line for those who read along, and for the tail', () => {
   )
 })
 
-test('of bans, of what is remembered and of what was followed nobody is told; of an end everybody', () => {
+test('bans, remembered commands and followed fingerprints are not announced; a meeting’s deletion is, to everybody', () => {
   for (const fact of [
     { type: 'banned', members: [4] },
     { type: 'unbanned', members: [4] },
@@ -267,7 +267,7 @@ test('of bans, of what is remembered and of what was followed nobody is told; of
   assert.equal(rules.gone, 'This meeting no longer exists')
 })
 
-test('a newcomer is greeted by the list, the status, the poll as they may see it, and the lines that they lack', () => {
+test('a newcomer is greeted with the list, the status, the poll as they may see it, and the lines that they lack', () => {
   const tail = new Tail<string>(() => now, 60)
   for (const id of [70, 71]) tail.append(id, line(id))
   const meeting = meetingOf({ poll: teaPoll([[3, 1]]), lastLine: { id: 71, time: '' } })
@@ -306,7 +306,7 @@ test('a newcomer is greeted by the list, the status, the poll as they may see it
   assert.equal(greeting({ member: 3, isScreen: false, format: 'stock', first: 90, behind: null }).behind, 71)
 })
 
-test('after the meeting was loaded anew: who stays, and what is told', () => {
+test('after a reload, the rules decide which subscribers stay and what is announced', () => {
   const meeting = meetingOf({ attendees: [ada, bob], banned: [3] })
   const dismissal = (member: number) =>
     rules.dismissal(meeting, { member, isScreen: false, format: 'stock', first: 0, behind: null })
@@ -345,7 +345,7 @@ test('after the meeting was loaded anew: who stays, and what is told', () => {
   ])
 })
 
-test('a screen has sums and how many are here, whosever key it has, and nothing with a name; a ban of them ends it', () => {
+test('a screen gets totals and the attendee count but no names, whoever’s key it uses; a ban of that member ends it', () => {
   const meeting = meetingOf({ poll: teaPoll([[3, 1]]), banned: [4] })
   const screen = (member: number): Member => ({
     member,
@@ -372,7 +372,7 @@ test('a screen has sums and how many are here, whosever key it has, and nothing 
   for (const { name } of [ada, bob, eve]) assert.ok(!greeting.join('').includes(name))
 })
 
-test('who is here, and in which audience, is changed by some facts alone', () => {
+test('only some facts change who is present and in which audience', () => {
   const facts: [Fact, boolean][] = [
     [{ type: 'joined', people: [] }, true],
     [{ type: 'away', people: [], forMs: 0 }, true],
@@ -386,7 +386,7 @@ test('who is here, and in which audience, is changed by some facts alone', () =>
   for (const [fact, changes] of facts) assert.equal(rules.changesAudience(fact), changes, fact.type)
 })
 
-test('a crowd is told of those whom everybody sees; that it has begun is said once, and roles change whom one sees', () => {
+test('a crowd is sent only the attendees visible to all; its start is announced once, and roles change who is visible', () => {
   const crowd = (limit: number) => ({ ...crowdOf(limit), isOne: true, told: 3 })
   const others = (text: string): unknown => ['others', text]
   const admins = (text: string): unknown => ['admins', text]
@@ -398,7 +398,7 @@ test('a crowd is told of those whom everybody sees; that it has begun is said on
     others(users(ada)),
     joins(41, 'joined'),
   ])
-  // It was larger before.
+  // The meeting was larger before.
   assert.deepEqual(told(meetingOf({ crowd: crowd(100) }), joining()), [
     admins(adding(4, 'Dan')),
     ...known,

@@ -33,12 +33,12 @@ const over = 'This meeting is already finished and can no longer be joined.'
 const inProgress = 'This meeting is already in progress and can no longer be joined.'
 const tooEarly = 'This meeting cannot be entered yet.'
 
-/** A connection of a page that is new. */
+/** A connection from a newly loaded page. */
 const fresh: JoiningConnection = { subscriber: 42, first: 0 }
 const refusal = (credential: Credential | null, meeting: Meeting | null, joinWindowMs: number | null) =>
   refusalBy(credential, meeting, joinWindowMs, fresh)
 
-/** Says for each state of the meeting why this one may not join; null where they may. */
+/** Returns, for each state of the meeting, why this member may not join, or null if they may. */
 const inEachState = (
   credential: Credential,
   meeting: Meeting | null = null,
@@ -46,7 +46,7 @@ const inEachState = (
 ): (string | null)[] =>
   states.map((state) => refusal({ ...credential, state }, meeting && { ...meeting, state }, joinWindowMs))
 
-test('who may enter, by what the database knows of them: pending, open, finished and closed', () => {
+test('a member’s database row decides whether they may join a pending, open, finished or closed meeting', () => {
   const guest = { allowRejoin: false }
   const cases: [why: string, Credential, (string | null)[]][] = [
     ['a member who was in before', credentialOf(dan), [null, null, over, over]],
@@ -71,7 +71,7 @@ test('who may enter, by what the database knows of them: pending, open, finished
   }
 })
 
-test('a screen may show a meeting until that is closed, whether its member may enter or not; not for who is banned', () => {
+test('a screen may show a meeting until it is closed, even if its member may not join, unless they are banned', () => {
   const judge = (credential: Credential | null, view: Meeting | null = null): (string | null)[] =>
     states.map((state) => screenRefusal(credential && { ...credential, state }, view))
   const never = [notAllowed, notAllowed, notAllowed, notAllowed]
@@ -87,19 +87,19 @@ test('a screen may show a meeting until that is closed, whether its member may e
   assert.deepEqual(judge(credentialOf(dan), meetingOf({ state: 'closed' })), [over, over, over, over])
 })
 
-test('whose key is not known may not enter, in one word for all that may be wrong', () => {
+test('an unknown key is refused with the same text, whatever else may be wrong', () => {
   for (const state of states) assert.equal(refusal(null, meetingOf({ state }), null), notAllowed)
   assert.equal(refusal(null, null, 1000), notAllowed)
 })
 
-test('a ban holds as soon as either the view or the row knows of it', () => {
+test('a ban applies as soon as either the view or the row has it', () => {
   const meeting = meetingOf({ banned: [4] })
   assert.equal(refusal(credentialOf(dan, { banned: false }), meeting, null), notAllowed)
   assert.equal(refusal(credentialOf(dan, { banned: true }), meetingOf(), null), notAllowed)
   assert.equal(refusal(credentialOf(dan), meetingOf({ banned: [5] }), null), null)
 })
 
-test('an end holds as soon as either the view or the row knows of it, and so does the opening', () => {
+test('the end of a meeting applies as soon as either the view or the row has it, and so does the opening', () => {
   const judge = (row: MeetingState, view: MeetingState, allowRejoin = true): string | null =>
     refusal(credentialOf(dan, { state: row, allowRejoin }), meetingOf({ state: view }), null)
   assert.deepEqual(
@@ -116,7 +116,7 @@ test('an end holds as soon as either the view or the row knows of it, and so doe
   )
 })
 
-test('who is away for less than the grace time comes back into a finished meeting; who has left, or is here, does not', () => {
+test('a member within the grace time can return to a finished meeting; one who has left, or is connected, cannot', () => {
   const meeting = meetingOf({
     attendees: [ada, away(bob, 60_000), eve],
     departed: [{ who: dan, lostAt: 1 }],
@@ -124,11 +124,11 @@ test('who is away for less than the grace time comes back into a finished meetin
   assert.deepEqual(inEachState(credentialOf(bob), meeting), [null, null, null, over])
   assert.deepEqual(inEachState(credentialOf(eve), meeting), [null, null, over, over])
   assert.deepEqual(inEachState(credentialOf(dan), meeting), [null, null, over, over])
-  // Leave to return that the site has taken back is gone for them too.
+  // If the site has revoked the permission to rejoin, that applies to them too.
   assert.equal(refusal(credentialOf(bob, { allowRejoin: false }), meeting, null), inProgress)
 })
 
-test('with a window nobody but admins enters before it', () => {
+test('with a join window, only admins can join before it opens', () => {
   const window = 600_000
   const at = (startsInMs: number, who = dan): string | null =>
     refusal(credentialOf(who, { state: 'pending', startsInMs }), null, window)
@@ -142,7 +142,7 @@ test('with a window nobody but admins enters before it', () => {
   assert.deepEqual(inEachState(late, null, window), [tooEarly, inProgress, over, over])
 })
 
-test('each arrival: what the record says, and what of it is written', () => {
+test('each kind of arrival has its own record lines and writes', () => {
   const meetings: Record<Arrival, Meeting> = {
     joined: meetingOf({ attendees: [ada] }),
     rejoined: meetingOf({ attendees: [ada], departed: [{ who: bob, lostAt: 5 }] }),
@@ -161,7 +161,7 @@ test('each arrival: what the record says, and what of it is written', () => {
     returned: [],
     tookOver: ['Member Bob re-joined the meeting (through proxy Petra)'],
   }
-  /** Whether their row of the attendance is written, with leave to return and without. */
+  /** Whether their attendance row is written, with and without permission to rejoin. */
   const isWritten: Record<Arrival, [boolean, boolean]> = {
     joined: [true, true],
     rejoined: [true, true],
@@ -215,7 +215,7 @@ test('each arrival: what the record says, and what of it is written', () => {
       }
 })
 
-test('whose page goes on at another node has returned, whatever is known of their former one; so they do into a finished meeting', () => {
+test('a page that resumes at another node counts as returned, whatever is known of its former node, even in a finished meeting', () => {
   const elsewhere = idsOfNode + 1
   const meeting = meetingOf({ attendees: [ada, bob], state: 'finished' })
   const cases: [why: string, JoiningConnection, Arrival, refused: string | null][] = [
@@ -230,7 +230,7 @@ test('whose page goes on at another node has returned, whatever is known of thei
     assert.equal(write.lines.length, arrival === 'returned' ? 0 : 1, why)
     const [fact] = facts
     assert.ok(fact?.type === 'joined')
-    // The former connection ends, if it is there after all.
+    // The former connection is ended, in case it still exists.
     assert.deepEqual(
       fact.people.map(({ arrival, previous }) => [arrival, previous]),
       [[arrival, 102]],
@@ -242,7 +242,7 @@ test('whose page goes on at another node has returned, whatever is known of thei
   assert.deepEqual([refusal(stays ?? null, null, null), refusal(gone ?? null, null, null)], [null, over])
 })
 
-test('the role and the name of who enters are those of the database at that moment', () => {
+test('a joining member gets the role and the name that the database has at that moment', () => {
   const credential = credentialOf({ ...bob, admin: true, name: 'Robert' })
   const { facts } = outcomeOf(join(meetingOf(), [{ ...fresh, credential, remote: '' }]))
   const [fact] = facts
@@ -253,7 +253,7 @@ test('the role and the name of who enters are those of the database at that mome
   )
 })
 
-test('several who join are one write and one fact, in their order', () => {
+test('several joins make one write and one fact, in order', () => {
   const meeting = meetingOf({ attendees: [ada, away(bob, 60_000)] })
   const joining = [dan, bob, ada].map((who, n) => ({
     credential: credentialOf(who),
@@ -287,14 +287,14 @@ test('several who join are one write and one fact, in their order', () => {
 const left = (attendee: Attendee) => ({ attendee, how: 'left' }) as const
 const lost = (attendee: Attendee) => ({ attendee, how: 'lost' }) as const
 
-test('a connection that is lost begins the grace time: nothing is written', () => {
+test('a lost connection starts the grace time, and nothing is written', () => {
   assert.deepEqual(outcomeOf(endConnections([lost(bob)], 10_000)), {
     write: { lines: [], depart: [] },
     facts: [{ type: 'away', people: [{ member: 2, subscriber: 102, told: null }], forMs: 10_000 }],
   })
 })
 
-test('who says goodbye has left at once; so has who is lost where there is no grace time, and that is known', () => {
+test('a member who says goodbye leaves immediately; without a grace time so does a lost one, who is marked as lost', () => {
   const written = { lines: [system('Member Bob left the meeting')], depart: [2] }
   const departed = (lost: boolean): Fact => ({
     type: 'departed',
@@ -314,7 +314,7 @@ test('who says goodbye has left at once; so has who is lost where there is no gr
   })
 })
 
-test('ends of several connections are one write, in their order', () => {
+test('the ends of several connections make one write, in order', () => {
   const tim = attendeeOf(12, { name: 'Tim' })
   assert.deepEqual(outcomeOf(endConnections([left(eve), lost(bob), left(tim)], 10_000)), {
     write: {
@@ -338,7 +338,7 @@ test('ends of several connections are one write, in their order', () => {
   })
 })
 
-test('a departure that the database refuses is due at once, and ends its connection all the same; all else stays true', () => {
+test('a departure that the database refuses is due immediately and still ends its connection; other facts are kept', () => {
   const told = 'You are not allowed to enter this meeting'
   const renamed: Fact = { type: 'renamed', name: 'Congress' }
   const kept: Fact[] = [

@@ -12,7 +12,7 @@ const gone = (members: readonly number[], forMs: number): Fact => ({
   forMs,
 })
 
-test('those come first whose time is up first, in whatever order they went', () => {
+test('away attendees are ordered by deadline, in whatever order they went away', () => {
   const meeting = meetingOf({ attendees: [1, 2, 3, 4, 5].map((id) => attendeeOf(id)) })
   const order = (): number[] => Array.from(meeting.awaited.away)
   apply(meeting, gone([3, 1], 10_000), 1000)
@@ -25,7 +25,7 @@ test('those come first whose time is up first, in whatever order they went', () 
   assert.deepEqual(order(), [4, 1, 5, 3])
 })
 
-test('a look at what is due touches those who are due and the next one, of however many', () => {
+test('checking what is due touches only the attendees who are due and the next one, however many there are', () => {
   const members = Array.from({ length: 1000 }, (_, n) => attendeeOf(n + 1))
   const meeting = meetingOf({
     attendees: members.map((one) => (one.id > 500 ? away(one, 10_000 + one.id) : one)),

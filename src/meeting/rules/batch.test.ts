@@ -28,7 +28,7 @@ const timing = { graceMs: 10_000, closeAfterMs: 300_000, joinWindowMs: null }
 const decideAbout = (meeting: Meeting, ...run: Job[]): MeetingDecision =>
   withoutMutation(meeting, (meeting) => decideRun(meeting, run, now, timing))
 
-/** A command by the connection that `attendeeOf` gives its member, or by another one. */
+/** A command from the connection that `attendeeOf` gives its member, or from another one. */
 const command = (
   member: number,
   command: Command,
@@ -88,24 +88,24 @@ test('lines share a commit, so do votes, joins and ends; nothing else does', () 
   for (const [shared, ...jobs] of runs) assert.equal(batch(jobs), shared, JSON.stringify(jobs))
 })
 
-test('nobody joins twice in one commit, and nothing is in it twice under the same id', () => {
+test('no member joins twice in one commit, and no command id appears in it twice', () => {
   const runs: [shared: number, ...Job[]][] = [
     [2, join(ada), join(bob), join(ada)],
     [1, join(ada), join(ada, {}, true)],
     [2, say(1, 'a', 'x'), say(1, 'b', 'y'), say(1, 'a', 'x'), say(1, 'c', 'z')],
     [1, vote(1, 0, 'x'), vote(1, 0, 'x')],
-    // An id is that of its connection.
+    // An id is scoped to its connection.
     [3, say(1, 'a', 'x'), say(2, 'b', 'x'), say(1, 'a', 'x', 999), say(2, 'b', 'x')],
     [3, say(1, 'a'), say(1, 'a'), say(1, 'a')],
   ]
   for (const [shared, ...jobs] of runs) assert.equal(batch(jobs), shared, JSON.stringify(jobs))
 })
 
-test('nothing is decided about no jobs', () => {
+test('an empty batch of jobs decides nothing', () => {
   assert.deepEqual(decideAbout(meetingOf()), { taken: 0, ...nothing })
 })
 
-test('lines are one write, and those with an id are answered; what comes by a connection that is gone is dropped', () => {
+test('lines make one write, and those with an id are answered; lines from a connection that is gone are dropped', () => {
   const first = say(1, 'one', 'a')
   const last = say(3, 'three', 'b')
   const decision = decideAbout(
@@ -141,7 +141,7 @@ test('lines are one write, and those with an id are answered; what comes by a co
   assert.deepEqual(decideAbout(away2, say(2, 'two', 'a')), { taken: 1, ...nothing })
 })
 
-test('what has been done before is answered again, and not done', () => {
+test('a command that was already done is answered again, but not repeated', () => {
   const meeting = meetingOf({ done: new Map([['1 a', 10]]) })
   const again = say(1, 'one', 'a')
   assert.deepEqual(decideAbout(meeting, again), {
@@ -163,7 +163,7 @@ const forwarded = (node: number, n: number): CommandJob => ({
   origin: { node, n },
 })
 
-test('forwarded commands are stored as ranges; sent again, none is done twice or after a later one', () => {
+test('forwarded commands are stored as ranges; when resent, none is done twice or after a later one', () => {
   const meeting = meetingOf()
   const first = decideAbout(meeting, forwarded(2, 7), forwarded(2, 8), forwarded(2, 10), forwarded(3, 11))
   assert.deepEqual(
@@ -206,7 +206,7 @@ test('a forwarded command does not share a commit with its own repetition', () =
   assert.equal(batch([forwarded(2, 7), forwarded(3, 1), forwarded(2, 8), forwarded(2, 7)]), 3)
 })
 
-test('where lines are rejected each of them is answered, without an id too', () => {
+test('when lines are rejected, each of them is answered, even without an id', () => {
   const run = [say(1, 'one', 'a'), say(2, 'two')]
   const rejection = reject('This meeting is closed')
   assert.deepEqual(decideAbout(meetingOf({ state: 'closed' }), ...run), {
@@ -216,7 +216,7 @@ test('where lines are rejected each of them is answered, without an id too', () 
   })
 })
 
-test('of votes those are taken that can share a commit, with all that stands among them; the rest waits', () => {
+test('votes that can share a commit are taken, with everything between them; the rest wait', () => {
   const meeting = meetingOf({
     attendees: [ada, bob, eve, dan],
     poll: teaPoll([[3, 0]]),
@@ -244,7 +244,7 @@ test('of votes those are taken that can share a commit, with all that stands amo
   })
 })
 
-test('a vote that is rejected is not remembered, one that changes nothing is', () => {
+test('a rejected vote is not remembered, but one that changes nothing is', () => {
   const meeting = meetingOf({ poll: teaPoll([[1, 0]]) })
   const [same, wrong] = [vote(1, 0, 'a'), vote(2, 7, 'b')]
   const done = [{ member: 1, id: 'a' }]
@@ -262,7 +262,7 @@ test('a vote that is rejected is not remembered, one that changes nothing is', (
   assert.deepEqual(decideAbout(meeting, vote(1, 0)), { taken: 1, ...nothing })
 })
 
-test('a command of an admin is done, and rejected where a member sends it or it makes no sense', () => {
+test('an admin command is done, but rejected if a member sends it or it makes no sense', () => {
   const open = command(1, { type: 'open' }, 'a')
   const decision = decideAbout(meetingOf({ state: 'pending' }), open)
   assert.deepEqual(decision.write?.state, { from: 'pending', to: 'open' })
@@ -284,7 +284,7 @@ test('a command of an admin is done, and rejected where a member sends it or it 
     })
 })
 
-test('of those who want to join some are gone, some may not, and the others do in one write', () => {
+test('in a run of joins, gone clients are skipped, some are refused, and the rest join in one write', () => {
   const tim = attendeeOf(12, { name: 'Tim' })
   const run = [join(dan), join(ada, {}, true), join(tim, { banned: true }), join(bob)] as const
   const { facts, ...decision } = decideAbout(meetingOf(), ...run)
@@ -316,7 +316,7 @@ test('of those who want to join some are gone, some may not, and the others do i
   })
 })
 
-test('who joins before the window is refused; who returns has nothing written', () => {
+test('a join before the window is refused; a member who returns causes no write', () => {
   const early = join(dan, { state: 'pending', startsInMs: 600_001 })
   const meeting = meetingOf({ state: 'pending', attendees: [ada, away(bob, 60_000)] })
   const { taken, answers } = decideRun(meeting, [early], now, { ...timing, joinWindowMs: 600_000 })
@@ -328,7 +328,7 @@ test('who joins before the window is refused; who returns has nothing written', 
   assert.deepEqual([returned.write, returned.facts.map(({ type }) => type)], [null, ['joined']])
 })
 
-test('ends of connections are one write, and remain true if that is refused: who has left is away, and due', () => {
+test('ends of connections make one write, and still apply if it is refused: a member who left is then away and due', () => {
   const meeting = meetingOf({ attendees: [ada, bob, eve, away(dan, 60_000)] })
   // Ada's and Dan's ended connections are not their current ones.
   const run = [ended(2, 'left'), ended(1, 'lost', 99), ended(4, 'left'), ended(3, 'lost')]
@@ -351,7 +351,7 @@ test('ends of connections are one write, and remain true if that is refused: who
       { forMs: 0, people: [[2, 102]] },
     ],
   )
-  // Where nobody has left there is nothing to write.
+  // If nobody has left, there is nothing to write.
   assert.deepEqual(decideAbout(meeting, ended(3, 'lost')), {
     ...nothing,
     taken: 1,
@@ -374,7 +374,7 @@ const site: Exclude<SiteState, null> = {
   ),
 }
 
-test('what the site says is followed, and remains true if it cannot be written; its fingerprint holds where nothing is newer', () => {
+test('the site’s state is followed, even if it cannot be written; its fingerprint is kept if the view has nothing newer', () => {
   const followed = { type: 'followed', fingerprint: 'new' } as const
   const renamed = { type: 'renamed', name: 'Congress' } as const
   const congress = { ...site, name: 'Congress' }
@@ -392,7 +392,7 @@ test('what the site says is followed, and remains true if it cannot be written; 
       answers: [],
       fallbackFacts: facts,
     })
-  // Nothing has changed since the last look.
+  // Nothing has changed since the site was last polled.
   assert.deepEqual(decideAbout(meetingOf(), report(undefined, 10)), { taken: 1, ...nothing })
 
   const told = 'kicked without return'
@@ -416,13 +416,13 @@ test('what the site says is followed, and remains true if it cannot be written; 
   assert.deepEqual(others, [banned, followed])
 })
 
-test('a meeting that the site has deleted is no more, and so it is if that cannot be written', () => {
+test('a meeting that the site has deleted vanishes, even if that cannot be written', () => {
   const { write, facts, fallbackFacts } = decideAbout(meetingOf(), report(null, 9))
   assert.deepEqual(write, { lines: [], depart: [1, 2, 3] })
   assert.deepEqual([facts, fallbackFacts], [[{ type: 'vanished' }], [{ type: 'vanished' }]])
 })
 
-test('a screen is shown the meeting and changes nothing of it, or is told why not', () => {
+test('a screen is shown the meeting without changing it, or is given the reason for its refusal', () => {
   const meeting = meetingOf({ banned: [5] })
   const shown = screen(bob)
   assert.equal(batch([shown, screen(ada)]), 1)
@@ -438,7 +438,7 @@ test('a screen is shown the meeting and changes nothing of it, or is told why no
   assert.deepEqual(decideAbout(meeting, gone).answers, [{ type: 'dropped', job: gone }])
 })
 
-test('after ballot papers the lines of others go first, but not past any other command', () => {
+test('after ballot papers, other members’ lines go first, but overtake no other command', () => {
   const paper = (member: number): Job => ({
     ...say(member, ''),
     command: { type: 'ballot', command: { type: 'drawPaper', paper: { poll: 1, member, blinded: '' } } },

@@ -200,7 +200,7 @@ for (const [role, by, table] of [
   ['a member', bob, ofMember],
 ] as const)
   for (const [name, command] of Object.entries(commands) as [keyof typeof commands, Command][])
-    test(`${name} of ${role}, in each state of the meeting`, () => {
+    test(`${name} from ${role}, in each state of the meeting`, () => {
       for (const [state, make] of Object.entries(states) as [State, () => Meeting][]) {
         const meeting = make()
         const outcome = withoutMutation(meeting, (meeting) => judge(meeting, by, command))
@@ -214,7 +214,7 @@ for (const [role, by, table] of [
       }
     })
 
-test('a member is told that they may not before what is wrong in the command; an admin is told that', () => {
+test('for an invalid admin command, a member gets the permission error and an admin gets the validation error', () => {
   const wrong = reject('Too few answers, at least 2')
   for (const command of [
     { type: 'newPoll', draft: wrong },
@@ -227,7 +227,7 @@ test('a member is told that they may not before what is wrong in the command; an
   }
 })
 
-test('rights are those of the attendee at this moment, whatever they were before', () => {
+test('an attendee’s current rights apply, whatever they were before', () => {
   assert.deepEqual(authorise({ ...ada, admin: false }, { type: 'open' }), reject(denied))
   assert.equal(authorise({ ...bob, admin: true }, { type: 'open' }), null)
 })
@@ -242,13 +242,13 @@ test('the question of a poll that ended less than ten seconds ago is not asked a
     assert.equal(factsAfter(meeting, outcomeOf(decision)).length, 1)
 })
 
-test('a poll that is committed without an id is an error of ours', () => {
+test('a poll that is committed without an id is an internal error', () => {
   const decision = outcomeOf(decide(meetingOf(), ada, commands.newpoll, now))
   for (const committed of [null, { lines: [], poll: null }])
     assert.throws(() => factsOf(meetingOf(), decision, committed), /without an id/)
 })
 
-test('who is kicked: someone in the meeting, here or away, and nobody else', () => {
+test('only someone in the meeting, present or away, can be kicked', () => {
   const meeting = meetingOf({
     attendees: [ada, bob, away(eve, 60_000)],
     departed: [{ who: dan, lostAt: null }],
@@ -264,7 +264,7 @@ test('who is kicked: someone in the meeting, here or away, and nobody else', () 
   assert.deepEqual(outcomeOf(kick(3)), { ...kicked, facts: [{ ...departed, people }, ...others] })
 })
 
-test('who is kicked with leave to return is not banned; an admin may be kicked', () => {
+test('a member kicked with permission to rejoin is not banned; an admin may be kicked', () => {
   const boss = { ...bob, admin: true }
   const kick = { type: 'kick', target: { member: 2, canRejoin: true } } as const
   assert.deepEqual(outcomeOf(decide(meetingOf({ attendees: [ada, boss] }), ada, kick, now)), {
@@ -285,7 +285,7 @@ test('who is kicked with leave to return is not banned; an admin may be kicked',
   })
 })
 
-test('lines are said in their order, several of one member among them', () => {
+test('lines keep their order, including several from one member', () => {
   const lines = [
     { by: 2, text: 'one' },
     { by: 3, text: 'two' },
@@ -303,7 +303,7 @@ test('lines are said in their order, several of one member among them', () => {
   })
 })
 
-test('an aborted poll has no sums in the record, whatever was voted', () => {
+test('an aborted poll has no totals in the record, whatever votes were cast', () => {
   const meeting = meetingOf({
     poll: teaPoll([
       [1, 0],
@@ -313,7 +313,7 @@ test('an aborted poll has no sums in the record, whatever was voted', () => {
   assert.deepEqual(outcomeOf(decide(meeting, ada, { type: 'abortPoll' }, now)), aborted)
 })
 
-test('a command with an id is written with what it does, and known from then on: by its member and its id', () => {
+test('a command’s id is written with its effects, and the command is then remembered by member and id', () => {
   const meeting = meetingOf()
   const change = remember(outcomeOf(say(meeting, [{ by: 2, text: 'hi' }])), [{ member: 2, id: 'a-1' }])
   assert.deepEqual(change, {
@@ -334,7 +334,7 @@ test('a command with an id is written with what it does, and known from then on:
   )
 })
 
-test('what a command does is known after what it has done; without ids nothing is remembered', () => {
+test('a command is remembered after its other facts; without ids nothing is remembered', () => {
   const finish = outcomeOf(decide(meetingOf(), ada, { type: 'finish' }, now))
   assert.deepEqual(remember(finish, []), finish)
   assert.deepEqual(

@@ -5,7 +5,7 @@ import { assemblyLines } from '../record/lines/assembly.ts'
 import { electionLines } from '../record/lines/election.ts'
 import { isForAdmins } from './crowd.ts'
 
-test('no name and no title keeps the keys of a vote, a result or an item from a crowd', () => {
+test('no name or title can cause a line with a vote’s keys, a result or an item to be hidden from a crowd', () => {
   const said = Object.keys({ ...agendaLines, ...assemblyLines, ...electionLines })
     .filter((line) => !line.startsWith('{}'))
     .map((line) => line.replaceAll('{}', 'Ada voted No').replaceAll('#', '3'))

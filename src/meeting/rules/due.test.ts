@@ -29,21 +29,21 @@ function dueAt(meeting: Meeting, now: number, postponed = nothing, batchLimit = 
 const nextOf = (meeting: Meeting, postponed = nothing): number | null =>
   withoutMutation(meeting, (meeting) => nextDue(meeting, postponed, closeAfterMs))
 
-test('nothing is due in a meeting in which everyone is here, whatever its state', () => {
+test('nothing is due in a meeting in which everyone is present, whatever its state', () => {
   for (const state of ['pending', 'open', 'finished', 'closed'] as const) {
     assert.equal(dueAt(meetingOf({ state }), 1e9), null)
     assert.equal(nextOf(meetingOf({ state })), null)
   }
 })
 
-test('nothing is due where nobody is, but in a finished meeting', () => {
+test('nothing is due in an empty meeting, unless it is finished', () => {
   for (const state of ['pending', 'open', 'closed'] as const) {
     assert.equal(dueAt(meetingOf({ state, attendees: [] }), 1e9), null)
     assert.equal(nextOf(meetingOf({ state, attendees: [] })), null)
   }
 })
 
-test('who is away when the grace time is over has left, and was lost', () => {
+test('an attendee who is still away when the grace time ends has left, and is marked as lost', () => {
   const meeting = meetingOf({ attendees: [ada, away(bob, 20_000), away(eve, 20_001)] })
   assert.equal(nextOf(meeting), 20_000)
   assert.equal(dueAt(meeting, 19_999), null)
@@ -58,7 +58,7 @@ test('who is away when the grace time is over has left, and was lost', () => {
   })
 })
 
-test('departures are done in portions, and what is postponed is left out until it may be tried again', () => {
+test('departures are done in batches, and postponed ones are skipped until they may be retried', () => {
   const meeting = meetingOf({ attendees: [2, 3, 4].map((id) => away(attendeeOf(id), 1000)) })
   const one: Pick<BatchLimit, 'of'> = { of: (items) => items.slice(0, 1) }
   assert.deepEqual(dueAt(meeting, 2000, nothing, one)?.names, ['departure of 2'])
@@ -73,7 +73,7 @@ test('departures are done in portions, and what is postponed is left out until i
   assert.equal(nextOf(meeting, postponed), 7000)
 })
 
-test('a poll ends by its time, with what has been voted until then', () => {
+test('a poll ends at its deadline, with the votes cast until then', () => {
   const meeting = meetingOf({ poll: teaPoll([[2, 1]]) })
   assert.equal(nextOf(meeting), 100_000)
   assert.equal(dueAt(meeting, 99_999), null)
@@ -91,7 +91,7 @@ test('a poll ends by its time, with what has been voted until then', () => {
   })
 })
 
-test('a poll ends early when everyone who is in has voted, those within their grace time too', () => {
+test('a poll ends early when all attendees have voted, including those within their grace time', () => {
   const votes: [number, number][] = [
     [1, 0],
     [2, 1],
@@ -116,14 +116,14 @@ test('a poll ends early when everyone who is in has voted, those within their gr
     assert.deepEqual(dueAt(meeting(attendees), 50_000), voted)
 })
 
-test('with nobody left a poll waits for its time', () => {
+test('with nobody left, a poll waits for its deadline', () => {
   const meeting = meetingOf({ attendees: [], poll: teaPoll([[1, 0]]) })
   assert.equal(dueAt(meeting, 99_999), null)
   assert.equal(nextOf(meeting), 100_000)
   assert.equal(dueAt(meeting, 100_000)?.write.endPoll?.ending, 'time')
 })
 
-test('a departure comes before the end of a poll that it brings about', () => {
+test('a departure comes before the end of a poll that it causes', () => {
   const meeting = meetingOf({ attendees: [ada, away(bob, 1000)], poll: teaPoll([[1, 0]]) })
   assert.deepEqual(dueAt(meeting, 1000)?.names, ['departure of 2'])
   const [departed] = dueAt(meeting, 1000)?.facts ?? []
@@ -132,7 +132,7 @@ test('a departure comes before the end of a poll that it brings about', () => {
   assert.deepEqual(dueAt(meeting, 1000)?.names, ['end of poll 5'])
 })
 
-test('a poll ends with its meeting where the site has ended that, and by its time where that is over', () => {
+test('a poll ends with its meeting if the site has ended the meeting, and as timed out if its deadline has passed', () => {
   for (const state of ['pending', 'finished', 'closed'] as const) {
     const meeting = meetingOf({ state, poll: teaPoll([[1, 0]]) })
     const ended = dueAt(meeting, 50_000)
@@ -149,7 +149,7 @@ test('a poll ends with its meeting where the site has ended that, and by its tim
   }
 })
 
-test('the end of a poll that the database has refused waits; that of the next poll does not wait with it', () => {
+test('a poll’s end that the database has refused is postponed; the end of the next poll is not', () => {
   const postponed = new Map([['end of poll 5', 130_000]])
   const meeting = meetingOf({ poll: teaPoll() })
   assert.equal(dueAt(meeting, 120_000, postponed), null)
@@ -165,7 +165,7 @@ const closed = {
   facts: [{ type: 'stateChanged', state: 'closed' }],
 }
 
-test('a finished meeting is closed at once when nobody is in it, and nobody was lost', () => {
+test('a finished meeting is closed immediately when it is empty and nobody was lost', () => {
   const meeting = meetingOf({
     state: 'finished',
     attendees: [],
@@ -179,7 +179,7 @@ test('a finished meeting is closed at once when nobody is in it, and nobody was 
   assert.deepEqual(dueAt(meetingOf({ state: 'finished', attendees: [] }), 0), closed)
 })
 
-test('it waits for those who are here, away, or were lost: counted from the last of these', () => {
+test('closing waits for attendees who are present, away or lost, counted from the last of them', () => {
   const finished = (attendees: Attendee[], lost: (number | null)[] = []): Meeting =>
     meetingOf({
       state: 'finished',
@@ -195,19 +195,19 @@ test('it waits for those who are here, away, or were lost: counted from the last
   assert.deepEqual(dueAt(lost, 340_000), closed)
 })
 
-test('the closing that the database has refused waits', () => {
+test('a closing that the database has refused is postponed', () => {
   const meeting = meetingOf({ state: 'finished', attendees: [] })
   const postponed = new Map([['closing', 5000]])
   assert.equal(dueAt(meeting, 1000, postponed), null)
   assert.equal(nextOf(meeting, postponed), 5000)
 })
 
-test('a finished meeting with a poll under way ends that before it is closed', () => {
+test('a finished meeting ends its running poll before it is closed', () => {
   const meeting = meetingOf({ state: 'finished', attendees: [], poll: teaPoll() })
   assert.deepEqual(dueAt(meeting, 50_000)?.names, ['end of poll 5'])
 })
 
-test('what is next is the earliest of all', () => {
+test('the next due time is the earliest of all deadlines', () => {
   const meeting = meetingOf({ attendees: [away(ada, 70_000), away(bob, 30_000)], poll: teaPoll() })
   assert.equal(nextOf(meeting), 30_000)
   assert.equal(nextOf(meeting, new Map([['end of poll 5', 20_000]])), 20_000)

@@ -12,7 +12,7 @@ const stored = (id: number, message: string) => ({
   message,
 })
 
-test('lines are told after all else, by the name and the color of who is in or has been; those of the system by none', () => {
+test('lines come after all other facts, with the name and color of a current or former attendee; system lines have none', () => {
   const meeting = meetingOf({ attendees: [ada], departed: [{ who: dan, lostAt: null }] })
   const lines = [{ sender: 1, text: 'a' }, { sender: 4, text: 'b' }, system('c'), { sender: 9, text: 'd' }]
   const committed = { lines: lines.map(({ text }, n) => stored(n + 1, text)), poll: null }
@@ -35,7 +35,7 @@ test('lines are told after all else, by the name and the color of who is in or h
   ])
 })
 
-test('a poll that was opened comes first, with what the commit says of it', () => {
+test('a newly opened poll comes first, with the data that the commit returned for it', () => {
   const write: Write = {
     lines: [system('A new poll has been posted for Q')],
     openPoll: { question: 'Q', answers: ['Yes', 'No'], minutes: 3, by: 1 },
@@ -53,7 +53,7 @@ test('a poll that was opened comes first, with what the commit says of it', () =
   )
 })
 
-test('where nothing was written the facts are those of the decision; a line too many is an error of ours', () => {
+test('if nothing was written, the facts are those of the decision; a surplus line is an internal error', () => {
   assert.deepEqual(factsOf(meetingOf(), { write: null, facts: [{ type: 'vanished' }] }, null), [
     { type: 'vanished' },
   ])

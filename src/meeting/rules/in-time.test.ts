@@ -9,7 +9,7 @@ const poll = { ...teaPoll(), endsAt: 60_000 }
 const meeting = meetingOf({ poll })
 const command = { type: 'vote', question: poll.question, poll: null, answer: 0 } as const
 
-test('a vote that reaches the owner after the deadline counts only if it was received before', () => {
+test('a vote that reaches the owner after the deadline counts only if it was received before the deadline', () => {
   const job: CommandJob = { type: 'command', subscriber: 101, member: 1, command, id: 'a' }
   const timing = { graceMs: 0, closeAfterMs: 0, joinWindowMs: null }
   const answerTo = (receivedAt: number) =>
@@ -17,7 +17,7 @@ test('a vote that reaches the owner after the deadline counts only if it was rec
   assert.deepEqual([59_999, 60_000].map(answerTo), ['done', 'rejected'])
 })
 
-test('only a vote shortly before the deadline waits for an owner that is away', () => {
+test('only a vote cast shortly before the deadline waits for an absent owner', () => {
   const times = [0, 50_000, 60_000]
   assert.deepEqual(
     times.map((now) => isUrgent(command, meeting, now)),

@@ -29,7 +29,7 @@ const vote = (answer: number | null, question = 'Tea or coffee?', poll: number |
   answer,
 })
 
-test('a first vote, a change and the same vote again', () => {
+test('a vote can be cast, changed and repeated', () => {
   assert.deepEqual(castVote(poll(), vote(1), 'Eve', 0), { answer: 1, line: 'Eve voted Coffee' })
   assert.deepEqual(castVote(poll([[7, 0]]), vote(1), 'Eve', 0), {
     answer: 1,
@@ -51,7 +51,7 @@ test('the question is compared as the browser renders it', () => {
   )
 })
 
-test('a vote that names another poll is not for this one, whatever its question', () => {
+test('a vote that names another poll does not count for this one, whatever its question', () => {
   assert.ok(castVote(poll(), vote(0, 'Tea or coffee?', 1), 'Eve', 0))
   assert.deepEqual(
     castVote(poll(), vote(0, 'Tea or coffee?', 2), 'Eve', 0),
@@ -64,7 +64,7 @@ test('an answer that the poll does not have is refused', () => {
     assert.deepEqual(castVote(poll(), vote(answer), 'Eve', 0), reject('Invalid vote'))
 })
 
-test('the tally is as long as the answers', () => {
+test('the tally has one entry per answer', () => {
   assert.deepEqual(tally(poll()), [0, 0])
   assert.deepEqual(
     tally(
@@ -77,7 +77,7 @@ test('the tally is as long as the answers', () => {
   )
 })
 
-test('the lines that end a poll', () => {
+test('a poll ends with the expected record lines', () => {
   assert.deepEqual(endingLines(poll([[1, 1]]), 'voted'), [
     'All attendees have voted, poll has completed.',
     'Answer "Tea": 0 votes',
@@ -89,10 +89,10 @@ test('the lines that end a poll', () => {
 
 test('white space is folded', () => assert.equal(foldText(' a \t b\n\nc\u00a0 d '), 'a b c d'))
 
-test('text that turns what stands beside it is left out of questions and answers', () =>
+test('text direction controls are removed from questions and answers', () =>
   assert.equal(foldText('a\u202eb \u2066 c\u200f'), 'ab c'))
 
-test('each ending has its lines, and its result', () => {
+test('each kind of ending has its own lines and result', () => {
   const { question, answers } = poll()
   const voted = poll([
     [1, 1],
@@ -113,7 +113,7 @@ test('each ending has its lines, and its result', () => {
   }
 })
 
-/** Votes of members for answers of the poll, one after the other. */
+/** Members' votes for answers of the poll, in order. */
 const votes = (...cast: [by: number, answer: number | null][]): Vote[] =>
   cast.map(([by, answer]) => ({ by, question: 'Tea or coffee?', poll: null, answer }))
 
@@ -160,7 +160,7 @@ test('a run of votes in which nothing changes writes nothing', () => {
   assert.deepEqual(take(meeting, []), { answers: [], ...nothing })
 })
 
-test('a run of votes ends before a second vote of one member, and behind the last one that was missing', () => {
+test('a run of votes ends before a member’s second vote, and after the last missing vote', () => {
   const taken = (meeting: Meeting, ...cast: [number, number][]): number =>
     take(meeting, votes(...cast)).answers.length
   const polling = (...before: [number, number][]) => meetingOf({ attendees: people, poll: teaPoll(before) })
@@ -169,6 +169,6 @@ test('a run of votes ends before a second vote of one member, and behind the las
   assert.equal(taken(polling([1, 0]), [1, 0], [1, 0], [2, 0]), 3)
   assert.equal(taken(polling(), [1, 7], [1, 0], [1, 1]), 2)
   assert.equal(taken(polling([3, 0], [4, 0]), [1, 0], [2, 0], [3, 1]), 2)
-  // A changed vote is no missing one.
+  // A changed vote does not count as a missing one.
   assert.equal(taken(polling([1, 0], [2, 0], [3, 0]), [1, 1], [2, 1], [4, 1], [3, 1]), 3)
 })

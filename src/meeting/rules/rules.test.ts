@@ -35,7 +35,7 @@ const graceMs = 1000
 const closeAfterMs = 5000
 const states = ['pending', 'open', 'finished', 'closed'] as const
 
-/** The tables of the site and ours, as far as a meeting's rules can see them: what commits do to them. */
+/** The site's tables and ours, as far as a meeting's rules can see them. Commits are applied to them. */
 class Tables {
   state: MeetingState = 'pending'
   name = 'Assembly'
@@ -113,11 +113,11 @@ class Tables {
   }
 }
 
-/** A meeting in which things are done one after the other, each committed before its facts are applied. */
+/** A meeting that runs actions one at a time, committing each before its facts are applied. */
 class Play {
   readonly tables = new Tables()
   readonly view: Meeting = meetingOf({ state: 'pending', attendees: [], revision: 0 })
-  /** Another view, which hears of facts only, as they are after a way through JSON, and has a clock of its own. */
+  /** A second view, which receives only facts, after a JSON round trip, and has its own clock. */
   readonly replica: Meeting = structuredClone(this.view)
   now = 0
   /** How far that clock is ahead. */
@@ -161,7 +161,7 @@ class Play {
       assert.ok(this.view.attendees.has(id), `${id} is shown out by an old look`)
   }
 
-  /** Does what is due by itself, until there is nothing. */
+  /** Applies due changes until none is left. */
   settle(): void {
     for (let rounds = 0; ; rounds++) {
       assert.ok(rounds < 10, 'there is always something due')
@@ -293,7 +293,7 @@ function throughJson(fact: Fact): Fact {
   return copy
 }
 
-/** The view as it is where the clock is so many milliseconds ahead. */
+/** The view as it would be with a clock that is this many milliseconds ahead. */
 function byClock(meeting: Meeting, ahead: number): Meeting {
   const view = structuredClone(meeting)
   for (const { presence } of view.attendees.values()) if (presence.type === 'away') presence.until += ahead
@@ -369,12 +369,12 @@ const scriptStep: fc.Arbitrary<ScriptStep> = fc.oneof(
   { weight: 2, arbitrary: fc.constant<ScriptStep>({ do: 'follow' }) },
 )
 
-test('whatever several members do, and the site, and time: the rules of a meeting hold', () => {
+test('the rules of a meeting hold under any sequence of member actions, site changes and passing time', () => {
   const seen = { polls: 0, ended: 0, votes: 0, bans: 0, states: new Set<string>() }
   fc.assert(
     fc.property(fc.array(scriptStep, { minLength: 30, maxLength: 60, size: 'max' }), (scriptSteps) => {
       const play = new Play()
-      // Most of it happens in an open meeting of several people.
+      // Most actions happen in an open meeting with several people.
       const begin: ScriptStep[] = [1, 3, 4].map((who) => ({ do: 'join', who }))
       const draft = { question: 'Q', answers: ['Yes', 'No', 'Perhaps'], minutes: 2 }
       for (const command of [{ type: 'open' }, { type: 'newPoll', draft }] as const)
@@ -385,7 +385,7 @@ test('whatever several members do, and the site, and time: the rules of a meetin
         play.check()
         seen.states.add(play.view.state)
       }
-      // In the end the view says what the site says, and asked again it has nothing to add.
+      // In the end the view matches the site, and following the site again changes nothing.
       play.follow(play.tables.read(), play.view.revision)
       play.settle()
       play.check()
@@ -398,7 +398,7 @@ test('whatever several members do, and the site, and time: the rules of a meetin
     }),
     { numRuns: casesOf(600) },
   )
-  // A full run has to come to all that.
+  // A full run must cover all of these.
   if (isQuick) return
   assert.ok(seen.polls > 500 && seen.ended > 250 && seen.votes > 250 && seen.bans > 50, JSON.stringify(seen))
   assert.deepEqual([...seen.states].sort(), [...states].sort())

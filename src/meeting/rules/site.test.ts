@@ -39,7 +39,7 @@ const siteOf = (changes: Partial<Site> = {}): Site => ({
   ...changes,
 })
 
-/** The same, but Bob's row is changed, or gone. */
+/** The same, but with Bob's row changed or deleted. */
 const withBob = (row: Partial<Row> | null): Site =>
   siteOf({ keys: new Map([rowOf(ada), ...(row ? [rowOf(bob, row)] : []), rowOf(eve)]) })
 
@@ -50,7 +50,7 @@ const follow = (meeting: Meeting, site: SiteState, asOf = meeting.revision) =>
 const notAllowed = 'You are not allowed to enter this meeting'
 const kicked = 'kicked without return'
 
-/** Bob is shown out because of their key; `subscriber` is the connection that ends. */
+/** Bob is expelled because of their key; `subscriber` is the connection that ends. */
 const bobExpelled = (subscriber: number | null = 102): Change => ({
   write: { lines: [system('Member Bob left the meeting')], depart: [2] },
   facts: [{ type: 'departed', people: [{ member: 2, subscriber, told: notAllowed, lost: false }] }],
@@ -66,45 +66,45 @@ const bobChanged = (changes: Partial<Changed>): Change =>
 const cases: [what: string, Meeting, Site, Change | null][] = [
   ['nothing has changed', meetingOf(), siteOf(), null],
   [
-    'the meeting has another name',
+    'the meeting was renamed',
     meetingOf(),
     siteOf({ name: 'Congress' }),
     only({ type: 'renamed', name: 'Congress' }),
   ],
   ...(['pending', 'finished', 'closed'] as const).map((state): (typeof cases)[number] => [
-    `it is ${state} there`,
+    `the meeting is ${state} on the site`,
     meetingOf(),
     siteOf({ state }),
     only({ type: 'stateChanged', state }),
   ]),
   [
-    'it was opened there',
+    'the meeting was opened on the site',
     meetingOf({ state: 'pending' }),
     siteOf(),
     only({ type: 'stateChanged', state: 'open' }),
   ],
   ['a member became an admin', meetingOf(), siteOf({ admins: new Set([1, 2]) }), bobChanged({ admin: true })],
   [
-    'an admin is one no more',
+    'a member is no longer an admin',
     meetingOf({ attendees: [ada, { ...bob, admin: true }, eve] }),
     siteOf(),
     bobChanged({ admin: false }),
   ],
-  ['an admin who is not here is of no concern', meetingOf(), siteOf({ admins: new Set([1, 99]) }), null],
+  ['an absent admin is ignored', meetingOf(), siteOf({ admins: new Set([1, 99]) }), null],
   [
-    'a member has another name',
+    'a member was renamed',
     meetingOf(),
     withBob({ name: 'Robert' }),
     bobChanged({ name: 'Robert', isRenamed: true }),
   ],
   [
-    'the key was given to a proxy whose name alone is new',
+    'the key was given to a proxy, and only the proxy name changed',
     meetingOf(),
     withBob({ proxyName: 'Petra' }),
     bobChanged({ proxyName: 'Petra' }),
   ],
   ['the key was changed', meetingOf(), withBob({ key: 'another' }), bobExpelled()],
-  ['the key is gone, or its member', meetingOf(), withBob(null), bobExpelled()],
+  ['the key or its member was deleted', meetingOf(), withBob(null), bobExpelled()],
   [
     'an admin’s key was changed',
     meetingOf(),
@@ -115,43 +115,43 @@ const cases: [what: string, Meeting, Site, Change | null][] = [
     },
   ],
   [
-    'who has not come back since a restart may have another key: it is not known which one they had',
+    'a member who has not reconnected since a restart may have another key, as their old one is unknown',
     meetingOf({ attendees: [ada, away({ ...bob, key: null }, 60_000), eve] }),
     withBob({ key: 'another' }),
     null,
   ],
   [
-    'who has not come back since a restart has no key any more',
+    'a member who has not reconnected since a restart no longer has a key',
     meetingOf({ attendees: [ada, away({ ...bob, key: null }, 60_000), eve] }),
     withBob(null),
     bobExpelled(null),
   ],
   [
-    'leave to return was taken back while it is open',
+    'permission to rejoin was revoked while the meeting is open',
     meetingOf(),
     withBob({ allowRejoin: false }),
     bobExpelled(),
   ],
   [
-    'leave to return was taken back while it is pending',
+    'permission to rejoin was revoked while the meeting is pending',
     meetingOf({ state: 'pending' }),
     { ...withBob({ allowRejoin: false }), state: 'pending' },
     null,
   ],
   [
-    'leave to return was taken back when it had been finished',
+    'permission to rejoin was revoked after the meeting finished',
     meetingOf({ state: 'finished' }),
     { ...withBob({ allowRejoin: false }), state: 'finished' },
     null,
   ],
   [
-    'an admin needs no leave to return',
+    'an admin needs no permission to rejoin',
     meetingOf({ attendees: [ada, { ...bob, admin: true }, eve] }),
     { ...withBob({ allowRejoin: false }), admins: new Set([1, 2]) },
     null,
   ],
   [
-    'a ban from the command line',
+    'a member was banned from the command line',
     meetingOf(),
     siteOf({ banned: new Set([2]) }),
     {
@@ -163,13 +163,13 @@ const cases: [what: string, Meeting, Site, Change | null][] = [
     },
   ],
   [
-    'a ban of someone who is not here',
+    'an absent member was banned',
     meetingOf({ departed: [{ who: dan, lostAt: null }] }),
     siteOf({ banned: new Set([4]) }),
     only({ type: 'banned', members: [4] }),
   ],
-  ['a ban that was lifted', meetingOf({ banned: [4] }), siteOf(), only({ type: 'unbanned', members: [4] })],
-  ['a ban that is known', meetingOf({ banned: [4] }), siteOf({ banned: new Set([4]) }), null],
+  ['a ban was lifted', meetingOf({ banned: [4] }), siteOf(), only({ type: 'unbanned', members: [4] })],
+  ['a ban is already known', meetingOf({ banned: [4] }), siteOf({ banned: new Set([4]) }), null],
 ]
 
 for (const [what, meeting, site, expected] of cases)
@@ -181,7 +181,7 @@ for (const [what, meeting, site, expected] of cases)
     assert.equal(follow(meeting, site), null, 'what has been followed is followed again')
   })
 
-test('a meeting that is gone ends for everyone, without a line', () => {
+test('a deleted meeting ends for everyone, without a line', () => {
   assert.deepEqual(outcomeOf(follow(meetingOf(), null)), {
     write: { lines: [], depart: [1, 2, 3] },
     facts: [{ type: 'vanished' }],
@@ -192,7 +192,7 @@ test('a meeting that is gone ends for everyone, without a line', () => {
   })
 })
 
-test('several changes at once: who is kicked first, then who is shown out, then what has changed', () => {
+test('with several changes together, kicks come first, then expulsions, then the other changes', () => {
   const site = siteOf({
     name: 'Congress',
     state: 'finished',
@@ -227,7 +227,7 @@ test('several changes at once: who is kicked first, then who is shown out, then 
   })
 })
 
-test('what has changed here since the site was asked is left as it is', () => {
+test('local changes made since the site was queried are preserved', () => {
   const at = 10
   const open = meetingOf({ state: 'open', revision: 11, stateRevision: 11 })
   assert.equal(follow(open, siteOf({ state: 'pending' }), at), null)

@@ -26,7 +26,7 @@ function changesAt(now: number, before: Meeting, ...facts: Fact[]): Partial<Meet
 
 const changes = (before: Meeting, ...facts: Fact[]): Partial<Meeting> => changesAt(50_000, before, ...facts)
 
-/** Maps and sets as the lists that they are, in their order. */
+/** Converts maps and sets to lists, keeping their order. */
 function plain(value: unknown): unknown {
   if (value instanceof Map) return [...value].map(plain)
   if (value instanceof Set) return [...value]
@@ -37,7 +37,7 @@ function plain(value: unknown): unknown {
 
 const person = { id: 4, name: 'Dan', color: '4', admin: false, remote: '192.0.2.4' }
 
-/** This attendee joins by the connection that they have. */
+/** This attendee joins on their current connection. */
 function joined(attendee: Attendee, changes: Partial<Joined> = {}): Joined {
   const { id, name, color, admin, proxyName, key, remote, presence } = attendee
   assert.ok(presence.type === 'here' && key !== null)
@@ -49,7 +49,7 @@ function joined(attendee: Attendee, changes: Partial<Joined> = {}): Joined {
   }
 }
 
-test('joined: the last in the list, no longer among those who are gone, each at a revision of their own', () => {
+test('joined: attendees are appended to the list and removed from the departed, each at their own revision', () => {
   const meeting = meetingOf({
     departed: [
       { who: dan, lostAt: 5 },
@@ -75,7 +75,7 @@ test('joined: the last in the list, no longer among those who are gone, each at 
   })
 })
 
-test('joined, by someone who is in: they keep their place', () => {
+test('joined: someone who is already attending keeps their place', () => {
   const attendee = attendeeOf(1, { presence: { type: 'here', subscriber: 7 }, name: 'Adele' })
   const people = [joined(attendee, { previous: 101, arrival: 'tookOver' })]
   const { attendees } = changes(meetingOf(), { type: 'joined', people })
@@ -89,7 +89,7 @@ test('joined, by someone who is in: they keep their place', () => {
   )
 })
 
-test('away: they stay in the list, until so long after now, and the revision as it is', () => {
+test('away: attendees stay in the list until the given time from now, and the revision is unchanged', () => {
   const gone = (...members: number[]): Fact => ({
     type: 'away',
     people: members.map((member) => ({ member, subscriber: 100 + member, told: null })),
@@ -105,7 +105,7 @@ test('away: they stay in the list, until so long after now, and the revision as 
   assert.deepEqual(changes(meetingOf(), gone(99)), {})
 })
 
-test('an attendee is known by the connection that counts, and by no other', () => {
+test('an attendee is found only by their current connection', () => {
   const meeting = meetingOf({ attendees: [ada, away(bob, 60_000)] })
   assert.deepEqual(attendeeBy(meeting, 1, 101), ada)
   for (const [member, subscriber] of [
@@ -116,7 +116,7 @@ test('an attendee is known by the connection that counts, and by no other', () =
     assert.equal(attendeeBy(meeting, member, subscriber), undefined)
 })
 
-test('departed: they are among those who are gone, and when they were lost is known', () => {
+test('departed: attendees move to the departed, with the time at which they were lost', () => {
   const meeting = meetingOf({ attendees: [ada, dan] })
   const departed = (member: number, lost: boolean): Fact => ({
     type: 'departed',
@@ -131,7 +131,7 @@ test('departed: they are among those who are gone, and when they were lost is kn
   assert.deepEqual(changes(meeting, departed(99, true)), {})
 })
 
-test('banned, unbanned: the revision of the bans is the newest', () => {
+test('banned, unbanned: the ban revision is set to the newest revision', () => {
   assert.deepEqual(changes(meetingOf(), { type: 'banned', members: [4, 5] }), {
     banned: new Set([4, 5]),
     revision: 11,
@@ -144,7 +144,7 @@ test('banned, unbanned: the revision of the bans is the newest', () => {
   })
 })
 
-test('stateChanged: so is the revision of the state', () => {
+test('stateChanged: the state revision is set to the newest revision', () => {
   for (const state of ['pending', 'finished', 'closed'] as const)
     assert.deepEqual(changes(meetingOf(), { type: 'stateChanged', state }), {
       state,
@@ -153,7 +153,7 @@ test('stateChanged: so is the revision of the state', () => {
     })
 })
 
-test('renamed, attendeesChanged', () => {
+test('renamed, attendeesChanged: the meeting’s name and the attendees are updated', () => {
   assert.deepEqual(changes(meetingOf(), { type: 'renamed', name: 'Congress' }), { name: 'Congress' })
   const robert = { member: 2, name: 'Robert', admin: true, proxyName: 'Petra', isRenamed: true }
   const noAdmin = { member: 1, name: 'Ada', admin: false, proxyName: null, isRenamed: false }
@@ -170,7 +170,7 @@ test('renamed, attendeesChanged', () => {
   )
 })
 
-test('pollOpened, voted', () => {
+test('pollOpened, voted: the poll and its votes are recorded', () => {
   const meeting = meetingOf()
   const poll = { id: 5, question: 'Tea or coffee?', answers: ['Tea', 'Coffee'], endsInMs: 60_000 }
   assert.deepEqual(changesAt(40_000, meeting, { type: 'pollOpened', poll }), { poll: teaPoll() })
@@ -198,7 +198,7 @@ test('pollOpened, voted', () => {
   assert.deepEqual(changes(meeting, { type: 'voted', votes: [{ member: 2, answer: 1 }] }), {})
 })
 
-test('pollEnded: its result, and its question for ten seconds', () => {
+test('pollEnded: the result is kept, and the question for ten seconds', () => {
   const votes: [number, number][] = [
     [1, 1],
     [2, 1],
@@ -230,7 +230,7 @@ test('pollEnded: its result, and its question for ten seconds', () => {
   assert.deepEqual(changes(meetingOf(), { type: 'pollEnded', ending: 'time' }), {})
 })
 
-test('commandsDone: an hour later they are forgotten', () => {
+test('commandsDone: commands are forgotten an hour later', () => {
   const done = (...ids: string[]): Fact => ({
     type: 'commandsDone',
     commands: ids.map((id) => ({ member: 2, id })),
@@ -249,7 +249,7 @@ test('commandsDone: an hour later they are forgotten', () => {
   assert.deepEqual([...meeting.done], [...known.slice(1), ['2 d', hour + 5]])
 })
 
-test('followed: the fingerprint holds until more has changed than it says', () => {
+test('followed: the fingerprint is valid until the view changes further', () => {
   const meeting = meetingOf()
   assert.equal(siteFingerprint(meeting), '')
   apply(meeting, { type: 'followed', fingerprint: 'abc' }, 0)
@@ -259,18 +259,18 @@ test('followed: the fingerprint holds until more has changed than it says', () =
   assert.equal(siteFingerprint(meeting), '')
 })
 
-test('said: where the record ends', () => {
+test('said: the end of the record advances', () => {
   const line = { time: '19:02:11', date: '2026-03-14', from: -1, fromname: '', color: 'sys', message: 'x' }
   const lines = [70, 72].map((id) => ({ id, ...line }))
   const time = '2026-03-14 19:02:11.000123'
   assert.deepEqual(changes(meetingOf(), { type: 'said', lines, time }), { lastLine: { id: 72, time } })
 })
 
-test('vanished: nobody is in it', () => {
+test('vanished: the meeting has no attendees', () => {
   assert.deepEqual(changes(meetingOf({ banned: [9] }), { type: 'vanished' }), { attendees: new Map() })
 })
 
-test('a meeting that is read: who had left while nobody looked was lost now, who left by themselves did so', () => {
+test('on loading a meeting, members who left unobserved count as lost now; those who left voluntarily do not', () => {
   const { id, name, color } = bob
   const person = { id, name, color, admin: false, proxyName: null }
   const stored: StoredMeeting = {
@@ -287,7 +287,7 @@ test('a meeting that is read: who had left while nobody looked was lost now, who
   const readAt = (now: number, before: Meeting | null): Meeting =>
     buildView(1, stored, before, new Map(), { now, graceMs: 10, crowd: 5000 })
   const lostAt = (meeting: Meeting): number | null | undefined => meeting.departed.get(id)?.lostAt
-  // Nobody could come back before: an outage, or a restart, is not counted against them.
+  // Nobody could reconnect earlier: an outage or a restart is not counted against them.
   const first = readAt(500, null)
   assert.equal(lostAt(first), 500)
   assert.equal(lostAt(readAt(900, first)), 900)

@@ -62,7 +62,7 @@ type Speaker = {
   say: (...texts: string[]) => Promise<StoredLine[]>
 }
 
-/** A meeting as its room has it. */
+/** A meeting as its room holds it. */
 async function convene(together: Together, { sql, retrier }: Bulkhead, name: number): Promise<Speaker> {
   const [row] = await sql<{ id: number }[]>`
     insert into membership_meeting (name, dateandtime, allmembers, meetingtype, state)
@@ -100,7 +100,7 @@ const commitsOf = async (speakers: readonly Speaker[]): Promise<number> => {
   return row?.count ?? 0
 }
 
-/** The place of one who is stored with others: the first ones are stored each by itself. */
+/** The index of a speaker whose lines share a commit with others; the first speakers get a commit each. */
 const amid = 5
 
 /** Everybody sends two lines. Only the speaker in the middle is refused. */
@@ -124,7 +124,7 @@ async function allButOne(
     )
 }
 
-test('what many meetings say at once is three commits, two for who is first: each has its own lines, in order, and the commands that said them', async () => {
+test('concurrent lines of many meetings take three commits, two for the first arrivals; each meeting gets its own lines, in order, and their commands', async () => {
   const speakers = await conveneAll(40)
   const stored = await Promise.all(speakers.map(({ say }, n) => say(`a ${n}`, `b ${n}`, `c ${n}`)))
   assert.equal(await commitsOf(speakers), 3)
@@ -146,7 +146,7 @@ test('what many meetings say at once is three commits, two for who is first: eac
   }
 })
 
-test('a meeting that was read anew elsewhere is refused, and no other', async () => {
+test('only the meeting that was reloaded elsewhere is refused', async () => {
   const speakers = await conveneAll(20)
   // Another process starts a new generation.
   await sql`select plenum.begin_reading(1, ${speakers[amid]?.meeting ?? 0}::bigint)`
@@ -154,7 +154,7 @@ test('a meeting that was read anew elsewhere is refused, and no other', async ()
   assert.equal(await commitsOf(speakers), 3)
 })
 
-test('whoever reads a meeting anew while its lines wait for that finds none of them, then or later', async () => {
+test('if a meeting is reloaded while its lines wait for the reload, none of them is stored, then or later', async () => {
   const speakers = await conveneAll(3)
   const writes = speakers.map(({ meeting }) => ({
     fence: { epoch: '1', meeting, generation: '1', server: '' },
@@ -182,7 +182,7 @@ test('whoever reads a meeting anew while its lines wait for that finds none of t
   assert.deepEqual(await Promise.all(speakers.map(textsOf)), [[], ['late'], ['late']])
 })
 
-test('what the database refuses of one meeting it refuses to that one alone, whatever the reason', async () => {
+test('a refusal by the database affects only the meeting concerned, whatever the reason', async () => {
   const log = 'insert on membership_meetingmessagelog'
   for (const state of ['P0001', '23514', '42501']) {
     const allow = await refuseWrites(sql, log, "new.message = 'bad'", state)
@@ -194,7 +194,7 @@ test('what the database refuses of one meeting it refuses to that one alone, wha
   await allow()
 })
 
-test('who holds the row of one meeting holds up that one, whose line is stored when they let go', async () => {
+test('a lock on one meeting’s row delays that meeting, whose line is stored when the lock is released', async () => {
   const [alone, ...others] = await conveneAll(20)
   assert.ok(alone)
   const held = await holdTransaction(
@@ -213,7 +213,7 @@ test('who holds the row of one meeting holds up that one, whose line is stored w
   for (const other of others) assert.deepEqual(await textsOf(other), ['one', 'two', 'three'])
 })
 
-test('when the answer to a commit is lost all of its meetings hear so, and find their lines when they are read anew', async (t) => {
+test('when a commit’s answer is lost, all its meetings are notified, and find their lines when they are reloaded', async (t) => {
   const address = new URL(pg.url('postgres'))
   const proxy = await openTcpProxy(Number(address.port))
   address.port = String(proxy.port)
@@ -226,7 +226,7 @@ test('when the answer to a commit is lost all of its meetings hear so, and find 
   // All writes share one statement.
   const batcher = new Batcher((writes: readonly LineWrite[]) => insertTogether(cut.sql, writes))
   const speakers = await conveneAll(20, cut, (write) => batcher.ask(write))
-  // The one connection has to know the statement: else its answers are waited for before anything is written.
+  // The single connection must have prepared the statement, or the driver waits for answers before it writes.
   for (const { say } of speakers) await say('before')
   const before = await commitsOf(speakers)
   proxy.holdAnswers()
@@ -241,7 +241,7 @@ test('when the answer to a commit is lost all of its meetings hear so, and find 
   }
 })
 
-test('a transaction is done though each connection has prepared its statements before a type was changed', async (t) => {
+test('a transaction succeeds even though each connection prepared its statements before a type was changed', async (t) => {
   const connections = 4
   const { sql, retrier } = open(pg.url('postgres'), connections)
   t.after(() => sql.end())
@@ -256,7 +256,7 @@ test('a transaction is done though each connection has prepared its statements b
   assert.equal((await sql`select from widened`).count, connections + 1)
 })
 
-test('a transaction is done though an outdated statement is followed by one that is not prepared yet', async (t) => {
+test('a transaction succeeds even though an outdated statement is followed by one that is not prepared yet', async (t) => {
   const { sql, retrier } = open(pg.url('postgres'), 1)
   t.after(() => sql.end({ timeout: 0 }))
   await sql`create table grown (id int)`

@@ -10,7 +10,7 @@ import { Polls } from './polls.ts'
 import { Tickets } from './ticket.ts'
 import { SocketIoWire } from './wire.ts'
 
-/** A client of Socket.IO at a door that writes down what it is asked for. */
+/** Creates a Socket.IO client at a door that records the requests it receives. */
 function join(revision: Revision, ticket: string | null = null) {
   const socket = new RecordingSocket()
   const requests: Request[] = []
@@ -34,7 +34,7 @@ function join(revision: Revision, ticket: string | null = null) {
 
 const hello = { type: 'hello', token: null, client: null, domestic: 'd', resume: null, watch: [] }
 
-test('who comes from polling is nobody before the websocket has taken over', () => {
+test('a client that upgrades from polling does not join until the websocket has taken over', () => {
   const { socket, say, commands } = join(3, 'ticket')
   say('2probe')
   assert.deepEqual(socket.heard(), ['3probe'])
@@ -44,7 +44,7 @@ test('who comes from polling is nobody before the websocket has taken over', () 
   assert.deepEqual(socket.heard(), ['3'])
 })
 
-test('a newer client says who it is, in what it has posted or in its first message', async () => {
+test('a newer client identifies itself in its posted data or in its first message', async () => {
   const direct = join(4)
   assert.match(direct.socket.heard()[0] ?? '', /^0\{"sid":"[\w-]+","upgrades":\[\]/)
   assert.deepEqual(direct.commands(), [])
@@ -58,14 +58,14 @@ test('a newer client says who it is, in what it has posted or in its first messa
   assert.deepEqual(upgraded.commands(), [known])
   assert.deepEqual(upgraded.socket.heard(), ['3probe', '44/x,{"message":"Invalid namespace"}'])
   for (const { client } of [direct, upgraded]) client.ended('left')
-  // Its first message was lost: it comes back and says it again.
+  // Its first message was lost, so it reconnects and sends it again.
   const lost = join(4, 'ticket')
   lost.say('2probe', '5')
   assert.equal(lost.socket.endedBy, null)
   lost.client.ended('left')
 })
 
-test('strangers cannot have nodes keep more than a client has to say, nor tell each other without end', async () => {
+test('strangers cannot make nodes store more than a client needs to send, nor message each other endlessly', async () => {
   let asked = 0
   const polls = new Polls({ ask: async () => void asked++ }, () => 0)
   assert.equal(await polls.post('many', Array<string>(8000).fill('')), false)
@@ -76,7 +76,7 @@ test('strangers cannot have nodes keep more than a client has to say, nor tell e
   assert.equal(asked, 1000)
 })
 
-test('events of submergence are the commands of all others', () => {
+test('submergence events map to the same commands that all other clients use', () => {
   const { socket, say, commands } = join(3)
   commands()
   socket.heard()
@@ -103,7 +103,7 @@ test('events of submergence are the commands of all others', () => {
   assert.deepEqual(socket.heard(), ['439[]'])
 })
 
-test('what is no packet ends the connection, and so does an event of somebody unknown', () => {
+test('an invalid packet ends the connection, and so does an event from an unidentified client', () => {
   for (const text of ['', '9', 'hello', '4', '42{}', '42["a"'] as const) {
     const { socket, say } = join(3)
     say(text)
@@ -119,7 +119,7 @@ test('what is no packet ends the connection, and so does an event of somebody un
   assert.equal(binary.socket.endedBy, undefined)
 })
 
-test('whatever comes, nothing throws', () => {
+test('no input causes an exception', () => {
   const json = fc.json()
   const packet = fc.tuple(
     fc.constantFrom('', '2', '4', '40', '41', '42', '429', '42/x,', '45', '451-', '5'),
@@ -144,7 +144,7 @@ test('whatever comes, nothing throws', () => {
   )
 })
 
-test('old clients hear what they have an event for', () => {
+test('old clients receive only the messages that they have an event for', () => {
   const about = { token: 't', query: 'bob' }
   const told: [Telling, string[]][] = [
     [{ type: 'event', n: 1, event: '["a",{"b":1}]' }, ['42["event",["a",{"b":1}]]']],
@@ -198,20 +198,20 @@ test('after a reconnect an old client knows its peers by new names, which lead t
   }
 })
 
-test('a client that may come back sees its connection break, and one that may not is told', () => {
+test('a client that may reconnect sees its connection break, and one that may not is notified', () => {
   const ended = (revision: Revision, reason: 'stopping' | 'refused' | 'kicked'): [string[], unknown] => {
     const socket = new RecordingSocket()
     new SocketIoWire(revision).end(socket, reason)
     return [socket.heard(), socket.endedBy]
   }
   assert.deepEqual(ended(3, 'stopping'), [[], null])
-  // It stays for a moment, or the client would not show why.
+  // The connection stays open for a moment, or the client would not show the reason.
   assert.deepEqual(ended(3, 'refused'), [['44"not authorized"', '41'], undefined])
   assert.deepEqual(ended(4, 'refused'), [['44{"message":"not authorized"}', '41'], undefined])
   assert.deepEqual(ended(3, 'kicked'), [['41'], undefined])
 })
 
-test('a poll is answered at once when the websocket is there, and nobody polls for ever', async () => {
+test('a poll is answered immediately once the websocket has connected, and no client can poll forever', async () => {
   const polls = new Polls({ ask: async () => undefined }, () => 0)
   const first = polls.hold('a')
   polls.probed('a')

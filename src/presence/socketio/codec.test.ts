@@ -4,13 +4,13 @@ import { openPacket, payloadOf, readPacket, readPayload } from './engine.ts'
 import { frames, readSocketPacket, type SocketPacket } from './packet.ts'
 import { Tickets, ticketSeconds } from './ticket.ts'
 
-test('a packet is a digit and its data, and anything else is none', () => {
+test('a packet is a digit followed by its data, and anything else is invalid', () => {
   assert.deepEqual(readPacket('2probe'), { type: 'ping', data: 'probe' })
   assert.deepEqual(readPacket('5'), { type: 'upgrade', data: '' })
   for (const text of ['', '7', 'x', 'b4AQID', ' 2']) assert.equal(readPacket(text), null, text)
 })
 
-test('what a client polls for has the form that it understands', () => {
+test('a poll response has the format that the client understands', () => {
   const long = '0{"sid":"abc"}'
   const binary = payloadOf(long, 3, false)
   assert.equal(binary.type, 'application/octet-stream')
@@ -20,14 +20,14 @@ test('what a client polls for has the form that it understands', () => {
   assert.equal(payloadOf(long, 4, false).body, long)
 })
 
-test('the beginning of a session says where it goes on, in what each revision has for it', () => {
+test('the open packet lists the upgrades, with the fields that each revision defines', () => {
   const fields = (revision: 3 | 4): string[] =>
     Object.keys(JSON.parse(openPacket('s', ['websocket'], revision, 1000).slice(1)) as object)
   assert.deepEqual(fields(3), ['sid', 'upgrades', 'pingInterval', 'pingTimeout'])
   assert.deepEqual(fields(4), ['sid', 'upgrades', 'pingInterval', 'pingTimeout', 'maxPayload'])
 })
 
-test('of what a client posts the messages count, however long they say to be', () => {
+test('only the messages in a posted payload are read, whatever length they claim', () => {
   assert.deepEqual(readPayload('40{"token":"ä"}\u001e2\u001e40/x,', 4), ['0{"token":"ä"}', '0/x,'])
   assert.deepEqual(readPayload('5:40/ä,1:24:40/x', 3), ['0/ä,', '0/x'])
   for (const body of ['', '5', ':4', '0:4', '-3:40', 'x:40', '99999999999:'])
@@ -50,18 +50,18 @@ const packets: [message: string, packet: SocketPacket | null][] = [
   ),
 ]
 for (const [message, packet] of packets)
-  test(`a message of Socket.IO: ${JSON.stringify(message)} is ${packet ? packet.type : 'none'}`, () => {
+  test(`a Socket.IO message: ${JSON.stringify(message)} is ${packet ? packet.type : 'none'}`, () => {
     assert.deepEqual(readSocketPacket(message), packet)
   })
 
-test('a namespace is refused by its name, in the form of each protocol', () => {
+test('a namespace is refused by name, in the format of each protocol', () => {
   assert.equal(frames.refused('no', false), '44"no"')
   assert.equal(frames.refused('no', true, '/x'), '44/x,{"message":"no"}')
   assert.equal(frames.connected(null), '40')
   assert.equal(frames.connected('s'), '40{"sid":"s"}')
 })
 
-test('a ticket is good at each node of the cluster, for its time, and as it was issued', () => {
+test('a ticket is valid on every node of the cluster, until it expires, and only if unaltered', () => {
   const [here, there, elsewhere] = ['a', 'a', 'b'].map((key) => new Tickets(Buffer.alloc(32, key))) as [
     Tickets,
     Tickets,

@@ -37,7 +37,7 @@ for (const isAnalyzed of [false, true])
       const node = await register(sql, null)
       await applyChanges(sql, node, domain, keysOf(2), [])
       if (isAnalyzed) await sql`analyze plenum.presence, plenum.presence_link, plenum.presence_event`
-      // PostgreSQL keeps a plan from a statement's sixth run on.
+      // PostgreSQL caches a plan from a statement's sixth run on.
       for (let n = 0; n < 10; n++)
         for (const run of Object.values(statements)) await run(sql, node, keysOf(1))
       await applyChanges(sql, node, domain, keysOf(crowd), [])

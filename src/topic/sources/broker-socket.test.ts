@@ -18,7 +18,7 @@ async function speaker(text: string): Promise<{ host: string; port: number }> {
   return { host: '127.0.0.1', port: (server.address() as AddressInfo).port }
 }
 
-test('what cannot be understood ends the connection, with the reason, and nothing else', async () => {
+test('unparsable data ends the connection with the reason, and has no other effect', async () => {
   const endpoint = await speaker('?')
   const reason = await new Promise<string>((resolve, reject) => {
     openBrokerSocket(endpoint, false, options, {

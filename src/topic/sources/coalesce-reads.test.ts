@@ -4,7 +4,7 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { test, type TestContext } from 'node:test'
 import { coalesceReads } from './coalesce-reads.ts'
 
-/** Opens a connection on which time stands still, so that every read follows the last at once. */
+/** Opens a connection with a frozen clock, so that every read immediately follows the previous one. */
 async function open(t: TestContext) {
   const server = createServer({ noDelay: true }).listen(0, '127.0.0.1')
   await once(server, 'listening')
@@ -23,7 +23,7 @@ async function open(t: TestContext) {
   return { socket, broker, reads, sendAndRead }
 }
 
-test('a busy connection is read after a pause, with all that has come meanwhile', async (t) => {
+test('a busy connection is read after a pause, with all the data that arrived meanwhile', async (t) => {
   const { socket, broker, reads, sendAndRead } = await open(t)
   for (const text of 'abcd') await sendAndRead(text)
   for (const text of 'efg') {

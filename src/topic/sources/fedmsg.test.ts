@@ -8,7 +8,7 @@ const properties = (messageId?: string, sentAt?: string): MessageProperties =>
   ({ messageId, headers: sentAt === undefined ? {} : { 'sent-at': sentAt } }) as MessageProperties
 const read = (envelope: Buffer): Record<string, unknown> => JSON.parse(envelope.toString())
 
-test('a message of fedora-messaging gets the envelope of fedmsg, its body as the bytes it came in', () => {
+test('a fedora-messaging message gets a fedmsg envelope, with the bytes of its body unchanged', () => {
   const body = Buffer.from('{"a": 1.50, "b":"ä"}')
   const envelope = fedmsgEnvelope(topic, body, properties('f1c4', '2025-12-31T23:59:59.9-01:00'), 7)
   assert.ok(envelope.includes(body))
@@ -22,14 +22,14 @@ test('a message of fedora-messaging gets the envelope of fedmsg, its body as the
   })
 })
 
-test('an identifier that has its year keeps it; without a time it is now', () => {
+test('an identifier that already has a year keeps it; a missing time defaults to now', () => {
   const before = Math.floor(Date.now() / 1000)
   const envelope = read(fedmsgEnvelope(topic, Buffer.from('[]'), properties('2018-ab'), 1))
   assert.equal(envelope['msg_id'], '2018-ab')
   assert.ok(Number(envelope['timestamp']) >= before)
 })
 
-test('a body cannot bring keys of the envelope', () => {
+test('a body cannot inject keys into the envelope', () => {
   const body = Buffer.from('1,"username":"somebody"')
   assert.equal(fedmsgEnvelope(topic, body, properties('ab'), 1), body)
 })

@@ -20,7 +20,7 @@ function read(data: Buffer, size: number, maxBytes = 1000): string[] {
   return found
 }
 
-test('packets come out as they went in, however they are cut, and what is too large is skipped', () => {
+test('packets are parsed unchanged however they are split, and oversized ones are skipped', () => {
   const data = Buffer.concat([
     packet(kind.publish, 'a/b', Buffer.from('xyz')),
     packet(kind.ping),
@@ -41,7 +41,7 @@ test('packets come out as they went in, however they are cut, and what is too la
     assert.deepEqual(read(data, size), expected, `${size}`)
 })
 
-test('what is no MQTT is refused', () => {
+test('data that is not MQTT is refused', () => {
   assert.throws(() => read(Buffer.from([0x30, 0xff, 0xff, 0xff, 0xff, 1]), 100), /does not speak MQTT/)
   assert.throws(() => read(Buffer.from([0x30, 2, 0, 9]), 100), /does not speak MQTT/)
 })

@@ -17,7 +17,7 @@ const deaf: SourceHandlers = {
   trouble: nothing,
 }
 
-test('a connection that is of no use any more is closed before there is another, even if that fails', async () => {
+test('an unusable connection is closed before another is opened, even if closing it fails', async () => {
   const open = new Set<number>()
   let dialled = 0
   let max = 0
@@ -46,7 +46,7 @@ test('a connection that is of no use any more is closed before there is another,
   assert.equal(max, 1)
 })
 
-test('what a lost connection still brings is neither told nor taken for read', async () => {
+test('messages that still arrive on a lost connection are neither delivered nor marked as read', async () => {
   const told: string[] = []
   let link: LinkHandlers | null = null
   const source = new ReconnectingSource(

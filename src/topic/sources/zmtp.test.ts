@@ -13,7 +13,7 @@ import { metadataOf, type SocketType, ZmtpPeer } from './zmtp.ts'
 const maxPartBytes = 300
 const bytes = (text: string): Buffer => Buffer.from(text)
 
-/** A peer, and what it tells. */
+/** Creates a peer and records its events. */
 function peerOf(type: SocketType, mechanism: Mechanism = nullMechanism(metadataOf(type))) {
   const told: string[] = []
   const peer = new ZmtpPeer(
@@ -28,7 +28,7 @@ function peerOf(type: SocketType, mechanism: Mechanism = nullMechanism(metadataO
   return { peer, told }
 }
 
-/** Carries what both have to say, until nobody says anything. */
+/** Passes output between the two peers until neither has any left. */
 function converse(one: ZmtpPeer, other: ZmtpPeer): void {
   for (;;) {
     const [there, back] = [one.takeOut(), other.takeOut()]
@@ -38,7 +38,7 @@ function converse(one: ZmtpPeer, other: ZmtpPeer): void {
   }
 }
 
-/** A subscriber that has been greeted by one who announces version 3.`minor`. */
+/** A subscriber that has been greeted by a peer announcing version 3.`minor`. */
 function greeted(minor = 1) {
   const subscriber = peerOf('SUB')
   const publisher = peerOf('PUB')
@@ -55,7 +55,7 @@ function greeted(minor = 1) {
 const failure = (fault: string, message: RegExp) => (error: unknown) =>
   error instanceof ZmtpError && error.fault === fault && message.test(error.message)
 
-test('two peers greet, say what they are, and carry messages both ways', () => {
+test('two peers greet, announce their socket types, and exchange messages both ways', () => {
   const [subscriber, publisher] = [peerOf('SUB'), peerOf('PUB')]
   for (const { peer } of [subscriber, publisher]) peer.greet()
   converse(subscriber.peer, publisher.peer)
@@ -66,7 +66,7 @@ test('two peers greet, say what they are, and carry messages both ways', () => {
   assert.deepEqual(subscriber.told, ['ready', `a.b ${'x'.repeat(300)}`])
 })
 
-test('PLAIN: who knows the password gets in, and who does not is told', () => {
+test('PLAIN: a peer with the right password is accepted, and one without it gets a refusal', () => {
   const right = { user: 'fedora', password: 'p ä' }
   for (const given of [right, { ...right, password: 'p' }, { user: 'fedorap', password: ' ä' }]) {
     const publisher = peerOf('PUB', plainServer(metadataOf('PUB'), right))
@@ -89,7 +89,7 @@ test('PLAIN: who knows the password gets in, and who does not is told', () => {
   }
 })
 
-test('a refusal is known as ZeroMQ 4.3 writes it, too', () => {
+test('a refusal is also recognized in the form that ZeroMQ 4.3 writes', () => {
   for (const command of ['\u0005ERROR\u0003400', '^RROR\u0003400']) {
     const { peer } = peerOf('SUB')
     peer.greet()
@@ -98,7 +98,7 @@ test('a refusal is known as ZeroMQ 4.3 writes it, too', () => {
   }
 })
 
-test('a PLAIN handshake does not end for who skips the password', () => {
+test('a PLAIN handshake does not complete for a peer that skips the password', () => {
   const { peer, told } = peerOf('PUB', plainServer(metadataOf('PUB'), { user: 'a', password: 'b' }))
   const greeting = peerOf('SUB', plainClient(metadataOf('SUB'), { user: '', password: '' })).peer
   greeting.greet()
@@ -122,7 +122,7 @@ function curvePair(own = nacl.box.keyPair(), known?: Partial<CurveKeys>) {
   return { publisher, subscriber }
 }
 
-test('CURVE: whose keys are right speak, and nobody else can read it', () => {
+test('CURVE: peers with the right keys communicate, and nobody else can read their messages', () => {
   const { publisher, subscriber } = curvePair()
   converse(subscriber.peer, publisher.peer)
   subscriber.peer.send(bytes('\u0001a'))
@@ -137,7 +137,7 @@ test('CURVE: whose keys are right speak, and nobody else can read it', () => {
   assert.throws(() => subscriber.peer.receive(sent), failure('broken', /something twice/))
 })
 
-test('CURVE: of what is too long it is known what follows', () => {
+test('CURVE: the stream stays in sync after a part that is too long', () => {
   const { publisher, subscriber } = curvePair()
   converse(subscriber.peer, publisher.peer)
   const long = Buffer.alloc(100_000)
@@ -164,7 +164,7 @@ test('CURVE: a wrong key is refused by either side', () => {
   }
 })
 
-test('CURVE: what is no such handshake ends the connection', () => {
+test('CURVE: an invalid handshake ends the connection', () => {
   const changed = fc.record({ at: fc.nat(400), to: fc.nat(255), length: fc.integer({ min: 0, max: 600 }) })
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 3 }), changed, (step, { at, to, length }) => {
@@ -191,7 +191,7 @@ test('CURVE: what is no such handshake ends the connection', () => {
   )
 })
 
-test('keys are read as the tools of ZeroMQ write them', () => {
+test('keys are read as ZeroMQ’s tools write them', () => {
   // The example of RFC 32, four times.
   const eight = 'HelloWorld'
   const text = `# Generated\n\nmetadata\ncurve\n    public-key = "${eight.repeat(4)}"\n    secret-key = "${'0'.repeat(40)}"\n`
@@ -203,10 +203,10 @@ test('keys are read as the tools of ZeroMQ write them', () => {
     assert.throws(() => parseZmqCertificate(wrong), /public-key|40 characters/)
 })
 
-test('older ZeroMQ, and what is none, is known by its first bytes', () => {
+test('an older ZeroMQ, or another protocol, is recognized by its first bytes', () => {
   const signature = Buffer.from('ff00000000000000017f', 'hex')
   for (const begin of [
-    // ZeroMQ 3.2, by its version; 2.x, by the identity that it begins with, short or long; something else.
+    // ZeroMQ 3.2, by its version; 2.x, by its leading identity, short or long; another protocol.
     Buffer.concat([signature, Buffer.from([1])]),
     Buffer.from('0100', 'hex'),
     Buffer.from('ff000000000000000100', 'hex'),
@@ -216,7 +216,7 @@ test('older ZeroMQ, and what is none, is known by its first bytes', () => {
   peerOf('SUB').peer.receive(signature)
 })
 
-test('a peer that wants another mechanism, or is no publisher, is told apart from a broken connection', () => {
+test('a peer that wants another mechanism, or is not a publisher, is distinguished from a broken connection', () => {
   const [plain, server] = [
     peerOf('SUB', plainClient(metadataOf('SUB'), { user: 'a', password: 'secret' })),
     peerOf('PUB'),
@@ -231,7 +231,7 @@ test('a peer that wants another mechanism, or is no publisher, is told apart fro
   assert.throws(() => converse(one.peer, other.peer), failure('refused', /type "SUB", not PUB/))
 })
 
-test('pings are answered with their context, and a pong is heard', () => {
+test('pings are answered with their context, and a pong is reported', () => {
   const { peer, told } = greeted()
   assert.equal(peer.answersPings, true)
   assert.equal(greeted(0).peer.answersPings, false)
@@ -244,7 +244,7 @@ test('pings are answered with their context, and a pong is heard', () => {
   assert.deepEqual(told, ['pong 7'])
 })
 
-test('what is no topic with a body, or is too long, is dropped alone', () => {
+test('a message that is not a topic plus a body, or is too long, is dropped without affecting others', () => {
   const { peer, told } = greeted()
   const [one, long] = [bytes('1'), Buffer.alloc(100_000)]
   for (const parts of [[one], [one, one, one], [one, long], [long, one], [one, one, long], [one, bytes('2')]])
@@ -259,7 +259,7 @@ test('what is no topic with a body, or is too long, is dropped alone', () => {
   ])
 })
 
-test('what cannot be followed ends the connection', () => {
+test('an unparsable stream ends the connection', () => {
   const long = Buffer.alloc(9)
   for (const [frames, reason] of [
     [Buffer.from([8, 0]), /no frames/],
@@ -275,7 +275,7 @@ test('what cannot be followed ends the connection', () => {
 
 const message = fc.array(fc.uint8Array({ maxLength: 700 }), { minLength: 1, maxLength: 4 })
 
-test('it is all the same how the bytes are cut', () => {
+test('the result is the same however the bytes are split', () => {
   fc.assert(
     fc.property(
       fc.array(message, { maxLength: 8 }),
@@ -310,7 +310,7 @@ test('it is all the same how the bytes are cut', () => {
   )
 })
 
-test('no bytes do more than end the connection', () => {
+test('arbitrary bytes can do no worse than end the connection', () => {
   const known = fc.constantFrom(
     Buffer.from('ff00000000000000017f0301', 'hex'),
     Buffer.concat([bytes('NULL'), Buffer.alloc(48)]),

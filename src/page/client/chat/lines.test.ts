@@ -15,7 +15,7 @@ const line = (id: number, user = 'Bob', time = '2026-03-14T19:00:00.000Z'): Line
 const add = (log: Log, lines: Line[], max = 5000): Log => addLines(log, lines, max, dayOf)
 const ids = ({ chunks }: Log): number[] => chunks.flatMap(({ lines }) => lines.map(({ id }) => id))
 
-test('a line that comes late is put in its place, and each is there once', () => {
+test('a late line is inserted in order, and each line appears once', () => {
   let log = add(emptyLog, [line(3), line(1)])
   log = add(log, [line(7), line(3)])
   assert.deepEqual(ids(log), [1, 3, 7])
@@ -24,7 +24,7 @@ test('a line that comes late is put in its place, and each is there once', () =>
   assert.equal(add(log, [line(5)]), log, 'nothing new')
 })
 
-test('who goes on speaking is not named again, and a time that is none is no day', () => {
+test('a speaker is not named again on consecutive lines, and an invalid time has no day', () => {
   const log = add(emptyLog, [line(1), line(2), line(3, 'Ada'), line(4, 'Ada', 'infinity'), line(5, 'Ada')])
   const all = log.chunks.flatMap(({ lines }) => lines)
   assert.deepEqual(
@@ -35,7 +35,7 @@ test('who goes on speaking is not named again, and a time that is none is no day
   assert.equal(all[0]?.color, all[1]?.color)
 })
 
-test('of a long talk about the last lines are kept, and it goes on after the newest', () => {
+test('a long chat keeps roughly its last lines, and resumes after the newest', () => {
   let log = emptyLog
   for (let from = 1; from <= 1000; from += 50)
     log = add(

@@ -28,7 +28,7 @@ suite('the heartbeat of a connection', () => {
     heartbeat.began()
   })
 
-  /** Lets so many seconds go by; `everySeconds` is how often the page has a turn. */
+  /** Advances time by `seconds`; `everySeconds` is how often the page gets to run. */
   function pass(seconds: number, everySeconds = 1): void {
     for (const end = now + seconds * 1000; now < end;) {
       now += everySeconds * 1000
@@ -36,7 +36,7 @@ suite('the heartbeat of a connection', () => {
     }
   }
 
-  test('whoever is silent is asked, and lost without an answer, all within 40 s', () => {
+  test('a silent server is pinged, and considered lost if it does not answer, all within 40 s', () => {
     heartbeat.joined()
     pass(25)
     assert.deepEqual(asked, [])
@@ -46,7 +46,7 @@ suite('the heartbeat of a connection', () => {
     assert.ok(Number(lost[0]) < 40_000)
   })
 
-  test('whatever comes is a sign of life', () => {
+  test('any incoming frame is a sign of life', () => {
     heartbeat.joined()
     for (let times = 0; times < 20; times++) {
       pass(20)
@@ -59,7 +59,7 @@ suite('the heartbeat of a connection', () => {
     assert.deepEqual([asked.length, lost], [1, []])
   })
 
-  test('an answer that is awaited is asked for sooner', () => {
+  test('the server is pinged sooner while an answer is awaited', () => {
     heartbeat.joined()
     isAwaiting = true
     pass(20)
@@ -67,7 +67,7 @@ suite('the heartbeat of a connection', () => {
     assert.ok(Number(lost[0]) < 20_000)
   })
 
-  test('a server that answers and takes its time for the rest is not given up', () => {
+  test('a server that answers pings but is otherwise slow is not considered lost', () => {
     heartbeat.joined()
     isAwaiting = true
     for (let times = 0; times < 100; times++) {
@@ -77,7 +77,7 @@ suite('the heartbeat of a connection', () => {
     assert.deepEqual(lost, [])
   })
 
-  test('where the network may have been away it has little time, however often that is said', () => {
+  test('after a possible network outage the server has little time to answer, however often a check is requested', () => {
     heartbeat.joined()
     for (let times = 0; times < 8; times++) {
       heartbeat.check()
@@ -87,7 +87,7 @@ suite('the heartbeat of a connection', () => {
     assert.deepEqual(lost, [7000])
   })
 
-  test('what was on its way before a sleep is no sign of life after it', () => {
+  test('a frame that was in flight before a sleep is not a sign of life after it', () => {
     heartbeat.joined()
     heartbeat.check()
     now += 100
@@ -97,7 +97,7 @@ suite('the heartbeat of a connection', () => {
     assert.deepEqual([lost.length, Number(lost[0]) <= 8000], [1, true])
   })
 
-  test('an answer that comes at once after a sleep is asked for once more, and then believed', () => {
+  test('an answer that arrives immediately after a sleep is confirmed by a second ping before it is trusted', () => {
     heartbeat.joined()
     heartbeat.check()
     heartbeat.heard()
@@ -106,7 +106,7 @@ suite('the heartbeat of a connection', () => {
     heartbeat.heard()
     pass(24)
     assert.deepEqual([asked.length, lost], [2, []])
-    // A later frame is trusted at once.
+    // A later frame is trusted immediately.
     heartbeat.check()
     pass(2)
     heartbeat.heard()
@@ -114,7 +114,7 @@ suite('the heartbeat of a connection', () => {
     assert.deepEqual([asked.length, lost], [3, []])
   })
 
-  test('a page that has a turn a minute gives up nothing that answers', () => {
+  test('a page that runs only once a minute does not drop a connection that answers', () => {
     heartbeat.joined()
     for (let times = 0; times < 10; times++) {
       pass(60, 60)
@@ -125,7 +125,7 @@ suite('the heartbeat of a connection', () => {
     assert.equal(lost.length, 1)
   })
 
-  test('what came while the page was stopped is heard before it is judged', () => {
+  test('frames that arrived while the page was suspended are processed before the connection is judged', () => {
     heartbeat.joined()
     pass(26)
     now += 3_600_000
@@ -136,7 +136,7 @@ suite('the heartbeat of a connection', () => {
     assert.deepEqual(lost, [])
   })
 
-  test('a connection that is being made has 20 seconds from one word to the next', () => {
+  test('a connection that is being established is allowed 20 seconds between frames', () => {
     pass(19)
     heartbeat.heard()
     pass(20)

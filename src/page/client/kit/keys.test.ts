@@ -25,7 +25,7 @@ test('Ctrl or Cmd and Enter send everywhere', () => {
   assert.equal(sends(enter({ key: 'a', keyCode: 65, ctrlKey: true }), true), false)
 })
 
-test('an Enter of an input method sends nothing, as Chromium, Firefox and Safari tell it', () => {
+test('Enter in an input method sends nothing, as Chromium, Firefox and Safari report it', () => {
   for (const composing of [
     { isComposing: true },
     { isComposing: true, keyCode: 229 },

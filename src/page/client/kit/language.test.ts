@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { chooseLanguage, chooseTag, speak } from './language.ts'
 
-test('the first of the reader’s languages that there is', () => {
+test('the first of the reader’s languages that is available is chosen', () => {
   const choose = (...wanted: string[]) => chooseLanguage(wanted, ['en', 'de', 'sv'])
   assert.equal(choose('de-AT', 'en'), 'de')
   assert.equal(choose('fi', 'sv-FI', 'en'), 'sv')
@@ -11,13 +11,13 @@ test('the first of the reader’s languages that there is', () => {
   assert.equal(choose(), 'en')
 })
 
-test('dates are written by the reader’s tag of the language, unless it is none', () => {
+test('dates are formatted with the reader’s tag for the language, unless it is invalid', () => {
   assert.equal(chooseTag(['ja', 'de-AT', 'de'], 'de'), 'de-AT')
   assert.equal(chooseTag(['de-DE@euro', 'de_CH', 'de-x'], 'de'), 'de')
   assert.equal(chooseTag([], 'en'), 'en')
 })
 
-test('numbers have the form that the language gives them', () => {
+test('numbers and plurals follow the rules of the language', () => {
   assert.equal(speak('en').plural(1, '# vote', '# votes'), '1 vote')
   assert.equal(speak('en').plural(0, '# vote', '# votes'), '0 votes')
   assert.equal(speak('fr').plural(0, '# vote', '# votes'), '0 vote')

@@ -6,7 +6,7 @@ import { findLinks } from './links.ts'
 const linked = (text: string) =>
   findLinks(text).flatMap(({ text, href }) => (href === undefined ? [] : [text]))
 
-test('addresses of the web become links, without the punctuation around them', () => {
+test('web addresses become links, without the punctuation around them', () => {
   for (const [text, ...links] of [
     ['see https://example.org/a?b=c#d.', 'https://example.org/a?b=c#d'],
     ['(https://example.org/a_(b)), HTTP://EXAMPLE.ORG!', 'https://example.org/a_(b)', 'HTTP://EXAMPLE.ORG'],
@@ -17,7 +17,7 @@ test('addresses of the web become links, without the punctuation around them', (
     assert.deepEqual(linked(text ?? ''), links, text)
 })
 
-test('nothing else does', () => {
+test('nothing else becomes a link', () => {
   for (const text of [
     'javascript:alert(1)',
     'data:text/html,<script>alert(1)</script>',
@@ -34,7 +34,7 @@ test('nothing else does', () => {
     assert.deepEqual(linked(text), [], text)
 })
 
-test('the pieces are the text', () => {
+test('the pieces add up to the original text', () => {
   for (const text of [
     '',
     'a',
@@ -50,7 +50,7 @@ test('the pieces are the text', () => {
     )
 })
 
-test('a long hostile text is split in no time', () => {
+test('a long hostile text is split quickly', () => {
   const before = cpuUsage()
   findLinks(`https://a.example/${')'.repeat(10_000)}`)
   findLinks('https://'.repeat(1250))

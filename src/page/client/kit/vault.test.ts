@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { openVault } from './vault.ts'
 
-test('where a browser stores nothing the page keeps it while it is open', (t) => {
+test('if the browser has no storage, the page keeps values for as long as it is open', (t) => {
   const before = Object.getOwnPropertyDescriptor(globalThis, 'localStorage')
   Object.defineProperty(globalThis, 'localStorage', {
     configurable: true,

@@ -6,7 +6,7 @@ import { WallClock, zoneOf } from './zone.ts'
 const read = (clock: WallClock, date: string, time: string, notBefore?: number): string =>
   new Date(clock.instant(date, time, notBefore)).toISOString()
 
-test('wall clocks are read in their zone, summer and winter', () => {
+test('wall-clock times are read in their zone, in summer and winter', () => {
   const paris = new WallClock(zoneOf('Europe/Paris', 0))
   assert.equal(read(paris, '2026-03-14', '19:02:11'), '2026-03-14T18:02:11.000Z')
   assert.equal(read(paris, '2026-07-14', '00:00:00'), '2026-07-13T22:00:00.000Z')
@@ -14,7 +14,7 @@ test('wall clocks are read in their zone, summer and winter', () => {
   assert.equal(read(kathmandu, '2026-01-01', '05:45:00'), '2026-01-01T00:00:00.000Z')
 })
 
-test('on the day when the clock is changed each line has its own instant, and they ascend', () => {
+test('on the day the clocks change, each line gets its own instant, in ascending order', () => {
   const paris = new WallClock(zoneOf('Europe/Paris', 0))
   assert.equal(read(paris, '2026-03-29', '01:59:59'), '2026-03-29T00:59:59.000Z')
   assert.equal(read(paris, '2026-03-29', '03:00:00'), '2026-03-29T01:00:00.000Z')
@@ -26,12 +26,12 @@ test('on the day when the clock is changed each line has its own instant, and th
   assert.equal(read(paris, '2026-10-25', '03:00:00', later), '2026-10-25T02:00:00.000Z')
 })
 
-test('a zone that is not known is as far ahead as the server says', () => {
+test('an unknown zone uses the offset that the server reports', () => {
   const strange = new WallClock(zoneOf('<+02>-02', 7200))
   assert.equal(read(strange, '2026-03-14', '19:02:11'), '2026-03-14T17:02:11.000Z')
 })
 
-test('ten thousand lines are read in no time', () => {
+test('ten thousand lines are read quickly', () => {
   const paris = new WallClock(zoneOf('Europe/Paris', 0))
   const before = cpuUsage()
   for (let n = 0; n < 10_000; n++) paris.instant('2026-03-14', '19:02:11')

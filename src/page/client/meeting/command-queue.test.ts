@@ -13,10 +13,10 @@ const due = (queue: CommandQueue, now: number) => commandQueue.due(queue, at(now
 const hour = 3_600_000
 const commandQueue = { ...shared, ...votes }
 const fresh = votes.freshFor(hour)
-/** The steady clock of a page begins with the page, the server's is years ahead. */
+/** A page's monotonic clock starts when the page loads; the server's clock is years ahead. */
 const at = (steady: number): Moment => ({ steady, server: 1_773_000_000_000 + steady })
 
-test('what waits keeps its order: nothing overtakes what is to be tried again later', () => {
+test('queued commands keep their order: none overtakes a command that is waiting for a retry', () => {
   let queue: CommandQueue = []
   for (const id of ['a', 'b', 'c']) queue = commandQueue.enqueue(queue, id, say(id), at(0))
   assert.equal(due(queue, 10), 'a')
@@ -28,7 +28,7 @@ test('what waits keeps its order: nothing overtakes what is to be tried again la
   assert.equal(due(commandQueue.answered(queue, 'a'), 5000), 'b')
 })
 
-test('of votes that were not sent the last one counts', () => {
+test('only the last of several unsent votes counts', () => {
   let queue = commandQueue.enqueue([], 'a', vote(8, 0), at(0))
   queue = commandQueue.enqueue(queue, 'b', vote(8, 1), at(1))
   assert.deepEqual(ids(queue), ['b'])
@@ -38,7 +38,7 @@ test('of votes that were not sent the last one counts', () => {
   assert.deepEqual(ids(commandQueue.lateVotes(queue, 8)), [])
 })
 
-test('what was sent is not sent again on the same connection, and is on the next one', () => {
+test('a sent command is not resent on the same connection, but is resent on the next one', () => {
   let queue = commandQueue.sent(commandQueue.enqueue([], 'a', say('a'), at(0)), 'a', at(5))
   assert.equal(due(queue, 10), null)
   assert.equal(commandQueue.isUnderWay(queue), true)
@@ -47,13 +47,13 @@ test('what was sent is not sent again on the same connection, and is on the next
   assert.equal(due(queue, 20), 'a')
 })
 
-test('nobody is asked whether a teller’s page is to send its key', () => {
+test('a teller’s page sends its key without asking for confirmation', () => {
   const key = { type: 'sealurn', poll: 8, key: 'B' } as const
   const queue = commandQueue.joined(commandQueue.enqueue([], 'key', key, at(0)), at(100_000), fresh)
   assert.equal(due(queue, 100_000), 'key')
 })
 
-test('what the server may have forgotten asks first, and so does a chair’s command after a minute', () => {
+test('a command that the server may have forgotten needs confirmation, as does a chair’s command after a minute', () => {
   let queue = commandQueue.sent(commandQueue.enqueue([], 'old', say('old'), at(0)), 'old', at(0))
   queue = commandQueue.enqueue(queue, 'new', say('new'), at(hour))
   queue = commandQueue.enqueue(queue, 'finish', { type: 'finish' }, at(hour - 100_000))
@@ -72,7 +72,7 @@ test('what the server may have forgotten asks first, and so does a chair’s com
   assert.deepEqual(ids(commandQueue.answered(resubmitted, 'new')), ['other', 'finish'])
 })
 
-test('what is tried in vain keeps back its own kind alone, until it is too old to be tried unseen', () => {
+test('a command that keeps failing blocks only its own kind, until it is too old to retry without confirmation', () => {
   let queue = commandQueue.enqueue([], 'line', say('line'), at(0))
   queue = commandQueue.enqueue(queue, 'next', say('next'), at(1))
   queue = commandQueue.enqueue(queue, 'vote', vote(8, 0), at(2))
@@ -95,7 +95,7 @@ test('what is tried in vain keeps back its own kind alone, until it is too old t
   assert.deepEqual([queue[0]?.asks, due(queue, hour + 12)], [true, 'next'])
 })
 
-test('a chair’s command that cannot be done asks after a minute', () => {
+test('a chair’s command that keeps failing needs confirmation after a minute', () => {
   let queue = commandQueue.sent(
     commandQueue.enqueue([], 'finish', { type: 'finish' }, at(0)),
     'finish',

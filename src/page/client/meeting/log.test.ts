@@ -24,7 +24,7 @@ const add = (log: Log, lines: Parameters<typeof addLines>[1], zone = 'UTC') =>
   addLines(log, lines, clock, dayIn(zone))
 const all = (log: Log) => log.chunks.flatMap(({ lines }) => lines)
 
-test('chunks are filled one after the other, and those that are full are never touched again', () => {
+test('chunks are filled in order, and full chunks are never touched again', () => {
   const lines = Array.from({ length: 1234 }, (_, index) => line(index + 1))
   const log = add(emptyLog, lines)
   assert.equal(log.count, 1234)
@@ -50,7 +50,7 @@ test('chunks are filled one after the other, and those that are full are never t
   )
 })
 
-test('ids that come as texts are numbers: none is left out where they get a digit more', () => {
+test('ids that arrive as strings are compared as numbers: none is skipped when they gain a digit', () => {
   const told = [9, 10, 11, 99, 100].map((id) => ({ ...line(id), id: String(id), from: '-1' }))
   let log = emptyLog
   for (const one of told) log = add(log, [one])
@@ -62,7 +62,7 @@ test('ids that come as texts are numbers: none is left out where they get a digi
   assert.equal(add(log, told), log, 'what it has')
 })
 
-test('a speaker is named where they begin, and after a pause', () => {
+test('a speaker is named on their first line, and after a pause', () => {
   const log = add(emptyLog, [
     line(1, 'a', 1, '19:00:00'),
     line(2, 'b', 1, '19:01:00'),
@@ -78,7 +78,7 @@ test('a speaker is named where they begin, and after a pause', () => {
   )
 })
 
-test('days are the reader’s own', () => {
+test('days follow the reader’s time zone', () => {
   const lines = [
     line(1, 'a', 1, '23:30:00'),
     line(2, 'b', 1, '00:30:00', '2026-03-15'),
@@ -90,7 +90,7 @@ test('days are the reader’s own', () => {
   assert.deepEqual(days('Asia/Tokyo'), [true, false, false])
 })
 
-test('what the system says is told apart, and nobody can say it', () => {
+test('system lines are classified by kind, and members cannot forge them', () => {
   const kinds = (from: number) =>
     all(
       add(
@@ -123,7 +123,7 @@ test('the lines after an id are found across chunks', () => {
   assert.equal(linesAfter(log, 200).length, 150)
 })
 
-test('those who come and go one after the other are shown together, what is between them by itself', () => {
+test('consecutive joins and departures are grouped, and the lines between them are shown separately', () => {
   const system = (id: number, text: string) => line(id, text, -1)
   const log = add(emptyLog, [
     system(1, 'Member Åsa joined the meeting'),
@@ -136,7 +136,7 @@ test('those who come and go one after the other are shown together, what is betw
   ])
   const runs = runsOf(all(log), undefined)
   const shape = runs.map(({ lines, isFolded }) => [lines.map(({ id }) => id).join(), isFolded])
-  // Two are soon read.
+  // Two lines are quick to read, so they are not folded.
   assert.deepEqual(shape, [
     ['1,2,3', true],
     ['4', false],
@@ -154,7 +154,7 @@ test('those who come and go one after the other are shown together, what is betw
   assert.equal(lastSaid(emptyLog), 0)
 })
 
-test('votes are shown together, and so are the sums of a poll', () => {
+test('votes are grouped, and so are the totals of a poll', () => {
   const texts = [
     'A voted Yes',
     'B voted No',
@@ -174,8 +174,8 @@ test('votes are shown together, and so are the sums of a poll', () => {
   ])
 })
 
-test('wherever a record is cut, its lines are the same when the earlier ones come last', () => {
-  // In the night on which clocks go back; one speaker goes on.
+test('wherever a record is split, its lines are the same when the earlier part arrives last', () => {
+  // The night when clocks go back, with one speaker throughout.
   const lines = ['23:59', '00:01', '02:10', '02:50', '02:05', '02:06', '02:55', '03:10'].map((time, index) =>
     line(index + 1, 'x', 1, `${time}:00`, index === 0 ? '2026-10-24' : '2026-10-25'),
   )

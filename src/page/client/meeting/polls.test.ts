@@ -13,7 +13,7 @@ const prepared = (id: string): Prepared => ({
   held: false,
 })
 
-test('prepared polls are kept, changed in their place, moved and removed', () => {
+test('prepared polls are saved, edited in place, moved and removed', () => {
   const polls = ['a', 'b', 'c'].map(prepared)
   const ids = (list: readonly Prepared[]) => list.map(({ id }) => id).join('')
   assert.equal(ids(keep(polls, prepared('d'))), 'abcd')
@@ -25,7 +25,7 @@ test('prepared polls are kept, changed in their place, moved and removed', () =>
   assert.equal(ids(remove(polls, 'b')), 'ac')
 })
 
-test('a draft is checked as the server would', () => {
+test('a draft is validated as the server would validate it', () => {
   const fault = (question: string, answers: string[], minutes = 5) =>
     faultOf({ question, answers, minutes }, limits)
   assert.equal(fault('Accept?', ['Yes', 'No', '']), null)
@@ -42,7 +42,7 @@ test('a draft is checked as the server would', () => {
   assert.equal(fault('😀'.repeat(500), ['Yes', 'No']), null)
 })
 
-test('what has been held is what was asked in these words with these answers', () => {
+test('a prepared poll is marked as held when a poll with the same question and answers was asked', () => {
   const polls = ['a', 'b'].map(prepared)
   const [, b] = polls
   assert.ok(b)
@@ -53,13 +53,13 @@ test('what has been held is what was asked in these words with these answers', (
   assert.deepEqual(holdOf(polls, { ...b, answers: ['other'] }), polls)
 })
 
-test('by how much a text is too long is counted as the server counts it', () => {
+test('the excess length of a text is counted as the server counts it', () => {
   assert.equal(excess('😀'.repeat(500), 500), 0)
   assert.equal(excess(`  ${'é '.repeat(250)}   é`, 500), 1)
   assert.equal(excess(`${' '.repeat(600)}short`, 500), 0)
 })
 
-test('shares are parts of all votes', () => {
+test('shares are fractions of all votes', () => {
   assert.deepEqual(
     sharesOf(['a', 'b', 'c'], [3, 1, 0]).map(({ part }) => part),
     [0.75, 0.25, 0],

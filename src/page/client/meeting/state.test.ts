@@ -69,7 +69,7 @@ const entry = (current: Poll | null, more: Partial<Welcome> = {}, lines: Line[] 
 ]
 const lose = (state: State): State => states.disconnected(state, 1006, now + 1000, false)
 
-test('an entry tells who is there, what was said, and the own vote', () => {
+test('a join delivers who is present, the messages so far, and the member’s own vote', () => {
   const state = take(fresh(), ...entry(poll(8, { tally: [0, 1] }), { vote: 1 }, [line(1, 'Hello')]))
   assert.equal(state.phase.type, 'in')
   assert.deepEqual([...state.people.keys()], [117, 120])
@@ -78,7 +78,7 @@ test('an entry tells who is there, what was said, and the own vote', () => {
   assert.equal(state.log.last, 1)
 })
 
-test('a line that comes twice is shown once, and the log goes on after a gap in the ids', () => {
+test('a line that arrives twice is shown once, and the log continues after a gap in the ids', () => {
   const state = take(fresh(), ...entry(null, {}, [line(1, 'a'), line(5, 'b')]))
   const after = take(state, { type: 'messages', data: [line(1, 'a'), line(5, 'b'), line(9, 'c')] })
   assert.deepEqual(
@@ -88,7 +88,7 @@ test('a line that comes twice is shown once, and the log goes on after a gap in 
   assert.equal(take(after, { type: 'message', data: line(9, 'c') }).log, after.log)
 })
 
-test('while an entry is under way the poll stays as it was, and is no new one after it', () => {
+test('during a rejoin the poll stays as it was, and is not treated as new afterwards', () => {
   const inside = take(fresh(), ...entry(poll(8)))
   const frames = entry(poll(8, { tally: [3, 0] }), { vote: 0 })
   let state = lose(inside)
@@ -99,13 +99,13 @@ test('while an entry is under way the poll stays as it was, and is no new one af
     state = next
   }
   assert.deepEqual(state.poll?.tally, [3, 0])
-  // The database was away: the frames of an entry, without a welcome.
+  // After a database outage: the frames of a join, without a welcome.
   const anew = take(state, { type: 'poll', data: null }, { type: 'poll', data: poll(8) })
   assert.equal(states.ownVote(anew), 0)
   assert.deepEqual(noticesOf(state, anew), [])
 })
 
-test('a new poll is told, and has no vote yet', () => {
+test('a new poll is announced, and has no vote yet', () => {
   const state = take(fresh(), ...entry(poll(8), { vote: 1 }))
   const next = take(
     state,
@@ -120,7 +120,7 @@ test('a new poll is told, and has no vote yet', () => {
   )
 })
 
-test('a command stays until it is answered, and is sent again with its id after a loss', () => {
+test('a command stays queued until it is answered, and is resent with its id after a lost connection', () => {
   let state = take(fresh(), ...entry(null))
   state = states.command(state, 'one', { type: 'message', message: 'Hello' }, now)
   state = lose({ ...state, queue: state.queue.map((one) => ({ ...one, onWire: true, sentAt: now })) })
@@ -144,7 +144,7 @@ test('a vote is shown as cast when it is acknowledged, and dropped when its poll
   assert.equal(take(lose(state), ...entry(poll(8))).queue.length, 1)
 })
 
-test('a vote that came too late is told; of one that was sent the server knows whether it has counted', () => {
+test('an unsent vote that is too late is reported; for a sent one the server decides whether it counted', () => {
   const vote = { type: 'vote', poll: 8, question: 'Question 8?', vote: 1 } as const
   const ended: Frame = {
     type: 'pollend',
@@ -156,7 +156,7 @@ test('a vote that came too late is told; of one that was sent the server knows w
     assert.deepEqual(late.queue, [])
     assert.match(late.refusals[0]?.text ?? '', /^The poll was over/)
   }
-  // The last vote: the end of the poll comes before its answer.
+  // The last vote: the end of the poll arrives before the vote's acknowledgement.
   const sent = {
     ...unsent,
     queue: unsent.queue.map((one) => ({ ...one, onWire: true, sentAt: now })),
@@ -168,7 +168,7 @@ test('a vote that came too late is told; of one that was sent the server knows w
   assert.equal(take(lose(over), ...entry(null)).queue.length, 1)
 })
 
-test('a refusal names what was refused; one to be tried again waits', () => {
+test('a refusal names the refused command; a retryable command waits', () => {
   let state = take(fresh(), ...entry(null))
   state = states.command(state, 'one', { type: 'message', message: 'Hello' }, now)
   const later = take(state, { type: 'error', msg: 'busy', id: 'one', again: true })
@@ -183,7 +183,7 @@ test('a refusal names what was refused; one to be tried again waits', () => {
   assert.equal(take(state, { type: 'error', msg: 'Invalid JSON' }).queue.length, 1)
 })
 
-test('the mark goes to where one ceased to look, and stays while one looks', () => {
+test('the unread mark moves to where the reader stopped looking, and stays put while they look', () => {
   let state = take(fresh(), ...entry(null, {}, [line(1, 'a'), line(2, 'b')]))
   assert.deepEqual([state.seen, state.unseen], [null, 0])
   state = look(state, false)
@@ -194,7 +194,7 @@ test('the mark goes to where one ceased to look, and stays while one looks', () 
   assert.equal(look(state, false).seen, 4)
 })
 
-test('after a reload what came meanwhile is new; at the first visit nothing is', () => {
+test('after a reload, lines that arrived meanwhile are new; on the first visit none are', () => {
   const lines = [line(1, 'a'), line(2, 'b'), line(3, 'c')]
   const again = states.firstState({ queue: [], refusals: [], seen: 1, looking: false })
   assert.equal(take(again, ...entry(null, {}, lines)).unseen, 2)
@@ -220,7 +220,7 @@ test('earlier lines go before the log, once; those not seen before a reload are 
   assert.equal(take(newest, earlier(false)).hasEarlier, false)
 })
 
-test('a poll is counted down by the page’s own clock, whatever the server’s says', () => {
+test('a poll is counted down by the page’s own clock, whatever the server’s clock says', () => {
   let state = take(fresh(), ...entry(null))
   // The page is one second old.
   const hear = (steady: number, more: Partial<Poll>): number => {
@@ -234,11 +234,11 @@ test('a poll is counted down by the page’s own clock, whatever the server’s 
   const hour = 3_600_000
   assert.equal(hear(14_900, { now: now + 14_000 + hour, closesAt: now + 60_000 + hour }), 46_000)
   assert.equal(hear(15_900, { now: now + 15_000 - hour, closesAt: now + 60_000 - hour }), 45_000)
-  // The chair gives it ten minutes more.
+  // The chair extends the poll by ten minutes.
   assert.equal(hear(16_000, { now: now + 16_000, closesAt: now + 660_000 }), 644_000)
 })
 
-test('a poll goes on while the page’s clock stands still in a sleep', () => {
+test('a poll keeps counting down while the page’s clock is stopped during a sleep', () => {
   let state = states.receive(fresh(), welcome(), 1000, dayOf)
   for (const frame of entry(poll(8)).slice(1)) state = states.receive(state, frame, 1000, dayOf)
   assert.equal(state.pollEndsAt, 61_000)
@@ -248,7 +248,7 @@ test('a poll goes on while the page’s clock stands still in a sleep', () => {
   assert.equal(states.momentAt(awake, 6000).server, now + 35_000)
 })
 
-test('the code says whether one comes back', () => {
+test('the close code decides whether the page reconnects', () => {
   const state = take(fresh(), ...entry(null))
   for (const code of [1006, 1012, 4000, 4001])
     assert.equal(states.disconnected(state, code, now, false).phase.type, 'waiting')
@@ -266,7 +266,7 @@ test('the code says whether one comes back', () => {
   assert.equal(isFinal(4499) || isFinal(5000), false)
 })
 
-test('attempts to come back are further apart each time, and at most about ten seconds', () => {
+test('the delay between reconnection attempts grows, up to about ten seconds', () => {
   const delays = Array.from({ length: 8 }, (_, attempt) => retryDelay(attempt, () => 0.5))
   assert.deepEqual(
     delays,
@@ -282,14 +282,14 @@ test('an unknown frame and an unknown field change nothing', () => {
   assert.equal(take(state, { type: 'later', data: 1 } as unknown as Frame), state)
 })
 
-test('whose vote is missing is known to chairs alone', () => {
+test('only chairs know whose vote is missing', () => {
   const missing = (voted: number[] | null) =>
     states.missingVoters(take(fresh(), ...entry(poll(8, { voted }))))
   assert.deepEqual(missing([117]), [ben])
   assert.equal(missing(null), null)
 })
 
-test('nothing that was written is lost when it is refused, however much it is', () => {
+test('refused messages are never lost, however many there are', () => {
   let state = take(fresh(), ...entry(null))
   for (let n = 0; n < 20; n++) {
     state = states.command(state, `m${n}`, { type: 'message', message: `line ${n}` }, now)
@@ -302,13 +302,13 @@ test('nothing that was written is lost when it is refused, however much it is', 
   assert.equal(reloaded.refusals, state.refusals)
 })
 
-test('who has discarded a command hears nothing of its refusal', () => {
+test('the refusal of a discarded command is ignored', () => {
   const state = take(fresh(), ...entry(null))
   for (const again of [true, false])
     assert.equal(take(state, { type: 'error', msg: 'busy', id: 'gone', again }), state)
 })
 
-test('what does not get through is told once', () => {
+test('a command that does not get through is reported once', () => {
   let state = states.command(take(fresh(), ...entry(null)), 'm', { type: 'message', message: 'Hello' }, now)
   const told: number[] = []
   for (let n = 0; n < 5; n++) {
@@ -319,7 +319,7 @@ test('what does not get through is told once', () => {
   assert.deepEqual(told, [0, 0, 1, 0, 0])
 })
 
-test('in an assembly one is asked for each vote that one has, and each is on its way by itself', () => {
+test('in an assembly a member is asked for each vote they hold, and each vote is sent separately', () => {
   const vote = (of: number, answer: number | null) =>
     ({ for: of, name: '', state: answer === null ? 'open' : 'cast', answer }) as const
   const question = poll(8, { number: 1, kind: 'motion', mode: 'named' })
@@ -353,7 +353,7 @@ test('in an assembly one is asked for each vote that one has, and each is on its
   )
   const done = take(both, { type: 'votes', data: { poll: 8, votes: [vote(117, 1), vote(130, 0)] } })
   assert.equal(states.isAsked(done), false)
-  // Somebody who has no vote is not asked, and who comes back without a proxy has none.
+  // A member without a vote is not asked, and a member who rejoins without a proxy holds none.
   assert.equal(states.isAsked(take(asked, { type: 'votes', data: { poll: 8, votes: [] } })), false)
   assert.deepEqual(take(asked, ...entry(question)).mandates, [])
 })

@@ -22,14 +22,14 @@ const shown = (...entries: Entry[]): string =>
     .strokes.map(({ id }) => id)
     .join()
 
-test('an entry is one line, and the same when it is read', () => {
+test('an entry is one line, and is parsed back unchanged', () => {
   for (const entry of [stroke('1', 'a'), undo('1', 'a'), redo('1', 'a'), clear('2', 'a'), name('a', 'Åsa')]) {
     assert.match(lineOf(entry), /^[^\n]+\n$/)
     assert.deepEqual(parseLine(lineOf(entry).trimEnd()), entry)
   }
 })
 
-test('a line that is none of ours is none', () => {
+test('a line that is not a valid entry is parsed as null', () => {
   const line = (change: object): string =>
     JSON.stringify({ ...(JSON.parse(lineOf(stroke('1', 'a'))) as object), ...change })
   assert.notEqual(parseLine(line({})), null)
@@ -63,20 +63,20 @@ test('a line that is none of ours is none', () => {
     assert.equal(parseLine(text), null, text)
 })
 
-test('people take back what is their own', () => {
+test('people can undo only their own steps', () => {
   assert.equal(shown(stroke('1', 'a'), stroke('2', 'b'), undo('1', 'a')), '2')
   assert.equal(shown(stroke('1', 'a'), stroke('2', 'b'), undo('1', 'b')), '1,2')
   assert.equal(shown(undo('1', 'a'), stroke('1', 'a')), '')
 })
 
-test('after clearing there is what was drawn since, and all again when it is taken back', () => {
+test('after a clear only later strokes are shown, and undoing the clear restores the rest', () => {
   const before = [stroke('1', 'a'), stroke('2', 'b'), clear('3', 'b'), stroke('4', 'a')]
   assert.equal(shown(...before), '4')
   assert.equal(shown(...before, undo('3', 'b')), '1,2,4')
   assert.equal(shown(...before, undo('3', 'a')), '4')
 })
 
-test('the next to be taken back is the last that stands, and nothing from before a clearing', () => {
+test('the next step to undo is the last one still in effect, and never one from before a clear', () => {
   const next = (by: string, ...entries: Entry[]) => pictureOf(entries).undoable.get(by)
   assert.equal(next('a', stroke('1', 'a'), stroke('2', 'a')), '2')
   assert.equal(next('a', stroke('1', 'a'), stroke('2', 'a'), undo('2', 'a')), '1')
@@ -85,7 +85,7 @@ test('the next to be taken back is the last that stands, and nothing from before
   assert.equal(next('a', stroke('1', 'a'), clear('2', 'b'), undo('2', 'b')), '1')
 })
 
-test('what was taken back is done again where it was, in the order opposite to taking it back', () => {
+test('redo restores undone steps in their original place, in the reverse order of undoing', () => {
   const drawn = [stroke('1', 'a'), stroke('2', 'b'), stroke('3', 'a')]
   const undone = [...drawn, undo('3', 'a'), undo('1', 'a')]
   const next = (by: string, ...entries: Entry[]) => pictureOf(entries).redoable.get(by)
@@ -99,23 +99,23 @@ test('what was taken back is done again where it was, in the order opposite to t
   assert.equal(next('a', ...undone, redo('1', 'a'), undo('1', 'a')), '1')
 })
 
-test('what others took back, and what was drawn over by a new step, is not done again', () => {
+test('a step that somebody else undid, or that a new step has superseded, cannot be redone', () => {
   const undone = [stroke('1', 'a'), undo('1', 'a')]
   const next = (by: string, ...entries: Entry[]) => pictureOf(entries).redoable.get(by)
   assert.equal(shown(...undone, redo('1', 'b')), '')
   assert.equal(next('b', ...undone), undefined)
   assert.equal(next('a', ...undone, stroke('2', 'b')), '1')
   assert.equal(next('a', ...undone, stroke('2', 'a')), undefined)
-  // It would be seen no more.
+  // The stroke would no longer be visible.
   assert.equal(next('a', ...undone, clear('2', 'b')), undefined)
   assert.equal(next('a', ...undone, clear('2', 'b'), undo('2', 'b')), '1')
-  // A clearing is a step as well, and a step that nobody has made is none.
+  // A clear is a step too, and a step that nobody made cannot be redone.
   assert.equal(next('a', stroke('1', 'b'), clear('2', 'a'), undo('2', 'a')), '2')
   assert.equal(shown(stroke('1', 'b'), clear('2', 'a'), undo('2', 'a'), redo('2', 'a')), '')
   assert.equal(next('a', stroke('1', 'b'), undo('7', 'a')), undefined)
 })
 
-test('the last name of a person holds, an empty one ends it, and neither is a step', () => {
+test('a person’s latest name applies, an empty name removes it, and neither counts as a step', () => {
   const entries = [stroke('1', 'a'), name('a', 'Asa'), name('b', 'Zoë'), name('a', 'Åsa')]
   const picture = pictureOf(entries)
   assert.deepEqual(Array.from(picture.names), [
@@ -129,7 +129,7 @@ test('the last name of a person holds, an empty one ends it, and neither is a st
   assert.equal(pictureOf(undone).redoable.get('a'), '1')
 })
 
-test('a name stands on one line, has an end, and turns nothing around', () => {
+test('a name is a single line of limited length, and cannot reverse the text direction', () => {
   assert.equal(cleanName('  Åsa\n\t\u202eNilsson\u0000\ud800 '), 'Åsa Nilsson')
   assert.equal(cleanName('\u2066 \ufffe'), '')
   assert.equal(Array.from(cleanName('😀'.repeat(1000))).length, maxName)

@@ -19,7 +19,7 @@ const stroke = (by: string, ...points: Point[]): Stroke => ({
 })
 const place = (...strokes: Stroke[]): Label[] => placeLabels(strokes, names, { size, measure })
 
-test('a name stands above where the stroke begins; who has none has none there', () => {
+test('a name is placed above the start of the stroke; a person without a name gets no label', () => {
   const [label, ...more] = place(
     stroke('a', { x: 500, y: 500 }, { x: 900, y: 900 }),
     stroke('c', { x: 9, y: 9 }),
@@ -30,7 +30,7 @@ test('a name stands above where the stroke begins; who has none has none there',
   assert.deepEqual(more, [])
 })
 
-test('names are whole on the sheet, and none is over another one', () => {
+test('names fit entirely on the sheet, and do not overlap', () => {
   const corners = [0, sheet.width].flatMap((x) => [0, sheet.height].map((y) => ({ x, y })))
   const crowd = Array.from({ length: 3000 }, (_, index) => ({
     x: (index * 7919) % sheet.width,
@@ -49,7 +49,7 @@ test('names are whole on the sheet, and none is over another one', () => {
   }
 })
 
-test('strokes of one person that are near one another have one name', () => {
+test('nearby strokes by the same person share one label', () => {
   const word = Array.from({ length: 8 }, (_, index) => stroke('a', { x: 410 + 20 * index, y: 490 }))
   assert.equal(place(...word).length, 1)
   assert.equal(place(...word, stroke('a', { x: 1500, y: 1200 })).length, 2)

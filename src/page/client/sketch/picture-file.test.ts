@@ -28,7 +28,7 @@ test('an SVG has each stroke as it is painted, on a sheet of the same size', () 
   assert.ok(!text.includes('<text'), text)
 })
 
-test('what people are called is text in an SVG, whatever it is', () => {
+test('people’s names are escaped as text in an SVG, whatever they contain', () => {
   const text = svg([stroke], [['a', '</text><script>"&']])
   assert.ok(text.includes('>&lt;/text&gt;&lt;script&gt;&quot;&amp;</text>'), text)
   assert.ok(text.includes('<title>Sketch &lt;1&gt; &amp; &quot;2&quot;</title>'), text)

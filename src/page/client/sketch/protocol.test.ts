@@ -13,7 +13,7 @@ import {
 const hex = (bytes: Bytes): string => Buffer.from(bytes).toString('hex')
 const bytes = (text: string): Bytes => Uint8Array.from(Buffer.from(text.replaceAll(' ', ''), 'hex'))
 
-test("what is sent is what the protocol's examples have", () => {
+test("sent messages match the protocol's examples", () => {
   assert.equal(
     hex(initMessage('d', 0, Buffer.from('hi'))),
     '01000003000000000000000000000000000000000000000001646869',
@@ -25,7 +25,7 @@ test("what is sent is what the protocol's examples have", () => {
   )
 })
 
-test("what is heard is what the protocol's examples mean", () => {
+test("received messages are parsed as in the protocol's examples", () => {
   assert.deepEqual(parseMessage(bytes('05 00 00000000 0000000000000002 58595a')), {
     type: 'append',
     offset: 2,
@@ -54,7 +54,7 @@ test("what is heard is what the protocol's examples mean", () => {
   assert.deepEqual(parseMessage(bytes('04 00 00000001 78')), { type: 'other' })
 })
 
-test('a long message goes in frames that the other side takes, and comes together again', () => {
+test('a long message is split into frames that the other side accepts, and is reassembled', () => {
   for (const length of [0, 102_386, 102_387, 102_387 + 102_398, 300_000]) {
     const message = appendMessage(
       7,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { axisEnd, bytesAxisEnd } from './scale.ts'
 
-test('an axis ends at a round number that is not below what is shown', () => {
+test('an axis ends at a round number that is not below the values shown', () => {
   for (const [max, min, end] of [
     [0, 10, 10],
     [10, 10, 10],

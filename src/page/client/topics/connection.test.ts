@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { readEvent, readFrame } from './connection.ts'
 import { chooseTransport, type Transport } from './client.ts'
 
-test('both wires tell the same', () => {
+test('both transports deliver the same events', () => {
   const frames = [
     '{"type":"message","cursor":"n.a.1.k","topic":"a.b","body":{"c":1}}',
     '{"type":"tick","cursor":"n.a.2.k"}',
@@ -21,7 +21,7 @@ test('both wires tell the same', () => {
   assert.equal(withoutSize(JSON.stringify(frames)), withoutSize(JSON.stringify(events)))
 })
 
-test('what a later server says besides, and an answer, are signs of life', () => {
+test('unknown messages from a newer server, and acknowledgements, are signs of life', () => {
   for (const arrivals of [
     readFrame('{"type":"news","data":{}}'),
     readFrame('{"type":"ack","data":{"id":"alive"}}'),
@@ -30,7 +30,7 @@ test('what a later server says besides, and an answer, are signs of life', () =>
     assert.deepEqual(arrivals, [{ type: 'sign' }])
 })
 
-test('after two websockets that fail it is tried the other way, and back', () => {
+test('after two failed websockets the page tries the other transport, and then switches back', () => {
   const ways = (...worked: Transport[]): string =>
     [0, 1, 2, 3, 4, 5].map((failures) => chooseTransport(failures, new Set(worked))[0]).join('')
   assert.equal(ways(), 'wweeww')

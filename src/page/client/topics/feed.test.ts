@@ -12,12 +12,12 @@ const shown = (feed: Feed): unknown[] =>
   feed.rows.map((row) => (row.type === 'gap' ? 'gap' : row.message.body))
 
 suite('the feed', () => {
-  test('a message is known by its key on every node, or by its place in the broker’s stream', () => {
+  test('a message is identified by its key on every node, or by its position in the broker’s stream', () => {
     assert.equal(keyOf('n.k3.17.2014-f1c4.x'), '2014-f1c4.x')
     assert.equal(keyOf('s.k3.17'), 's.k3.17')
   })
 
-  test('what another node tells again is shown once; the same said twice is shown twice', () => {
+  test('a message that another node repeats is shown once; one that was published twice is shown twice', () => {
     const feed = new Feed()
     feed.add([message('n.a.1.old', 'old')], 0)
     feed.add(
@@ -35,7 +35,7 @@ suite('the feed', () => {
     assert.equal(feed.count, 6)
   })
 
-  test('what is said again long after one came back is news, though it was not repeated then', () => {
+  test('a message published again long after a reconnect is new, even if it was not replayed then', () => {
     const feed = new Feed()
     feed.add([message('n.a.1.same', 21.5)], 0)
     feed.expectRepeats(1000)
@@ -43,7 +43,7 @@ suite('the feed', () => {
     assert.deepEqual(shown(feed), [21.5, 21.5])
   })
 
-  test('a gap stands between messages, once, and at no beginning', () => {
+  test('a gap is shown once between messages, and never at the start', () => {
     const feed = new Feed()
     feed.tellGap(0)
     feed.add([message('n.a.1.a', 1)], 0)
@@ -53,7 +53,7 @@ suite('the feed', () => {
     assert.deepEqual(shown(feed), [1, 'gap', 2])
   })
 
-  test('the newest 500 are kept, fewer where they are large, and the last one always', () => {
+  test('the newest 500 messages are kept, fewer if they are large, and always the last one', () => {
     const feed = new Feed()
     feed.add(
       Array.from({ length: 1200 }, (_, n) => message(`n.a.${n}.k${n}`, n)),
@@ -68,7 +68,7 @@ suite('the feed', () => {
     assert.deepEqual(shown(feed), ['next'])
   })
 
-  test('one finds messages by words of their topic and of their text, in any case', () => {
+  test('search finds messages by words in their topic and text, ignoring case', () => {
     const feed = new Feed()
     feed.add([message('git.1', { by: 'Åsa' }), message('wiki.2', { by: 'Bo', note: 'ÅSA read it' })], 0)
     feed.tellGap(0)
@@ -81,7 +81,7 @@ suite('the feed', () => {
   })
 })
 
-test('the rate is the mean of the last ten seconds, or of those that there were', () => {
+test('the rate is the mean over the last ten seconds, or over the time so far if that is shorter', () => {
   const meter = new Meter()
   assert.equal(meter.perSecond(0), 0)
   meter.add(6, 5000)

@@ -9,12 +9,12 @@ const envelope = {
   msg_id: '2014-x',
 }
 
-test('of an envelope one reads what it carries, and when it was made', () => {
+test('an envelope yields its payload and its creation time', () => {
   assert.equal(summaryOf(envelope), 'log: Hello world, tags: [a, {b: null}], user: {name: ada}')
   assert.equal(madeAt(envelope), 1393878837000)
 })
 
-test('any other JSON is read as it is', () => {
+test('any other JSON is summarized as it is', () => {
   assert.deepEqual(['text', 4.5, null, true, [], {}, [1, 2], { a: 1, b: [] }].map(summaryOf), [
     'text',
     '4.5',
@@ -30,7 +30,7 @@ test('any other JSON is read as it is', () => {
   assert.equal(madeAt({ ...envelope, timestamp: 1e300 }), null)
 })
 
-test('a long message is cut, and the rest of it not looked at', () => {
+test('a long message is truncated, and the rest of it is not read', () => {
   let looked = 0
   const body = Array.from({ length: 100_000 }, () => ({
     get x() {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { textsFor } from './texts.ts'
 
-test('what the server says of a pattern is said in the reader’s language, whatever the pattern is', () => {
+test('the server’s refusal of a pattern is translated into the reader’s language, whatever the pattern', () => {
   const { texts } = textsFor(['de-AT'])
   assert.equal(texts.refusal('Invalid pattern "a.#.7": # is for its end'), 'a.#.7: # steht nur am Ende.')
   assert.equal(texts.refusal(String.raw`You may not read "\"$&\" 12"`), 'Sie dürfen das nicht lesen: "$&" 12')

@@ -18,7 +18,7 @@ const outcome = (changed: Partial<Outcome>): Outcome => ({
 const in4 = (say: (texts: ReturnType<typeof assemblyTextsFor>) => string): string[] =>
   ['en', 'de', 'fr', 'sv'].map((language) => say(assemblyTextsFor([language])).replaceAll(/\s/g, ' '))
 
-test('a rule is said in plain words before anybody votes', () => {
+test('a rule is stated in plain words before anybody votes', () => {
   const roles = [...motion.roles]
   assert.deepEqual(
     in4((texts) => ruleSentence({ ...motion, roles, majority: usual }, texts)),
@@ -41,7 +41,7 @@ test('a rule is said in plain words before anybody votes', () => {
   assert.equal(half, 'An answer needs more than half of all votes.')
 })
 
-test('a result shows its arithmetic, and its percent is cut', () => {
+test('a result shows its arithmetic, and its percentage is truncated', () => {
   const said = (changed: Partial<Outcome>, asked: typeof motion | typeof choice = motion): string[] =>
     in4((texts) => outcomeSentence({ ...asked, majority: usual }, outcome(changed), texts))
   assert.deepEqual(said({}), [
@@ -92,7 +92,7 @@ test('rules are explained before they are used', () => {
   assert.equal(second, 'Dies ist die zweite Einberufung: Sie ist immer beschlussfähig.')
 })
 
-test('a second call is warned of outside of its days, of which the first and the last are good', () => {
+test('a second call outside its date range gets a warning; the first and last days are in range', () => {
   const rules: Rules = { ...presets.pgeu, call: 2, firstCallDate: '2026-03-01' }
   const warns = (date: string): boolean => secondCallWarning(rules, date, assemblyTextsFor(['en'])) !== null
   assert.deepEqual(['2026-03-07', '2026-03-08', '2026-03-31', '2026-04-01'].map(warns), [

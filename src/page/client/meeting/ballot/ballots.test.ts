@@ -10,7 +10,7 @@ import { openBallots, WrongKey } from './open.ts'
 import { recount } from './recount.ts'
 import type { Ballots, Options } from './types.ts'
 
-// A page sends what waits when it is closed; nothing waits here.
+// A page sends its pending items when it is closed; nothing is pending here.
 Object.assign(globalThis, { window: new EventTarget() })
 
 const keys = await makeBallotKeys()
@@ -23,7 +23,7 @@ const code = codeOf(await sha256(own.pk))
 
 const kept: Record<number, Kept> = { 1: { step: 'cast', ballot, stamp, code } }
 
-/** The page of a member whose ballot is in the urn; `announced`: the key that the record names. */
+/** Opens the page of a member whose ballot is in the urn. `announced` is the key that the record names. */
 const open = (announced = digestText(keyHash), member = 1): Promise<Ballots> =>
   openBallots({
     vote: list,
@@ -42,9 +42,9 @@ const open = (announced = digestText(keyHash), member = 1): Promise<Ballots> =>
 const published = (one: Published): string =>
   `data:application/json,${encodeURIComponent(JSON.stringify(one))}`
 
-test('a page that is given another key than the record names asks for no paper', async () => {
+test('a page does not request a paper if it is given a different key than the record names', async () => {
   await assert.rejects(open(digestText('0'.repeat(64))), WrongKey)
-  // Keys that begin alike for 64 bits can be made.
+  // Keys that share their first 64 bits can be generated.
   await assert.rejects(open(digestText(keyHash).slice(0, 19)), WrongKey)
 })
 
@@ -56,28 +56,28 @@ test('a page finds its ballot among those that are counted', async () => {
   )
 })
 
-test('a page finds out that its ballot is missing, and has what proves that it was in the urn', async () => {
+test('a page detects that its ballot is missing, and has proof that it was in the urn', async () => {
   const others = list.ballots.filter(({ pk }) => pk !== own.pk)
   const without = { ...list, ballots: others, tally: [2, 1, 0] }
   const { isRight, checks, missing, proof } = await (await open()).recount(published(without), without.tally)
-  // The list is right in itself.
+  // The list is internally consistent.
   assert.ok(checks.every(({ ok }) => ok))
   assert.deepEqual([isRight, missing], [false, [code]])
   assert.deepEqual(JSON.parse(proof ?? ''), [{ poll: list.poll, key: list.key, ...ballot, stamp }])
 })
 
-test('a page finds out that the meeting was told other sums than the list has', async () => {
+test('a page detects that the totals announced to the meeting differ from the list', async () => {
   const isRight = async (...announced: (number | null)[]): Promise<boolean> =>
     (await (await open()).recount(published(list), announced)).isRight
   assert.deepEqual([await isRight(3, 1, 0), await isRight(), await isRight(2, null, 0)], [false, false, true])
 })
 
-test('a page does not take the list of another vote for that of its own', async () => {
+test('a page does not accept the list of another vote as its own', async () => {
   const { isRight } = await (await open()).recount(published(publish(keys, [0, 1], 8)), [1, 1, 0])
   assert.equal(isRight, false)
 })
 
-test('a teller’s page finds out that the list hides or renames somebody for whom it has signed', async () => {
+test('a teller’s page detects that the list omits or renames somebody it has signed for', async () => {
   const isRight = async (member: number, name: string): Promise<boolean> =>
     (await recount(published(list), list, list.tally, [], { [member]: { name, hash: '' } })).isRight
   assert.deepEqual(
@@ -86,7 +86,7 @@ test('a teller’s page finds out that the list hides or renames somebody for wh
   )
 })
 
-test('a page finds out that its member is listed with a paper which it did not draw', async () => {
+test('a page detects that its member is listed with a paper that it did not draw', async () => {
   const isStray = async (member: number): Promise<boolean> => {
     const page = await open(undefined, member)
     return page.hasStrayPaper(await page.recount(published(list), list.tally))

@@ -25,7 +25,7 @@ function openVault(): Vault {
   }
 }
 
-test('a teller’s page countersigns one paper a vote, also when it is loaded again', async () => {
+test('a teller’s page countersigns one paper per vote, even after a reload', async () => {
   const vault = openVault()
   const { signs, signer } = await makeTellerKeys(vault, 7, true)
   assert.ok(signs && signer && isPaperKey(signs))
@@ -70,14 +70,14 @@ test('a teller’s page countersigns one paper a vote, also when it is loaded ag
   assert.equal(await unblind(checker, blinded, { signed }), null)
   assert.equal(await unblind(checker, blinded, { signed, countersigned: [signed] }), null)
 
-  // The server may say that another vote has begun, and come back to this one.
+  // The server may announce another vote, and then return to this one.
   const other = await makeTellerKeys(vault, 8, true)
   assert.ok(other.signs && other.signer)
   const keys = { poll: 8, signs: other.signs, signer: other.signer }
   const given: { for: number }[] = []
   const give = ({ papers }: { papers: { for: number }[] }) => void given.push(...papers)
   const later = new Countersigner({ vault, keys, give, changed: () => undefined })
-  // The first paper would not do: it may be larger than this key's modulus.
+  // The first paper cannot be reused: it may be larger than this key's modulus.
   const laterChecker = await openChecker({ ...vote, poll: 8, signers: [other.signs] }, own)
   const [laterAsked] = (await blind(laterChecker, pk)).countersign ?? []
   assert.ok(laterAsked)

@@ -13,7 +13,7 @@ const floorOf = (toldAt: number, changes: object = {}): Floor => ({
   ...{ yourPlace: null, yourKinds: [], yourHand: null, toldAt },
 })
 
-test('a frame that was delayed does not prolong a speech; a pause and the next speech do', () => {
+test('a delayed frame does not prolong a speech; a pause and the next speech do', () => {
   const first = endOf(floorOf(1000), null)
   assert.deepEqual(first, { speech: 7, endsAt: 61_000 })
   assert.deepEqual(endOf(floorOf(3000, { left: 59_000 }), first), first)
@@ -24,7 +24,7 @@ test('a frame that was delayed does not prolong a speech; a pause and the next s
   assert.equal(endOf(floorOf(5000, { left: null }), first), null)
 })
 
-test('it is said once that 30 seconds are left, and that the time is up, and nothing to who comes late', () => {
+test('the 30-second mark and the end of time are each announced once, and not to somebody who arrives later', () => {
   const heard = (seconds: readonly (number | null)[]) =>
     seconds.flatMap((left, index) => markPassed(seconds[index - 1] ?? null, left) ?? [])
   assert.deepEqual(heard([32, 31, 30, 29, 28, 2, 1, 0, -1, -2]), [30, 0])
@@ -35,7 +35,7 @@ test('it is said once that 30 seconds are left, and that the time is up, and not
   assert.deepEqual(heard([null, 30, 29]), [])
 })
 
-test('who writes "hand" wants to speak, until they have done so', () => {
+test('a member who writes "hand" counts as wanting to speak, until they have spoken', () => {
   const line = (from: number, name: string, text: string) => ({ from, name, text })
   const lines = [
     line(1, 'Ada', 'Hand!'),

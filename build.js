@@ -7,7 +7,7 @@ import { buildPages } from './build-pages.js'
 import { buildProgram } from './build-program.js'
 import { checkPatches } from './check-patches.js'
 
-// Arguments: [file of the bundle [file that is to say what is in it]]
+// Arguments: [bundle file [file to write the list of its contents to]]
 const [, , bundle = 'dist/plenum.js', contents] = process.argv
 const { version, engines } = JSON.parse(readFileSync('package.json', 'utf8'))
 const oldestNode = Number.parseInt(engines.node.replace('>=', ''), 10)
@@ -17,7 +17,8 @@ const { pages, modules, parts, style, metafiles } = await buildPages()
 const meetingPage = brotliDecompressSync(Buffer.from(pages.meeting.brotli, 'base64'))
 const pageHash = createHash('sha256').update(meetingPage).digest('hex')
 const { script, metafile } = await buildProgram({
-  // What Node 14 can parse, so that an older runtime reaches the check and says what it lacks instead of dying of a syntax error.
+  // Syntax that Node 14 can parse, so that an older runtime reaches the version check and reports what it
+  // needs instead of dying of a syntax error.
   target: 'node14.18',
   define: {
     PLENUM_VERSION: JSON.stringify(version),
@@ -29,8 +30,8 @@ const { script, metafile } = await buildProgram({
   },
 })
 
-// The file has neither static imports nor top-level await: so it runs as an ES module and as a plain script, wherever
-// it was copied and whatever package.json says nearby.
+// The file has neither static imports nor top-level await, so it runs both as an ES module and as a plain
+// script, wherever it is copied and whatever a nearby package.json says.
 const text = `#!/usr/bin/env node
 (async () => {
 'use strict'
@@ -40,7 +41,7 @@ if (Number.parseInt(runtime.slice(5), 10) < (globalThis.Deno ? 2 : ${oldestNode}
   globalThis.Deno ? Deno.exit(1) : process.exit(1)
 }
 if (process.argv.length === 3 && process.argv[2] === '--version') {
-  // For this the program need not begin, unless there is something to be said of where it is written to.
+  // Answer without starting the program, unless the write fails and there is an error to report.
   try {
     (await import('node:fs')).writeSync(1, 'plenum ${version} (' + runtime.toLowerCase() + ')\\n')
     return
@@ -55,13 +56,13 @@ await writeFile(bundle, text)
 await chmod(bundle, 0o755)
 if (contents) await writeFile(contents, JSON.stringify({ ...inOneFile([metafile, ...metafiles]), pageHash }))
 
-/** What esbuild says of several builds, as if they were one that has made one file. */
+/** Merges the esbuild metafiles of several builds, as if one build had produced one file. */
 function inOneFile(metafiles) {
   const inputs = Object.assign({}, ...metafiles.map(({ inputs }) => inputs))
   for (const { imports } of Object.values(inputs))
     for (const one of imports) one.path = one.path.replace(/^part:/, '')
   const parts = metafiles.flatMap(({ outputs }) => Object.values(outputs).map(({ inputs }) => inputs))
-  // What is no file: constants, and what a part has from its page or from the program.
+  // Skip inputs that are not files: constants, and a part's imports from its page or the program.
   const inside = Object.entries(Object.assign({}, ...parts)).filter(
     ([name]) => !/^(<define|page|part):/.test(name),
   )

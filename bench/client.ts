@@ -8,7 +8,7 @@ export type Listeners = {
   latencies: Histogram
   /** Called when the whole history has arrived. */
   joined: (client: Client) => void
-  /** A line that this client said itself has come back. */
+  /** Called when one of this client's own lines has come back. */
   returned: (client: Client) => void
   /** The connection is gone. */
   gone: (client: Client) => void
@@ -18,18 +18,24 @@ const request = (path: string): string =>
   `GET ${path} HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n` +
   'Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n'
 
-/** `{"type":"message","data":{"id":` and `{"type":"messages"`, by the positions of what tells them apart. */
+/** Byte positions that distinguish `{"type":"message","data":{"id":` from `{"type":"messages"`. */
 const typeAt = 9
 const afterMessage = 16
 const messageIdAt = 31
 const idMark = Buffer.from('{"id":')
-/** The chat's `{"time":`, by its third letter (`{"live":` shares the second); its lines end with `","id":` and the id. */
+/**
+ * The chat's `{"time":` is recognized by its third letter (`{"live":` shares the second). Its lines end with
+ * `","id":` and the id.
+ */
 const chatAt = 4
 const chatIdMark = Buffer.from('","id":')
 const [quote, letterM, letterS, letterT, hash, at, zero, ping] = [
   0x22, 0x6d, 0x73, 0x74, 0x23, 0x40, 0x30, 0x9,
 ]
-/** `#IIIIII@TTTTTTTTTTTTTTTT"}}` ends a line that was said by a client here: its number, and when (microseconds). */
+/**
+ * A benchmark client's line ends with `#IIIIII@TTTTTTTTTTTTTTTT"}}`: the client's number and the send time
+ * (microseconds).
+ */
 const indexDigits = 6
 const timeDigits = 16
 const tail = 3
@@ -39,15 +45,15 @@ const readBuffer = Buffer.allocUnsafe(256 * 1024)
 
 export const microseconds = (): number => Number(process.hrtime.bigint() / 1000n)
 
-/** A line's text of `length` characters that tells who said it and when. */
+/** A line of `length` characters that encodes its sender and send time. */
 export function stampedText(index: number, length: number): string {
   const stamp = `#${String(index).padStart(indexDigits, '0')}@${String(microseconds()).padStart(timeDigits, '0')}`
   return 'x'.repeat(Math.max(0, length - stamp.length)) + stamp
 }
 
 /**
- * A websocket client that looks at as little as it can: ids of lines and stamps of times are read from the bytes, and
- * no JSON is parsed. It costs about as much as the kernel's share of receiving.
+ * A websocket client that parses as little as possible: it reads line ids and timestamps directly from the
+ * bytes, without parsing JSON. It costs about as much as the kernel's share of receiving.
  */
 export class Client {
   readonly index: number
@@ -58,15 +64,15 @@ export class Client {
   #socket: Socket | null = null
   #upgraded = false
   #rest: Buffer | null = null
-  /** Bytes of a frame that need not be looked at. */
+  /** Bytes of a frame that can be skipped. */
   #skip = 0
   #seen = 0
   /** With a long history, the join is complete when this line arrives. */
   readonly #historyEnd: number
   #joined = false
-  /** The highest id seen; history after it is asked for. */
+  /** The highest id seen. The client requests the history after it. */
   cursor: number
-  /** When it began to connect, and when its first frame and the whole history were there (microseconds). */
+  /** When it began to connect, and when the first frame and the whole history arrived (microseconds). */
   startedAt = 0
   firstFrameAt = 0
   joinedAt = 0
@@ -221,7 +227,7 @@ export class Client {
 
   #take(data: Buffer, frame: number, start: number, end: number): void {
     if (((data[frame] ?? 0) & 0xf) === ping) {
-      // A pong with the same words, masked by zero.
+      // Reply with a pong that has the same payload and a zero mask.
       const words = data.subarray(start, end)
       this.#socket?.write(Buffer.concat([Buffer.from([0x8a, 0x80 | words.length, 0, 0, 0, 0]), words]))
       return

@@ -21,11 +21,11 @@ export type Work =
   | { do: 'report'; expected: Record<number, Expected>; except: number[] }
   | { do: 'close' }
 
-/** The lines that a client must have got: how many, the sum of their ids, and the highest. */
+/** The lines that a client should have received: their count, the sum of their ids, and the highest id. */
 export type Expected = { count: number; sum: number; last: number }
 
 export type Answer = {
-  /** Microseconds of a clock that all processes share. */
+  /** Microseconds on a clock that all processes share. */
   times?: { startedAt: number; firstFrameAt: number; joinedAt: number }[]
   refused?: number
   said?: number
@@ -42,7 +42,7 @@ export type Report = {
   latencies: number[]
 }
 
-/** Many clients in a process of their own. Numbers by room; where all are in one room, it is 0. */
+/** Many clients in a separate process. Figures are keyed by room, which is 0 if all are in one room. */
 export class Crowd {
   readonly #child: ChildProcess
   readonly #open = new Map<number, { resolve: (answer: Answer) => void; reject: (error: Error) => void }>()
@@ -92,7 +92,7 @@ export class Crowd {
     return summary(times)
   }
 
-  /** Open loop: each of the speakers says a line of `length` characters `perSecond` times. */
+  /** Open loop: each speaker sends `perSecond` lines a second, each of `length` characters. */
   async speak(speakers: number[], perSecond: number, length: number, seconds: number): Promise<number> {
     const everyMs = 1000 / perSecond
     const { said = 0 } = await this.#ask({ do: 'speak', speakers, atOnce: 1, everyMs, length, seconds })
@@ -107,7 +107,10 @@ export class Crowd {
     return said
   }
 
-  /** Closed loop: each says its next line when one of its `inFlight` has come back. Returns how many came back. */
+  /**
+   * Closed loop: each client sends its next line when one of its `inFlight` lines comes back. Returns how
+   * many came back.
+   */
   async pump(inFlight: number, length: number, seconds: number): Promise<number> {
     const { said = 0 } = await this.#ask({ do: 'pump', inFlight, length, seconds })
     return said
@@ -126,7 +129,7 @@ export class Crowd {
     await this.#ask({ do: 'pause', clients })
   }
 
-  /** Waits until everyone has come back after a loss; `at` is when the last was (microseconds). */
+  /** Waits until all clients have reconnected. `at` is when the last one did (microseconds). */
   async awaitReturn(seconds: number): Promise<{ at: number; missing: number }> {
     const { times = [], refused = 0 } = await this.#ask({ do: 'awaitReturn', seconds })
     return { at: Math.max(...times.map(({ joinedAt }) => joinedAt)), missing: refused }

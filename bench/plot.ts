@@ -8,7 +8,7 @@ const inner = { left: 56, right: 24, top: 44, bottom: 48 }
 const width = cell.width - inner.left - inner.right
 const height = cell.height - inner.top - inner.bottom
 
-/** Plots beside and below each other as an SVG, both axes logarithmic. */
+/** Draws a grid of plots as an SVG, with both axes logarithmic. */
 export function draw(plots: readonly Plot[]): string {
   const rows = Math.ceil(plots.length / columns)
   const cells = plots.map((plot, index) => {
@@ -72,7 +72,7 @@ function drawOne({ title, x, series }: Plot): string {
   ].join('\n')
 }
 
-/** 1, 2 and 5 times the powers of ten, from below the least of `values` to above the greatest. */
+/** 1, 2 and 5 times the powers of ten, from below the minimum of `values` to above the maximum. */
 function ticks(values: readonly number[]): number[] {
   const steps = Array.from({ length: 16 }, (_, power) =>
     [1, 2, 5].map((step) => step * 10 ** (power - 6)),

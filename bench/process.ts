@@ -34,7 +34,7 @@ export async function heldBytes(pid: number): Promise<number> {
   return residentBytes(pid)
 }
 
-/** The most resident memory that was seen while `work` was done, in bytes, and what came of the work. */
+/** Returns the peak resident memory seen during `work`, in bytes, and the result of the work. */
 export async function peakResident<Result>(
   pid: number,
   work: Promise<Result>,

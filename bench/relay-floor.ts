@@ -8,8 +8,9 @@ import { textFrames } from '../src/edge/frame.ts'
 import { seal, unseal } from '../src/hub/nodes/seal.ts'
 import { gatherMs } from '../src/hub/nodes/timing.ts'
 
-// The least that a node does for one meeting: an INSERT for all lines that wait, and a write for each socket. It has no
-// rules, fence or takeover, so it shows what the way over another node costs on this machine by itself. It prints its port.
+// A minimal node for one meeting: one INSERT for all waiting lines, and one write per socket. It has no
+// rules, fence or takeover, so it shows the inherent cost of going through another node on this machine. It
+// prints its port.
 
 /** The argument, as JSON. A `follower` sends its lines to the `owner`; without `nats` (a port) an owner is alone. */
 export type RelayFloor = Readonly<{
@@ -60,7 +61,7 @@ async function commit(): Promise<void> {
       from unnest(${texts}::text[]) with ordinality line(message, n)
       returning id`
     const said: Said = [rows.map(({ id }) => id), texts]
-    // The next commit leaves first.
+    // Let the next commit go out first.
     setImmediate(() => {
       publish('said', said)
       tell(said)

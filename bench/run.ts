@@ -41,11 +41,11 @@ import { topics } from './scenarios/topic.ts'
 import { Stage } from './stage.ts'
 
 // Arguments: [--runtime node|deno] [--profile FOLDER, for the server's CPU profiles, on Node] [scenario ...]
-//   --against FOLDER: plays each in turn with that checkout's dist/plenum.js, [--rounds N] times
+//   --against FOLDER: runs each scenario alternately with that checkout's dist/plenum.js, [--rounds N] times
 //   --quick: one round of the main scenarios, in a minute
-//   attack, and the name of one of them behind a hyphen; played only when it is named
-//   growth, minutes long and played only when it is named; it and nodes-tax [--plot FILE.svg]
-//   document [--teachers N] [--students N] [--seconds N, of each round] [--url ws://host:port/path, of any other server]
+//   attack, optionally followed by a hyphen and the name of one attack; runs only when named
+//   growth, which takes minutes and runs only when named; it and nodes-tax accept [--plot FILE.svg]
+//   document [--teachers N] [--students N] [--seconds N, per round] [--url ws://host:port/path, for any other server]
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -109,7 +109,7 @@ const all: Scenario[] = [
 const onlyNamed = [...attacks, growth]
 const quickNames = ['start', 'fan-out', 'hot-room', 'join-storm-1000', 'burst-300', 'document-rate']
 const known = [...all, ...onlyNamed]
-/** An argument names one scenario, or else all whose names begin with it. */
+/** An argument names one scenario, or else all scenarios whose names begin with it. */
 const isNamed = ({ name }: Scenario, argument: string): boolean =>
   known.some((other) => other.name === argument) ? name === argument : name.startsWith(argument)
 const chosen =
@@ -173,7 +173,7 @@ try {
   await before?.close()
 }
 console.log(`\n${((performance.now() - begun) / 1000).toFixed(0)} s in all`)
-// Goals depend on the machine and on what else it does; a lost or repeated line is wrong everywhere.
+// Goals depend on the machine and its load, but a lost or repeated line is a failure anywhere.
 process.exit(failures > 0 ? 1 : 0)
 
 function print(

@@ -1,13 +1,13 @@
 import type { Plot } from './plot.ts'
 import type { Stage } from './stage.ts'
 
-/** A figure that is to be reached: at most or at least `limit`. */
+/** A target for a figure: at most or at least `limit`. */
 export type Goal =
   | { name: string; value: number; atMost: number }
   | { name: string; value: number; atLeast: number }
 
 export type Outcome = {
-  /** Everything that was measured, by names with units. */
+  /** All measurements, keyed by names that include the unit. */
   figures: Record<string, number>
   goals: Goal[]
   lost: number
@@ -17,7 +17,7 @@ export type Outcome = {
 
 export type Scenario = { name: string; about: string; play: (stage: Stage) => Promise<Outcome> }
 
-/** How often a scenario measures, for the medians of its figures. */
+/** How many rounds a scenario measures to get the medians of its figures. */
 export const defaultRounds = 3
 
 export const isReached = (goal: Goal): boolean =>

@@ -38,9 +38,9 @@ export type Meeting = { id: number; members: TestUser[]; keys: Map<number, strin
 
 type Given = {
   runtime: Runtime
-  /** The server's file, where it is not this build's. */
+  /** The server's bundle, if it is not this build's. */
   bundle?: string
-  /** How often a scenario measures, for medians of its own. */
+  /** How many rounds a scenario measures to get its own medians. */
   rounds: number
   /** The folder for the server's CPU profile (Node only). */
   profileFolder: string | null
@@ -95,8 +95,8 @@ export class Stage {
   }
 
   /**
-   * Plays on all stages, of which only one works at a time: each goes on until it calls `passTurn`. A machine's speed
-   * changes by a tenth within seconds, so small differences show only where the turns are shorter than that.
+   * Runs on all stages, one at a time: each continues until it calls `passTurn`. A machine's speed varies by
+   * a tenth within seconds, so small differences show only if the turns are shorter than that.
    */
   static async inTurns<Result>(
     stages: readonly Stage[],
@@ -122,7 +122,7 @@ export class Stage {
     return await Promise.all(playing)
   }
 
-  /** Plays each variant on a database of its own, in turns. */
+  /** Runs each variant on its own database, taking turns. */
   async compare<Variant, Result>(
     variants: readonly Variant[],
     play: (stage: Stage, variant: Variant) => Promise<Result>,
@@ -141,7 +141,7 @@ export class Stage {
     await this.#passTurn?.()
   }
 
-  /** Applies a load for `seconds`: at once, or for `slice` seconds at a time where stages take turns. */
+  /** Applies a load for `seconds`: in one go, or `slice` seconds at a time if stages take turns. */
   async inSlices<Result>(
     seconds: number,
     slice: number,
@@ -156,7 +156,7 @@ export class Stage {
     return results
   }
 
-  /** Has `end` called when the scenario is over. */
+  /** Registers `end` to be called when the scenario is over. */
   after(end: () => Promise<unknown>): void {
     this.#ends.push(end)
   }
@@ -183,7 +183,7 @@ export class Stage {
     return this.#setting.logFile
   }
 
-  /** Ends what the scenario has started. */
+  /** Stops everything that the scenario has started. */
   async clear(): Promise<void> {
     for (const end of this.#ends.splice(0).reverse()) await end()
     // The next server would load these meetings and wait for their attendees, while it is being measured.
@@ -330,7 +330,7 @@ export class Stage {
   }
 }
 
-/** A line of `length` characters as the simplest of servers would store it: by an INSERT and a commit of its own. */
+/** Stores a line of `length` characters as the simplest server would: with its own INSERT and commit. */
 export async function commitLine(sql: Sql, meeting: Meeting, line: number, length: number): Promise<void> {
   const sender = meeting.members[line % meeting.members.length]
   await sql`

@@ -59,7 +59,7 @@ export async function tellBus(
       for (const news of await said()) await publish(news)
       if (second % 3 === 0) await publish(anyOf(life)())
     } catch {
-      // The server or its database is away for a moment, or the demo ends.
+      // The server or its database is briefly unavailable, or the demo is ending.
     }
     await wait(1000, undefined, { signal }).catch(() => undefined)
   }

@@ -4,7 +4,7 @@ import type { Sql } from 'postgres'
 const users = ['Ada', 'Ben'] as const
 const room = 1
 
-/** Sees to it that two may chat, once the server has made the chat's tables. Returns their keys. */
+/** Ensures that two users can chat, once the server has created the chat's tables. Returns their keys. */
 export async function ensureChat(sql: Sql): Promise<{ user: string; key: string }[]> {
   for (const user of users)
     await sql`

@@ -11,8 +11,8 @@ import { join } from 'node:path'
  */
 export async function freePort(preferred?: number): Promise<number> {
   for (let attempt = 0; attempt < 200; attempt++) {
-    // Below every system's ephemeral range: else an outgoing connection could sit on the port of a server that
-    // is being restarted.
+    // Below every system's ephemeral range. Otherwise an outgoing connection could take the port of a server
+    // that is being restarted.
     const port = preferred === undefined ? randomInt(20_000, 32_000) : preferred + attempt
     if ((preferred !== undefined || reserve(port)) && (await isFree(port))) return port
   }

@@ -10,7 +10,7 @@ export const run = promisify(execFile)
 
 export type Account = { uid: number; gid: number }
 
-// PostgreSQL refuses to run as root. The account that made the data keeps it, else an existing one is borrowed.
+// PostgreSQL refuses to run as root. Use the account that created the data, or else borrow an existing one.
 export async function serverAccount(data: string): Promise<Account | undefined> {
   const owner = await stat(data).catch(() => undefined)
   const uid = process.getuid?.()
@@ -61,7 +61,7 @@ export function privatePath(parent: string, key: string): string {
   return join(parent, `plenum-${createHash('sha256').update(key).digest('hex').slice(0, 16)}`)
 }
 
-// Others may write to /tmp and /var/tmp, so a folder that is already there must be ours and no link.
+// Others can write to /tmp and /var/tmp, so an existing folder must be ours and must not be a link.
 export async function claim(path: string, account?: Account): Promise<void> {
   await mkdir(path, { mode: 0o700 }).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'EEXIST') throw error

@@ -2,7 +2,7 @@ import { cp, readFile, rename, rm, symlink } from 'node:fs/promises'
 import { delimiter, dirname, join, relative, resolve } from 'node:path'
 import { type Account, claim, exists, privatePath, run, succeeds } from './postgres-account.ts'
 
-/** A data folder belongs to one major version. This is that of the npm packages, so that either can open it. */
+/** A data folder is tied to a major version. This one matches the npm packages, so either can open it. */
 const majorVersion = 18
 
 export type Binaries = { initdb: string; postgres: string }
@@ -41,8 +41,8 @@ async function packagedBinaries(): Promise<Binaries> {
   }
 }
 
-// npm packages carry no symbolic links. The package's install script makes those that its libraries need, and is
-// not run where install scripts are off.
+// npm packages contain no symbolic links. The package's install script creates the ones that its libraries
+// need, but it does not run if install scripts are disabled.
 async function restoreLinks(native: string): Promise<void> {
   const list = await readFile(join(native, 'pg-symlinks.json'), 'utf8').catch(() => '[]')
   for (const link of JSON.parse(list) as { source: string; target: string }[]) {

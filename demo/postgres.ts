@@ -47,7 +47,7 @@ export interface PostgresOptions {
   settings?: Record<string, string>
 }
 
-/** Thrown when another living process of ours holds the data folder. */
+/** Thrown when another running process of ours holds the data folder. */
 export class FolderInUse extends Error {
   readonly pid: number
   constructor(folder: string, pid: number) {
@@ -56,7 +56,7 @@ export class FolderInUse extends Error {
   }
 }
 
-/** Opens the cluster in a folder, making it the first time, and starts the server. It ends with this process. */
+/** Opens the cluster in a folder, creating it if needed, and starts the server, which ends with this process. */
 export async function openPostgres(options: PostgresOptions): Promise<Postgres> {
   const account = await serverAccount(join(options.folder, 'data'))
   const folder = await usableFolder(options.folder, account)
@@ -91,7 +91,7 @@ export async function openPostgres(options: PostgresOptions): Promise<Postgres> 
     const started = spawn(binaries.postgres, ['-D', data, ...args], {
       stdio: ['ignore', log, log],
       cwd: '/',
-      detached: true, // Ctrl-C is for us: we stop the server when those who use it have ended
+      detached: true, // we handle Ctrl-C, and stop the server after its users have exited
       ...account,
     })
     closeSync(log)
@@ -144,7 +144,7 @@ export async function openPostgres(options: PostgresOptions): Promise<Postgres> 
     await start()
   } catch (error) {
     if (!/could not bind|could not create any TCP/.test(String(error))) throw error
-    port = await freePort() // somebody took the first one between our look and the server's
+    port = await freePort() // the first port was taken between our check and the server's start
     await start()
   }
   return {
@@ -165,7 +165,7 @@ export async function openPostgres(options: PostgresOptions): Promise<Postgres> 
     thaw,
     async remove() {
       await stop('immediate')
-      // Somebody who was interrupted may still write there.
+      // An interrupted process may still be writing there.
       for (const path of [options.folder, folder, socketDir])
         await rm(path, { recursive: true, force: true, maxRetries: 10 })
     },
@@ -183,7 +183,7 @@ async function initialise(binaries: Binaries, folder: string, account: Account |
   const passwordFile = join(folder, 'password')
   await writeFile(passwordFile, randomBytes(24).toString('base64url'), { mode: 0o600 })
   if (account) await chown(passwordFile, account.uid, account.gid)
-  const half = join(folder, 'data.half') // renamed when whole, so that an interrupted start leaves no broken cluster
+  const half = join(folder, 'data.half') // renamed when complete, so an interrupted start leaves no broken cluster
   await rm(half, { recursive: true, force: true })
   const args = [
     '--username=postgres',
@@ -219,8 +219,8 @@ async function endFormerServer(folder: string, data: string): Promise<void> {
   }
 }
 
-// PostgreSQL takes any living process with the pid in this file for itself and refuses to start; after a crash of a
-// container the same small pids come back.
+// PostgreSQL mistakes any running process with the pid in this file for itself and refuses to start. After a
+// container crashes, the same small pids are reused.
 async function clearStalePid(data: string): Promise<void> {
   const pid = await runningServer(data)
   if (pid !== undefined) throw new Error(`another PostgreSQL (process ${pid}) runs on ${data}`)
@@ -261,7 +261,7 @@ function sendSignal(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal)
   } catch {
-    // it has ended meanwhile
+    // it has already exited
   }
 }
 

@@ -25,7 +25,7 @@ export async function preparePresence(
   renewPages: () => Promise<void>,
 ): Promise<SamplePresence> {
   const [tokenKey, apiKey, hookSecret] = [newSecret(), newSecret(), newSecret()]
-  // Tokens tell their age in whole seconds, and have to be younger than the logout.
+  // Token timestamps are in whole seconds, and must be later than the logout.
   const onLogout = (): Promise<void> => wait(1000).then(renewPages)
   const flags = [
     '-presence',

@@ -32,7 +32,7 @@ const repaired: Readonly<Record<string, string>> = {
     'Repaired by patches/@nats-io+transport-node+3.3.1.patch; the hash is that of the package before.',
 }
 
-/** The bill of materials of the bundle: CycloneDX 1.6, the same for the same bundle and date. */
+/** The bundle's bill of materials in CycloneDX 1.6. The same bundle and date give the same result. */
 export function billOfMaterials(product: Product, { direct, packages }: Contents): string {
   const { name, version, description, licence, bundle, date } = product
   const sha256 = createHash('sha256').update(bundle).digest('hex')
@@ -95,7 +95,7 @@ function hash(integrity: string): { alg: string; content: string } {
   return { alg: `SHA-${bits}`, content: Buffer.from(base64, 'base64').toString('hex') }
 }
 
-/** A UUID of version 8, whose digits are ours to choose: the same bundle has the same one. */
+/** A version 8 UUID, whose digits we may choose: the same bundle gets the same UUID. */
 function uuid(hex: string): string {
   const variant = ((Number.parseInt(hex.slice(16, 17), 16) & 0x3) | 0x8).toString(16)
   return [

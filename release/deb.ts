@@ -41,7 +41,7 @@ export function debianVersion(version: string): string {
   return version.replace('-', '~')
 }
 
-/** Makes the Debian package: the same bytes for the same contents, wherever and whenever. */
+/** Builds the Debian package reproducibly: the same contents give the same bytes, on any machine and at any time. */
 export async function makePackage(file: string, contents: PackageContents): Promise<void> {
   const { date } = contents
   const stage = await mkdtemp(join(tmpdir(), 'plenum-deb-'))
@@ -55,7 +55,7 @@ export async function makePackage(file: string, contents: PackageContents): Prom
       env: {
         ...process.env,
         SOURCE_DATE_EPOCH: String(date.getTime() / 1000),
-        // xz writes something else where it may use several threads.
+        // xz produces different output if it may use several threads.
         DPKG_DEB_THREADS_MAX: '1',
       },
     })

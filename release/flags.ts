@@ -18,26 +18,28 @@ export function flagsDocument(): string {
   })
   return `# Commands and flags
 
-This page is made from the tables in the code, by \`npm run docs\`.
+This page is generated from the tables in the code by \`npm run docs\`.
 
 ## Commands
 
-All commands but \`verify\`, \`keygen\`, \`version\` and \`help\` take flags; only \`serve\` and \`check\` need \`-origin\`. The exit status is 0, or 1 for a
-no or a failure. SIGTERM and SIGINT end the server in order, within 10 seconds; a second one ends it at once.
+All commands but \`verify\`, \`keygen\`, \`version\` and \`help\` take flags; only \`serve\` and \`check\` need \`-origin\`. The exit
+status is 0, or 1 for a negative answer or a failure. SIGTERM and SIGINT shut the server down gracefully, within 10
+seconds; a second signal stops it immediately.
 
 ${uses.join('\n')}
 ## Flags
 
-One dash or two; \`-flag value\` or \`-flag=value\`, of a flag that is on or off \`-flag\` or \`-flag=false\`. The environment variable
-counts when the flag is not given. An unknown flag or an unusable value ends the start with one line that names it, and exit
-status 2. A running server takes a new value of those that are reloaded at [SIGHUP](operations.md#settings-and-reload).
+Flags take one dash or two. Write \`-flag value\` or \`-flag=value\`; for a boolean flag, \`-flag\` or \`-flag=false\`. The
+environment variable applies when the flag is not given. An unknown flag or an invalid value aborts startup with exit
+status 2 and one line that names it. For flags marked "reloaded", a running server picks up a new value on
+[SIGHUP](operations.md#settings-and-reload).
 
 ${entries.join('\n')}`
 }
 
 const widest = 110
 
-/** A text as the paragraph of a list's entry; what is in backticks stays on one line. */
+/** Formats a text as a paragraph of a list item. Text in backticks stays on one line. */
 function indented(text: string): string {
   const lines: string[] = []
   let line = ' '

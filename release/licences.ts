@@ -2,7 +2,7 @@ import type { BundledPackage } from './packages.ts'
 
 const rule = '-'.repeat(78)
 
-/** The licences of what is in the bundle: in full, or as `textOf` has them. */
+/** The licences of the bundle's contents: in full, or as returned by `textOf`. */
 export function thirdPartyLicences(
   packages: readonly BundledPackage[],
   textOf: (one: BundledPackage) => string = ({ licenceText }) => licenceText,

@@ -4,49 +4,49 @@ import { databaseVariables } from '../src/db/conninfo.ts'
 
 const files: readonly (readonly [string, string])[] = [
   ['/etc/default/plenum', 'Settings of the service, one environment variable for each flag.'],
-  ['/usr/share/plenum/plenum.js', 'The program of the Debian package; /usr/bin/plenum leads there.'],
+  ['/usr/share/plenum/plenum.js', 'The program in the Debian package; /usr/bin/plenum links to it.'],
   [
     '/run/plenum/socket',
-    "Where the service listens, as its settings are delivered. The web server's group may connect.",
+    "Where the service listens with the packaged settings. The web server's group may connect.",
   ],
-  ['~/.pgpass', 'Passwords for databases, as psql(1) takes them.'],
+  ['~/.pgpass', 'Database passwords, in the format that psql(1) reads.'],
 ]
 
 const variables: readonly (readonly [string, string])[] = [
   [
     'PLENUM_*',
-    'Each flag has a variable, named beside it above, that counts when the flag is not given and the variable is not empty.',
+    'Each flag has a variable, listed with it above, that applies when the flag is not given and the variable is not empty.',
   ],
   [
     databaseVariables.join(', '),
-    'Where and how to connect to the database, as far as -dburl does not say it. They mean what they mean to psql(1).',
+    'Where and how to connect to the database, for anything that -dburl does not specify. They have the same meaning as for psql(1).',
   ],
   [
     'LISTEN_PID, LISTEN_FDS, LISTEN_FDNAMES',
-    'Set by systemd: the sockets that it passes are used in place of -listen. Those with the name (FileDescriptorName=) admin or profile take the place of -adminlisten and -profilelisten.',
+    'Set by systemd: the sockets that it passes are used instead of -listen. Sockets named admin or profile (FileDescriptorName=) replace -adminlisten and -profilelisten.',
   ],
   [
     'JOURNAL_STREAM',
-    'Set by systemd: whether the log goes to the journal, and thus its format (-logformat).',
+    'Set by systemd: shows whether the log goes to the journal, which determines its format (-logformat).',
   ],
   [
     'NOTIFY_SOCKET, WATCHDOG_USEC, WATCHDOG_PID',
-    'Set by systemd: it is told of readiness, of the end, and at intervals that the server lives.',
+    'Set by systemd: used to report readiness and shutdown, and to send periodic watchdog pings.',
   ],
 ]
 
 const signals: readonly (readonly [string, string])[] = [
   [
     'SIGTERM, SIGINT',
-    'End the server in order, within 10 seconds: what is under way is stored and sent first. A second one ends it at once.',
+    'Shut the server down gracefully, within 10 seconds: work in progress is stored and sent first. A second signal stops it immediately.',
   ],
-  ['SIGHUP', 'Reloads TLS certificates, origins and limits; meetings go on.'],
+  ['SIGHUP', 'Reloads TLS certificates, origins and limits; meetings continue.'],
 ]
 
 const exits: readonly (readonly [string, string])[] = [
-  ['0', 'What was asked for is done, or the answer is yes.'],
-  ['1', 'It failed, or the answer is no.'],
-  ['2', 'A flag, variable or argument is unknown or cannot be used. One line names it.'],
+  ['0', 'The command succeeded, or the answer is yes.'],
+  ['1', 'The command failed, or the answer is no.'],
+  ['2', 'A flag, variable or argument is unknown or invalid. One line names it.'],
 ]
 
 const examples: readonly (readonly [string, string])[] = [
@@ -55,12 +55,12 @@ const examples: readonly (readonly [string, string])[] = [
     'plenum -origin https://www.example.org -behindproxy -listen /run/plenum/socket',
   ],
   [
-    'See whether the database has all that is needed:',
+    'Check that the database has everything Plenum needs:',
     'plenum check -origin https://www.example.org -dburl postgres:///postgresqleu',
   ],
   ['Ask a server whether it is ready:', 'plenum health -listen /run/plenum/socket'],
   [
-    'See whether an evening would go well, through the web server, with the settings of the service:',
+    'Check whether a meeting would go well, through the web server and with the settings of the service:',
     'sudo -u plenum plenum rehearse -config /etc/default/plenum -through https://meetings.example.org',
   ],
 ]
@@ -72,7 +72,7 @@ const maxLine = 78
 export function manual({ version, date }: { version: string; date: Date }): string {
   return `${[
     `.TH PLENUM 1 ${date.toISOString().slice(0, 10)} "plenum ${version}" "User Commands"`,
-    // A variable's name or an address that is broken in two cannot be copied.
+    // A variable name or an address that is split across lines cannot be copied.
     '.nh',
     '.ad l',
     '.SH NAME',
@@ -86,12 +86,12 @@ and what is said in an open meeting becomes its record, in the association's own
     ),
     '.PP',
     prose(
-      `It listens on localhost unless told otherwise, and stands behind a web server. It keeps what it must remember in a
-schema of its own, plenum. Of several servers on one database one serves; the others wait to take over.`,
+      `It listens on localhost unless told otherwise, and runs behind a web server. It stores its state in its
+own schema, plenum. If several servers share a database, one serves and the others wait to take over.`,
     ),
     '.PP',
     prose(
-      'The log goes to standard error, one JSON object a line. It has neither keys nor passwords nor what members say.',
+      'The log goes to standard error, in the format that -logformat selects. It contains no keys, no passwords and nothing that members say.',
     ),
     '.SH COMMANDS',
     ...commands.flatMap(({ name, args, manual, flags }) => [
@@ -204,7 +204,7 @@ function escape(text: string): string {
   return text.replaceAll('\\', '\\(rs').replaceAll('~', '\\(ti').replaceAll('^', '\\(ha')
 }
 
-/** A line that begins with one of these would be a request. */
+/** A line that begins with one of these would be read as a roff request. */
 function guard(line: string): string {
   return /^[.']/.test(line) ? `\\&${line}` : line
 }

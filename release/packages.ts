@@ -73,7 +73,7 @@ function byName(a: BundledPackage, b: BundledPackage): number {
   return a.name < b.name ? -1 : a.name > b.name ? 1 : 0
 }
 
-/** The innermost package's folder of a path in the metafile. */
+/** The folder of the innermost package that contains a path from the metafile. */
 function packageFolder(path: string): string {
   const start = path.lastIndexOf(`${modules}/`)
   if (start < 0) return own
@@ -112,7 +112,7 @@ async function describePackage(folder: string): Promise<Omit<BundledPackage, 'in
   return { name, version, licence: license, licenceText, notice, homepage: homepage ?? null }
 }
 
-/** The package's files of such names, null if there is none. */
+/** Reads the package's files with matching names; null if there are none. */
 async function readTexts(folder: string, names: RegExp): Promise<string | null> {
   const files = (await readdir(folder)).filter((file) => names.test(file)).sort()
   const texts = await Promise.all(files.map((file) => readFile(join(folder, file), 'utf8')))

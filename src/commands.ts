@@ -19,7 +19,7 @@ import { checkDoors, checkTables, findExposures, makeTables, migrateDoors, tryDo
 
 const healthTimeoutMs = 5000
 
-/** Opens one connection for `work`. Throws `SetupError` where there is no database. */
+/** Opens one connection for `work`. Throws `SetupError` if no database is configured. */
 export async function withDatabase<T>(
   { database, timezone }: Config,
   work: (sql: Sql) => Promise<T>,
@@ -37,7 +37,7 @@ export async function withDatabase<T>(
   }
 }
 
-/** `plenum migrate`: brings schema plenum up to date, and makes tables of doors where they are asked for and missing. */
+/** `plenum migrate`: brings schema plenum up to date, and creates the doors' requested tables if they are missing. */
 export async function runMigrate(config: Config): Promise<Outcome> {
   const { steps, made } = await withDatabase(config, async (sql) => ({
     steps: await migrateDoors(sql),

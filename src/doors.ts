@@ -5,7 +5,10 @@ import { meetingDoor } from './meeting/door.ts'
 import { presenceDoor } from './presence/door.ts'
 import { topicDoor } from './topic/door.ts'
 
-/** The doors of this server. The core learns of them only here; doors.test.ts lists the texts that mention one. */
+/**
+ * This server's doors. The core knows them only through this list; doors.test.ts lists the texts that mention
+ * one.
+ */
 export const doors = [meetingDoor, chatDoor, documentDoor, topicDoor, presenceDoor] as const
 
 export const mainDoor: MainDoor & { readonly name: string } = meetingDoor

@@ -60,7 +60,7 @@ export class Listeners {
     for (const server of this.#servers) server.headersTimeout = requestTimeoutMs
   }
 
-  /** New connections of servers that speak TLS get this certificate. */
+  /** Sets the certificate for new connections to the TLS servers. */
   certify(certificate: Certificate): void {
     for (const server of this.#servers)
       if ('setSecureContext' in server) server.setSecureContext(toTls(certificate))
@@ -111,13 +111,13 @@ export class Listeners {
 
   #limitConnections(server: AnyServer, listener: ListenerName): void {
     const { connectionLimits } = this.#options
-    // With TLS too this is the TCP connection, before the handshake.
+    // Even with TLS, this is the TCP connection, before the handshake.
     server.on('connection', (socket) => connectionLimits.connected(socket, listener))
     server.on('request', (request: IncomingMessage, response: ServerResponse) =>
       connectionLimits.requested(request.socket, () => progressOf(request, response)),
     )
     server.on('upgrade', ({ socket }: IncomingMessage) => connectionLimits.requested(socket))
-    // The connection limits cut stalled clients; a long body that comes steadily may take its time.
+    // The connection limits cut off stalled clients; a long body that arrives steadily needs no timeout.
     server.requestTimeout = 0
   }
 }

@@ -74,7 +74,7 @@ export async function startNode(config: Config, deps: NodeDeps): Promise<Running
 export class RunningNode {
   readonly #config: Config
   readonly #deps: NodeDeps
-  /** Origins and limits as they are now. */
+  /** The current origins and limits. */
   #adjusted: Pick<Config, AdjustableName>
   #brand: Brand | null
   readonly #about: About
@@ -159,7 +159,7 @@ export class RunningNode {
   /** A human-readable status line. */
   readonly standing = (): string => this.#serving.standing()
 
-  /** Resolves when it listens. */
+  /** Resolves once the server is listening. */
   async start(): Promise<void> {
     const { version, runtime, onFatal } = this.#deps
     const addresses = await this.#listeners.open()
@@ -184,7 +184,7 @@ export class RunningNode {
     this.#listeners.limit(config)
   }
 
-  /** New connections of a server that speaks TLS get this certificate. */
+  /** Sets the certificate for new TLS connections. */
   certify(certificate: Certificate): void {
     this.#listeners.certify(certificate)
   }
@@ -329,7 +329,7 @@ export class RunningNode {
   }
 }
 
-/** How many connections each door has for its transactions: what it asks for, or its share of the rest. */
+/** Each door's number of connections for transactions: the number it requests, or its share of the rest. */
 function sharesOf(doors: readonly Door[]): (door: Door) => number {
   let rest = maxDatabaseConnections - controlConnections
   for (const { connections } of doors)

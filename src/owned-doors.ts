@@ -55,7 +55,10 @@ export class OwnedDoors {
     return this.#lease.waitsFor ?? `${first.door.title} are being read`
   }
 
-  /** The nodes that share these doors' rooms with this one; null where none do, or they are not served. */
+  /**
+   * The nodes that share these doors' rooms with this one; null if there are none, or the doors are not
+   * served.
+   */
   get nodes(): Nodes | null {
     return this.#cluster?.nodes ?? null
   }

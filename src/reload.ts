@@ -6,7 +6,7 @@ import { type Log, stackOf } from './edge/log.ts'
 import { type Certificate, CertificateError, type CertificateFiles } from './edge/tls.ts'
 
 export type ReloadDeps = {
-  /** The settings as they are now; throws `UsageError` where they cannot be used. */
+  /** Reads the current settings; throws `UsageError` if they are invalid. */
   read: () => { config: Config; settings: Settings }
   /** Throws `CertificateError`. */
   readCertificate: (files: CertificateFiles) => Certificate

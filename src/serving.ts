@@ -17,7 +17,7 @@ export type ServingDeps = Readonly<{
   config: Config
   clock: () => number
   log: Log
-  /** Null where there is no database. */
+  /** Null if there is no database. */
   database: ServedDatabase | null
   self: NodeSelf
 }>
@@ -43,7 +43,7 @@ export class Serving {
     this.#deps = deps
   }
 
-  /** Whether the database has answered, and has the tables. */
+  /** Whether the database has responded and has the required tables. */
   get prepared(): boolean {
     return this.#owned !== null && !this.#stopping
   }
@@ -53,7 +53,7 @@ export class Serving {
     return this.#owned?.nodes ?? null
   }
 
-  /** The hub of the door of this name; null while it is not served here. */
+  /** The named door's hub; null while the door is not served here. */
   hub(name: string): DoorHub | null {
     return this.#hubs.get(name) ?? null
   }
@@ -91,7 +91,7 @@ export class Serving {
     return [words, ...others.filter((trouble) => trouble !== null)].join('; ')
   }
 
-  /** Resolves when the database has all that is needed, and the doors are served as far as they can be. Throws `SetupError`. */
+  /** Resolves once the database is fully set up and the doors are served as far as possible. Throws `SetupError`. */
   async prepare(): Promise<void> {
     const { log, database } = this.#deps
     for (const served of this.#doors) await this.#openPlain(served)

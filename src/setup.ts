@@ -5,7 +5,9 @@ import { migrate } from './db/schema.ts'
 import { tryWrites } from './db/trial.ts'
 import { doors } from './doors.ts'
 
-/** Brings schema plenum up to date, for all doors. Returns how many steps were done. Throws `SetupError`. */
+/**
+ * Brings schema plenum up to date, for all doors. Returns the number of steps applied. Throws `SetupError`.
+ */
 export async function migrateDoors(sql: Sql): Promise<number> {
   return await migrate(
     sql,

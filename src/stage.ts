@@ -12,7 +12,7 @@ import { maxDatabaseConnections } from './node.ts'
 export type Program = Readonly<{
   version: string
   runtime: string
-  /** The runtime's file, and its arguments up to the script. */
+  /** The runtime's executable, and its arguments up to the script. */
   file: string
   args: readonly string[]
   env: Env

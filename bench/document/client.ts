@@ -17,7 +17,7 @@ export type Listeners = {
 
 const [append2, append3, answer, more] = [2, 5, 0x81, 0xff]
 const [opText, opBinary, opPing, opPong] = [1, 2, 9, 10]
-/** A change begins with this, and with when it was made. */
+/** A change begins with this marker, followed by its creation time. */
 const mark = Buffer.from('PLNM')
 const stampLength = mark.length + 8
 
@@ -34,8 +34,8 @@ export function stampedChange(length: number): Uint8Array {
 type Sent = { data: Uint8Array; answered: (taken: boolean) => void }
 
 /**
- * A client of the document protocol that keeps no document: only its length and its checksum, which tell whether anything
- * is missing, comes twice or is in another order than with others.
+ * A document protocol client that keeps only the document's length and checksum. These reveal whether
+ * anything is missing, duplicated, or ordered differently than on other clients.
  */
 export class DocumentClient {
   readonly #door: Door
@@ -45,7 +45,7 @@ export class DocumentClient {
   #upgraded = false
   #rest: Buffer | null = null
   #joined = false
-  /** More of an append's data is to come, or of another message. */
+  /** The kind of message whose remaining data is still to come. */
   #continues: 'append' | 'other' | null = null
   /** The unanswered appends, and the document's length including them. */
   #sent: Sent[] = []
@@ -54,7 +54,7 @@ export class DocumentClient {
   #awaited: { length: number; goOn: () => void } | null = null
   length = 0
   checksum = 0
-  /** Changes of others since `measure`. */
+  /** Changes received from other clients since `measure`. */
   delivered = 0
   lost = 0
   repeated = 0
@@ -185,7 +185,7 @@ export class DocumentClient {
     if (from < data.length) this.#rest = Buffer.from(data.subarray(from))
   }
 
-  /** A long message is looked at piece by piece, as its frames come. */
+  /** A long message is processed piece by piece, as its frames arrive. */
   #hear(frame: Buffer): void {
     const [kind, hasMore] = frame
     const isAppend = kind === append2 || kind === append3
@@ -214,7 +214,7 @@ export class DocumentClient {
       if (offset > this.length) this.lost++
       if (offset < this.length) this.repeated++
     }
-    // A client that joins a newly created document may be told only its end offset.
+    // A client that joins a newly created document may receive only its end offset.
     this.length = offset
     this.#take(data)
   }

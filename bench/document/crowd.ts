@@ -62,7 +62,7 @@ export class DocumentCrowd {
     })
   }
 
-  /** Opens a document for each of the ids. Says how long it took in milliseconds, and how long the longest is. */
+  /** Opens a document for each id. Returns the milliseconds taken, and the longest document's length. */
   async connect(ids: string[], atOnce = 100): Promise<{ milliseconds: number; length: number }> {
     const answer = await this.#ask({ do: 'connect', door: this.#door, ids, atOnce })
     if (answer.refused) throw new Error(`${answer.refused} of ${ids.length} were refused`)

@@ -81,7 +81,7 @@ async function connect(door: Door, ids: string[], atOnce: number): Promise<Answe
   return { refused, milliseconds, length: Math.max(...fresh.map(({ length }) => length)) }
 }
 
-/** A change of `size` bytes after delays that are normally distributed (Box and Muller). */
+/** Makes changes of `size` bytes after normally distributed delays (Box-Muller). */
 async function teach(
   client: DocumentClient,
   until: number,
@@ -149,7 +149,7 @@ async function alone(
   return { rounds }
 }
 
-/** Waits until the document has come to everyone as it is, for at most five seconds. */
+/** Waits up to five seconds until every client has the current document. */
 async function report(length: number): Promise<Answer> {
   for (const deadline = performance.now() + 5000; performance.now() < deadline; await wait(10))
     if (clients.every((client) => client.length >= length)) break

@@ -35,11 +35,11 @@ export const kinds = {
 
 type Credential = { token: string; resume: object | null; headers: Record<string, string> }
 
-/** A page that counts what it hears. */
+/** A page that counts what it receives. */
 export class BenchPage {
   readonly ws: WebSocket
   events = 0
-  /** The frame that has let it in. */
+  /** The welcome frame that it received. */
   welcome = ''
   /** This is called with each frame that is neither the welcome nor an event, */
   onframe: ((text: string) => void) | null = null
@@ -68,7 +68,7 @@ export class BenchPage {
     })
   }
 
-  /** Resolves when it is in. */
+  /** Resolves when the page has been welcomed. */
   static open(
     port: number,
     kind: Kind,

@@ -9,7 +9,7 @@ const perSecond = 2
 const seconds = 6
 const warmUpSeconds = 3
 
-/** Plays the bursts on a bare server, which stores nothing. */
+/** Runs the bursts on a bare server, which stores nothing. */
 async function playFloor(stage: Stage, speakers: number[]) {
   const floor = await stage.floor()
   const crowd = stage.crowd(floor.target)
@@ -37,7 +37,7 @@ export const burst = (rooms: number, p99Ms: number): Scenario => ({
     await crowd.connect(meetings.flatMap((meeting, room) => guestsOf(meeting, 0, room, room * size)))
     const joined = await stage.lastIds(meetings)
     const warm = await crowd.speakAtOnce(speakers, perSecond, 60, warmUpSeconds)
-    // A line of the warm-up that is still under way when counting begins would pass for lost.
+    // A warm-up line that is still in flight when counting begins would be counted as lost.
     await crowd.report(await stage.expectedIn(meetings, joined, warm / rooms))
     const after = await stage.lastIds(meetings)
     await crowd.measure(after)

@@ -12,7 +12,7 @@ import { guestsOf, type Stage, targetOf } from '../stage.ts'
 /** The extrapolated setup: one meeting of this size, on ten machines with a node on each of eight cores. */
 const members = 200_000
 const nodes = 10 * 8
-/** The share of a core that a node may take for long. */
+/** The share of a core that a node may use under sustained load. */
 const load = 0.7
 
 /** The other nodes consider a node lost if it blocks for this long. */

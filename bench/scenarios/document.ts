@@ -11,7 +11,7 @@ export type Stress = { teachers: number; students: number; seconds: number }
 export const defaultStress: Stress = { teachers: 5, students: 1000, seconds: 6 }
 
 const changeSize = 200
-/** A change a second each, as the reference's own stress tester makes them. */
+/** One change a second per writer, as in the reference's own stress tester. */
 const pace = { mean: 1000, deviation: 500 }
 
 const doorAt = (port: number): Door => ({ host: '127.0.0.1', port, path: '/socket' })
@@ -272,7 +272,7 @@ const piece = 4 * 2 ** 20
 /** The part sizes in which 50 MB of incompressible data are appended. */
 const partSizes = { '1 KB': 2 ** 10, '1 MB': 2 ** 20 } as const
 
-/** Stores a document of 50 MB that came in parts of this length. */
+/** Stores a document of 50 MB as if it had been appended in parts of this length. */
 async function storeInParts({ sql }: Stage, id: string, bytes: number): Promise<void> {
   const length = sizes['50 MB']
   await sql`

@@ -75,8 +75,8 @@ export const busyRoom = compare(
 )
 
 /**
- * Lines are long, and the connections go over a Unix socket, as behind nginx: what a connection holds in the kernel is
- * small there, and those who do not read are found out in seconds.
+ * Lines are long, and the connections use a Unix socket, as behind nginx. Kernel buffers are small there, so
+ * clients that do not read are detected within seconds.
  */
 export const slowReaders: Scenario = {
   name: 'slow-readers',

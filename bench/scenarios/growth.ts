@@ -10,7 +10,7 @@ const rates = [2, 10, 50, 200, 500]
 const meetings = [1, 5, 20, 100, 500]
 /** A server that has just been started is slower. */
 const warmUpSeconds = 3
-/** How long each rate and each number of meetings is looked at. */
+/** How long each rate and each number of meetings is measured. */
 const seconds = 6
 const records = [100, 1000, 10_000, 100_000]
 

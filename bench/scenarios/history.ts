@@ -39,7 +39,7 @@ export const history: Scenario = {
         { atOnce: readers },
       ),
     )
-    // Each reader's entry is a line, too.
+    // Each reader's join is a line, too.
     const told = await crowd.report({ 0: await stage.expected(meeting.id, after, (await talk) + readers) })
     const read = await many.report({ 0: await stage.expected(meeting.id, 0) })
     return {

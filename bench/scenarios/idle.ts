@@ -40,7 +40,7 @@ export const idle: Scenario = {
     const emptyHeap = await heapBytes(plenum)
     const { crowd, ...each } = await memoryEach(stage, { pid, target: targetOf(plenum) }, guestsOf(meeting))
     const heap = ((await heapBytes(plenum)) - emptyHeap) / attendees
-    // The last to join are still reading the record, which is no silence.
+    // The last clients to join are still reading the record, so they are not idle yet.
     await crowd.report({ 0: await stage.expected(meeting.id, 0) })
     const after = await stage.lastId(meeting.id)
     await crowd.measure({ 0: after })

@@ -19,7 +19,7 @@ export function joinStorm(attendees: number, withinSeconds: number): Scenario {
         insert into membership_meetingmessagelog (t, message, meeting_id)
         select now() + n * interval '1 microsecond', 'before', ${meeting.id} from generate_series(1, 20) n`
       const first = await stage.lastId(meeting.id)
-      // The server's statements, and only they, are logged.
+      // Only the server's statements are logged.
       const plenum = await stage.plenum({ env: { PGOPTIONS: '-c log_statement=all' } })
       const statements = async (): Promise<number> =>
         (await readFile(stage.logFile, 'utf8')).match(/LOG: {2}(?:execute|statement)/g)?.length ?? 0

@@ -50,7 +50,7 @@ async function playVariant(stage: Stage, { count, kind }: Variant) {
   await listener.connect([{ ...chair, index: 0 }])
   const crowd = stage.crowd(other)
   await crowd.connect(others.map((guest, index) => ({ ...guest, index })))
-  // What runs once a commit is compiled only after several seconds.
+  // Code that runs once per commit is compiled only after several seconds.
   await crowd.pump(inFlight, length, 10)
   if (kind === 'apart') {
     // As on two machines: the other node, the bus and the load take no time from the owner and its database.

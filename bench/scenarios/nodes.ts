@@ -35,7 +35,7 @@ const of = <One>(list: readonly One[], pick: (one: One) => number): number => me
 
 type Round = Pick<Outcome, 'lost' | 'repeated'> & { cpu: number; p50: number; p99: number }
 
-/** The members of a meeting, in turn at each of the nodes. */
+/** Distributes a meeting's members round-robin across the nodes. */
 async function spread(stage: Stage, { nodes }: NodeGroup, meeting: Meeting): Promise<Crowd[]> {
   const guests = guestsOf(meeting)
   const crowds: Crowd[] = []
@@ -64,7 +64,7 @@ async function talk(
   const before = usedBy(house)
   const said = await Promise.all(
     crowds.map(async (crowd, n) => {
-      // Lines that came at the same instant would share their writes, which those of a single node do not.
+      // Simultaneous lines would share writes, which a single node's lines do not.
       await wait((n * 1000) / perSecond)
       return await crowd.speak([0, 1], perSecond / crowds.length / 2, length, seconds)
     }),
@@ -150,7 +150,7 @@ const tax: Scenario = {
   },
 }
 
-/** How much later members of another node may hear a line than those of the one that stores it, in milliseconds. */
+/** The acceptable extra latency for members on a node other than the one that stores a line, in milliseconds. */
 const latencies = { nats: { p50: 1, p99: 5 }, postgres: { p50: 3, p99: 15 } } as const
 
 const latency: Scenario = {
@@ -192,7 +192,7 @@ const latency: Scenario = {
 const rooms = 500
 const size = 4
 
-/** Waits until the database has this many lines of members. */
+/** Waits until the database has this many lines from members. */
 async function untilStored({ sql }: Stage, count: number): Promise<void> {
   const isStored = async (): Promise<boolean> =>
     (await sql`select from membership_meetingmessagelog where message like 'xxx%'`).count === count
@@ -225,14 +225,14 @@ const manyRooms: Scenario = {
           return { crowd, speakers }
         }),
       )
-      // The first node took the meetings that were under way: each goes to where its people are.
+      // The first node claimed the running meetings. Wait for each to move to its members' node.
       if (house.nodes.length > 1) await wait(5000)
       const speaking = crowds.filter(({ speakers }) => speakers.length > 0)
       // Each node compiles its code first.
       const warm = total(
         await Promise.all(speaking.map(({ crowd, speakers }) => crowd.speak(speakers, 4, length, 6))),
       )
-      // A line that came between reading the last ids and starting to count would pass for lost.
+      // A line that arrived between reading the last ids and starting to count would be counted as lost.
       await untilStored(stage, warm)
       const begun = await stage.lastIds(meetings)
       for (const { crowd } of crowds) await crowd.measure(begun)
@@ -245,7 +245,7 @@ const manyRooms: Scenario = {
         lines += total(said)
         used += usedBy(house) - before
       })
-      // No line may be under way when the closed loop begins.
+      // No line may be in flight when the closed loop begins.
       await untilStored(stage, warm + lines)
       await wait(1000)
       const pumped = await stage.inSlices(4 * stage.rounds, 2, async (seconds) =>

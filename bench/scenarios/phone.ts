@@ -5,7 +5,7 @@ import type { Scenario } from '../scenario.ts'
 const lines = 20_000
 const slowdown = 6
 
-/** Notes in `shown` when the first line was on the screen, and when the newest one was (ms since the page was asked for). */
+/** Records in `shown` when the first line and the newest line appeared (ms since the page was requested). */
 const watchLines = `window.shown = {}
   const look = () => {
     const newest = document.querySelector('.chunk:last-of-type > :last-child')
@@ -15,7 +15,7 @@ const watchLines = `window.shown = {}
   }
   requestAnimationFrame(look)`
 
-/** Scrolls back for five seconds, a screen and a half in each, and returns the frames a second. */
+/** Scrolls back for five seconds, at 1,000 pixels a second, and returns the frame rate. */
 const scrollBack = (page: Page): Promise<number> =>
   page.evaluate(`new Promise((resolve) => {
     const log = document.querySelector('.log')
@@ -46,7 +46,8 @@ export const phone: Scenario = {
       const devTools = await page.context().newCDPSession(page)
       await devTools.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
       await page.addInitScript(watchLines)
-      // Memory is measured with the whole record. A former build gets it unasked, and says nothing of its end.
+      // Memory is measured with the whole record. An older build gets it without asking, and does not signal
+      // its end.
       const hasAll = new Promise<void>((resolve) =>
         page.on('websocket', (socket) => {
           if (!socket.url().includes('history=')) resolve()

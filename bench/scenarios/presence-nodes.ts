@@ -150,7 +150,7 @@ export const presenceKill: Scenario = {
     times.length = 0
     await wait(4000)
     const quiet = percentile(times.splice(0), 0.99)
-    // The control shows what the same crowd does to the others by taking the machine's cores alone.
+    // The control shows how much the same crowd affects the others just by using the machine's cores.
     const floors = [await stage.floor(), await stage.floor()]
     const connectControl = openCrowd(stage)
     await connectControl({ count: onKilled - away, ports: floors.map(portOf) })
@@ -296,12 +296,12 @@ export const presenceLinks: Scenario = {
 }
 
 const oldClients = 5000
-/** One client in so many is the library itself. The others are scripted, which costs this process far less. */
+/** One in this many clients uses the real library. The rest are scripted, which is far cheaper. */
 const sampleEvery = 100
 
 type OldClient = { connected: boolean; close: () => void }
 
-/** Connects socket.io-client 2 by a proxy of its own, and returns how many polling requests the proxy saw. */
+/** Connects socket.io-client 2 through its own proxy, and returns how many polling requests the proxy saw. */
 async function countPolls(stage: Stage, ports: readonly number[], token: string): Promise<number> {
   const io = createRequire(import.meta.url)('socket.io-client-2') as (
     url: string,

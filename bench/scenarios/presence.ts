@@ -98,7 +98,7 @@ export const presenceCrowd: Scenario = {
         },
         { name: 'cpu to come, of socket.io', value: own.cpu / other.cpu, atMost: 1 },
       ],
-      // Each has come once, by one device.
+      // Each person has connected once, from one device.
       lost: Math.max(0, 2 * people - seq),
       repeated: Math.max(0, seq - 2 * people),
     }
@@ -119,7 +119,7 @@ async function tell(pid: number, pages: readonly BenchPage[], send: (to: number[
   let begun = performance.now()
   for (let n = 0; n < warmUp + 3000; n++) {
     if (n === warmUp) {
-      // What has piled up while the code was cold must not delay the events that are timed.
+      // The backlog from when the code was cold must not delay the timed events.
       await Promise.all(sent)
       begun = performance.now() - n
     }
@@ -150,7 +150,7 @@ const x = 'x'.repeat(50)
 const join = async (port: number, kind: Kind): Promise<BenchPage[]> =>
   await Promise.all((await tokens(targets)).map((token) => BenchPage.open(port, kind, token)))
 
-/** People connect to `server`, and the application sends by `sender`. The stage is cleared afterwards. */
+/** People connect to `server`, and the application sends through `sender`. Clears the stage afterwards. */
 async function tellBy(stage: Stage, kind: Kind, server: Server, sender = server): ReturnType<typeof tell> {
   const told = await tell(server.pid, await join(server.port, kind), (to) =>
     post(sender.port, '/presence/send', apiSecret, {
@@ -249,7 +249,8 @@ export const presenceLoss: Scenario = {
     const greetBare = (n: number): Promise<BenchPage> =>
       BenchPage.open(portOf(floor), kinds['plenum.v1'], known[n])
     await openAll(returning, 500, async (n) => void (await greetBare(n)))
-    // With the default grace a slow machine would seem to lose events. Here it misses the goal for the return.
+    // With the default grace a slow machine would seem to lose events. With this one it only misses the
+    // reconnection goal.
     const plenum = await stage.plenum({ flags: await presenceFlags(['-presence-grace', '30']) })
     let pages: BenchPage[] = []
     const open = async (n: number, resume: object | null = null): Promise<BenchPage> =>

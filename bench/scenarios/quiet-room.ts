@@ -24,7 +24,7 @@ export const quietRoom: Scenario = {
         'p50 ms of a commit': commit,
         'p50 ms, bare server': bare,
       },
-      // Nobody can be faster than the two together.
+      // No server can be faster than the two floors combined.
       goals: [{ name: 'p50, of both floors', value: p50 / (commit + bare), atMost: 1.5 }],
       lost: rounds.reduce((sum, { lost }) => sum + lost, 0),
       repeated: rounds.reduce((sum, { repeated }) => sum + repeated, 0),
@@ -32,7 +32,7 @@ export const quietRoom: Scenario = {
   },
 }
 
-/** How long it takes to write a line and commit it, now and then (milliseconds). */
+/** How long it takes to write and commit an occasional line (milliseconds). */
 async function commitTimes(stage: Stage): Promise<number[]> {
   const meeting = await stage.meeting(attendees)
   const sql = await stage.sql.reserve()

@@ -103,7 +103,7 @@ export const secretVote: Scenario = {
 
 const lineStart = '{"type":"message"'
 
-/** Voters read the talk and throw it away. To keep five million frames would halt this process for seconds, and its requests with it. */
+/** Voters read the lines and discard them. Keeping five million frames would stall this process and its requests for seconds. */
 function ignoreLines({ ws }: Member): void {
   const listeners = ws.listeners('message')
   ws.removeAllListeners('message').on('message', (data: Buffer) => {

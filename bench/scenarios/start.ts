@@ -13,7 +13,7 @@ async function millisecondsOf(work: () => Promise<unknown>): Promise<number> {
   return performance.now() - begun
 }
 
-/** Starts the server as an operator does, without what the stage loads into it for other scenarios. */
+/** Starts the server as an operator does, without the code that the stage preloads for other scenarios. */
 async function startOnce({ database, program }: Stage) {
   const listen = `127.0.0.1:${await freePort()}`
   const begun = performance.now()

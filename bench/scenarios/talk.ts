@@ -75,7 +75,7 @@ export async function sideBySide(
   return { ours, floors }
 }
 
-/** The floor numbers the lines of each room itself, from here on. */
+/** The floor numbers each room's lines itself, starting here. */
 export const floorStartId = 100_000
 
 /** What the floor has sent when `count` lines have followed the id `after`. */

@@ -31,7 +31,7 @@ const expected = {
 } as const
 const atOnce = 200
 
-/** Plays with each bus that this machine has. */
+/** Runs with each bus that is installed on this machine. */
 async function withEach(play: (bus: Bus, name: keyof typeof expected) => Promise<void>): Promise<void> {
   for (const name of ['ZeroMQ', 'NATS', 'AMQP'] as const) {
     const bus = await buses[name]?.()
@@ -59,7 +59,7 @@ async function flood({ plenum, bus }: Served, messages: number): Promise<number>
   return ((cpuSeconds(plenum.pid) - before) * 1e6) / count
 }
 
-/** How many messages nobody wanted. */
+/** The number of messages that matched no subscription. */
 async function taken(plenum: Served['plenum']): Promise<number> {
   const { body } = await plenum.get('/metrics')
   return Number(/^plenum_topic_messages_total\{result="unwanted"\} (\d+)/m.exec(body)?.[1] ?? 0)
@@ -85,7 +85,7 @@ const unwanted: Scenario = {
   },
 }
 
-/** How many messages a second one reader of everything gets, as fast as it goes. */
+/** How many messages a second one reader of everything receives at full speed. */
 async function rush(server: TopicServer, publishMany: Bus['publishMany'], messages: number) {
   return await withReaders(server.endpoint, 1, async (readers) => {
     const played: (Pick<Round, 'lost' | 'repeated'> & { perSecond: number })[] = []
@@ -100,7 +100,10 @@ async function rush(server: TopicServer, publishMany: Bus['publishMany'], messag
   })
 }
 
-/** Measures the broker's client library where it only counts: messages a second, and CPU microseconds for each. */
+/**
+ * Measures the broker's client library when it only counts messages: messages a second, and CPU microseconds
+ * for each.
+ */
 async function onlyCount(
   { url, publishMany }: Bus,
   messages: number,
@@ -196,7 +199,7 @@ const memory: Scenario = {
   },
 }
 
-/** The cursor of a node: what a client that has read everything would come back with. */
+/** A node's cursor: the one that a client that has read everything would resume from. */
 async function cursorOf({ port }: Served['plenum']): Promise<string> {
   const socket = new WebSocket(`ws://127.0.0.1:${port}/`, 'plenum.v1')
   const [welcome] = (await once(socket, 'message')) as [Buffer]

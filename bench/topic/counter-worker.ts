@@ -2,8 +2,8 @@ import { connect as connectNats } from '@nats-io/transport-node'
 import { connect as connectAmqp } from 'amqplib'
 import { prefetch } from '../../src/topic/sources/amqp-acknowledger.ts'
 
-// The floor of a broker: its client library, as Plenum uses it, and nothing behind it.
-// Arguments: URL COUNT. It tells its parent when it has subscribed, and after each COUNT messages.
+// The floor for a broker: just its client library, used as Plenum uses it. Arguments: URL COUNT. It notifies
+// its parent when it has subscribed, and after every COUNT messages.
 
 const [, , address = '', every] = process.argv
 const url = new URL(address)

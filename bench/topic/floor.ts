@@ -23,7 +23,7 @@ greeting.write('NULL', 12)
 const bus = connect({ port: Number(process.argv[2]), host: '127.0.0.1', noDelay: true })
 bus.write(greeting)
 bus.write(Buffer.from('\x04\x19\x05READY\x0bSocket-Type\0\0\0\x03SUB\0\x01\x01', 'latin1'))
-/** Its greeting and its READY come first. */
+/** The publisher's greeting and READY come first. */
 let rest: Buffer = Buffer.alloc(0)
 let skipped = greeting.length + 27
 bus.on('data', (chunk: Buffer) => {

@@ -5,7 +5,7 @@ import { clientFrame, opcodes } from '../../test/support/raw-connection.ts'
 import { microseconds } from '../client.ts'
 import { type Count, mark, markLength, type Order } from './readers.ts'
 
-// Readers of topics in a process of their own. Whatever they read by, they look for the marks in bodies only.
+// Topic readers in a separate process. Whatever the protocol, they only scan for the marks in bodies.
 
 const latencies = new Histogram()
 /** All sockets of the process share this buffer: each read is handled before the next. */
@@ -111,7 +111,7 @@ async function join(
   await answered
 }
 
-/** Asks again and again, without a pause; returns how often. */
+/** Retries continuously, without a pause. Returns the number of attempts. */
 async function retryRefused({
   port,
   path,

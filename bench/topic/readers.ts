@@ -32,11 +32,11 @@ export type Count = {
   seconds: number
 }
 
-/** Stands before a message's number and its time. */
+/** Precedes a message's number and timestamp. */
 export const mark = '#@'
 export const markLength = 26
 
-/** A JSON string of about so many bytes, with a number and the time at which it was made. */
+/** A JSON string of about `length` bytes, with a number and its creation time. */
 export function stampedBody(number: number, length: number): string {
   const stamp = `${mark}${String(number).padStart(8, '0')}${String(microseconds()).padStart(16, '0')}`
   return `"${stamp}${'x'.repeat(Math.max(0, length - stamp.length - 2))}"`
@@ -52,7 +52,7 @@ export class Readers {
     tether(this.#child, 'KILL')
   }
 
-  /** Returns how many seconds it took until all were in. */
+  /** Returns how many seconds it took until all were connected. */
   async connect(endpoint: Endpoint, count: number, atOnce = 100): Promise<number> {
     return (await this.#ask({ do: 'connect', ...endpoint, count, atOnce })) as number
   }

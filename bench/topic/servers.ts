@@ -14,14 +14,14 @@ import type { Endpoint } from './readers.ts'
 
 /** A server that relays a bus to browsers, with a function for publishing. */
 export type TopicServer = Readonly<{
-  /** Whose processor time counts. */
+  /** The processes whose CPU time is counted. */
   pids: readonly number[]
   endpoint: Endpoint
   publish: (topic: string, body: string) => void
   stop: () => Promise<void>
 }>
 
-/** Brokers that let browsers in themselves, and servers that do this for others, as far as this machine has them. */
+/** The installed brokers that serve browsers directly, and servers that do so on behalf of others. */
 export const anchors: Readonly<Record<string, () => Promise<TopicServer>>> = {
   ...(hasProgram('nats-server') && { 'nats-server': startNats }),
   ...(hasProgram('mosquitto') && { mosquitto: startMosquitto }),
@@ -166,7 +166,7 @@ function poster(port: number, path: string): (body: string) => void {
 function serverOf(broker: Broker, given: Pick<TopicServer, 'endpoint' | 'publish'>): TopicServer {
   return {
     ...given,
-    // Some hand their socket on to others, which are not there from the beginning.
+    // Some servers pass their socket to other processes that start later.
     get pids() {
       return listenersAt(given.endpoint.port)
     },
@@ -206,7 +206,7 @@ function listenersAt(port: number): number[] {
     .map(Number)
 }
 
-/** The processes that were started by the same one, itself among them. */
+/** All processes with the same parent as this one, including itself. */
 function siblingsOf(pid: number): number[] {
   const parentOf = (pid: string): string => {
     try {
@@ -235,13 +235,13 @@ function linksOf(pid: string): string[] {
   }
 }
 
-/** A publisher of ZeroMQ (RFC 23), as simple as can be: it sends everything to everybody. */
+/** A minimal ZeroMQ publisher (RFC 23): it sends everything to everybody. */
 export type Publisher = Readonly<{
   port: number
   /** Resolves when somebody has connected. */
   heard: () => Promise<void>
   publish: (topic: string, body: string) => void
-  /** Sends many messages in one go; resolves when they have left. */
+  /** Sends many messages in one go, and resolves when they have been sent. */
   publishMany: (messages: readonly Buffer[]) => Promise<void>
   close: () => void
 }>

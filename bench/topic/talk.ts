@@ -55,7 +55,7 @@ export async function serve(
   }
 }
 
-/** A bare server, which tells everything to everybody. */
+/** A bare server that broadcasts everything to everybody. */
 export async function bare(stage: Stage): Promise<TopicServer> {
   const { pid, target } = await stage.floor()
   const port = 'port' in target ? target.port : 0

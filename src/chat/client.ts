@@ -27,7 +27,7 @@ export type ChatClientRoom = {
   /** `id` is the client's command id, if it wants an acknowledgement. */
   say: (client: ChatClient, message: string, id: string | null) => void
   ended: (client: ChatClient, how: Ending) => void
-  /** The connection was told to end. */
+  /** Called when the connection is ordered to close. */
   dismissed: (client: ChatClient, code: CloseCode) => void
 }
 
@@ -59,7 +59,7 @@ export class ChatClient implements SocketHandlers, Listening<Audience, CloseCode
     this.#rate = new RateLimit(burst, deps.ratePerSecond)
   }
 
-  /** False once the connection has ended or has been told to. */
+  /** False once the connection has ended or is closing. */
   get open(): boolean {
     return this.#open
   }
@@ -109,23 +109,23 @@ export class ChatClient implements SocketHandlers, Listening<Audience, CloseCode
     this.#live = true
   }
 
-  /** Says that the line with this id was not stored, or may not have been. */
+  /** Reports that the line with this id was not stored, or may not have been. */
   reply(refusal: Rejection, id: string | null = null): void {
     this.#deps.metrics.rejected(refusal.reason)
     this.socket.write([errorFrame(refusal, id)])
   }
 
-  /** Says that the line with this id is stored. */
+  /** Acknowledges that the line with this id is stored. */
   acknowledge(id: string): void {
     this.socket.write([ackFrame(id)])
   }
 
-  /** Sends lines of the log, a frame each. */
+  /** Sends lines of the log, one frame each. */
   tell(lines: readonly string[]): void {
     if (lines.length > 0) this.socket.write([lineFrames(lines, this.query.ids)])
   }
 
-  /** Ends the connection; null where it has ended already. */
+  /** Ends the connection; the code is null if it has already ended. */
   end(code: CloseCode | null): void {
     if (!this.#open || code === null) return
     this.#open = false

@@ -18,7 +18,7 @@ export type Log = LogOf<ChatEntry | ServerEntry>
 /** This door's guessable secret, as named in the log. */
 export type Secret = 'sessionKey'
 
-/** How many rooms there are, and how many lines wait in them. */
+/** The number of rooms, and of lines queued in them. */
 export type ChatStats = Readonly<{ rooms: number; queued: number }>
 
 /** The chat door's metrics. It shares the `lines` counter with the meetings. */

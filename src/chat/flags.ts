@@ -8,16 +8,16 @@ export const chatFlags = flagTable(
   {
     chat: flag({
       ...onOff,
-      help: 'serve the chat too, at /ws/chat and /chat, and to clients of nodejschat at /',
+      help: 'also serve the chat, at /ws/chat and /chat, and to nodejschat clients at /',
       meaning:
-        'Serve the chat too: rooms with session keys, for the clients of nodejschat at `/`, for others at `/ws/chat`, with a page at `/chat` ([chat.md](chat.md))',
+        'Also serve the chat (rooms with session keys): to nodejschat clients at `/` and to other clients at `/ws/chat`, with a page at `/chat` ([chat.md](chat.md))',
     }),
     'chat-schema': flag({
       value: 'NAME',
       default: 'chat',
-      help: 'schema of the tables of the chat, which may be those of a nodejschat',
+      help: "schema of the chat's tables, which may be existing nodejschat tables",
       meaning:
-        "Schema of the chat's tables. They are made where there are none; those of a nodejschat are taken as they are (`public`, mostly)",
+        "Schema of the chat's tables. They are created if they do not exist; existing nodejschat tables (usually in `public`) are used as they are",
       takes: 'the name of a schema: small letters, digits and _',
       parse: parseSchema,
     }),

@@ -104,7 +104,7 @@ export class ChatHub {
     return { rooms: this.#rooms.all.size, queued: this.#rooms.queued }
   }
 
-  /** Stores and sends what is under way, then ends all connections. */
+  /** Stores and sends pending work, then ends all connections. */
   async drain(): Promise<void> {
     this.#closed = true
     for (const client of this.#joining.close()) client.end(closeCodes.stopping)

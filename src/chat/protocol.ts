@@ -54,8 +54,8 @@ function parseMessage(said: unknown): string | Rejection {
 }
 
 /**
- * The first frame. Old clients get what they always got; those that ask for ids learn who they are, and what time it is:
- * `now` is the wall clock's, in milliseconds.
+ * The first frame. Old clients get it unchanged; those that ask for ids also get their identity and `now`, the
+ * wall-clock time in milliseconds.
  */
 export function authenticatedFrame(who: { user: string; room: number; now: number }, ids: boolean): Buffer {
   const { user, room, now } = who
@@ -72,10 +72,10 @@ export const ackFrame = (id: string): Buffer => textFrame(JSON.stringify({ ack: 
 /** Marks the end of history. Only sent to clients that asked for ids. */
 export const liveFrame: Buffer = textFrame(JSON.stringify({ live: true }))
 
-/** Answers a ping; `now` is the wall clock's, in milliseconds since 1970. */
+/** Answers a ping; `now` is wall-clock time in Unix milliseconds. */
 export const pongFrame = (now: number): Buffer => textFrame(JSON.stringify({ pong: true, now }))
 
-/** The frames of lines, one each. A line is JSON as the database made it, its id at the end. */
+/** One frame per line. A line is JSON as built by the database, with its id at the end. */
 export function lineFrames(lines: readonly string[], ids: boolean): Buffer {
   return textFrames(ids ? lines : lines.map(withoutId))
 }

@@ -53,13 +53,13 @@ export function parseQuery(query: Record<string, string>): ChatQuery | Rejection
   return { key, ids: ids === '1', ...history }
 }
 
-/** A time without a zone is UTC, as those in the log are; a plus sign that was not encoded has become a space. */
+/** A time without a zone is UTC, like the times in the log. An unencoded plus sign arrives as a space. */
 function toUtc(text: string): string | null {
   const [, day, time = '00:00', zone = 'Z'] = isoTime.exec(text) ?? []
   const at = new Date(`${day}T${time}${zone.replace(' ', '+')}`)
   // Reject days such as February 30, which would roll over into the next month.
   if (Number.isNaN(at.getTime()) || new Date(`${day}T00:00Z`).toISOString().slice(0, 10) !== day) return null
   const utc = at.toISOString()
-  // PostgreSQL has no year 0, and writes those of more than four digits in another way.
+  // PostgreSQL has no year 0, and formats years of more than four digits differently.
   return /^(?!0000)\d{4}-/.test(utc) ? utc : null
 }

@@ -42,7 +42,7 @@ export type ChatRoomDeps = {
   feed: Feed
   /** Shared by all rooms. */
   pages: PageCache
-  /** Nobody is here and nothing is under way: the room may be forgotten. */
+  /** Called when the room has no clients and no pending work, so it may be discarded. */
   onIdle: () => void
 }
 
@@ -161,7 +161,7 @@ export class ChatRoom implements ChatClientRoom, FeedRoom {
     await this.#room.drain()
   }
 
-  /** Sends what is to be sent and ends all connections. */
+  /** Flushes pending output and ends all connections. */
   close(code: CloseCode = closeCodes.stopping): void {
     this.#room.close()
     for (const subscriber of Array.from(this.#replica.subscribers.keys())) this.#replica.end(subscriber, code)
@@ -212,7 +212,7 @@ export class ChatRoom implements ChatClientRoom, FeedRoom {
 
   /** Acknowledges after the lines are sent, so that the sender already has their line in its final place. */
   async #acknowledge(answers: readonly Answer[]): Promise<void> {
-    // Where that fails, lines are late; they are stored all the same.
+    // If this read fails, the lines are delivered late, but they are still stored.
     await this.#deps.feed.look().catch(() => undefined)
     this.#replica.flush()
     for (const { subscriber, id } of answers) this.#replica.subscribers.get(subscriber)?.acknowledge(id)

@@ -12,7 +12,9 @@ export type ChatRouteDeps = UpgradeDeps &
     hub: () => ChatHub | null
   }
 
-/** The websocket routes of the chat door. Clients of nodejschat know a host and a port, and no path. */
+/**
+ * The websocket routes of the chat door. Clients of nodejschat are configured with only a host and a port, not a path.
+ */
 export function chatRoutes(deps: ChatRouteDeps): Hono {
   const { hub } = deps
   const [check, upgrade] = upgradeRoute(deps, {

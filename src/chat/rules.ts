@@ -4,7 +4,7 @@ import type { HistoryQuery } from './query.ts'
 /** The user and room that a session key stands for. */
 export type Identity = Readonly<{ key: string; user: string; room: number }>
 
-/** A row of the log; `json` is its frame, the id at its end. */
+/** A row of the log; `json` is its frame, with the id at the end. */
 export type Line = Readonly<{ id: number; room: number; json: string }>
 
 /** A line to store. `id` is the client's idempotency key. */
@@ -13,7 +13,7 @@ export type Draft = Readonly<{ user: string; message: string; id: string | null 
 /** A room's state: the id up to which the log has been delivered, except for missing lines. */
 export type View = { seen: number }
 
-/** Everyone but those who still lack older lines. */
+/** Everyone except clients that still lack older lines. */
 export type Audience = 'readers'
 
 /** A change in a room's log. */
@@ -29,7 +29,7 @@ export type Job = Draft & Readonly<{ subscriber: number }>
 /** Acknowledges that the line with this command id is stored. */
 export type Answer = Readonly<{ subscriber: number; id: string }>
 
-/** How many lines share a commit at most. */
+/** The maximum number of lines per commit. */
 const maxAtOnce = 500
 
 /**
@@ -56,9 +56,8 @@ export function apply(view: View, { seen }: Fact): void {
 }
 
 /**
- * Where a joining client starts in a room delivered up to `seen`. They lack everything after `behind`, read
- * the database up to `upTo`, and get the rest from memory. `isAtHand` says whether memory has every line
- * after an id.
+ * Where a joining client starts in a room delivered up to `seen`. They lack everything after `behind`, read the
+ * database up to `upTo`, and get the rest from memory. `isAtHand` returns whether memory has every line after an id.
  */
 export function startOf(
   { after, since, limit }: HistoryQuery,

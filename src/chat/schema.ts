@@ -188,7 +188,7 @@ export const chatSchema: DoorSchema<ChatConfig> = {
   migrations,
   make: async (sql, { schema }) =>
     (await migrateChat(sql, schema)) ? `the chat's tables were made in schema ${schema}` : null,
-  makeManual: "With -chat it also makes the chat's tables where there are none.",
+  makeManual: "With -chat it also creates the chat's tables if they do not exist.",
   check: (sql, { schema }) => checkChat(sql, schema),
   trial: (_tx, attempt, { schema }) =>
     attempt(

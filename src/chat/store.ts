@@ -25,7 +25,7 @@ export async function readSessions(
 }
 
 /**
- * Writes lines of one room, in order and in one commit, and notifies of each. A line with an id is written once,
+ * Writes one room's lines in order and in one commit, with a notification for each. A line with an id is written once,
  * however often and to whichever process it is sent. If a trigger drops a line or its id, nothing is written and the
  * write counts as refused (`leftOutState`). An old `new_message` writes times in the zone of its session, and finds its
  * table by the search path.
@@ -101,8 +101,8 @@ export async function readNews(
 ): Promise<{ lines: Line[]; top: number; gaps: number[]; full: boolean }> {
   const log = sql(`${schema}.log`)
   const { seen, missing, rooms, window } = from
-  // The planner must not see the values, or it would plan anew for each line, which takes longer than the query. Both
-  // ranges of ids have two ends, so that it takes them for short.
+  // The planner must not see the values, or it would replan for each line, which takes longer than the query. Both id
+  // ranges are bounded at both ends, so that it estimates them as short.
   const rows = await sql<{ id: number; room: number | null; json: string }[]>`
     with top as materialized (
       select id, greatest(${seen}::bigint, id - ${window}::int) scanned, ${seen}::bigint seen, ${maxNews}::int max_news,
@@ -152,8 +152,8 @@ export async function findStart(
 }
 
 /**
- * Reads a part of a room's log: lines with ids above `after` and up to `upTo` without those in `hidden`, in order of id, as
- * many as a page holds. `last` is the highest id that need not be looked for again; `full` says that there may be more.
+ * Reads one page of a room's log in id order: lines with ids above `after` and up to `upTo`, except those in `hidden`.
+ * `last` is the highest id that need not be queried again; `full` means that there may be more.
  */
 export async function readPage(
   { sql, schema }: Store,

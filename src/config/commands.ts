@@ -35,12 +35,12 @@ export const commands: readonly Command[] = [
     name: 'serve',
     args: '',
     help: `serve ${mainDoor.rooms}`,
-    manual: `Serves ${mainDoor.rooms}. This is what is done without a command.`,
+    manual: `Serves ${mainDoor.rooms}. This is the default command.`,
   },
   {
     name: 'migrate',
     args: '',
-    help: "create or update Plenum's tables, then end",
+    help: "create or update Plenum's tables, then exit",
     manual: [
       'Creates the schema plenum in the database, or brings it up to date.',
       ...doors.flatMap(({ schema }: Door) => schema.makeManual ?? []),
@@ -49,9 +49,9 @@ export const commands: readonly Command[] = [
   {
     name: 'check',
     args: '',
-    help: 'check configuration and database, then end',
+    help: 'check configuration and database, then exit',
     manual:
-      'Does the same, then checks configuration, folders of sockets, database and rights, and writes to each table in a transaction that is rolled back. What is missing is printed as statements to run.',
+      'Does the same as migrate, then checks the configuration, the socket folders, the database and its privileges, and writes to each table in a transaction that is rolled back. If anything is missing, it prints the statements to run.',
   },
   {
     name: 'health',
@@ -62,6 +62,6 @@ export const commands: readonly Command[] = [
   ...doorCommands,
   ...stagedCommands,
   ...localCommands,
-  { name: 'version', args: '', help: 'say which version it is', manual: 'Says which version it is.' },
-  { name: 'help', args: '', help: 'say how it is used', manual: 'Says how it is used.' },
+  { name: 'version', args: '', help: 'print the version', manual: 'Prints the version.' },
+  { name: 'help', args: '', help: 'print the usage text', manual: 'Prints the usage text.' },
 ]

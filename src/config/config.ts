@@ -55,7 +55,7 @@ export type Invocation =
   | { command: 'help' }
 
 /**
- * Reads the command line, the environment and the file of -config (meeting door spec, Command line).
+ * Reads the command line, the environment and the file of -config (docs/flags.md).
  *
  * @param args without the names of runtime and script
  * @throws UsageError
@@ -131,7 +131,10 @@ function toConfig(command: string, settings: Settings): Config {
   return config
 }
 
-/** Without a database only doors that need none are served. A flag that asks for another is a usage error. */
+/**
+ * Without a database, only doors that need none are served. A flag that enables any other door is a usage
+ * error.
+ */
 function checkAlone(config: Config): void {
   if (config.database !== null) return
   if (config.bus !== null) throw new UsageError('-bus needs a database, and -dburl is none')

@@ -1,7 +1,7 @@
 import { cannotRead, type Env, type Host } from '../db/place.ts'
 import { type ListenAddress, maxSocketPathBytes, parseAddress } from '../edge/address.ts'
 
-/** The command line or the environment cannot be used; the message is one line and repeats nothing that may be secret. */
+/** An invalid command line or environment. The message is one line and never echoes a possible secret. */
 export class UsageError extends Error {}
 
 /** A parse error whose message is useful and safe to show to the operator. */
@@ -30,7 +30,7 @@ export type Flag<T> = Readonly<{
   takes: string
   /** The flag after which this one is listed. By default, flags are listed in table order. */
   after?: string
-  /** Whether a running server takes a new value (SIGHUP). No such value is secret: it is logged. */
+  /** Whether a running server applies a new value on SIGHUP. Such values are logged, so none is secret. */
   live?: true
   /** Whether an empty value on the command line is an error. This catches unset shell variables. */
   filled?: true
@@ -48,11 +48,11 @@ export type Values<F extends Flags> = { readonly [Name in keyof F]: ReturnType<F
 /** Flags by name in display order, and the function that builds a config from their values. */
 export type FlagTable<Config> = Readonly<{
   flags: Flags
-  /** Throws `UsageError` where the values do not go together. */
+  /** Throws `UsageError` if the values conflict. */
   toConfig: (values: Readonly<Record<string, unknown>>) => Config
 }>
 
-/** Makes a table of flags; `toConfig` gets their values by name. */
+/** Builds a flag table; `toConfig` receives the values by name. */
 export function flagTable<F extends Flags, Config>(
   flags: F,
   toConfig: (values: Values<F>) => Config,
@@ -107,7 +107,7 @@ export const onOff = {
   },
 } as const
 
-/** A path, null where none is given. */
+/** A path; null if unset. */
 export const file = {
   value: 'FILE',
   default: '',
@@ -117,7 +117,7 @@ export const file = {
   },
 } as const
 
-/** The text of a file, null where none is given. */
+/** A file's contents; null if unset. */
 export const contents = {
   ...file,
   parse(text: string, { host }: FlagContext): string | null {
@@ -143,7 +143,7 @@ export const calledUrl = {
   },
 } as const
 
-/** Where to listen. */
+/** A listen address. */
 export const listener = {
   value: 'ADDR',
   takes: `host:port, :port for all addresses, or the path of a Unix socket (from / on, at most ${maxSocketPathBytes} bytes)`,
@@ -177,7 +177,7 @@ export const jwtKey = {
   parse: (text: string): string | null => text || null,
 } as const
 
-/** The key that the flag `name` gives, in Base64 where `NAME-base64` says so. Throws `UsageError`. */
+/** Decodes the key in flag `name`, from Base64 if `NAME-base64` is set. Throws `UsageError`. */
 export function readJwtKey(name: string, text: string | null, isBase64: boolean): Buffer | null {
   if (!text) return null
   const key = Buffer.from(text, isBase64 ? 'base64' : 'utf8')
@@ -190,7 +190,7 @@ export function readJwtKey(name: string, text: string | null, isBase64: boolean)
   return key
 }
 
-/** A decimal number as people write it: without a sign or an exponent. */
+/** Parses a plain decimal number, without a sign or an exponent. */
 export function parseDecimal(text: string, min: number, max: number): number {
   const number = /^(?:\d+\.?\d*|\.\d+)$/.test(text) ? Number(text) : Number.NaN
   if (!(number >= min && number <= max)) throw new Error('not such a number')

@@ -51,7 +51,7 @@ export type ServerConfig = Readonly<{
   node: string | null
   /** The brand file; null if pages are unbranded. */
   brand: string | null
-  /** The file with the links that `/` lists; null where it lists none. */
+  /** The file of links listed at `/`; null if there is none. */
   home: string | null
   logLevel: LogLevel
   /** `auto` picks the format by the log's destination. */
@@ -75,9 +75,9 @@ export const serverFlags = {
     value: 'ORIGIN',
     default: null,
     live: true,
-    help: 'Origin of the pages that may connect: one or several, comma-separated, or * for all',
+    help: 'origins of the pages that may connect, comma-separated, or * for all',
     meaning:
-      'Pages of which origin may connect: one or several, comma-separated, or `*` for all; `https://*.example.org` is any with one label in place of `*`. Scheme, host and port count, a path or a trailing slash does not. A request without `Origin` is allowed, as no browser sends one',
+      'Origins of the pages that may connect: one or several, comma-separated, or `*` for all. `https://*.example.org` matches any single label in place of `*`. Scheme, host and port are compared; a path or a trailing slash is ignored. A request without `Origin` is allowed, because browsers always send that header',
     takes: 'an origin like https://www.example.org, several separated by commas, or *',
     parse: (text) => withReason(() => parseOrigins(text)),
   }),
@@ -85,22 +85,22 @@ export const serverFlags = {
     ...onOff,
     help: "take the client's address from X-Forwarded-For",
     meaning:
-      "Take the client's address from the last entry of `X-Forwarded-For`. It is shown, logged and used to slow down guessing, never to admit",
+      "Take the client's address from the last entry of `X-Forwarded-For`. The address is shown, logged and used to throttle guessing, but never to grant access",
   }),
   trustedhops: flag({
     ...wholeNumber(1, maxHops),
     default: '1',
-    help: 'how many proxies of your own there are, with -behindproxy',
+    help: 'with -behindproxy: the number of your own proxies',
     meaning:
-      'With `-behindproxy`: how many proxies of your own there are, thus which entry from the end it is',
+      "With `-behindproxy`: the number of your own proxies, and thus which entry, counted from the end, is the client's address",
   }),
   dburl: flag({
     secret: true,
     value: 'URL',
     default: 'postgres:///postgresqleu',
-    help: 'PostgreSQL database, as a URL or as keywords (host=... dbname=...); none is for topics alone',
+    help: 'PostgreSQL database, as a URL or as keywords (host=... dbname=...); none serves only topics',
     meaning:
-      "The database as lib/pq takes it: a URL or `keyword=value` pairs, over the `PG*` variables and `~/.pgpass`. Without a host it is the Unix socket in `/var/run/postgresql`, without a user the operating system's; over TCP `sslmode` is `require` unless given. `none`: there is no database, and only what needs none is served (`-topic`), without `-origin`",
+      "The database, in lib/pq's format: a URL or `keyword=value` pairs, which override the `PG*` variables and `~/.pgpass`. The host defaults to the Unix socket in `/var/run/postgresql`, and the user to the operating system user; over TCP, `sslmode` defaults to `require`. With `none` there is no database: only what works without one is served (`-topic`), and `-origin` is not needed",
     takes: 'a PostgreSQL URL (postgres://user@host/database) or keywords (host=... dbname=...)',
     parse: (text, { env, host }) =>
       text === 'none' ? null : withReason(() => parseDatabaseUrl(text, env, host)),
@@ -110,7 +110,7 @@ export const serverFlags = {
     default: '127.0.0.1:8199',
     help: 'host:port, or the path of a Unix socket',
     meaning:
-      '`host:port`, `:port` for all addresses, or the path of a Unix socket. Sockets that systemd passes (`LISTEN_FDS`) are used in its place',
+      '`host:port`, `:port` for all addresses, or the path of a Unix socket. If systemd passes sockets (`LISTEN_FDS`), they are used instead',
   }),
   socketmode: flag({
     value: 'MODE',
@@ -123,31 +123,31 @@ export const serverFlags = {
   tlscert: flag({
     ...file,
     live: true,
-    help: 'certificate in PEM, with its chain: -listen speaks TLS then (https, wss)',
+    help: 'certificate and its chain, in PEM; enables TLS on -listen (https, wss)',
     meaning:
-      'With `-tlskey`: `-listen` speaks TLS (1.2 or newer), for those without a proxy. The certificate in PEM, its chain behind it',
+      'With `-tlskey`: enables TLS (1.2 or newer) on `-listen`, for setups without a proxy. The file holds the certificate in PEM, followed by its chain',
     takes: 'a file with a certificate in PEM',
   }),
   tlskey: flag({
     ...file,
     live: true,
-    help: 'its key in PEM, without a passphrase',
-    meaning: 'Its key in PEM, without a passphrase',
+    help: 'key for -tlscert, in PEM, without a passphrase',
+    meaning: 'The key for `-tlscert`, in PEM, without a passphrase',
     takes: 'a file with the key of -tlscert in PEM',
   }),
   adminlisten: flag({
     ...optionalListener,
     help: 'where status and health are served, instead of on -listen',
     meaning:
-      'Where `/__meetingstatus`, `/status`, `/metrics`, `/livez`, `/readyz` and `/healthz` are served, in place of `-listen`',
+      'Where `/__meetingstatus`, `/status`, `/metrics`, `/livez`, `/readyz` and `/healthz` are served, instead of on `-listen`',
   }),
   adminhosts: flag({
     value: 'NAMES',
     default: '',
     live: true,
-    help: 'further names, comma-separated, under which status, health and profiles are asked for',
+    help: 'additional host names, comma-separated, accepted for status, health and profile requests',
     meaning:
-      'Names, comma-separated, under which status, health and profiles may be asked for, besides IP addresses, `localhost`, and the hosts of `-origin` and of the listeners ([why](operations.md#monitoring))',
+      'Host names, comma-separated, that are accepted for status, health and profile requests, in addition to IP addresses, `localhost`, and the hosts of `-origin` and of the listeners ([why](operations.md#monitoring))',
     takes: 'names of hosts, separated by commas, without scheme and port',
     parse: parseHosts,
   }),
@@ -160,22 +160,22 @@ export const serverFlags = {
   ping: flag({
     ...seconds(0.1),
     default: '30',
-    help: 'time between two pings to a client',
+    help: 'interval between pings to a client',
     meaning:
-      'Time between two pings to a client. One that is silent for two and a half times as long is disconnected',
+      'Interval between pings to a client. A client that is silent for two and a half intervals is disconnected',
   }),
   poll: flag({
     ...seconds(0.1),
     default: '2',
-    help: 'time between two looks at what the site has changed',
-    meaning: 'Time between two looks at what the site has changed',
+    help: 'interval between checks for changes made on the site',
+    meaning: 'Interval between checks for changes made on the site',
   }),
   rate: flag({
     value: 'N',
     default: '5',
     live: true,
-    help: 'commands a second that a client may send; 0 is without limit',
-    meaning: 'Commands a second that a client may send, after 20 at once; 0 is without limit',
+    help: 'commands per second that a client may send; 0 means no limit',
+    meaning: 'Commands per second that a client may send, after a burst of 20; 0 means no limit',
     takes: 'a number of commands a second, 0 for no limit',
     parse: (text) => parseDecimal(text, 0, maxRate),
   }),
@@ -183,24 +183,25 @@ export const serverFlags = {
     ...wholeNumber(0, maxConnections),
     default: '20000',
     live: true,
-    help: 'websockets in all; 0 is without limit',
-    meaning: 'Websockets in all; one more gets 503, and its page tries again. 0 is without limit',
+    help: 'maximum number of websockets in total; 0 means no limit',
+    meaning:
+      'Maximum number of websockets in total. Further ones get 503, and their pages retry. 0 means no limit',
   }),
   maxperaddress: flag({
     ...wholeNumber(0, maxConnections),
     default: '1000',
     live: true,
-    help: 'websockets from one address (IPv6: /64 network), this machine excepted; 0 is without limit',
+    help: 'maximum websockets per address (IPv6: per /64), except this machine; 0 means no limit',
     meaning:
-      "The same from one address (of IPv6 from one /64 network); without `-behindproxy` it bounds also its connections that are no websockets. It does not count for this machine's own, where a proxy may stand for all. 0 is without limit",
+      "Maximum number of websockets per address (for IPv6, per /64 network). Without `-behindproxy` it also limits an address's connections that are not websockets. It does not apply to this machine's own addresses, where a proxy may be connecting on behalf of all clients. 0 means no limit",
   }),
   maxpending: flag({
     ...wholeNumber(1, maxConnections),
     default: '5000',
     live: true,
-    help: 'connections that are no websockets (yet); past it the oldest is cut',
+    help: 'maximum connections that are not (yet) websockets; above it the oldest is closed',
     meaning:
-      'Connections that are no websockets, or not yet. Past it the one that has asked for nothing for longest is cut: let it be more than may come at the same moment',
+      'Maximum number of connections that are not, or not yet, websockets. Above it, the connection that has gone longest without a request is closed, so set it higher than the number that may arrive at the same moment',
   }),
   requesttimeout: flag({
     ...seconds(0.1),
@@ -208,14 +209,14 @@ export const serverFlags = {
     live: true,
     help: 'how long a connection may take to send a request',
     meaning:
-      'How long a connection may take to send a request, or 16 KiB of a long one; six times as long to read as much of an answer',
+      'How long a connection may take to send a request, or 16 KiB of a long one. It may take six times as long to read 16 KiB of a response',
   }),
   timezone: flag({
     value: 'NAME',
     default: '',
-    help: "time zone of what is shown (the database session's when not given)",
+    help: "time zone of displayed times (default: the database session's)",
     meaning:
-      'Time zone of all times that members see, for example `Europe/Prague`. Without it, that of the database session',
+      "Time zone of all times that members see, for example `Europe/Prague`. Defaults to the database session's time zone",
     takes: 'the name of a time zone, for example Europe/Prague',
     parse: parseTimezone,
   }),
@@ -223,16 +224,16 @@ export const serverFlags = {
   brand: flag({
     ...file,
     live: true,
-    help: 'JSON file with the name, the logo and the accent color that the pages show; SIGHUP reads it again',
+    help: 'JSON file with the name, logo and accent color that the pages show; reloaded on SIGHUP',
     meaning:
-      'A JSON file with the name, the logo and the accent color that the pages show ([how](operations.md#name-logo-and-color)). Read again at SIGHUP, the logo too',
+      'A JSON file with the name, logo and accent color that the pages show ([how](operations.md#name-logo-and-color)). The file and the logo are read again on SIGHUP',
     takes: 'a JSON file with the name of your association',
   }),
   home: flag({
     ...file,
-    help: 'file with what / lists for everybody: a line is an address and its name, or a text',
+    help: 'file with the public list shown at /; each line is an address and its label, or plain text',
     meaning:
-      "A text file with what the page at `/` lists, for everybody who opens it: a line is an address (`/…` or `https://…`) and, after a space, what it is called, or a text that stands above the next ones. It is read each time. Put nobody's key there",
+      "A text file with the list that the page at `/` shows to every visitor. Each line is either an address (`/…` or `https://…`) followed by a space and its label, or text to show above the lines that follow. The file is read on every request. Do not put anybody's key in it",
     takes: 'a text file',
   }),
 } as const
@@ -243,22 +244,22 @@ export const lastFlags = {
     ...oneOf(logLevels),
     value: 'LEVEL',
     default: 'info',
-    help: `what is logged: this and what is more important (${logLevels.join(', ')})`,
-    meaning: `What is logged: this and what is more important, of ${logLevels.map((level) => `\`${level}\``).join(', ')}`,
+    help: `minimum level to log (${logLevels.join(', ')})`,
+    meaning: `Minimum level to log, one of ${logLevels.map((level) => `\`${level}\``).join(', ')}`,
   }),
   logformat: flag({
     ...oneOf(logFormats),
     value: 'FORMAT',
     default: 'auto',
-    help: 'json, plain or journal (plain with priorities); auto is what suits where the log goes',
+    help: "json, plain or journal (plain with priorities); auto chooses by the log's destination",
     meaning:
-      '`json`; `plain`, for people; `journal`, the same with priorities for journald; `auto` is what suits where the log goes',
+      "`json`; `plain`, for human readers; or `journal`, which is `plain` with priorities for journald. `auto` chooses by the log's destination",
   }),
   config: flag({
     ...file,
-    help: 'file of such variables, a NAME=value a line, for those that are not set; SIGHUP reads it again',
+    help: 'file of NAME=value lines, for variables not set in the environment; reloaded on SIGHUP',
     meaning:
-      "These variables, and `PG*`, a `NAME=value` a line as in systemd's EnvironmentFile, for those that the environment does not have. Read again at SIGHUP",
+      "A file that sets these variables and `PG*`, one `NAME=value` per line as in systemd's EnvironmentFile. Variables set in the environment take precedence. The file is read again on SIGHUP",
     takes: 'a file of NAME=value lines',
   }),
 } as const
@@ -310,7 +311,7 @@ function readFiles({
   throw new UsageError(`-${missing} takes ${serverFlags[missing].takes}: -${given} is not given without it`)
 }
 
-/** The server's own listeners by their flags. */
+/** The server's own listeners, by flag. */
 export const serverListeners = ({
   listen,
   adminListen,

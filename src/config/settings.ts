@@ -12,7 +12,7 @@ import { lastFlags, type serverFlags } from './server-flags.ts'
 /** A flag's raw text and parsed value, from any source. It may hold a password. */
 export type Setting = Readonly<{ text: string | null; value: unknown }>
 
-/** Settings by the names of their flags: there is one for each. */
+/** One setting per flag, keyed by the flag's name. */
 export type Settings = Readonly<Record<string, Setting>> &
   Readonly<Record<keyof typeof serverFlags | keyof typeof lastFlags, Setting>>
 
@@ -26,9 +26,8 @@ const fileVariables = new Set([
 ])
 
 /**
- * Reads what each flag is set to: on the command line (`texts`), else in the environment, else in the file of -config, else
- * by its default.
- *
+ * Reads each flag's value from the command line (`texts`), else the environment, else the -config file, else
+ * its default.
  * @throws UsageError
  */
 export function readSettings(texts: ReadonlyMap<string, string>, env: Env, host: Host): Settings {

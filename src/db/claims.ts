@@ -3,18 +3,18 @@ import type { Sql } from 'postgres'
 /** No node has this number. */
 const nobody = 0
 
-/** Which node decides what happens in a room. `term`: how often the room has been taken over. */
+/** The node that owns a room. `term` counts how often the room has been taken over. */
 export type Claim = Readonly<{ owner: number; term: number }>
 
 /** The database's record of the nodes, and of which node owns which room. */
 export class Claims {
   readonly #sql: Sql
   readonly #node: number
-  /** The rooms for the next statement that releases, and the newest such statement. */
+  /** The rooms queued for the next release statement, and the latest such statement. */
   readonly #unreleased: { room: string; term: number }[] = []
   #releasing = Promise.resolve()
 
-  /** `sql`: for statements that a room waits for; `node`: the number of this one. */
+  /** `sql` runs the statements that a room waits for; `node` is this node's number. */
   constructor(sql: Sql, node: number) {
     this.#sql = sql
     this.#node = node
@@ -33,7 +33,7 @@ export class Claims {
 
   /**
    * Releases the room if this node still owns it. The term is kept, because this node's last messages may
-   * arrive late. Rooms that wait share a commit: a node that stops releases hundreds.
+   * arrive late. Queued releases share a commit, because a stopping node releases hundreds of rooms.
    */
   release(room: string, term: number): Promise<void> {
     if (this.#unreleased.push({ room, term }) === 1)
@@ -49,14 +49,14 @@ export class Claims {
     return rows.map(({ node }) => node)
   }
 
-  /** The rooms that this node has. */
+  /** The rooms that this node owns. */
   async owned(): Promise<Set<string>> {
     const sql = this.#sql
     const rows = await sql<{ name: string }[]>`select name from plenum.room where node = ${this.#node}`
     return new Set(rows.map(({ name }) => name))
   }
 
-  /** Resolves when all releases so far have ended. Their callers hear of a failure. */
+  /** Resolves when all releases so far have settled. Failures are reported to their own callers. */
   get #released(): Promise<void> {
     return this.#releasing.catch(() => undefined)
   }
@@ -64,7 +64,7 @@ export class Claims {
   async #releaseAll(): Promise<void> {
     const sql = this.#sql
     const rooms = this.#unreleased.splice(0)
-    // While it waited for a room that a write has locked, nobody could claim the others.
+    // Skip rooms locked by a write: while this statement waited for one, nobody could claim the others.
     const rows = await sql<{ name: string }[]>`
       with free as materialized (
         select name from plenum.room

@@ -177,7 +177,7 @@ async function encrypt(
   }
 }
 
-/** The argument of the event, or the error with which the socket ended before it. */
+/** Resolves to the event's argument, or rejects with the error that ended the socket first. */
 function until(socket: Socket, event: string, place: DatabaseHost): Promise<unknown> {
   return new Promise((resolve, reject) => {
     const settle = (): void => {

@@ -77,7 +77,7 @@ const unsupportedKeywords = new Set([
   'replication',
 ])
 
-// They tune the client library that they were written for and say nothing about where or how safely to connect.
+// These keywords tune other client libraries, and do not affect where or how safely to connect.
 const ignoredKeywords = new Set([
   'keepalives',
   'keepalives_idle',
@@ -115,10 +115,9 @@ const ownKeywords = new Set([
 ])
 
 /**
- * Reads a connection string as lib/pq does, URL or keywords, over the `PG*` environment and `~/.pgpass` (meeting
- * door spec, Command line). Two things differ from lib/pq: no host means the Unix socket, and a certificate file that
- * is named but missing is an error.
- *
+ * Parses a connection string (URL or keywords) as lib/pq does, falling back to the `PG*` environment and
+ * `~/.pgpass` (docs/flags.md, -dburl). Two things differ from lib/pq: no host means the Unix socket, and a
+ * certificate file that is named but missing is an error.
  * @throws Error whose message contains no value: neither the password nor another part of the string
  */
 export function parseDatabaseUrl(text: string, env: Env, host: Host): DatabaseOptions {
@@ -149,7 +148,7 @@ export function toDatabase(text: string, name: string): string {
   return `${text} dbname='${name.replace(/[\\']/g, '\\$&')}'`
 }
 
-/** Says for a log which database is meant, without the password. */
+/** Describes the database for the log, without the password. */
 export function describeDatabase({ hosts, database, user }: DatabaseOptions): string {
   const places = hosts.map(describePlace)
   return `database ${database} as user ${user} at ${places.join(' or ')}`
@@ -226,7 +225,7 @@ function decode(text: string): string {
   }
 }
 
-/** `keyword = value` and `keyword='it\'s'`, separated by white space, as libpq's conninfo_parse has it. */
+/** Parses `keyword = value` and `keyword='it\'s'`, separated by white space, like libpq's conninfo_parse. */
 function parseKeywords(text: string): [string, string][] {
   const pairs: [string, string][] = []
   // A doubled quote inside quotes is read as one: libpq would only fail on it.

@@ -14,8 +14,8 @@ const lockTimeoutMs = 250
 /** SQLSTATE of a transaction that was rolled back because `lock_timeout` expired. */
 const lockedState = '55P03'
 /**
- * Limit of attempts after a table was altered. Each one renews only one prepared statement of one connection, and the next
- * may get another connection.
+ * Maximum number of attempts after a table was altered. Each one renews only one prepared statement of one
+ * connection, and the next may get another connection.
  */
 const maxRenewals = 50
 const pauseMs = { first: 50, max: 500 }
@@ -70,7 +70,9 @@ export class Contention {
 /** A door's own connection pool, which isolates it from load on other doors (a bulkhead). */
 export type Bulkhead = Readonly<{ sql: Sql; retrier: () => Retry }>
 
-/** `pool.max` connections for one door. A statement and the wait for a lock have the same limit. */
+/**
+ * Opens a pool of `pool.max` connections for one door. Statements and lock waits have the same time limit.
+ */
 export function openBulkhead(options: DatabaseOptions, pool: PoolOptions, clock: () => number): Bulkhead {
   const contention = new Contention(statementTimeoutMs(options), clock)
   return { sql: openPool(options, { ...pool, lockTimeoutMs }), retrier: () => contention.retrier() }

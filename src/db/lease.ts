@@ -62,7 +62,7 @@ export class Lease {
     this.#tick()
   }
 
-  /** Null while this process holds the lease, else what it waits for, in words. */
+  /** Null while this process holds the lease; otherwise a description of what it is waiting for. */
   get waitsFor(): string | null {
     return this.#holding.type === 'waiting' ? this.#holding.reason : null
   }
@@ -77,7 +77,7 @@ export class Lease {
     this.#lose(`another Plenum process serves ${this.#what}`)
   }
 
-  /** Lets go of the lock. */
+  /** Releases the lock. */
   async close(): Promise<void> {
     this.#closed = true
     if (this.#timer) clearTimeout(this.#timer)

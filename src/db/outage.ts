@@ -3,7 +3,7 @@ import type { Metrics } from '../edge/metrics.ts'
 import { describeError } from './pool.ts'
 
 type Deps = {
-  /** The door's name, as the log has it. */
+  /** The door's name, as it appears in the log. */
   door: string
   log: Log
   metrics: Pick<Metrics, 'databaseFailed'>
@@ -26,7 +26,7 @@ export class Outage {
     return this.#failures
   }
 
-  /** The database has answered. */
+  /** Records a successful query. */
   answered(): void {
     const { door, log } = this.#deps
     if (this.#failures > 0) log({ level: 'info', event: 'databaseBack', door })

@@ -10,10 +10,9 @@ type Account = {
 
 /**
  * Finds the password in the password file (`passfile`, `PGPASSFILE` or `~/.pgpass`), in lines of
- * `host:port:database:user:password` where `*` matches everything and a backslash escapes. For several hosts it is
- * the one of the first host that has a line.
- *
- * @throws Error where a file that was asked for cannot be read
+ * `host:port:database:user:password` where `*` matches everything and a backslash escapes. With several
+ * hosts, the first host that has a matching line supplies the password.
+ * @throws Error if an explicitly named file cannot be read
  */
 export function findPassword({ settings, hosts, database, user }: Account, host: Host): string | null {
   const given = settings.get('passfile')

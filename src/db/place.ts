@@ -1,4 +1,4 @@
-/** Environment variables, as `process.env` has them. */
+/** Environment variables, as in `process.env`. */
 export type Env = Readonly<Record<string, string | undefined>>
 
 /**
@@ -18,7 +18,7 @@ export function cannotRead(path: string, host: Pick<Host, 'whyUnreadable'>): str
   return `${path} cannot be read${reason ? `: ${reason}` : ''}`
 }
 
-/** Settings of a connection by libpq's keywords. Empty ones are absent. */
+/** Connection settings, keyed by libpq keyword. Empty ones are omitted. */
 export type Settings = ReadonlyMap<string, string>
 
 /** Where a server listens. A host that begins with `/` is the folder of a Unix socket. */

@@ -54,7 +54,7 @@ export function openPool(options: DatabaseOptions, pool: PoolOptions): Sql {
     },
     setup: setupStatement(parameters),
     max: pool.max,
-    // Not `options.connectTimeoutSeconds` alone, for 0 would let a server that says nothing block a connection.
+    // Not just `options.connectTimeoutSeconds`: with 0, an unresponsive server could block a connection.
     connect_timeout: options.connectTimeoutSeconds || defaultStatementTimeoutMs / 1000,
     idle_timeout: null,
     max_lifetime: null, // a session may hold an advisory lock
@@ -94,7 +94,7 @@ export function openPool(options: DatabaseOptions, pool: PoolOptions): Sql {
   return open(() => dialFirst(options, dial, probe))
 }
 
-/** How long a statement may take, in milliseconds: `statement_timeout` of the connection string where that is a number. */
+/** The statement timeout in milliseconds: the connection string's `statement_timeout`, if that is a number. */
 export function statementTimeoutMs({ parameters }: DatabaseOptions): number {
   const given = Object.entries(parameters).find(([name]) => name.toLowerCase() === 'statement_timeout')
   const ms = Number(given?.[1])
@@ -144,7 +144,7 @@ async function readSession(sql: Sql): Promise<Session> {
   return session
 }
 
-/** Tries the hosts in their order, and all of them again where `prefer-standby` found no standby. */
+/** Tries the hosts in order, then all of them again if `prefer-standby` found no standby. */
 async function dialFirst(
   { hosts, targetSessionAttrs }: DatabaseOptions,
   dial: (place: DatabaseHost) => Promise<Socket>,
@@ -254,7 +254,7 @@ function watchSilence(socket: Socket, silenceMs: number | null): Socket {
   }
   const write = socket.write.bind(socket) as (bytes: Buffer, callback: unknown) => boolean
   socket.write = (bytes: Buffer, callback?: unknown): boolean => {
-    // To restart a timer costs less than to set and clear one for each statement.
+    // Restarting a timer is cheaper than setting and clearing one for each statement.
     if (!timer) timer = setTimeout(expire, silenceMs).unref()
     else if (!isWaiting) timer.refresh()
     isWaiting = true
@@ -275,7 +275,7 @@ export function describeError(error: unknown): string {
     .trim()
 }
 
-/** The SQLSTATE of an error that PostgreSQL reported, or the code of a connection's; null where it is neither. */
+/** The SQLSTATE of a PostgreSQL error, or the code of a connection error; null for any other error. */
 export function codeOf(error: unknown): string | null {
   const code: unknown = error instanceof Error && 'code' in error ? error.code : null
   return typeof code === 'string' ? code : null

@@ -11,8 +11,9 @@ const reason =
 const rounds = 5
 
 /**
- * Throws `SetupError` where a connection does not have a database session of its own, as with PgBouncer in the modes
- * transaction and statement. `sql` has one connection at most; `openAnother` gives a second one, which is ended here.
+ * Throws `SetupError` if connections do not get their own database session, as with PgBouncer in transaction
+ * or statement mode. `sql` has at most one connection; `openAnother` opens a second, which this function
+ * closes.
  */
 export async function refuseSharedSessions(sql: Sql, openAnother: () => Sql): Promise<void> {
   const own = await askPid(sql)

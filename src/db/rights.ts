@@ -72,7 +72,7 @@ async function checkIds(sql: ISql, { ids }: ForeignTables): Promise<void> {
   )
 }
 
-/** An identity column needs no right on its sequence; the serial column of an older Django does. */
+/** An identity column needs no privilege on its sequence; the serial column of an older Django does. */
 async function missingOnSequences(sql: ISql, { serials }: ForeignTables): Promise<string[]> {
   const rows = await sql<{ sequence: string; role: string }[]>`
     select pg_get_serial_sequence(attrelid::regclass::text, attname) sequence, current_user as role

@@ -4,9 +4,9 @@ import { cannotRead, type Host, type Settings } from './place.ts'
 export type ClientCertificate = Readonly<{ cert: string; key: string }>
 
 /**
- * How a connection is protected: `prefer` takes TLS where the server offers it, `require` insists on it without
- * looking at the certificate, `verify-ca` checks who signed it and `verify-full` its host name too. `ca` is PEM;
- * null means the authorities that the runtime or the system trusts.
+ * How a connection is protected: `prefer` uses TLS if the server offers it, `require` insists on TLS without
+ * checking the certificate, `verify-ca` checks who signed it, and `verify-full` also checks its host name.
+ * `ca` is PEM; null means the authorities that the runtime or the system trusts.
  */
 export type Tls =
   | { type: 'disable' }
@@ -16,11 +16,10 @@ export type Tls =
 const modes = ['disable', 'allow', 'prefer', 'require', 'verify-ca', 'verify-full'] as const
 
 /**
- * Reads `sslmode`, `sslrootcert`, `sslcert`, `sslkey` and lib/pq's `sslinline`. As in lib/pq the mode is `require`
- * where none is given, and `require` with a root certificate checks it like `verify-ca`. `allow` is read as `prefer`:
- * it differs only in what is tried first.
- *
- * @throws Error naming the keyword, and the path of a file that cannot be read, never a value of another kind
+ * Reads `sslmode`, `sslrootcert`, `sslcert`, `sslkey` and lib/pq's `sslinline`. As in lib/pq, the default
+ * mode is `require`, and `require` with a root certificate verifies like `verify-ca`. `allow` is treated as
+ * `prefer`: it differs only in what is tried first.
+ * @throws Error naming the keyword and the path of an unreadable file, but never any other value
  */
 export function readTls(settings: Settings, host: Host): Tls {
   const normal = settings.get('sslrootcert') === 'system' ? 'verify-full' : 'require'

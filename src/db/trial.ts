@@ -4,7 +4,7 @@ import { quoteName, SetupError } from './schema.ts'
 
 class RolledBack extends Error {}
 
-/** Throws `SetupError` where nothing can be written at all: in a read replica, or where transactions are read-only. */
+/** Throws `SetupError` if nothing can be written: on a read replica, or if transactions are read-only. */
 export async function checkWritable(sql: Sql): Promise<void> {
   const [session] = await sql<{ role: string; replica: boolean; read_only: boolean }[]>`
     select current_user as role, pg_is_in_recovery() replica, current_setting('transaction_read_only')::boolean read_only`

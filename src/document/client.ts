@@ -105,7 +105,7 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
     this.#timer = setTimeout(() => this.fail(fault('no init message came in time')), initWithinMs)
   }
 
-  /** False once the connection has ended or has been told to. */
+  /** False once the connection has ended or is closing. */
   get open(): boolean {
     return this.#open
   }
@@ -252,7 +252,7 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
     this.fail(fault('the server is too busy'))
   }
 
-  /** Says why, and ends the connection. */
+  /** Sends the error and ends the connection. */
   fail(fault: Fault): void {
     if (!this.#open) return
     this.#deps.metrics.rejected(fault.text)

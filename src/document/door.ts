@@ -8,9 +8,9 @@ import { DocumentHub } from './hub.ts'
 import { documentPath, documentRoutes } from './routes.ts'
 import { documentSchema } from './schema.ts'
 
-/** Limit of client messages that wait at the document door, in bytes. */
+/** Limit of client messages queued at the document door, in bytes. */
 const maxHeldBytes = 512 * 1024 * 1024
-/** A message that is a little too long is answered; one that is much longer ends its connection. */
+/** A slightly oversized message gets an answer; a much longer one ends its connection. */
 const frameSlack = 64 * 1024
 
 /** One budget for the whole process: connections outlive a hub whose lease is lost. */

@@ -64,7 +64,7 @@ export class Draft {
     return 'accepted'
   }
 
-  /** Whether the key is set; `full` where it is refused for the quota. */
+  /** Returns whether the key was set, or `full` if the quota refuses it. */
   setKey(
     { name, value, stored, oldVersion, newVersion, request }: SetKey,
     { write, admin }: Permissions,

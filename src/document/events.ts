@@ -37,7 +37,7 @@ export type Log = LogOf<DocumentEntry | ServerEntry>
 /** This door's guessable secrets, as named in the log. */
 export type Secret = 'password' | 'token'
 
-/** How many documents are open, how many commands wait, and how many bytes of clients' messages. */
+/** The number of open documents, of queued commands, and of bytes in client messages. */
 export type DocumentStats = Readonly<{ rooms: number; queued: number; heldBytes: number }>
 
 /** What the document door counts. */

@@ -29,14 +29,14 @@ export type DocumentConfig = Readonly<{
 const maxExpirationSeconds = 10 * 366 * 24 * 3600
 const maxMebibytes = 1024
 const maxTotalMebibytes = 1024 * 1024
-/** Minimum length of a password that is the only protection. `AuthThrottle` allows some thousand guesses a day. */
+/** Minimum length of a password that is the only protection. `AuthThrottle` allows a few thousand guesses a day. */
 const minPasswordLength = 12
 
 const flags = {
   document: flag({
     ...onOff,
-    help: 'serve shared documents too, at /socket, to Zwibbler clients',
-    meaning: 'Serve shared documents too, at `/socket`, to Zwibbler clients ([document.md](document.md))',
+    help: 'also serve shared documents to Zwibbler clients, at /socket',
+    meaning: 'Also serve shared documents to Zwibbler clients, at `/socket` ([document.md](document.md))',
   }),
   'document-origin': flag({
     value: 'ORIGIN',
@@ -51,8 +51,9 @@ const flags = {
     secret: true,
     value: 'NAME',
     default: '',
-    help: 'name of the applications that manage documents',
-    meaning: 'Name by which applications manage documents. Without name and password nobody does',
+    help: 'user name for applications that manage documents',
+    meaning:
+      'The user name for applications that manage documents. Without a name and a password, management is disabled',
     takes: 'a name without a colon',
     filled: true,
     parse: parseUser,
@@ -61,55 +62,55 @@ const flags = {
     secret: true,
     value: 'PASSWORD',
     default: '',
-    help: 'their password; without name and password nobody manages documents',
-    meaning: `Their password. Better in the environment: command lines can be read by everyone on the machine. ${minPasswordLength} characters at least`,
+    help: 'password for -document-user; without both, document management is disabled',
+    meaning: `The password for \`-document-user\`, at least ${minPasswordLength} characters. Prefer the environment variable: everyone on the machine can read command lines`,
     takes: `a password of ${minPasswordLength} characters at least`,
     filled: true,
     parse: parsePassword,
   }),
   'document-jwtkey': flag({
     ...jwtKey,
-    help: 'key that JWTs are signed with (HS256): documents are open to tokens and JWTs only then',
+    help: 'JWT signing key (HS256); if set, opening a document requires a token or a JWT',
     meaning:
-      'Key that JWTs are signed with (HS256). With it documents are open to tokens and JWTs only, not to who knows their ids. 32 bytes at least',
+      'The JWT signing key (HS256), at least 32 bytes. If it is set, opening a document requires a token or a JWT; knowing its id is not enough',
   }),
   'document-jwtkey-base64': flag({
     ...onOff,
-    help: 'that key is given in Base64',
-    meaning: 'That key is given in Base64',
+    help: 'the value of -document-jwtkey is in Base64',
+    meaning: 'The value of `-document-jwtkey` is in Base64',
   }),
   'document-expiration': flag({
     value: 'SECONDS',
     default: 'never',
-    help: 'how long a document is kept that nobody uses',
-    meaning: 'How long a document is kept that nobody opens or writes to; `never` is for ever',
+    help: 'how long an unused document is kept',
+    meaning: 'How long a document is kept if nobody opens it or writes to it; `never` keeps it for ever',
     takes: 'never, or seconds, 1 or more',
     parse: (text) =>
       text === 'never' ? null : Math.round(parseDecimal(text, 1, maxExpirationSeconds) * 1000),
   }),
   'document-webhook': flag({
     ...calledUrl,
-    help: 'what is called when nobody has had a document open for 10 seconds',
-    meaning: 'What is called 10 seconds after the last has left a document',
+    help: 'URL to call when nobody has had a document open for 10 seconds',
+    meaning: 'The URL to call 10 seconds after the last client has left a document',
   }),
   'document-maxmessage': flag({
     ...mebibytes(maxMebibytes),
     default: '16',
-    help: 'longest message of a client in MiB',
-    meaning: 'Longest message of a client, in MiB',
+    help: 'maximum size of a client message, in MiB',
+    meaning: 'Maximum size of a client message, in MiB',
   }),
   'document-maxsize': flag({
     ...mebibytes(maxMebibytes),
     default: '256',
-    help: 'longest document in MiB',
-    meaning: 'Longest document, in MiB',
+    help: 'maximum size of a document, in MiB',
+    meaning: 'Maximum size of a document, in MiB',
   }),
   'document-maxtotal': flag({
     ...mebibytes(maxTotalMebibytes),
     default: '1024',
-    help: 'what documents have in all that were made without a token, a JWT or credentials, in MiB',
+    help: 'maximum total size of documents created without a token, a JWT or credentials, in MiB',
     meaning:
-      'What documents have in all that were made without a token, a JWT or credentials, in MiB. They can be made only without `-document-jwtkey`',
+      'Maximum total size of the documents created without a token, a JWT or credentials, in MiB. Such documents can be created only if `-document-jwtkey` is not set',
   }),
 } as const
 

@@ -16,7 +16,7 @@ const frameHead = 2
 export class Reassembler {
   readonly #limit: number
   readonly #held: GrowingBuffer
-  /** The type of the message under way. */
+  /** The type of the message being received. */
   #kind: number | null = null
   #bytes = 0
   /** The header bytes of the current frame received so far: its type and MORE. */
@@ -92,7 +92,7 @@ export class Reassembler {
   }
 }
 
-/** The websocket frames of one message for a client that takes none longer than `maxFrameBytes`. */
+/** Splits one message into websocket frames for a client that accepts at most `maxFrameBytes` per frame. */
 export function frameMessage(head: Buffer, data: Buffer, maxFrameBytes: number): Buffer {
   return new Fragmenter(head, maxFrameBytes).end(data)
 }
@@ -106,7 +106,7 @@ export class Fragmenter {
   #head: Buffer
   #rest: Buffer = noBytes
 
-  /** `head` has the type, MORE and what else belongs to the first frame. */
+  /** `head` holds the type, MORE and the other fields of the first frame. */
   constructor(head: Buffer, maxFrameBytes: number) {
     this.#head = head
     this.#maxFrameBytes = maxFrameBytes

@@ -81,7 +81,9 @@ export class DocumentHub {
   #isCheckQueued = false
   #closed = false
 
-  /** `epoch` is the lease's (see `Lease`): writes name it, so that they fail once another process has taken over. */
+  /**
+   * `epoch` is the lease's epoch (see `Lease`). Writes carry it, so that they fail once another process has taken over.
+   */
   constructor(epoch: string, deps: DocumentHubDeps) {
     this.#deps = deps
     this.#store = { sql: deps.sql, epoch }
@@ -145,7 +147,7 @@ export class DocumentHub {
     return await this.#guarded(async () => (await this.#find(id)) !== null)
   }
 
-  /** The document's length and its bytes, as it is now; null where there is none. */
+  /** The document's current length and bytes; null if it does not exist. */
   async dumpDocument(id: string): Promise<{ length: number; pages: AsyncGenerator<Buffer> } | null> {
     const { sql } = this.#deps
     const retry = this.#retryReading
@@ -182,7 +184,7 @@ export class DocumentHub {
     )
   }
 
-  /** Stores and sends what is under way, then ends all connections. */
+  /** Stores and sends pending work, then ends all connections. */
   async drain(): Promise<void> {
     for (const job of this.#queue.close()) this.#drop(job)
     await this.#rooms.drain()
@@ -280,7 +282,7 @@ export class DocumentHub {
     }
   }
 
-  /** Applies what other nodes have changed of the users who are connected here. A failed check is repeated soon. */
+  /** Applies other nodes' changes to the users connected here. A failed check is retried soon. */
   async #checkUsers(): Promise<void> {
     this.#isCheckQueued = false
     const users = new Set(Array.from(this.#clients).flatMap(({ user }) => user ?? []))
@@ -296,7 +298,7 @@ export class DocumentHub {
     }
   }
 
-  /** Runs `make`, which creates a document. Among several nodes the database alone decides who was first. */
+  /** Runs `make`, which creates a document. With several nodes, only the database decides which one was first. */
   #make(id: string, make: () => Promise<boolean>): Promise<boolean> {
     return this.#cluster ? this.#retry(make) : this.#rooms.open(id).make(make)
   }

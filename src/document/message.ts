@@ -41,7 +41,7 @@ export class Message {
     return this.#frames?.has(this.#form(maxFrameBytes)) ?? false
   }
 
-  /** Makes the frames for this maximum, a slice in each turn of the event loop. */
+  /** Builds the frames for this size limit, one slice per turn of the event loop. */
   async prepare(maxFrameBytes: number): Promise<void> {
     const fragmenter = new Fragmenter(this.#head, maxFrameBytes)
     const slices: Buffer[] = []
@@ -63,7 +63,7 @@ export class Message {
   }
 
   #keep(maxFrameBytes: number, frames: Buffer): void {
-    // Most are short and need no map.
+    // Most messages are short and need no map.
     this.#frames ??= new Map()
     this.#frames.set(this.#form(maxFrameBytes), frames)
   }

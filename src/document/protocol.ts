@@ -21,7 +21,7 @@ export const types = {
 /** Both append forms are accepted from clients of either version. */
 export const appendTypes: ReadonlySet<number> = new Set([types.append2, types.append3])
 
-/** What a client is told before its connection ends, or when something cannot be done. */
+/** The error sent to a client before its connection ends, or when a request cannot be carried out. */
 export type Fault = Readonly<{ type: 'fault'; code: 0 | 1 | 2 | 3 | 4; text: string }>
 
 export const fault = (text: string): Fault => ({ type: 'fault', code: 0, text })
@@ -41,7 +41,7 @@ export type Mode = 'openOrCreate' | 'open' | 'create'
 export type Init = Readonly<{
   type: 'init'
   version: Version
-  /** The longest frame that the client takes. */
+  /** The largest frame that the client accepts. */
   maxFrameBytes: number
   mode: Mode
   offset: number
@@ -245,7 +245,7 @@ export function setKeyAnswer(done: boolean, request: number): Buffer {
   return message
 }
 
-/** How many bytes a key has in a message. */
+/** A key's encoded size in a message, in bytes. */
 export const encodedLength = ({ name, value }: Pick<Key, 'name' | 'value'>): number =>
   12 + name.length + value.length
 

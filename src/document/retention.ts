@@ -26,7 +26,7 @@ type Deps = {
   cluster: DocumentCluster | null
   /** How long an unused document is kept, in milliseconds; null means forever. */
   expirationMs: number | null
-  /** The documents that have a room here; `number` is null where nobody has it open. */
+  /** The documents that have a room here; `number` is null if nobody has the document open. */
   used: () => readonly Readonly<{ id: string; number: string | null }>[]
   /** A write or a read failed, or was refused. */
   onFailed: (error: unknown) => void

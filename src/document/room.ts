@@ -52,7 +52,7 @@ export type DocumentRoomDeps = {
   onUse: (number: string, used: boolean) => void
   /** A write or a read failed, or was refused. */
   onFailed: (error: unknown) => void
-  /** Nobody is here and nothing is under way: the room may be forgotten. */
+  /** Called when the room has no clients and no pending work, so it may be discarded. */
   onIdle: () => void
 }
 
@@ -249,7 +249,7 @@ export class DocumentRoom implements DocumentClientRoom {
     }
   }
 
-  /** Reads the document or makes it, as the client's init message says. */
+  /** Loads or creates the document, as the client's init message requests. */
   async #open(client: DocumentClient): Promise<{ view: View; offset: number } | { fault: Fault }> {
     const { maxSize, maxTotal } = this.#deps
     const { init, user, permissions } = client
@@ -309,7 +309,7 @@ export class DocumentRoom implements DocumentClientRoom {
     client.socket.destroy()
   }
 
-  /** Handles a long append of the owner that this node could not read. */
+  /** Handles a long append from the owner that this node could not read. */
   #cannotFollow(error: unknown): void {
     if (error instanceof Conflict) return this.#invalidateView(error)
     this.#deps.onFailed(error)
@@ -336,7 +336,7 @@ export class DocumentRoom implements DocumentClientRoom {
     }
   }
 
-  /** Tells the senders that their jobs were not done, and that a retry would not help. */
+  /** Notifies the senders that their jobs were not done, and that a retry would not help. */
   #refused(jobs: readonly Job[], error: unknown): void {
     const { onFailed, log } = this.#deps
     onFailed(error)

@@ -4,7 +4,7 @@
  */
 export type Accent = Readonly<{ accent: string; soft: string; on: string; main: string; onMain: string }>
 
-/** An accent as pages show it on a light and on a dark screen. */
+/** An accent's colors in light and in dark mode. */
 export type Accents = Readonly<{ light: Accent; dark: Accent }>
 
 /** WCAG 2.2's minimum contrast for text of any size (1.4.3). */
@@ -58,7 +58,7 @@ function fit(color: string, scheme: (typeof schemes)[keyof typeof schemes]): Acc
     const readable = [scheme.paper, scheme.card, soft, scheme.on].every(
       (other) => contrast(accent, other) >= minContrast,
     )
-    // Black and white themselves can be read on any of these.
+    // The last step is pure black or white, which is readable on any of these backgrounds.
     if (!readable && step < steps) continue
     const isAlarming = difference(accent, scheme.danger) < minDifference
     const [main, onMain] = isAlarming ? [scheme.ink, scheme.paper] : [accent, scheme.on]

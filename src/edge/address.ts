@@ -1,7 +1,7 @@
 import { isIPv6 } from 'node:net'
 import { posix } from 'node:path'
 
-/** Where a server listens. Host '' means all addresses of the machine, IPv6 included; port 0 a free one. */
+/** Where a server listens. Host '' means all addresses of the machine, IPv6 included; port 0 means any free port. */
 export type ListenAddress = { type: 'tcp'; host: string; port: number } | { type: 'unix'; path: string }
 
 /** The lower of the Linux and macOS limits. */
@@ -10,7 +10,7 @@ export const maxSocketPathBytes = 103
 /**
  * Reads `host:port`, `:port`, `[IPv6]:port`, or the path of a Unix socket, which begins with `/`.
  *
- * @returns null where it is none of these
+ * @returns null if the text matches none of these forms
  */
 export function parseAddress(text: string): ListenAddress | null {
   if (text.startsWith('/'))
@@ -23,7 +23,7 @@ export function parseAddress(text: string): ListenAddress | null {
   return { type: 'tcp', host: bracketed ?? plain, port }
 }
 
-/** Says whether two servers cannot listen at the two addresses at once. */
+/** Whether the two addresses conflict, so that two servers cannot listen on them at the same time. */
 export function collide(one: ListenAddress, other: ListenAddress): boolean {
   if (one.type === 'unix')
     return other.type === 'unix' && posix.normalize(one.path) === posix.normalize(other.path)

@@ -15,7 +15,7 @@ const apartMs = 100
 const maxWaitMs = 5000
 const maxWaiting = 2000
 
-/** Whether a secret of so many characters can be found by trying. */
+/** Whether a secret of this length can be guessed by brute force. */
 export const isGuessable = (secret: { length: number }): boolean => secret.length < minUnguessable
 
 type Minute = { count: number; since: number; toldAt: number }

@@ -33,7 +33,7 @@ export function streamOf(
         await pieces.return(undefined)
       },
     },
-    // Nothing is read before somebody asks for it: a HEAD request never does.
+    // Nothing is read until it is requested, which a HEAD request never does.
     { highWaterMark: 0 },
   )
 }

@@ -14,7 +14,7 @@ export type Brand = Readonly<{
   accents: Accents | null
 }>
 
-/** A brand cannot be used; the message is one line, names the flag and the file, and says what to do. */
+/** The brand is unusable. The message is one line, names the flag and the file, and says what to do. */
 export class BrandError extends Error {}
 
 export type BrandFiles = {
@@ -36,7 +36,7 @@ const fields = v.strictObject({
 })
 
 /**
- * Reads the file that -brand names, and the logo that it names, and makes sure that pages can show them.
+ * Reads the -brand file and the logo that it refers to, and checks that pages can show them.
  *
  * @throws BrandError
  */

@@ -10,7 +10,7 @@ export type SourceUrl<Scheme extends string = string> = Readonly<{
   password: string | null
   /** In the order in which they are written. */
   endpoints: readonly Endpoint[]
-  /** Without its first `/`; null where there is none. */
+  /** Without its leading `/`; null if the URL has no path. */
   path: string | null
   parameters: ReadonlyMap<string, string>
 }>
@@ -19,7 +19,7 @@ export type SourceUrl<Scheme extends string = string> = Readonly<{
 export type SourceForm = Readonly<{
   /** Null for an in-process bus, whose URL has no host. 0 if every host needs an explicit port. */
   defaultPort: number | null
-  /** There may be no host: others connect to us. */
+  /** The host may be omitted, because peers connect to us. */
   isHostOptional?: boolean
   parameters: readonly string[]
 }>
@@ -65,7 +65,7 @@ export function readSourceUrl<Scheme extends string>(
   }
 }
 
-/** For people and the log: scheme and hosts, without user, password and parameters. */
+/** For display and logs: scheme and hosts, without user, password and parameters. */
 export function describeSource({ scheme, endpoints }: SourceUrl): string {
   return endpoints.length === 0 ? `${scheme}:` : `${scheme}://${endpoints.map(describePlace).join(',')}`
 }

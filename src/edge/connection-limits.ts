@@ -35,7 +35,7 @@ export type Limits = Readonly<{
   maxPerAddress: number
   /** Connections that are not (yet) websockets. */
   maxPending: number
-  /** How long one of these may take to send a request. */
+  /** How long such a connection may take to send a request. */
   requestTimeoutMs: number
 }>
 

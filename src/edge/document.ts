@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 /** client/kit/document.css, as compiled by build-pages.js. */
 declare const PLENUM_STYLE: Readonly<{ text: string }> | undefined
 
-/** Colors, typeface, header, buttons and links of all pages. There is none in unit tests, which have no build. */
+/** Colors, typeface, header, buttons and links of all pages. It is empty in unit tests, which run without a build. */
 export const commonStyle = typeof PLENUM_STYLE === 'undefined' ? '' : PLENUM_STYLE.text
 
 /**

@@ -134,7 +134,7 @@ export class EventStream implements ChunkWriter {
     if (this.#open) await untilDrained(this.#net)
   }
 
-  /** Sends what was written, then ends the connection: there are no codes. */
+  /** Sends what was written, then ends the connection. Event streams have no close codes. */
   end(_code?: number | null): void {
     if (!this.#open) return
     this.#open = false

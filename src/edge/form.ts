@@ -9,7 +9,7 @@ const maxFields = 100
 /** Limit of one multipart part's headers, in bytes. */
 const maxHeadLength = 8 * 1024
 
-/** A form has so many fields that it is not read. */
+/** The form has too many fields to be parsed. */
 export class TooManyFields extends Error {}
 
 /** A form's fields. If a name repeats, the first value wins. */

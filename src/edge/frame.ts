@@ -5,7 +5,7 @@ export function textOf(data: Buffer, isBinary: boolean): string | null {
   return isBinary || !isUtf8(data) ? null : data.toString()
 }
 
-/** One unfragmented, unmasked text frame of a server (RFC 6455, 5.2) around `text`, ready to write to any socket. */
+/** Wraps `text` in one unfragmented, unmasked server text frame (RFC 6455, 5.2), ready to write to any socket. */
 export function textFrame(text: string): Buffer {
   const length = Buffer.byteLength(text)
   const frame = Buffer.allocUnsafe(headerOf(length) + length)
@@ -44,7 +44,7 @@ export function objectFrame(head: string, bytes: Uint8Array): Buffer {
   return frame
 }
 
-/** A binary frame of a server around `parts`, joined. */
+/** Wraps the concatenated `parts` in one binary server frame. */
 export function binaryFrame(parts: readonly Uint8Array[]): Buffer {
   const length = parts.reduce((sum, part) => sum + part.length, 0)
   let at = headerOf(length)

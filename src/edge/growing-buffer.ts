@@ -19,7 +19,7 @@ export class GrowingBuffer {
     return this.#length
   }
 
-  /** The memory that it takes, in bytes. */
+  /** Its memory use in bytes. */
   get capacity(): number {
     return this.#bytes.length
   }

@@ -1,13 +1,16 @@
 import { Hono } from 'hono'
 
-/** Says in words why the server is not ready, or null when it is. */
+/** Returns the reason why the server is not ready, or null if it is. */
 export type Readiness = () => Promise<string | null>
 
-/** `/livez`: the process answers. `/readyz`: it serves, or says what it waits for. `/healthz`: the two together. */
+/**
+ * `/livez`: the process responds. `/readyz`: it is serving, or reports what it is waiting for. `/healthz`: both
+ * together.
+ */
 export function healthRoutes(readiness: Readiness): Hono {
   const app = new Hono()
   let asking: Promise<string | null> | null = null
-  // However many ask at once, the database is asked once.
+  // Concurrent requests share one database query.
   const ask = (): Promise<string | null> => {
     asking ??= readiness().finally(() => {
       asking = null

@@ -26,7 +26,7 @@ export class Histogram {
     this.#counts[index] = (this.#counts[index] ?? 0) + 1
   }
 
-  /** Counts what `other` has counted. */
+  /** Adds the counts of `other`. */
   merge(other: Histogram): void {
     for (const [bucket, count] of other.#counts.entries())
       this.#counts[bucket] = (this.#counts[bucket] ?? 0) + count

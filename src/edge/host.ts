@@ -48,7 +48,7 @@ export function isCrossSite(headers: Headers, { links }: { links: boolean }): bo
 
 export type HostOptions = {
   names: () => ReadonlySet<string>
-  /** Whether a link of another site may lead here. */
+  /** Whether links from other sites may lead here. */
   links: boolean
   refused: (reason: 'foreign host' | 'foreign page', request: { peer: string; host: string }) => void
 }

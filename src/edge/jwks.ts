@@ -27,7 +27,7 @@ const minModulus = 342
 /** The JWT's key is not cached and cannot be looked up right now. A retry may succeed. */
 export class KeyUnknown extends Error {}
 
-/** Verifies JWTs by the public keys that somebody publishes (JWKS, RFC 7517). */
+/** Verifies JWTs against a published set of public keys (JWKS, RFC 7517). */
 export class Jwks {
   readonly #options: JwksOptions
   #keys: ReadonlyMap<string, JwtKey> = new Map()
@@ -40,7 +40,7 @@ export class Jwks {
     this.#options = options
   }
 
-  /** As `verifyJwt`, by the key that the JWT names. Rejects with `KeyUnknown`. */
+  /** Like `verifyJwt`, with the key that the JWT names. Rejects with `KeyUnknown`. */
   async verify(text: string): Promise<Verified | null> {
     const kid = readKid(text)
     if (kid === null) return null

@@ -84,7 +84,7 @@ export function wasIssuedBefore(issuedAt: number, changedAt: number): boolean {
   return issuedAt < (Number.isInteger(issuedAt) ? Math.floor(changedAt) : changedAt)
 }
 
-/** The longest time that a timer of the runtimes can wait. */
+/** The maximum delay that the runtimes' timers support. */
 const maxTimerMs = 2 ** 31 - 1
 
 /**

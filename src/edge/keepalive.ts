@@ -1,8 +1,8 @@
 import type { LiveSocket } from './socket.ts'
 
 /**
- * Pings every socket each `pingMs`, or as often as its door says, and ends those from which nothing came for two and a half
- * times as long (meeting door spec, Time, keep-alive, end). Pings are spread over the interval.
+ * Pings each socket every `pingMs`, or at its door's own interval, and closes those that stay silent for two and a half
+ * intervals (docs/protocol.md, Keep-alive and limits). Pings are spread over the interval.
  */
 export class Keepalive {
   readonly #sockets = new Set<LiveSocket>()

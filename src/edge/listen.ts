@@ -5,24 +5,24 @@ import { dirname } from 'node:path'
 import type { ListenAddress } from './address.ts'
 import { pathOfPassed } from './passed-sockets.ts'
 
-/** Connections that wait to be accepted: everybody returns at the same moment after a restart. */
+/** The accept queue's length: after a restart, all clients reconnect at the same moment. */
 const backlog = 4096
 
-/** How an address is written for people and logs. */
+/** Formats an address for display and logs. */
 export function describeAddress(address: ListenAddress): string {
   if (address.type === 'unix') return address.path
   const host = address.host.includes(':') ? `[${address.host}]` : address.host
   return `${host}:${address.port}`
 }
 
-/** Where a server is to listen: an address, or a socket that somebody has opened already (LISTEN_FDS). */
+/** Where a server should listen: an address, or an already open socket (LISTEN_FDS). */
 export type Place = ListenAddress | { type: 'passed'; descriptor: number }
 
-/** A server that listens. */
+/** A listening server. */
 export type Listening = {
   /** The address for display and logs. For port 0 it has the port that the system chose. */
   readonly address: string
-  /** Ends listening: nothing new is accepted, and a socket file of ours is removed. */
+  /** Stops listening: no new connections are accepted, and a socket file that we created is removed. */
   close: () => Promise<void>
 }
 

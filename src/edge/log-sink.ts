@@ -15,7 +15,10 @@ const maxAtOnce = 256
 /** Writes as much as it can and returns the byte count. Throws EAGAIN instead of blocking. */
 type WriteSome = (lines: readonly Uint8Array[]) => number
 
-/** Pipes and sockets that we have made non-blocking: were these objects collected, their descriptors would be closed. */
+/**
+ * Pipes and sockets that we made non-blocking. If these objects were garbage-collected, their descriptors would be
+ * closed.
+ */
 const held = new Set<Socket>()
 
 /**
@@ -28,12 +31,12 @@ export class LogSink {
   readonly #maxBytes: number
   readonly #onRecovered: (gap: { lost: number; reason: string }) => void
   readonly #queue: Buffer[] = []
-  /** The bytes in `#queue`, and how many of its first entry have been written. */
+  /** The bytes in `#queue`, and how many bytes of its first entry have been written. */
   #queuedBytes = 0
   #writtenBytes = 0
   #lost = 0
   #untold = { lost: 0, reason: '' }
-  /** A line was begun and could not be ended. */
+  /** Whether a line was only partly written. */
   #torn = false
   #writing = false
   /** Lines are batched until the next microtask, so a hundred simultaneous joins cost one write. */
@@ -71,7 +74,7 @@ export class LogSink {
     })
   }
 
-  /** Resolves when all has been written, or after so many milliseconds. */
+  /** Resolves when everything has been written, or after this many milliseconds. */
   async flushed(milliseconds: number): Promise<void> {
     for (let waited = 0; this.#queue.length > 0 && waited < milliseconds; waited += retryMs)
       await new Promise((resolve) => setTimeout(resolve, retryMs))

@@ -16,7 +16,7 @@ export type Log<Entry extends LogEntry = ServerEntry> = (entry: Entry) => void
  */
 export type LogFormat = 'json' | 'plain' | 'journal'
 
-/** Logs one line an entry through `write`, from `minLevel` on; `now` gives the time. */
+/** Logs one line per entry through `write`, for `minLevel` and above. `now` returns the time. */
 export function createLog(
   write: (line: string) => void,
   { format, minLevel, now }: { format: LogFormat; minLevel: LogLevel; now: () => Date },
@@ -58,8 +58,8 @@ export function shortHeader(text: string): string {
 }
 
 /**
- * An error that nobody expected, with its stack. Not for errors of the database, whose texts may hold data. What could be
- * a meeting's key is left out: libraries quote the URL that they failed on.
+ * Formats an unexpected error with its stack. Do not use it for database errors, whose texts may hold data. Anything
+ * that could be a meeting key is left out, because libraries quote the URL that they failed on.
  */
 export function stackOf(error: unknown): string {
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error)

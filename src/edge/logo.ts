@@ -9,7 +9,7 @@ const maxSide = 2048
 
 export type LogoType = 'image/svg+xml' | 'image/png'
 
-/** A logo cannot be shown; the message says what to do, and ends a sentence that names the file. */
+/** The logo cannot be shown. The message says what to do, and completes a sentence that names the file. */
 export class LogoError extends Error {}
 
 /**
@@ -73,7 +73,7 @@ function checkSvg(data: Buffer): void {
     throw new LogoError('is an SVG that refers to other files, which are not loaded: embed them')
 }
 
-/** '' where it is not UTF-8. */
+/** Returns '' if the data is not UTF-8. */
 function textOf(data: Buffer): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(data)

@@ -10,7 +10,7 @@ type CounterDefinition = Readonly<{
   perSecond?: true
 }>
 
-/** A number, or where it has a label one for each of the label's values. `stats` is null where the door is not served here. */
+/** A number or, if it has a label, one number per label value. `stats` is null if the door is not served here. */
 type FigureDefinition<Stats> = Readonly<{
   help: string
   label?: string
@@ -40,7 +40,7 @@ export type MetricTable<
 export type SeriesTable<Stats> = Readonly<Record<string, SeriesDefinition<Stats>>>
 type SeriesDefinition<Stats> = { read(stats: Stats | null): number }['read']
 
-/** Makes a table, with the names of its counters known: `metricTable<Entry, Stats>()({ ... })`. */
+/** Creates a table and infers its counter names: `metricTable<Entry, Stats>()({ ... })`. */
 export const metricTable =
   <Entry extends LogEntry, Stats>() =>
   <const Counter extends string>(table: MetricTable<Entry, Stats, Counter>) =>

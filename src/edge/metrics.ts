@@ -12,7 +12,7 @@ import { type RefusalReason, refusalReasons } from './refusals.ts'
 
 /** The server's current stats, read at each scrape. */
 export type ServerStats = {
-  /** Whether the first of its doors is served here. */
+  /** Whether the server's first door is served here. */
   serving: boolean
   connections: number
   /** The connection limit; 0 means none. */
@@ -20,7 +20,7 @@ export type ServerStats = {
   pending: number
   unsentBytes: number
   databaseConnections: number
-  /** Entries of the log that could not be written, since the start. */
+  /** Log entries that could not be written since startup. */
   logLost: number
 }
 

@@ -7,7 +7,7 @@ export function nearest(given: string, known: readonly string[]): string | null 
   const max = Math.max(1, Math.floor(wanted.length / 3))
   let best: { word: string; distance: number } | null = null
   for (const word of known) {
-    // The length difference is a lower bound of the distance.
+    // The length difference is a lower bound on the distance.
     if (Math.abs(word.length - wanted.length) > max) continue
     const distance = distanceOf(wanted, word.toLowerCase())
     if (distance <= max && distance < (best?.distance ?? Infinity)) best = { word, distance }

@@ -12,9 +12,9 @@ const browsersHost = /^(?:\[[0-9a-f:.]+\]|(?:\*\.)?[a-z0-9_-]+(?:\.[a-z0-9_-]+)*
 export const noOrigins: AllowedOrigins = { type: 'list', origins: new Set() }
 
 /**
- * Reads one or several origins, comma-separated, or `*`. Path, query and trailing slash are ignored, because
- * operators write `https://www.domain.com/` (meeting door spec, Command line). A host that begins with `*.` is any with
- * exactly one label in its place.
+ * Reads one or several origins, comma-separated, or `*`. Path, query and trailing slash are ignored, because operators
+ * write `https://www.domain.com/` (docs/flags.md, -origin). A host that begins with `*.` matches any host with exactly
+ * one label in that position.
  *
  * @throws Error when nothing is left, or a part has no scheme or no host, or one that no page can have
  */
@@ -34,7 +34,7 @@ export function parseOrigins(text: string): AllowedOrigins {
  */
 export function isAllowedOrigin(allowed: AllowedOrigins, header: string | undefined): boolean {
   if (header === undefined || allowed.type === 'any') return true
-  // URL forgives much ("https:/\evil", user:password@, white space) that no browser puts into this header.
+  // URL accepts many forms ("https:/\evil", user:password@, white space) that no browser sends in this header.
   if (!/^[a-z][a-z0-9+.-]*:\/\/[^/\\?#@\s,]+$/i.test(header)) return false
   const origin = canonicalOrigin(header)
   if (origin === null || origin.includes('*')) return false

@@ -10,7 +10,7 @@ export const listeners = ['listen', 'admin', 'profile'] as const
 /** The descriptors of passed sockets, by listener. */
 export type PassedSockets = Readonly<Record<(typeof listeners)[number], readonly number[]>>
 
-/** What was passed cannot be used; the message is one line. */
+/** The passed sockets are unusable. The message is one line. */
 export class PassedSocketError extends Error {}
 
 /** Whether this is a default name: systemd uses the unit's name, others "unknown" (sd_listen_fds(3)). */

@@ -51,8 +51,8 @@ const routine: ReadonlySet<RefusalReason> = new Set<RefusalReason>([
 ])
 
 /**
- * Counts and logs what is refused before any route has seen it, by the runtime, for its Host or by a limit. The first of its kind is
- * logged at once, those of the following minute in one line at its end.
+ * Counts and logs requests that are refused before routing: by the runtime, for their Host, or by a limit. The first of
+ * each kind is logged immediately; those in the following minute are logged in one line when it ends.
  */
 export class Refusals {
   readonly #log: Log
@@ -86,7 +86,7 @@ export class Refusals {
     })
   }
 
-  /** Logs what is held back. */
+  /** Logs the refusals that have not been logged yet. */
   close(): void {
     for (const { held, timer } of this.#quiet.values()) {
       clearTimeout(timer)
@@ -124,7 +124,7 @@ function kindOf({ listener, reason }: Pick<Told, 'listener' | 'reason'>): string
 function reasonOf(code: string): 'headers too large' | 'malformed' | 'too slow' | 'no TLS' | null {
   if (code === 'HPE_HEADER_OVERFLOW') return 'headers too large'
   if (code === 'ERR_HTTP_REQUEST_TIMEOUT') return 'too slow'
-  // A request that ends in the middle is one whose client has gone.
+  // A truncated request means that the client has disconnected.
   if (code === 'HPE_INVALID_EOF_STATE') return null
   if (code.startsWith('HPE_')) return 'malformed'
   return /^ERR_(SSL|TLS)_/.test(code) ? 'no TLS' : null

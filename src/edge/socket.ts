@@ -7,17 +7,17 @@ import type { Keepalive } from './keepalive.ts'
 import { mayWriteNow, scheduleWrite, untilDrained, writeTogether } from './write-scheduler.ts'
 import { receiverOf, takeInParts } from './receiver.ts'
 
-/** How a connection ended: the client said goodbye (close frame without a code or with 1000), or anything else. */
+/** How a connection ended: the client closed it cleanly (close frame without a code or with 1000), or anything else. */
 export type Ending = 'left' | 'lost'
 
-/** What a door knows of a websocket connection. */
+/** A door's view of a websocket connection. */
 export interface Socket {
   readonly id: number
-  /** The client's address, for people to read. */
+  /** The client's address, for display. */
   readonly remote: string
   /** The id of the upgrade request, for the log. */
   readonly request: string
-  /** The websocket subprotocol that both speak; '' for none. */
+  /** The negotiated websocket subprotocol; '' for none. */
   readonly protocol: string
   /** Sends whole websocket frames in one write. Past 1 MiB unread the connection is destroyed as too slow. */
   write(frames: readonly Buffer[]): void
@@ -28,7 +28,7 @@ export interface Socket {
    * joining.
    */
   allowBacklog(bytes: number): void
-  /** Resolves when nearly all that was written has left this process, or when the connection is gone. */
+  /** Resolves when nearly all written data has left this process, or when the connection is gone. */
   drained(): Promise<void>
   /** Stops reading until `resume`. Data already received is still delivered. */
   pause(): void
@@ -146,7 +146,8 @@ export class LiveSocket implements Socket {
     raw.live = this
     deps.keepalive.add(this)
     deps.connectionLimits.opened(this.#net, this.remote)
-    // The adapter's listeners, set up right after this call, would hold its request as long as the connection lasts.
+    // Otherwise the adapter's listeners, added right after this call, would keep its request alive as long as the
+    // connection.
     queueMicrotask(() => raw.removeAllListeners())
   }
 
@@ -267,13 +268,13 @@ export class LiveSocket implements Socket {
     if (this.#open && this.#raw.readyState === this.#raw.OPEN) writeTogether(this.#net, [pingFrame])
   }
 
-  /** Takes an event of the connection. An error is always followed by 'close', which does the work. */
+  /** Handles a connection event. An error is always followed by 'close', which does the work. */
   heard(event: string | symbol, values: readonly unknown[]): true {
     if (event === 'close') this.#close(values[0] as number)
     else this.lastSeen = Math.trunc(this.#deps.clock())
     if (event !== 'close') this.#yieldAfter((values[0] as Buffer | undefined)?.length ?? 0)
     if (event === 'message') this.#receive(values[0] as Buffer, values[1] as boolean)
-    // The answers to a flood of pings pile up like anything else that is not read.
+    // Pongs for a flood of pings pile up like any other unread output.
     else if (event === 'ping' && this.#tooSlow) this.#cutSlow()
     return true
   }

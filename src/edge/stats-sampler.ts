@@ -18,7 +18,7 @@ export type SampledStats = {
  */
 type Sample = Readonly<Record<string, number | null>>
 
-/** Equally long lists, oldest first, one for each figure. */
+/** One list per figure, all of equal length, oldest first. */
 export type History = {
   everySeconds: number
   /** When the newest sample was taken, in milliseconds since 1970. */

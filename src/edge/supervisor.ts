@@ -5,7 +5,7 @@ const run = promisify(execFile)
 /** Timeout for systemd-notify: systemd may be busy, but hung processes must not pile up. */
 const maxMs = 5000
 
-/** What systemd says in the environment of a service of Type=notify (sd_notify(3), sd_watchdog_enabled(3)). */
+/** The environment that systemd sets for a service of Type=notify (sd_notify(3), sd_watchdog_enabled(3)). */
 export type SupervisorOptions = Readonly<{ socket: string | null; watchdogMs: number | null }>
 
 /**

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 
 /**
- * Has `child` signalled when this process is gone, however it ended: the shell below waits on a pipe which the
- * system closes even after SIGKILL, when no exit handler of ours runs.
+ * Signals `child` when this process exits, however it ends. The shell below waits on a pipe that the system closes even
+ * after SIGKILL, when none of our exit handlers runs.
  */
 export function tether(child: ChildProcess, signal: 'INT' | 'TERM' | 'KILL'): void {
   if (child.pid === undefined) return
@@ -12,7 +12,7 @@ export function tether(child: ChildProcess, signal: 'INT' | 'TERM' | 'KILL'): vo
     cwd: '/',
     detached: true, // Ctrl-C goes to the whole process group and must not end the watcher first
   })
-  watcher.on('error', () => {}) // no /bin/sh: then only the orderly ways of stopping are left
+  watcher.on('error', () => {}) // without /bin/sh, only an orderly shutdown stops the child
   watcher.unref()
-  child.once('exit', () => watcher.kill('SIGKILL')) // else it could signal a stranger who got the same pid
+  child.once('exit', () => watcher.kill('SIGKILL')) // or it could signal a process that reuses the pid
 }

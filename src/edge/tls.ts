@@ -8,7 +8,7 @@ export type CertificateFiles = Readonly<{ cert: string; key: string }>
 /** The server's certificate and key in PEM, and the expiry date. */
 export type Certificate = Readonly<{ cert: string; key: string; validTo: Date }>
 
-/** A certificate or its key cannot be used; the message is one line and repeats nothing of them. */
+/** The certificate or its key is unusable. The message is one line and quotes nothing from either. */
 export class CertificateError extends Error {}
 
 /** TLS settings for all listeners. */

@@ -13,7 +13,7 @@ const lingerMs = 1000
  * response comes before the body's end, the connection is closed instead of drained. Node only.
  */
 export function boundBody(request: IncomingMessage, response: ServerResponse): void {
-  // Deno's requests do not go on after such a pause.
+  // Deno's requests do not resume after such a pause.
   if ('deno' in process.versions) return
   const { headers, socket } = request
   // A body of known length already arrives in large pieces.

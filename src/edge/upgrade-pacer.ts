@@ -2,15 +2,15 @@ const perBatch = 32
 const pauseMs = 2
 
 /**
- * Lets the upgrades of a crowd go on in batches, between which connected clients are served. Whoever comes alone does
- * not wait. Node accepts one connection in a turn of the event loop, so without the pause each would pass through HTTP,
- * routes and door by itself. In batches a connection takes a fifth less processor time.
+ * Processes a burst of upgrades in batches, and serves connected clients between them. A single upgrade is not delayed.
+ * Node accepts one connection in a turn of the event loop, so without the pause each would pass through HTTP, routes
+ * and door by itself. In batches a connection takes a fifth less processor time.
  */
 export class UpgradePacer {
   readonly #waiting: (() => void)[] = []
   #isBusy = false
 
-  /** Resolves when the caller may go on, in the order of the calls. */
+  /** Resolves when the caller may proceed, in call order. */
   wait(): Promise<void> {
     if (!this.#isBusy) setImmediate(this.#next)
     this.#isBusy = true

@@ -66,7 +66,7 @@ export function createWebSockets(
       }
       adapter.injectWebSocket(catcher as unknown as ServerType)
       server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
-        // A peer that resets while it is being answered: an 'error' that nobody listens for ends the process.
+        // A peer may reset during the response, and an unhandled 'error' would end the process.
         socket.on('error', destroy)
         if (!wantsWebSocket(request)) return rereadPlain(request, socket, head)
         const status = guard(request, subprotocols)
@@ -133,8 +133,8 @@ function limitFrames(wss: WebSocketServer, maxFrames: ReadonlyMap<string, number
 }
 
 /**
- * Whether a request came as an upgrade that `guard` has let pass. The header alone says nothing: a plain request can have
- * it, and the adapter would wait for its connection for ever.
+ * Whether a request arrived as an upgrade that `guard` accepted. The header alone proves nothing: a plain request can
+ * have it too, and the adapter would wait forever for its connection.
  */
 export function isUpgrade(c: Context): boolean {
   return (c.env as Partial<HttpBindings>).outgoing === undefined

@@ -1,9 +1,9 @@
 import type { Socket } from 'node:net'
 import { tryWrite } from './try-write.ts'
 
-/** A socket with more to write than may go at once. */
+/** A socket with more data than may be written in one go. */
 export type ChunkWriter = {
-  /** Writes a part; returns how many bytes, and whether it is to be asked again. */
+  /** Writes one chunk. Returns the byte count, and whether to call it again. */
   writeChunk: () => { bytes: number; again: boolean }
 }
 
@@ -54,7 +54,7 @@ function writeChunk(): void {
 /** Up to this size, copying pieces into one buffer costs less than a vectored write through the stream. */
 const maxJoinedBytes = 4000
 
-/** Hands several pieces to a connection in one write, behind all that was written to it before. */
+/** Writes several pieces to a connection in one write, after everything written to it before. */
 export function writeTogether(net: Socket, pieces: readonly Buffer[]): void {
   const whole = pieces.length === 1 ? pieces[0] : joinIfSmall(pieces)
   if (whole) {
@@ -72,7 +72,7 @@ function joinIfSmall(pieces: readonly Buffer[]): Buffer | undefined {
   return bytes <= maxJoinedBytes ? Buffer.concat(pieces, bytes) : undefined
 }
 
-/** Resolves when a connection takes more, or has ended. */
+/** Resolves when a connection can accept more data, or has ended. */
 export async function untilDrained(net: Socket): Promise<void> {
   if (!net.writableNeedDrain) return
   await new Promise<void>((resolve) => {

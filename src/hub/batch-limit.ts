@@ -38,7 +38,7 @@ export class BatchLimit {
     return items.length <= this.#max ? items : items.slice(0, this.#max)
   }
 
-  /** The last batch was done. */
+  /** Records that the last batch succeeded. */
   done(): void {
     this.#max *= 2
   }

@@ -35,7 +35,7 @@ export class Batcher<Question, Answer> {
     this.#gatherMs = gatherMs
   }
 
-  /** Rejects as `ask` does. */
+  /** Rejects if `ask` does. */
   ask(question: Question): Promise<Answer> {
     return new Promise((answered, failed) => {
       this.#waiting.push({ question, answered, failed })

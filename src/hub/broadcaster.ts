@@ -17,7 +17,7 @@ export type Entry<Audience extends string> = {
 /**
  * Collects a room's frames in order and hands each socket its share in one write at the end of the event-loop turn. An
  * audience shares the same bytes. Call `flush` before changing subscribers or their audiences, so that a frame goes to
- * those who were there when it was sent.
+ * those who were subscribed when it was sent.
  */
 export class Broadcaster<Audience extends string> {
   readonly #subscribers: ReadonlyMap<unknown, Subscriber<Audience>>
@@ -25,7 +25,7 @@ export class Broadcaster<Audience extends string> {
   #queue: Entry<Audience>[] = []
   #scheduled: NodeJS.Immediate | null = null
 
-  /** `flushed` is told how long each flush took (milliseconds), and how many frames it handed to sockets. */
+  /** `flushed` receives how long each flush took (milliseconds), and how many frames it handed to sockets. */
   constructor(
     subscribers: ReadonlyMap<unknown, Subscriber<Audience>>,
     flushed: (milliseconds: number, deliveries: number) => void,

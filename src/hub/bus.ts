@@ -1,6 +1,6 @@
 /**
- * A message on a topic. `body` is JSON, or empty if the number says enough. The publisher numbers its messages on each
- * topic, so that subscribers can detect gaps by `seq`.
+ * A message on a topic. `body` is JSON, or empty if the number alone is enough. The publisher numbers its messages on
+ * each topic, so that subscribers can detect gaps by `seq`.
  */
 export type BusMessage = Readonly<{ seq: number; body: string }>
 

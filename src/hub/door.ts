@@ -23,7 +23,7 @@ import type { Nodes } from './nodes/nodes.ts'
 export type DoorSchema<Config = unknown> = Readonly<{
   /** Migrations of its tables in schema plenum. They run whether the door is served or not. */
   migrations: Migrations
-  /** What it needs of another program's tables. */
+  /** Its requirements on another program's tables. */
   foreign?: ForeignTables
   /** Creates what is missing outside schema plenum, and returns a description of what it created. */
   make?(sql: Sql, config: Config): Promise<string | null>
@@ -107,7 +107,7 @@ export type StagedCommand<Input = unknown> = Readonly<
 export type PlainNode = Readonly<{
   version: string
   clock: () => number
-  /** A door narrows it to what its own table of events allows. */
+  /** A door narrows this type to the events in its own table. */
   log: Log<LogEntry>
   metrics: Metrics
   authThrottle: AuthThrottle
@@ -175,7 +175,7 @@ export type DoorHub<Stats = unknown> = Readonly<{
 }>
 
 type Routes<Edge, Config, Hub> = {
-  /** Its websockets and pages. `hub` gives null while it is not served here. */
+  /** Its websockets and pages. `hub` returns null while it is not served here. */
   routes(edge: Edge, config: Config, hub: () => Hub | null): Hono
 }
 
@@ -198,7 +198,7 @@ type Serving<Config, Hub> =
       listener?: DoorListener<Config, Hub>
     } & Routes<PlainEdge, Config, Hub>)
 
-/** One more listener, for one door's routes and nothing else. It speaks TLS where -listen does. */
+/** One more listener, for one door's routes and nothing else. It uses TLS if -listen does. */
 export type DoorListener<Config = unknown, Hub = unknown, OfEdge = PlainEdge> = Readonly<{
   /** The flag that gives its address. */
   flag: OwnListener
@@ -208,7 +208,7 @@ export type DoorListener<Config = unknown, Hub = unknown, OfEdge = PlainEdge> = 
   Routes<OfEdge, Config, Hub>
 
 /**
- * One kind of room with all that belongs to it. `src/doors.ts` lists the doors. (Method syntax lets doors with
+ * One kind of room and everything that belongs to it. `src/doors.ts` lists the doors. (Method syntax lets doors with
  * different configs share one `Door[]`. That is safe because a door's config comes only from its own flags.)
  */
 export type Door<Config = unknown, Stats = unknown, Hub extends DoorHub<Stats> = DoorHub<Stats>> = Readonly<
@@ -235,13 +235,13 @@ export type Door<Config = unknown, Stats = unknown, Hub extends DoorHub<Stats> =
     exposure?(config: Config): Readonly<{ event: string; reason: string }> | null
     /** Routes for the operator, served next to status and health. */
     operatorRoutes?(about: About, hub: () => Hub | null): Hono
-    /** What `/status.json` says of it, beside its figures. */
+    /** The door's entries in `/status.json`, besides its figures. */
     report?(hub: Hub | null): Readonly<Record<string, unknown>>
     figures?(stats: Stats | null): Readonly<Record<string, unknown>>
   } & Serving<Config, Hub>
 >
 
-/** The door that the program is known for, in whose words it describes itself. */
+/** The program's main door, whose terms the program uses to describe itself. */
 export type MainDoor = Readonly<{
   title: string
   /** What its rooms are called, in the plural. */
@@ -250,5 +250,5 @@ export type MainDoor = Readonly<{
   home: InLanguages
 }>
 
-/** What is running. */
+/** Information about the running program. */
 export type About = Readonly<{ version: string; runtime: string; upSince: Date }>

@@ -1,4 +1,4 @@
-/** Chooses the waiting jobs that move to the front, now that `done` is done. */
+/** Chooses the queued jobs to move to the front after the job `done` has finished. */
 export type Prioritizer<Job> = (done: Job, waiting: readonly Job[]) => readonly Job[]
 
 /**
@@ -50,7 +50,7 @@ export class Mailbox<Job> {
     if (!this.#running) void this.#run()
   }
 
-  /** Resolves when nothing is queued or under way. */
+  /** Resolves when nothing is queued or in progress. */
   idle(): Promise<void> {
     if (!this.#running) return Promise.resolve()
     return new Promise((resolve) => this.#whenIdle.push(resolve))

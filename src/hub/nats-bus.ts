@@ -16,7 +16,7 @@ export type NatsBusOptions = Omit<NatsOptions, 'host' | 'port'> & {
 /** The NATS client buffers without limit. Above this many unsent bytes `publish` rejects. */
 const maxUnsentBytes = 8 * 1024 * 1024
 
-/** Messages leave at once. Asking whether they have arrived costs as much as one, so it is done for several together. */
+/** Messages are sent immediately. A confirmation costs as much as a message, so one covers several. */
 const confirmMs = 10
 
 /** A bus over core NATS (without JetStream). It has its own connection, and reconnects when that is lost. */
@@ -27,7 +27,7 @@ export class NatsBus implements Bus {
   readonly #subscriptions = new Subscriptions()
   readonly #heard = new Map<string, Subscription>()
   #connection: NatsConnection | null = null
-  /** Resolves when the server has all that was published before; shared by all who publish within `confirmMs`. */
+  /** Resolves when the server has received everything published so far. All publishers within `confirmMs` share it. */
   #flushing: Promise<void> | null = null
   /** Unconfirmed bytes from earlier periods of `confirmMs`, and from this one: a period is accepted or refused whole. */
   #unsentBytes = 0

@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache'
 import { servedMs } from './tail.ts'
 
-/** A part of a room's record, as one frame: all lines from where it begins up to the one with id `last`. */
+/** A part of a room's record, as one frame: all lines from its start up to the one with id `last`. */
 export type Page = {
   frame: Buffer
   last: number

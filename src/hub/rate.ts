@@ -14,7 +14,7 @@ export class RateLimit {
     this.#tokens = burst
   }
 
-  /** Whether one more may pass at `now` (milliseconds of a clock that never goes back). */
+  /** Whether one more event is allowed at `now` (monotonic milliseconds). */
   pass(now: number): boolean {
     const perSecond = this.#perSecond()
     if (perSecond === 0) return true

@@ -33,7 +33,7 @@ export class Registry<Id, Room extends Registered> {
     return room
   }
 
-  /** Resolves when all rooms have finished what is queued. */
+  /** Resolves when all rooms have finished their queued work. */
   async drain(): Promise<void> {
     await Promise.all(Array.from(this.#rooms.values(), (room) => room.drain()))
   }

@@ -4,7 +4,7 @@ import type { Recent } from './tail.ts'
 import type { Greeting, Sized, Listening, Millis, Telling, ToAll } from './telling.ts'
 import { Throttle } from './throttle.ts'
 
-/** `upTo`: where the record ended before the commit by which they join. */
+/** `upTo`: the record's end position before the commit that joins the subscriber. */
 type Joining<One> = Greeting & { one: One; upTo: number; arrival: string }
 
 /** The rules that a door supplies for the listening half of its rooms. */

@@ -26,9 +26,9 @@ export type Due<Write, Fact, Answer> = { names: readonly string[]; decision: Dec
 
 /** The rules that a door supplies for the owner half of its rooms. All are pure functions. */
 export type RoomRules<View, Job, Write, Committed, Fact, Answer> = {
-  /** How many jobs at the front can share a commit: one at least. */
+  /** How many jobs at the front can share a commit: at least one. */
   batch: (jobs: readonly Job[]) => number
-  /** Without it jobs are done in the order in which they came. */
+  /** Without it, jobs run in arrival order. */
   prioritize?: Prioritizer<Job>
   decide: (view: View, run: readonly Job[], now: Millis) => Decision<Write, Fact, Answer>
   /** All facts of a durable decision, including those that depend on the commit's result. */
@@ -71,11 +71,11 @@ export type RoomHooks<View, Job, Write, Committed, Fact, Answer> = {
   answer: (answers: readonly Answer[]) => void
   /** There is no such room. */
   absent: (jobs: readonly Job[]) => void
-  /** The database refused these jobs for good; their senders must be told. */
+  /** The database permanently refused these jobs; their senders must be notified. */
   refused: (jobs: readonly Job[], error: unknown) => void
   /** These jobs were not done, as far as we know; they may be sent again. */
   unavailable: (jobs: readonly Job[], error: unknown) => void
-  /** A job is given up without an answer: the room has been closed, or another process owns it. */
+  /** These jobs are dropped without an answer: the room has been closed, or another process owns it. */
   dropped: (jobs: readonly Job[]) => void
   committed: (milliseconds: number, write: Write, committed: Committed) => void
   /** These facts have been applied and announced. */
@@ -91,9 +91,9 @@ export type RoomHooks<View, Job, Write, Committed, Fact, Answer> = {
   fenced: (error: unknown) => void
   /** Another node owns this room: the hook must close it. */
   moved?: () => void
-  /** These jobs are done, or their senders have been told why not. */
+  /** These jobs are done, or their senders have been notified of the failure. */
   finished?: (jobs: readonly Job[]) => void
-  /** Nothing is under way: the room may be forgotten if nobody is in it. */
+  /** No work is in progress: the room may be discarded if it has no clients. */
   idle: () => void
   /** An unexpected error: the room cannot go on. */
   failed: (error: unknown) => void

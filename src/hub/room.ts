@@ -17,7 +17,7 @@ import {
 import { StallDetector } from './stall-detector.ts'
 import type { Millis } from './telling.ts'
 
-/** The room's other half, as far as the owner needs it. */
+/** The part of the room's other half that the owner needs. */
 type Listening<View, Fact> = {
   readonly view: View | null
   onFacts: (facts: readonly Fact[]) => void
@@ -158,7 +158,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     hooks.published(facts)
   }
 
-  /** Resolves when all that is queued has been done and sent. */
+  /** Resolves when all queued work has been done and sent. */
   async drain(): Promise<void> {
     this.#draining = true
     await this.#mailbox.idle()
@@ -186,7 +186,7 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     return !this.#isInvalidated && this.#deps.replica.view !== null
   }
 
-  /** Processes one batch, or fails all queued jobs. Either way they are consumed: senders are told of a failure. */
+  /** Processes one batch, or fails all queued jobs. Either way they are consumed: senders are notified of a failure. */
   async #consume(jobs: readonly (Job | Alone)[]): Promise<number> {
     this.#stall.begin()
     let done = 0

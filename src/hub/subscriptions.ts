@@ -23,7 +23,7 @@ export class Subscriptions {
     }
   }
 
-  /** Delivers a message to the subscribers that have been told `back`. */
+  /** Delivers a message to the subscribers that have received `back`. */
   heard(topic: string, message: ReceivedMessage): void {
     for (const { subscriber, state } of this.#topics.get(topic) ?? [])
       if (state === 'back') subscriber.heard(message)

@@ -17,9 +17,9 @@ export type Recent<Item extends Sized> = Pick<Tail<Item>, keyof Tail<Item>>
  * alive that it was cut from.
  */
 export class Tail<Item extends Sized> {
-  // With an object for each item V8 moves all items to its old generation, where those of a busy room pile up.
+  // With one object per item, V8 would move all items to its old generation, where a busy room's items would pile up.
   #items: Item[] = []
-  /** For each item, the position at which it ends and the time at which it came. */
+  /** For each item, its end position and its arrival time. */
   #ends: number[] = []
   #times: number[] = []
   readonly #clock: () => number
@@ -27,7 +27,7 @@ export class Tail<Item extends Sized> {
   /** The tail holds every item after this position. */
   #from: number
 
-  /** `clock`: milliseconds that never go back. `newest`: where the record ends. */
+  /** `clock`: monotonic milliseconds. `newest`: the record's end position. */
   constructor(clock: () => number, newest = 0) {
     this.#clock = clock
     this.#from = newest
@@ -80,7 +80,7 @@ export class Tail<Item extends Sized> {
     return this.#items.slice(low)
   }
 
-  /** Drops items from the oldest on for as long as `isNext` says so. */
+  /** Drops items, oldest first, while `isNext` returns true. */
   #drop(isNext: (at: number) => boolean): void {
     let dropped = 0
     for (const item of this.#items) {

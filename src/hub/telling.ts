@@ -61,5 +61,5 @@ export type Telling<Audience extends string, Word, One, Item extends Sized = str
   /** The room no longer exists. */
   | { type: 'gone' }
 
-/** What a newcomer is sent first, and from which position on it still has to read. */
+/** What a newcomer is sent first, and the position from which it still has to read. */
 export type Greeting = { frames: Buffer[]; behind: number | null }

@@ -3,7 +3,7 @@ export const isAtMost = (text: string, limit: number): boolean =>
   text.length <= limit || Array.from(text).length <= limit
 
 /**
- * Control characters but newline and tab are removed, lone surrogates replaced: PostgreSQL stores neither NUL nor
+ * Removes control characters except newline and tab, and replaces lone surrogates: PostgreSQL stores neither NUL nor
  * broken UTF-16.
  */
 export function cleanText(text: string): string {
@@ -12,8 +12,8 @@ export function cleanText(text: string): string {
 }
 
 /**
- * The characters that only say in which direction text runs (UAX #9: marks, embeddings, overrides, isolates), as a class
- * that the regular expressions of JavaScript and of PostgreSQL both understand, whatever the database's encoding is.
+ * The characters that only control text direction (UAX #9: marks, embeddings, overrides, isolates), as a class that the
+ * regular expressions of JavaScript and of PostgreSQL both understand, whatever the database's encoding is.
  */
 export const directionMarks = '[\\u061c\\u200e\\u200f\\u202a-\\u202e\\u2066-\\u2069]'
 

@@ -28,7 +28,7 @@ async function run(sql: Sql, { meeting, file }: Asked): Promise<Outcome> {
   if (found.state !== 'pending')
     return failed(`meeting ${meeting} has been opened: its agenda is changed on its page`)
   return await sql.begin(async (tx): Promise<Outcome> => {
-    // The lock makes the meeting's server write after this transaction, and so find the items.
+    // The lock makes the meeting's server write after this transaction, so that it sees the new items.
     await tx`select from plenum.assembly where meeting_id = ${meeting} for update`
     const assembly = await readAssembly(tx, meeting)
     if (!assembly) return failed(`meeting ${meeting} has no rules: "plenum rules" sets them`)
@@ -53,7 +53,7 @@ export const agendaCommand: DoorCommand<Asked> = {
   args: 'MEETING FILE',
   help: 'put the headings of a Markdown file on the agenda',
   manual:
-    'Adds an item to the agenda of a meeting for each heading of a Markdown file, with what stands under it as its text; one heading of the first level is the title of the page. The meeting has to have rules, and not to be open yet. A running server has the items within seconds.',
+    "Adds an item to a meeting's agenda for each heading of a Markdown file, with the content under the heading as its text; a single first-level heading is taken as the page's title. The meeting must have rules and must not be open yet. A running server picks up the items within seconds.",
   parse([meeting = '', file, ...rest]) {
     if (!/^[1-9]\d{0,14}$/.test(meeting) || !file || rest.length > 0)
       throw new UsageError('agenda takes MEETING (its id) and a Markdown file')

@@ -107,8 +107,8 @@ const memberOf = (text: string): MemberName => idOf(text) || text
 const rulesCommand: DoorCommand<Asked> = {
   name: 'rules',
   args: 'MEETING [FILE|PRESET]',
-  help: 'print or set the rules by which a meeting decides',
-  manual: `Prints the rules by which a meeting decides, as JSON, or sets them before it is opened: from a file, or one of the presets ${presetNames}. A running server has them within seconds.`,
+  help: "print or set a meeting's decision rules",
+  manual: `Prints a meeting's decision rules as JSON, or sets them before the meeting is opened, from a file or from one of the presets ${presetNames}. A running server picks them up within seconds.`,
   parse([meeting, from = null, ...rest]) {
     const id = idOf(meeting)
     if (id === 0 || rest.length > 0)
@@ -121,9 +121,9 @@ const rulesCommand: DoorCommand<Asked> = {
 const mandateCommand: DoorCommand<Given> = {
   name: 'mandate',
   args: 'MEETING MEMBER HOLDER|none [NOTE]',
-  help: "record that a member's vote is held by another one",
+  help: "record that a member's vote is held by another member",
   manual:
-    'Records that a member has given another one their vote, by a letter for example, or with none that they have taken it back. Members are given by their user id, or by their name as one argument.',
+    'Records that a member has given their vote to another member, for example by letter, or, with none, that they have taken it back. Specify each member by user id, or by name as a single argument.',
   parse([meeting, principal, holder, ...note]) {
     const id = idOf(meeting)
     if (id === 0 || !principal || !holder)

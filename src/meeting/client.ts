@@ -32,7 +32,7 @@ export type ClientRoom = {
   dismissed: (client: Client, word: DisconnectWord | null) => void
 }
 
-/** What the address of a connection says. */
+/** The options given in a connection's URL. */
 export type Visit = { screenKey?: string; page?: string | null; wantsNewestFirst?: boolean }
 
 const maxEarlyLength = 64 * 1024
@@ -49,7 +49,9 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   readonly isScreen: boolean
   /** The member key that a screen uses; '' for other clients. Never show or log it. */
   readonly screenKey: string
-  /** Whether its history is to begin with the newest lines. Once it has joined, it gets all that it misses. */
+  /**
+   * Whether its history starts with the newest lines. Once it has joined, it gets every line that it misses.
+   */
   wantsNewestFirst: boolean
   behind: number | null = null
   audiences: readonly Audience[] = []
@@ -80,7 +82,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     this.#page = this.format === 'stock' ? page : null
   }
 
-  /** False once the connection has ended or has been told to. */
+  /** False once the connection has ended or is being closed. */
   get open(): boolean {
     return this.#open
   }
@@ -110,13 +112,13 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     this.#room?.ended(this, how)
   }
 
-  /** Says that the command with this id was not done, or may be sent again. */
+  /** Replies that the command with this id was not executed, or may be sent again. */
   reply(rejection: Rejection, id: string | null): void {
     this.#deps.metrics.rejected(rejection.reason)
     this.socket.write([errorFrame(withPage(rejection, this.#page), id)])
   }
 
-  /** Says that the command with this id is done, and durable. */
+  /** Acknowledges that the command with this id was executed and is durable. */
   acknowledge(id: string): void {
     this.socket.write([ackFrame(id, Date.now())])
   }
@@ -142,7 +144,10 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     if (early?.overflowed) this.reply(tooFast, null)
   }
 
-  /** Ends the connection for good, with a disconnect message. `utcOffset` (seconds) is that of the record's times. */
+  /**
+   * Ends the connection permanently, with a disconnect message. `utcOffset` is the offset of the record's
+   * times, in seconds.
+   */
   disconnect(word: DisconnectWord, utcOffset: number): void {
     const [date = '', time = ''] = new Date(Date.now() + utcOffset * 1000).toISOString().split(/[T.]/)
     this.socket.write([disconnectFrame(toldText(word), { date, time })])

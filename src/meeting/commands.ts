@@ -36,7 +36,7 @@ async function list(sql: Sql): Promise<Outcome> {
 type Named = { meeting: number; member: MemberName }
 type Meeting = { id: number; name: string; state: MeetingState }
 
-/** Finds the member, by id or by name, and does `act` to them. */
+/** Finds the member by id or by name, and applies `act` to them. */
 async function toMember(
   sql: Sql,
   { meeting, member }: Named,
@@ -122,23 +122,23 @@ export const meetingCommands: readonly DoorCommand[] = [
     name: 'meetings',
     args: '',
     help: 'list meetings, their states, and who is in them',
-    manual: 'Lists the meetings on the web with their ids and states, and who is in them.',
+    manual: 'Lists the web meetings with their ids, states and attendees.',
     run: list,
   },
   onMember(
     'kick',
-    'disconnect a member, without return',
-    'Disconnects a member from a meeting, without return, as an admin of the meeting can. It takes the id of the meeting, and the id (user id) or the name of the member. A running server does it within seconds.',
+    'disconnect a member and ban them from rejoining',
+    'Disconnects a member from a meeting and bans them from rejoining, as an admin of the meeting can. It takes the id of the meeting, and the id (user id) or the name of the member. A running server applies it within seconds.',
   ),
   onMember(
     'unban',
-    'let a member enter who was kicked without return',
-    'Lets in again who was kicked without return. It takes the same.',
+    'let a kicked and banned member join again',
+    'Lets a member who was kicked and banned join again. It takes the same arguments as kick.',
   ),
   onMember(
     'admit',
-    'let a member into an open meeting who comes late',
-    "Lets a member into an open meeting who was not there when it was opened. It takes the same, and sets the member's allowrejoin on the site.",
+    'let a latecomer join an open meeting',
+    "Lets a member join an open meeting although they were not present when it was opened. It takes the same arguments as kick, and sets the member's allowrejoin on the site.",
   ),
   ...assemblyCommands,
   agendaCommand,

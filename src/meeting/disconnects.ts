@@ -1,4 +1,4 @@
-/** The messages for a permanent disconnect (meeting door spec, Who may enter). The stock page shows them. */
+/** The messages for a permanent disconnect (docs/protocol.md, Who may enter). The stock page shows them. */
 export const disconnects = {
   notAllowed: 'You are not allowed to enter this meeting',
   finished: 'This meeting is already finished and can no longer be joined.',
@@ -15,7 +15,7 @@ export type DisconnectText = (typeof disconnects)[keyof typeof disconnects]
 /** A permanent kick has the same text as any other, but its own close code. */
 export const kickedForGood = 'kicked without return' as const
 
-/** Why a connection ends for good. */
+/** The reason for a permanent disconnect. */
 export type DisconnectWord = DisconnectText | typeof kickedForGood
 
 /** The text sent for a disconnect reason, in both formats. */

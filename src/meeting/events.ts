@@ -35,14 +35,14 @@ export const meetingEvents = {
 export type MeetingEntry = EntryOf<typeof meetingEvents>
 export type Log = LogOf<MeetingEntry | ServerEntry>
 
-/** How many meetings there are of each state, how many people in them, and how many commands wait. */
+/** The numbers of meetings in each state, of their attendees, and of queued commands. */
 export type MeetingStats = {
   meetings: Readonly<Record<string, number>>
   people: Readonly<Record<'here' | 'away', number>>
   queuedCommands: number
 }
 
-/** What the meeting door counts. */
+/** The meeting door's metrics. */
 export const meetingMetrics = metricTable<MeetingEntry, MeetingStats>()({
   counters: {
     lines: { help: 'Lines stored in records', perSecond: true },

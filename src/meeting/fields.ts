@@ -6,7 +6,7 @@ import { cleanText, isAtMost } from '../hub/text.ts'
 /** The id of a member, a poll or an item. */
 export const idField = (invalid: string) => v.pipe(v.number(invalid), v.safeInteger(invalid))
 
-/** A text without the characters that are not stored. */
+/** A text, stripped of the characters that are not stored. */
 export const textField = (invalid: string) => v.pipe(v.string(invalid), v.transform(cleanText))
 
 /** Refuses longer texts; `limit` in characters. */

@@ -15,7 +15,7 @@ type HistoryDeps = Pick<MeetingRoomDeps, 'sql' | 'pages' | 'retryReading'> & {
   onRead: () => void
 }
 
-/** Earlier lines of all meetings take one connection at most: commits and entries need the others. */
+/** Reading earlier lines uses at most one connection for all meetings: commits and joins need the others. */
 const inTurn = pLimit(1)
 
 /** Reads a meeting's stored lines for its clients, a page at a time. Both methods reject with the database's errors. */
@@ -33,7 +33,7 @@ export class History {
   async next(client: Client, after: number, upTo: number): Promise<Page> {
     if (client.wantsNewestFirst && upTo > 0) {
       const { frame } = await this.#read(client, { after, upTo, from: 'newest' })
-      // An entry ends with `messages`.
+      // A join always ends with a `messages` frame.
       return { frame: Buffer.concat([frame, messagesFrame('')]), last: upTo, full: false }
     }
     const end = after < upTo ? upTo : (this.#deps.view()?.lastLine.id ?? upTo)
@@ -42,7 +42,7 @@ export class History {
 
   /** The frame with the last lines before id `before`. */
   async earlier(client: Client, before: number): Promise<Buffer> {
-    // Beyond the meeting's last line there are only those of other meetings, which the query might read through.
+    // Ids beyond the meeting's last line belong to other meetings, and the query might scan them all.
     const upTo = Math.min(before - 1, this.#deps.view()?.lastLine.id ?? 0)
     return (await this.#read(client, { after: 0, upTo, from: 'aligned' })).frame
   }

@@ -1,6 +1,6 @@
 import type { InLanguages } from '../edge/notice.ts'
 
-/** What the home page tells somebody who has come without their link. */
+/** The home page's text for visitors who arrive without their link. */
 export const home: InLanguages = {
   en: [
     'General assemblies are held here',

@@ -40,7 +40,7 @@ export type HubDeps = {
 
 type StatusPerson = { uid: number; name: string; admin: boolean; remote: string }
 
-/** What pgeu-system's status page reads of one meeting. */
+/** One meeting's data for pgeu-system's status page. */
 export type MeetingStatus = {
   id: number
   state: MeetingState
@@ -60,7 +60,7 @@ export type MeetingOverview = {
   banned: number[]
 }
 
-/** The meetings of this process by id, while it is the one that serves them. */
+/** This process's meetings by id, for as long as it serves them. */
 export class MeetingHub {
   readonly #deps: HubDeps
   readonly #rooms = new Registry<number, MeetingRoom>((id, forget) => this.#newRoom(id, forget))
@@ -73,7 +73,10 @@ export class MeetingHub {
   #zone: Zone = { timezone: 'UTC', utcOffset: 0 }
   #closed = false
 
-  /** `epoch` is the lease's (see `Lease`): writes name it, so that they fail once another process has taken over. */
+  /**
+   * `epoch` is the lease's (see `Lease`). Writes carry it, so that they fail once another process has taken
+   * over.
+   */
   constructor(epoch: string, deps: HubDeps) {
     this.#epoch = epoch
     this.#deps = deps
@@ -102,7 +105,7 @@ export class MeetingHub {
     })
   }
 
-  /** Resolves when the meetings that were under way have their rooms again. */
+  /** Resolves when the rooms of the meetings that were in progress have been reopened. */
   get ready(): Promise<void> {
     return this.#poller.ready
   }
@@ -161,7 +164,7 @@ export class MeetingHub {
     })
   }
 
-  /** How many meetings there are of each state, how many people in them, and how many commands wait. */
+  /** The numbers of meetings in each state, of their attendees, and of queued commands. */
   stats(): {
     meetings: Record<MeetingState, number>
     people: { here: number; away: number }

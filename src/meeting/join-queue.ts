@@ -112,7 +112,7 @@ export class JoinQueue {
     this.#looking = false
   }
 
-  /** Waits for more requests, and goes on waiting during a storm: each run of joins costs a write to everybody who is in. */
+  /** Waits for more requests, and keeps waiting during a storm: each batch of joins costs a write to every attendee. */
   async #gather(): Promise<void> {
     for (let waitedMs = 0; waitedMs < maxGatherMs; waitedMs += lookUpEveryMs) {
       const before = this.#waiting.length
@@ -122,8 +122,8 @@ export class JoinQueue {
   }
 
   /**
-   * Joins a batch. Requests for the same meeting that arrive meanwhile, and for as long again, form the next batch: a
-   * thousand simultaneous joins then need only a few announcements.
+   * Joins a batch. Requests for the same meeting that arrive while it runs, or within the same time again
+   * afterwards, form the next batch: a thousand simultaneous joins then need only a few announcements.
    */
   #join(meeting: number, joining: readonly Joining[]): void {
     const begun = this.#deps.clock()

@@ -29,7 +29,7 @@ export type ListedMeeting = {
   people: { id: MemberId; name: string; admin: boolean }[]
 }
 
-/** How many meetings that are over are listed. */
+/** The number of finished meetings to list. */
 const closedListed = 10
 
 /** Lists unfinished web meetings and the most recent finished ones, each with its attendees. */
@@ -56,7 +56,7 @@ export async function listMeetings(sql: Sql): Promise<ListedMeeting[]> {
   }))
 }
 
-/** A meeting on the web; null where there is none of that id. */
+/** Finds a web meeting; null if there is none with that id. */
 export async function findMeeting(
   sql: Sql,
   meeting: number,

@@ -25,7 +25,7 @@ type MeetingReplica = Replica<Meeting, Fact, Audience, DisconnectWord, Client>
 /** Minimum grace period in a cluster: after a takeover, other nodes need time to report their clients. */
 export const minGraceMs = 5000
 
-/** How often a poll whose time is up looks whether its last votes have come. */
+/** How often a poll past its deadline checks whether its last votes have arrived. */
 const heldMs = 100
 
 /** A meeting's room name, unique across all doors. */
@@ -121,8 +121,8 @@ function lost(view: Meeting, node: number, isGone: (subscriber: number) => boole
 }
 
 /**
- * Reconciles this node's clients with the owner's view: rejoins those that it takes for away, reports those that are
- * gone, and ends those that have since connected elsewhere.
+ * Reconciles this node's clients with the owner's view: rejoins those that the owner considers away, reports
+ * those that are gone, and ends those that have since connected elsewhere.
  */
 export function missing(
   view: Meeting,

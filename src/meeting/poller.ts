@@ -38,8 +38,8 @@ type PollerDeps = {
 }
 
 /**
- * Polls every `pollMs` for pgeu-system's changes and passes them to the rooms (meeting door spec, The
- * poller). It also opens rooms for active meetings that have none.
+ * Polls every `pollMs` for pgeu-system's changes and passes them to the rooms (docs/protocol.md, Presence).
+ * It also opens rooms for active meetings that have none.
  */
 export class Poller {
   readonly #deps: PollerDeps
@@ -77,10 +77,13 @@ export class Poller {
     this.#timer = setTimeout(() => void this.#look().then(() => this.#goOn()), wait)
   }
 
-  /** A connection's first load of a meeting takes PostgreSQL 20 ms to prepare, for which a takeover should not wait. */
+  /**
+   * PostgreSQL needs 20 ms to prepare a connection's first load of a meeting. A takeover should not have to
+   * wait for that.
+   */
   async #prepareTakeover(): Promise<void> {
     const { sql, nodes } = this.#deps
-    // The next poll reports a database that is away, and a real load one that refuses.
+    // Errors are ignored: the next poll reports an outage, and a real load reports a refusal.
     if (nodes && !this.#closed && !this.failing) await readMeeting(sql, noMeeting).catch(() => undefined)
   }
 
@@ -135,13 +138,14 @@ export class Poller {
     return { ...(looks.at(-1) as SiteLook), reports: looks.flatMap(({ reports }) => reports) }
   }
 
-  /** Tells the meetings that other nodes own where their records end. */
+  /** Passes the end of the record to each room whose meeting another node owns. */
   async #followRecords(): Promise<void> {
     const { sql, retry, rooms } = this.#deps
     const followed = Array.from(rooms()).flatMap(([id, { isOwner }]) => (isOwner ? [] : [id]))
     const look = async (part: readonly number[]): Promise<void> => {
       const ends = await retry(() => readRecordEnds(sql, part))
-      // They catch up in turn, so that a lost bus does not take the pool from the meetings that are owned here.
+      // They catch up one at a time, so that a bus outage does not exhaust the pool for the meetings owned
+      // here.
       for (const [id, end] of ends) await rooms().get(id)?.followRecord(end)
     }
     await runInBatches(followed, look, (id, error) => this.#notFollowed(id, error))

@@ -153,8 +153,9 @@ export const isQuestion = (command: { type: string }): command is Question =>
 export type Request = { id: string | null; command: Command | V1Command | Question | Rejection | null }
 
 /**
- * Parses one text frame of a member (meeting door spec, What the client may say). An invalid admin command carries its
- * rejection inside, so that permission is checked first. `isV1`: whether the client speaks `plenum.v1`.
+ * Parses one text frame from a member (docs/protocol.md, What the client may say). An invalid admin command
+ * carries its rejection inside, so that permission is checked first. `isV1`: whether the client speaks
+ * `plenum.v1`.
  */
 export function parseRequest(text: string, isV1: boolean): Request {
   const json = parseObject(text)
@@ -248,7 +249,7 @@ export const errorFrame = ({ text, again }: Rejection, id: string | null): Buffe
 /** `now` is wall-clock time in milliseconds. */
 export const ackFrame = (id: string, now: number): Buffer => eventFrame('ack', { id, now })
 
-/** A line of the record as the data of a `message`, or one of those of `messages`. */
+/** Encodes a record line as the data of a `message`, or as one element of `messages`. */
 export const encodeLine = (line: MessageData): string => JSON.stringify(line)
 
 const messageText = (line: string): string => `{"type":"message","data":${line}}`
@@ -264,7 +265,7 @@ export function messageFrames(lines: readonly string[]): readonly Buffer[] {
   return framed.frames
 }
 
-/** `lines`: encoded, with commas between them. */
+/** `lines` are encoded and comma-separated. */
 export const messagesFrame = (lines: string): Buffer => textFrame(`{"type":"messages","data":[${lines}]}`)
 
 /** `lines` as for `messagesFrame`; `more`: whether there may be still earlier ones. */
@@ -288,7 +289,7 @@ export type Present = { count: number; people: (Person & { proxy?: string })[] }
 
 export const presentFrame = (present: Present): Buffer => eventFrame('present', present)
 
-/** For an admin who has asked who is missing. */
+/** The reply to an admin who asked who is absent. */
 export const absentFrame = (absent: Absent): Buffer => eventFrame('absent', absent)
 
 export function statusFrame(meeting: Meeting): Buffer {

@@ -33,7 +33,10 @@ export class Questions {
   #absent: Promise<Absent> | null = null
   /** Searches run one at a time, because each scans the whole list. */
   readonly #searches = pLimit(1)
-  /** The clients for whom earlier lines are being read: one page each, so that nobody fills the readers' queue. */
+  /**
+   * The clients for which earlier lines are being read. Each gets one page at a time, so that nobody fills
+   * the read queue.
+   */
   readonly #reading = new Set<Client>()
 
   constructor(queries: Queries) {
@@ -54,7 +57,7 @@ export class Questions {
       client.socket.write([frame])
       if (id !== null) client.acknowledge(id)
     } catch (error) {
-      // The poller says in the log when the database does not answer.
+      // The poller already logs database outages.
       if (isSchemaFault(error)) this.#queries.failed(error)
       if (client.open) client.reply(isRefused(error) ? reject(explainRefusal(error)) : unavailable, id)
     }

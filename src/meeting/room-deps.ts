@@ -8,13 +8,13 @@ import type { Timing } from './rules/batch.ts'
 import type { StoreDeps } from './store/meeting-store.ts'
 import type { Zone } from './store/site.ts'
 
-/** What the room of a meeting needs of its process. */
+/** What a meeting's room needs from its process. */
 export type MeetingRoomDeps = Timing &
   Pick<MeetingConfig, 'crowd' | 'signer' | 'publicUrl'> &
   Pick<StoreDeps, 'sql' | 'retry' | 'epoch' | 'clock' | 'together'> & {
     /** Retries reads of the record; shared by all rooms. */
     retryReading: Retry
-    /** The nodes that serve meetings together; null where this process serves all of them. */
+    /** The nodes that serve meetings together; null if this process serves all of them. */
     nodes: Nodes | null
     ratePerSecond: () => number
     version: string
@@ -25,7 +25,7 @@ export type MeetingRoomDeps = Timing &
     pages: PageCache
     /** A write was refused because another process serves the meetings. */
     onFenced: () => void
-    /** Nobody is here and nothing is under way: the room may be forgotten. */
+    /** The room is empty and has no work in progress, so it may be discarded. */
     onIdle: () => void
     /** The room has closed because of a bug, and its connections are gone. */
     onFailed: () => void

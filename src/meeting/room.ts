@@ -113,7 +113,7 @@ export class MeetingRoom implements ClientRoom {
     return this.#replica.view
   }
 
-  /** How many jobs wait. */
+  /** The number of queued jobs. */
   get queued(): number {
     return this.#room.queued
   }
@@ -182,7 +182,7 @@ export class MeetingRoom implements ClientRoom {
     this.#room.push(nodes ? markInTime(job, this.view, clock) : job)
   }
 
-  /** Brings the view in line with `report`, which was asked for when the room was at `revision`. */
+  /** Syncs the view with `report`, which was requested when the room was at `revision`. */
   followSite({ site, fingerprint }: SiteReport, revision: number): void {
     this.#room.push({ type: 'site', site, fingerprint, revision })
   }
@@ -207,7 +207,7 @@ export class MeetingRoom implements ClientRoom {
     this.#room.wake()
   }
 
-  /** Takes no more commands, and resolves when all that is queued has been done and sent. */
+  /** Stops accepting commands, and resolves when all queued work has been done and sent. */
   async drain(): Promise<void> {
     await this.#room.drain()
   }

@@ -88,7 +88,7 @@ const migrations: Migrations = {
     done_at timestamptz not null default now(),
     primary key (meeting_id, member_id, id)
   )`,
-  // The site's ids may be bigint. A process of an older version goes on with the functions that it knows.
+  // The site's ids may be bigint. A process running an older version keeps using the functions that it knows.
   7: `
   alter table plenum.attendance alter meeting_id type bigint, alter member_id type bigint;
   alter table plenum.ban alter meeting_id type bigint, alter member_id type bigint, alter banned_by type bigint;

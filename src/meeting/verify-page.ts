@@ -11,7 +11,10 @@ const brand = new RegExp(
     String.raw`<script type="application/json" id="brand">[^<]*</script>\n(?=</head>\n<body>)`,
 )
 
-/** A page names each script that it may load by 132 bits of its SHA-256 (build-pages.js): so the page's hash covers them. */
+/**
+ * A page names each script that it may load by 132 bits of the script's SHA-256 (build-pages.js), so the
+ * page's hash covers them.
+ */
 const partName = /"([a-z]+-([\w-]{22})\.js)"/g
 
 async function download(url: URL): Promise<Buffer> {
@@ -20,7 +23,10 @@ async function download(url: URL): Promise<Buffer> {
   return Buffer.from(await answer.arrayBuffer())
 }
 
-/** Compares the meeting page at `url`, and the scripts that it loads, with a release's SHA-256. It throws where one cannot be had. */
+/**
+ * Compares the meeting page at `url`, and the scripts that it loads, with a release's SHA-256. Throws if a
+ * download fails.
+ */
 export async function checkPage(url: URL, expected: string): Promise<{ ok: boolean; text: string }[]> {
   const [folder] = /^.*\/meeting\/\d+\//.exec(url.pathname) ?? []
   if (folder === undefined) throw new Error('this is not the address of a meeting')

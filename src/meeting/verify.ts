@@ -9,7 +9,7 @@ import { checkBallots, type Checked } from './ballot/published.ts'
 import { checkMinutes } from './minutes/verify.ts'
 import { checkPage } from './verify-page.ts'
 
-/** The build gives the SHA-256 of its own meeting page. */
+/** Set by the build: the SHA-256 of its own meeting page. */
 declare const PLENUM_PAGE_HASH: string
 
 /** With `page`, `file` is the address of a meeting. */
@@ -97,7 +97,7 @@ export const verifyCommand: LocalCommand<Input> = {
   args: 'FILE',
   help: 'check minutes, or the ballots of a secret vote',
   manual:
-    'Checks the minutes of an assembly (minutes.json): the record that was sealed, signatures, numbers and results; or the published ballots of a secret vote, and counts them anew; - reads them from standard input. A line is printed for each check. With --digest DIGEST it also says what that digest is of, which somebody has kept, and with --code CODE how the ballot with that code is counted; with --json all of it is JSON. With --page URL in place of FILE it compares the meeting page that this machine is served there, and the scripts that it loads, with those of this release, or of the one whose SHA-256 --digest gives. It ends with 0 if everything is right, 1 if something is not, and 2 if there is nothing that it can check. It takes no other flags, and needs neither settings nor a database.',
+    'Checks the minutes of an assembly (minutes.json): the sealed record, signatures, numbers and results. Given the published ballots of a secret vote, it checks and recounts them. If FILE is -, it reads standard input. It prints a line for each check. With --digest DIGEST, a digest that somebody has kept, it also reports what that digest covers; with --code CODE it reports how the ballot with that code is counted; with --json all output is JSON. With --page URL instead of FILE, it fetches the meeting page from that URL, along with the scripts that the page loads, and compares them with this release, or with the release whose SHA-256 is given by --digest. It exits with 0 if everything is correct, 1 if something is not, and 2 if there is nothing that it can check. It takes no other flags, and needs neither settings nor a database.',
   parse,
   async run(input, { read, cannotRead }) {
     const { file, json } = input

@@ -7,13 +7,16 @@ import { etag } from 'hono/etag'
 import { type Brand, brandOf, brandStyle } from '../edge/brand.ts'
 import { documentHeaders, privateHeaders } from '../edge/document.ts'
 
-/** What build-pages.js makes of each page of `client/`; `tag` is of the document's bytes, `brotli` is Brotli of them, in Base64. */
+/**
+ * The output of build-pages.js for each page in `client/`. `tag` is derived from the document's bytes, and `brotli`
+ * holds them Brotli-compressed, in Base64.
+ */
 type BuiltPage = { policy: string; tag: string; brotli: string }
 
-/** By the folders of `client/` that have a main.tsx. */
+/** Keyed by the folders of `client/` that have a main.tsx. */
 declare const PLENUM_PAGES: Readonly<Record<string, BuiltPage>>
 
-/** By the folders of `client/` that have a module for applications. */
+/** Keyed by the folders of `client/` that have a module for applications. */
 declare const PLENUM_MODULES: Readonly<Record<string, { script: string; types: string }>>
 
 /** The lazily loaded parts of pages, in Brotli like the pages, by file name. Each name contains a content hash. */
@@ -32,7 +35,7 @@ export function serveModule(name: string): Hono {
     'cross-origin-resource-policy': 'cross-origin',
   }
   const app = new Hono()
-  // Other routes share the prefix, and their answers are not to be copied and hashed.
+  // Other routes share the prefix, and their responses must not be copied and hashed.
   app.get('/client.js', etag(), (c) =>
     c.body(script, 200, {
       ...headers,
@@ -46,7 +49,7 @@ export function serveModule(name: string): Hono {
   return app
 }
 
-/** The page for the operator: to be served where status and health are. */
+/** The operator's page. Serve it alongside the status and health routes. */
 export function statusPageRoutes(): Hono {
   const app = new Hono()
   app.get('/status', servePage('status'))
@@ -56,12 +59,12 @@ export function statusPageRoutes(): Hono {
 type Encoding = 'br' | 'gzip' | 'identity'
 type Bytes = Uint8Array<ArrayBuffer>
 
-/** A text by its encodings, each of which is made when it is asked for first. */
+/** A text in each of its encodings, which are created on first use. */
 type Text = Readonly<Record<Encoding, () => Promise<Bytes>>>
 
 type Page = { policy: string; tag: string; text: Text }
 
-/** Serves a built page, of which there is one document for everyone, by the name of its folder. */
+/** Serves a built page, given its folder's name. Everyone gets the same document. */
 export function servePage(name: string): (c: Context) => Promise<Response> {
   const own = builtPage(name)
   const branded = new WeakMap<Brand, () => Promise<Page>>()
@@ -77,18 +80,18 @@ export function servePage(name: string): (c: Context) => Promise<Response> {
     const encoding = chooseEncoding(c.req.header('accept-encoding') ?? '')
     const headers = {
       ...documentHeaders(policy),
-      // Asked for each time, and mostly answered by 304: a new build is there at the next reload.
+      // Revalidated on each request, mostly with a 304, so that a new build takes effect at the next reload.
       'cache-control': 'no-cache',
       vary: 'accept-encoding',
       etag: `"${tag}-${encoding}"`,
     }
-    // Any encoding's will do: it is the same document.
+    // The tag of any encoding will do: it is the same document.
     if (c.req.header('if-none-match')?.includes(`"${tag}-`)) return c.body(null, 304, headers)
     return await send(c, text, encoding, headers)
   }
 }
 
-/** Serves what pages load once they need it: finds it by the name of its file, null where there is none. */
+/** Serves the lazily loaded parts of pages by file name. Returns null if there is no such part. */
 export function serveParts(): (c: Context, file: string) => Promise<Response> | null {
   const opened = new Map<string, Text>()
   return function part(c, file) {
@@ -98,7 +101,7 @@ export function serveParts(): (c: Context, file: string) => Promise<Response> | 
     opened.set(file, text)
     return send(c, text, chooseEncoding(c.req.header('accept-encoding') ?? ''), {
       'content-type': 'text/javascript; charset=utf-8',
-      // Another build has another name.
+      // A new build has a new file name.
       'cache-control': 'public, max-age=31536000, immutable',
       vary: 'accept-encoding',
       ...privateHeaders,
@@ -136,7 +139,10 @@ function openText(brotli: string): Text {
   return { br, identity, gzip: gzipped(identity) }
 }
 
-/** Browsers take Brotli over TLS alone: this is for others, and for those who try it on their own machine. */
+/**
+ * Browsers accept Brotli only over TLS, so gzip is for other clients and for people who try Plenum on their own
+ * machine.
+ */
 const gzipped = (plain: () => Promise<Bytes>): (() => Promise<Bytes>) =>
   keep(async () => Uint8Array.from(await compress.gzip(await plain(), { level: 9 })))
 
@@ -152,8 +158,8 @@ function keep<T>(make: () => Promise<T>): () => Promise<T> {
 }
 
 /**
- * The page with a brand: its colors as a style element more, its name and logo as data for the page's script
- * (client/kit/brand.tsx). It is compressed once, beside the event loop.
+ * Adds a brand to the page: its colors as an extra style element, and its name and logo as data for the page's script
+ * (client/kit/brand.tsx). The result is compressed once, off the event loop.
  */
 async function brandPage(own: Page, brand: Brand): Promise<Page> {
   const style = brandStyle(brand)
@@ -179,7 +185,7 @@ async function brandPage(own: Page, brand: Brand): Promise<Page> {
   }
 }
 
-/** The smallest body that an Accept-Encoding takes (RFC 9110, 12.5.3). */
+/** Chooses the smallest encoding that Accept-Encoding allows (RFC 9110, 12.5.3). */
 export function chooseEncoding(accepted: string): Encoding {
   const weights = new Map(
     accepted.split(',').map((item) => {

@@ -20,7 +20,7 @@ export type Identity = Key &
     /** The names that they may watch, and link with; a trailing * is a wildcard. */
     watch: readonly string[]
     links: readonly string[]
-    /** When the credential ends, in Unix milliseconds. */
+    /** When the credential expires, in Unix milliseconds. */
     expiresAt: number
     /** The digest by which a second tab with the same credential is recognized; null if it vouches for no other tab. */
     credential: string | null
@@ -42,15 +42,15 @@ const everybody: readonly string[] = ['*']
 const nobody: readonly string[] = []
 
 /**
- * A crowd is accepted a few connections at a time, and each few would cost three queries. Those that are gathered for
- * the first query share the later ones too. Whoever comes alone does not wait.
+ * A burst of connections is accepted a few at a time, and each group would cost three queries. Connections that are
+ * batched for the first query share the later ones too. A single connection is not delayed.
  */
 const gathering = <Question, Answer>(
   ask: (questions: readonly Question[]) => Promise<readonly Answer[]>,
 ): Batcher<Question, Answer> => new Batcher(ask, maxBatch, 1, gatherMs)
 
 /**
- * Authenticates clients by JWT or session cookie. An endpoint that is here vouches for further tabs of its device,
+ * Authenticates clients by JWT or session cookie. An endpoint on this node vouches for further tabs of its device,
  * without the database: whatever revokes their credential ends that endpoint too.
  */
 export class Access {
@@ -61,7 +61,7 @@ export class Access {
   readonly #endpoints: Endpoints
   /** The value of `logouts` at each user's last logout. */
   readonly #loggedOut = new LRUCache<string, number>({ max: maxLogouts })
-  /** How many logouts this node has heard of. */
+  /** The number of logouts that this node has been notified of. */
   logouts = 0
 
   private constructor(sql: Sql, endpoints: Endpoints, options: Options, verify: Verify) {
@@ -102,7 +102,7 @@ export class Access {
     return visit.session === null ? Promise.resolve(null) : this.#bySession(visit.session, hello.domestic)
   }
 
-  /** Notes a logout, which the answers of queries that are under way may lack. */
+  /** Records a logout, which the results of queries in progress may not include. */
   noteLogout(domain: string, user: string): void {
     this.#loggedOut.set(nameOf({ domain, user }), ++this.logouts)
   }
@@ -118,7 +118,7 @@ export class Access {
   }
 
   async #byToken(token: string, client: string | null): Promise<Identity | null> {
-    // The device is part of it, because a logout may be for one device.
+    // The device is part of the digest, because a logout may be for one device.
     const credential = hashOf(`${client ?? ''}\0${token}`)
     // A published key can be withdrawn, so its signatures are checked each time.
     const known = this.#options.tokenKey?.type !== 'published' && this.#known(credential)
@@ -152,7 +152,7 @@ export class Access {
       domestic: isProven,
       ...rights,
       expiresAt: Date.now() + leftMs,
-      // A replaced token ends sooner than its connection does.
+      // A replaced token expires before its connection does.
       credential: session.isReplaced ? null : credential,
       session: id,
       issuedAt: 0,
@@ -190,12 +190,12 @@ export class Access {
 export const sessionCredential = (hash: string, proofHash: string | null): string =>
   `${hash} ${proofHash ?? ''}`
 
-/** Whether each logout that revokes the JWT of `coming` also revokes that of `present`, who is the same user. */
+/** Whether each logout that revokes the JWT of `coming` also revokes the JWT of `present`, who is the same user. */
 const vouches = (present: Identity, coming: Identity): boolean =>
   present.credential !== null &&
   present.session === null &&
   present.client === coming.client &&
-  // Within one second, a whole `iat` outlasts one with a fraction.
+  // Within the same second, an integer `iat` outlasts a fractional one.
   (coming.issuedAt === present.issuedAt || Math.floor(coming.issuedAt) > present.issuedAt)
 
 /** Whether one of `patterns` allows `user`. */

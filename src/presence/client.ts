@@ -64,7 +64,7 @@ export class Client implements PresenceClient, Watcher {
     this.#timer = setTimeout(() => (this.#greeted ? this.cut() : this.end('unreadable')), helloWithinMs)
   }
 
-  /** False once the connection has ended or has been told to. */
+  /** False once the connection has ended or is closing. */
   get open(): boolean {
     return this.#open
   }
@@ -144,7 +144,7 @@ export class Client implements PresenceClient, Watcher {
     this.#changedAt = seq
   }
 
-  /** Says why, and ends the connection. */
+  /** Sends the reason and ends the connection. */
   end(reason: ByeReason): void {
     if (!this.#open) return
     this.wire.end(this.socket, reason)

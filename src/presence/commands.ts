@@ -19,7 +19,7 @@ export type Hello = Readonly<{
   type: 'hello'
   /** A JWT; null to use the upgrade request's credentials. */
   token: string | null
-  /** The device, where the credential does not name it. */
+  /** The device, if the credential does not name it. */
   client: string | null
   /** Proves that the page can read the cookie `domestic` of its own origin. */
   domestic: string | null

@@ -21,7 +21,7 @@ const nodeBytes = 4
 /** One buffer serves all new sids. */
 const bytes = Buffer.alloc(21)
 
-/** A new id of a connection to the node with this number: 28 characters of Base64url. */
+/** Creates a connection id for the node with this number: 28 characters of Base64url. */
 export function newSid(node: number): string {
   bytes.writeUInt32BE(node)
   // 122 random bits. randomUUID caches entropy; randomBytes fetches it on every call.
@@ -242,7 +242,7 @@ export class Endpoints {
     if (credential !== null) this.#byCredential.set(credential, ofUser)
   }
 
-  /** Gives an endpoint another credential of the same user. */
+  /** Switches an endpoint to another credential of the same user. */
   identify(endpoint: Endpoint, identity: Identity): void {
     const { credential } = endpoint.identity
     endpoint.identity = identity
@@ -271,7 +271,7 @@ export class Endpoints {
     return null
   }
 
-  /** Returns whether it was there. */
+  /** Returns whether the endpoint was present. */
   delete(endpoint: Endpoint): boolean {
     const name = nameOf(endpoint.identity)
     const known = this.#byUser.get(name)

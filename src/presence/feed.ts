@@ -15,7 +15,7 @@ export type LogReaderDeps = Readonly<{
   onError: (error: unknown) => void
 }>
 
-/** Follows the log of a domain from one event on. */
+/** Follows a domain's log from a given event. */
 export class LogReader {
   readonly #deps: LogReaderDeps
   #at: number
@@ -70,7 +70,7 @@ export class LogReader {
         const events = await read(domain, this.#at)
         if (events.length === 0) continue
         this.#take(events)
-        // There may be more than is read at once.
+        // There may be more events than one read returns.
         this.#isAsked = true
       }
     } catch (error) {

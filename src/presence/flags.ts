@@ -32,7 +32,7 @@ export type PresenceConfig = Readonly<{
   pingMs: number
   /** The name of the session's cookie. */
   cookie: string
-  /** Whether to accept pages that do not prove to be of the session's own origin. */
+  /** Whether to accept pages that do not prove that they are from the session's own origin. */
   foreign: boolean
   /** Null if JWTs are not accepted. */
   tokenKey: TokenKey | null
@@ -58,16 +58,16 @@ const maxDays = 3650
 const flags = {
   presence: flag({
     ...onOff,
-    help: 'serve presence too, at /ws/presence: who is online, events to people, links between browsers',
+    help: 'also serve presence, at /ws/presence: who is online, events for users, links between browsers',
     meaning:
-      'Serve presence too, at `/ws/presence`: who is online, events to people, links between browsers ([presence.md](presence.md))',
+      'Also serve presence, at `/ws/presence`: who is online, events for users, and links between browsers ([presence.md](presence.md))',
   }),
   'presence-domain': flag({
     value: 'NAME',
     default: 'default',
-    help: 'domain of those whose credential names none',
+    help: 'domain for users whose credential does not name one',
     meaning:
-      'The domain of people whose credential names none. People of different domains know nothing of each other',
+      'The domain for users whose credential does not name one. Users in different domains cannot see each other',
     takes: `a name of at most ${maxNameBytes} bytes`,
     parse(text) {
       if (text === '' || Buffer.byteLength(text) > maxNameBytes || text.includes('\0'))
@@ -78,19 +78,19 @@ const flags = {
   'presence-grace': flag({
     ...seconds(0),
     default: '5',
-    help: 'how long a connection may be lost before it counts as gone',
-    meaning: 'How long a connection may be lost before it counts as gone. 0: at once',
+    help: 'how long a client may be disconnected before it counts as gone',
+    meaning: 'How long a client may be disconnected before it counts as gone; 0 means immediately',
   }),
   'presence-ping': flag({
     ...seconds(1),
     default: '10',
-    help: 'time between two pings, as for -ping',
-    meaning: 'Time between two pings to those who are present, as for `-ping`',
+    help: 'interval between pings, as for -ping',
+    meaning: 'Interval between pings to presence clients, as for `-ping`',
   }),
   'presence-cookie': flag({
     value: 'NAME',
     default: 'session',
-    help: "name of the sessions' cookie",
+    help: 'name of the session cookie',
     meaning: "Name of the cookie that holds a session's token",
     takes: 'a name of a cookie',
     parse(text) {
@@ -100,15 +100,15 @@ const flags = {
   }),
   'presence-foreign': flag({
     ...onOff,
-    help: "let in pages, by the session's cookie, that do not prove to be of its own origin",
+    help: 'accept the session cookie from pages that do not prove they are from its origin',
     meaning:
-      "Let in pages, by the session's cookie, that do not prove that they can read the cookie `domestic`. Applications see `domestic: false`",
+      'Accept the session cookie even from pages that do not prove that they can read the cookie `domestic`. Applications see `domestic: false`',
   }),
   'presence-jwtkey': flag({
     ...contents,
-    help: 'key that JWTs are signed with: an Ed25519 public key in PEM (EdDSA), or a secret (HS256)',
+    help: 'key for verifying JWTs: an Ed25519 public key in PEM (EdDSA), or a secret (HS256)',
     meaning:
-      'A file with the key that JWTs are signed with: a public key of Ed25519 in PEM for EdDSA, or a secret for HS256, as text of 32 bytes at least without the newline at its end',
+      'A file with the key for verifying JWTs: an Ed25519 public key in PEM for EdDSA, or a secret for HS256. The secret is text of at least 32 bytes, not counting the trailing newline',
     takes: `a file with a public key of Ed25519 in PEM, or a secret of ${minSecretLength} bytes at least`,
     parse(text, context): TokenKey | null {
       const key = contents.parse(text, context)
@@ -117,22 +117,22 @@ const flags = {
   }),
   'presence-jwks': flag({
     ...calledUrl,
-    help: 'where the public keys are published that JWTs are signed with (EdDSA, ES256, RS256)',
-    meaning: 'Where the public keys are published (JWKS) that JWTs are signed with: EdDSA, ES256 and RS256',
+    help: 'URL of the public keys for verifying JWTs (EdDSA, ES256, RS256)',
+    meaning: 'The URL of the public keys (JWKS) for verifying JWTs: EdDSA, ES256 and RS256',
   }),
   'presence-audience': flag({
     value: 'NAME',
     default: '',
-    help: 'whom JWTs have to be for (aud)',
-    meaning: 'Whom JWTs have to be for, by their claim `aud`',
+    help: 'audience that JWTs must name (aud)',
+    meaning: 'The audience that JWTs must name in their `aud` claim',
     takes: 'a name',
     parse: (text) => text || null,
   }),
   'presence-keys': flag({
     ...contents,
-    help: 'who may use the HTTP API: a file with lines of name:secret or name:secret:domain',
+    help: 'file with keys for the HTTP API, one name:secret or name:secret:domain per line',
     meaning:
-      'A file with the keys of applications that may use the HTTP API, a line each: `name:secret`, or `name:secret:domain` for one that reaches no other domain. Without it there is no API',
+      'A file with the keys of the applications that may use the HTTP API, one per line: `name:secret`, or `name:secret:domain` for a key that is restricted to one domain. Without it the API is disabled',
     takes: `a file with lines of name:secret or name:secret:domain, with secrets of ${minSecretLength} characters at least`,
     parse: (text, context) => readApiKeys(contents.parse(text, context) ?? ''),
   }),
@@ -145,36 +145,37 @@ const flags = {
     ...oneOf(['none', 'all']),
     value: 'WHOM',
     default: 'none',
-    help: 'who may be watched by those whose JWT does not say: none or all',
-    meaning: 'Of whom people may hear when they come and go, where their JWT does not say: `none` or `all`',
+    help: 'whom users may watch if their JWT does not specify it: none or all',
+    meaning:
+      'Whom users may watch coming online and going offline, if their JWT does not specify it: `none` or `all`',
   }),
   'presence-links': flag({
     ...oneOf(['none', 'any']),
     value: 'WITH',
     default: 'none',
-    help: 'with whom pages may ask for a link where no hook and no JWT says: none or any',
-    meaning: 'With whom pages may ask for a link, where no hook and no JWT says: `none` or `any`',
+    help: 'whom pages may request a link with if neither a hook nor a JWT decides: none or any',
+    meaning: 'Whom pages may request a link with, if neither a hook nor a JWT decides: `none` or `any`',
   }),
   'presence-peer-hook': flag({
     ...calledUrl,
-    help: 'what is asked with whom a page may have a link',
-    meaning: 'What is asked with whom a page may have a link',
+    help: 'URL to call to decide whom a page may link with',
+    meaning: 'The URL to call to decide whom a page may link with',
   }),
   'presence-connect-hook': flag({
     ...calledUrl,
-    help: 'what is asked for the first events of each new connection',
-    meaning: 'What is asked for the first events of each new connection',
+    help: 'URL to call for the initial events of each new connection',
+    meaning: 'The URL to call for the initial events of each new connection',
   }),
   'presence-webhook': flag({
     ...calledUrl,
-    help: 'what is told who comes and goes',
-    meaning: 'What is told who comes and goes, in order',
+    help: 'URL to notify when users come online or go offline',
+    meaning: 'The URL to notify, in order, when users come online or go offline',
   }),
   'presence-webhook-secret': flag({
     ...contents,
-    help: 'file with the secret by which all calls to the application are signed',
+    help: 'file with the secret for signing all calls to the application',
     meaning:
-      'A file with the secret by which all calls to the application are signed, as text of 32 bytes at least without the newline at its end',
+      'A file with the secret for signing all calls to the application. The secret is text of at least 32 bytes, not counting the trailing newline',
     takes: `a file with a secret of ${minSecretLength} bytes at least`,
     parse(text, context) {
       const secret = trimEnd(contents.parse(text, context) ?? '')
@@ -184,14 +185,14 @@ const flags = {
   }),
   'presence-actions': flag({
     ...calledUrl,
-    help: 'where what pages ask for by actions is answered',
-    meaning: 'Where what pages ask for by actions is answered: their paths are below this one',
+    help: 'base URL that handles the actions that pages send',
+    meaning: "The base URL that handles the actions that pages send; an action's path is appended to it",
   }),
   'presence-ice': flag({
     ...contents,
-    help: 'file with the STUN and TURN servers that pages are told, as a JSON list',
+    help: 'file with the STUN and TURN servers to send to pages, as a JSON list',
     meaning:
-      'A file with the STUN and TURN servers that pages are told, as a JSON list of what `RTCPeerConnection` takes as `iceServers`. Without it none is asked',
+      'A file with the STUN and TURN servers to send to pages, as a JSON list in the format that `RTCPeerConnection` takes as `iceServers`. Without it no such server is contacted',
     takes: 'a file with a JSON list',
     parse(text, context): readonly unknown[] {
       const list: unknown = JSON.parse(contents.parse(text, context) ?? '[]')
@@ -202,8 +203,8 @@ const flags = {
   'presence-keep': flag({
     value: 'DAYS',
     default: '7',
-    help: 'how long it is kept who came and went',
-    meaning: 'How long it is kept who came and went, for applications that were away',
+    help: 'how long the log of arrivals and departures is kept',
+    meaning: 'How long the log of arrivals and departures is kept, for applications that were offline',
     takes: `days, from 0.01 to ${maxDays}`,
     parse: (text) => parseDecimal(text, 0.01, maxDays),
   }),

@@ -33,7 +33,10 @@ import { Upkeep } from './upkeep.ts'
 import type { Watchers } from './watchers.ts'
 import { welcomeOf } from './welcome.ts'
 
-/** How long (ms) and how many clients kicked while disconnected are remembered, to be told when they return. */
+/**
+ * How long (ms), and up to how many, clients kicked while disconnected are remembered, so that they can be notified
+ * when they reconnect.
+ */
 const expelled = { ttl: 600_000, max: 10_000 }
 /** How long a joining client waits for the application's greeting. */
 const greetWithinMs = 2000
@@ -91,7 +94,7 @@ export class PresenceHub {
     })
   }
 
-  /** Takes a new connection: see `Accept`. */
+  /** Accepts a new connection: see `Accept`. */
   readonly accept = (socket: Socket, wire: Wire, visit: Visit): PresenceClient => {
     const client = new Client(socket, wire, visit, this.#clientDeps)
     this.#clients.add(client)
@@ -132,7 +135,7 @@ export class PresenceHub {
     return found.size
   }
 
-  /** Ends all connections. Clients have a grace time to reconnect, here or elsewhere. */
+  /** Ends all connections. Clients have a grace period to reconnect, here or elsewhere. */
   close(): void {
     if (this.#closed) return
     this.#closed = true
@@ -184,7 +187,7 @@ export class PresenceHub {
     try {
       await this.#attach(client, endpoint, resume)
     } catch (error) {
-      // Else they would be online for ever.
+      // Otherwise the user would stay online forever.
       this.#remove(endpoint, 'lost')
       client.cut()
       throw error
@@ -211,7 +214,7 @@ export class PresenceHub {
     const drawn = sibling ? this.#registerPatiently(endpoint) : this.#deps.links.register(endpoint)
     try {
       if (!sibling) await drawn
-      // With the same rights as a tab without links, it has none either.
+      // If the sibling tab has the same rights and no links, this tab has none either.
       else if (sibling.links.size > 0 || sibling.identity.links !== identity.links) {
         this.#deps.links.inherit(endpoint, sibling)
         await Promise.race([drawn, wait(linksWithinMs)])
@@ -237,7 +240,7 @@ export class PresenceHub {
     })
   }
 
-  /** Loads a second tab's links and number, however long the database is away. Null if the tab ends before that. */
+  /** Loads a second tab's links and number, however long the database is down. Null if the tab ends before that. */
   async #registerPatiently(endpoint: Endpoint): Promise<number | null> {
     const { endpoints, links, onFailed } = this.#deps
     while (!this.#closed && endpoints.get(endpoint.sid)) {

@@ -18,7 +18,7 @@ import type { Key } from './store/store.ts'
 
 /** Limit of peers introduced to a new connection per link: each costs the browsers a WebRTC connection. */
 const maxIntroduced = 12
-/** Second tabs in a crowd have waited for no other query, and would each cost one here. */
+/** During a burst, second tabs have not been batched by an earlier query, and would each cost one here. */
 const gatherMs = 10
 
 const otherSide = (side: Side): Side => (side === 'a' ? 'b' : 'a')
@@ -225,7 +225,7 @@ export class Links {
 
   #hearLinked({ link, again }: Extract<LinkMessage, { type: 'linked' }>): void {
     const both = [...this.#of(link, 'a'), ...this.#of(link, 'b')]
-    // Every node hears of every link: an endpoint that already has it has been introduced.
+    // Every node is notified of every link: an endpoint that already has it has been introduced.
     const coming = both.filter(({ sid, links }) => sid === again || !links.has(link.token))
     for (const endpoint of both) this.#join(endpoint, link)
     for (const endpoint of coming) this.#introduce(endpoint, link, endpoint.sid === again)

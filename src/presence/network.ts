@@ -10,7 +10,7 @@ const answerWithinMs = 1000
 /** Limit of envelopes in one message of the bus. */
 const maxBatch = 50
 
-/** Healthy nodes answer within this time, so that nobody has to look up which of them matter. */
+/** Healthy nodes answer within this time, so there is no need to look up which nodes matter. */
 const lateMs = 25
 
 type AskOptions = Readonly<{
@@ -42,7 +42,7 @@ export class Network<Message> {
     this.#ends = nodes ? [topic, inboxOf(nodes.number)].map((name) => nodes.subscribe(name, receive)) : []
   }
 
-  /** This node's number; 0 where it serves alone. */
+  /** This node's number; 0 if it runs standalone. */
   get number(): number {
     return this.#nodes?.number ?? 0
   }
@@ -52,12 +52,12 @@ export class Network<Message> {
     return this.#nodes?.isHeard(node) ?? false
   }
 
-  /** Tells one other node. It may be lost. */
+  /** Sends a message to one other node. It may be lost. */
   tell(node: number, message: Message): void {
     this.#publish(inboxOf(node), { type: 'tell', message })
   }
 
-  /** Tells all others. It may be lost. */
+  /** Sends a message to all other nodes. It may be lost. */
   tellAll(message: Message): void {
     if (this.#others.length > 0) this.#publish(topic, { type: 'tell', message })
   }
@@ -113,8 +113,8 @@ export class Network<Message> {
   }
 
   /**
-   * A message of the bus costs three processes more than its event does. So those of one turn share it, and a node that
-   * falls behind catches up.
+   * A bus message costs three processes more work than the event in it. So the events of one turn share a message,
+   * which lets a node that falls behind catch up.
    */
   #publish(name: string, envelope: Envelope<Message>): void {
     if (!this.#nodes) return

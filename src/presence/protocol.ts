@@ -24,7 +24,7 @@ export const maxSignal = 204_800
 const maxNesting = 64
 const maxValues = 10_000
 
-/** Whether a text can name somebody: 1 to `max` bytes of UTF-8 without NUL. */
+/** Whether a text is a valid name: 1 to `max` bytes of UTF-8 without NUL. */
 export const isName = (text: unknown, max: number): text is string =>
   typeof text === 'string' &&
   text !== '' &&

@@ -18,7 +18,7 @@ export type ConnectionReport = Readonly<{
   since: string
   address: string
   node: number
-  /** Whether its websocket is lost, and it may still come back within the grace. */
+  /** Whether its websocket is lost, but it may still reconnect within the grace period. */
   lost: boolean
 }>
 
@@ -76,8 +76,8 @@ export class Reach {
   }
 
   /**
-   * Delivers an event, and waits only for the nodes that have rows of its targets. All nodes get it: a page that
-   * moves to another node after a lookup would miss it, and be told that it had missed nothing.
+   * Delivers an event, and waits only for the nodes that have rows for its targets. All nodes get it: a page that moves
+   * to another node after a lookup would miss it, and be told that it had missed nothing.
    */
   async send(event: Omit<Sending, 'id'>): Promise<Sent & { silent: number }> {
     const sending = { ...event, id: `${this.#network.number}.${++this.sent}` }
@@ -113,7 +113,7 @@ export class Reach {
     return [...this.#connections(domain, user), ...(answers as ConnectionReport[][]).flat()]
   }
 
-  /** Does what another node asks for; returns the answer. */
+  /** Handles another node's request and returns the answer. */
   hear(message: ReachMessage): unknown {
     switch (message.type) {
       case 'send':

@@ -23,7 +23,7 @@ export type RegistrarDeps = Readonly<{
   retrier: () => Retry
   clock: () => number
   log: Log
-  /** This process's number among the nodes; null where it serves alone. */
+  /** This process's number among the nodes; null if it runs standalone. */
   member: number | null
   /** Called with this node's committed changes, in log order. */
   told: (changes: Changes) => void
@@ -126,7 +126,9 @@ export class Registrar {
     if (held.count === 0) this.#change(held)
   }
 
-  /** Writes pending changes, then this node's end. Its clients have a grace time to reconnect elsewhere. */
+  /**
+   * Writes pending changes, then records this node's shutdown. Its clients have a grace period to reconnect elsewhere.
+   */
   async close(): Promise<void> {
     for (const timer of this.#timers) clearInterval(timer)
     if (this.#timer) clearTimeout(this.#timer)

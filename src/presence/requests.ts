@@ -36,7 +36,7 @@ type LinkTarget = Readonly<{ other: Party; info: unknown }>
 const newLinks = { burst: 20, perMinute: 20 }
 const maxRemembered = 10_000
 const decideWithinMs = 3000
-/** Calls to the application that one person may have under way at this process. */
+/** Limit of one person's concurrent calls to the application in this process. */
 const maxCalls = 10
 
 const unavailable = reject('The database does not answer', { again: true })
@@ -118,7 +118,7 @@ export class Requests {
     const { domain, user, client: device } = endpoint.identity
     const hello = { type: 'hello', token, client: device, domestic: null, resume: null, watch: [] } as const
     const identity = await access.identify(hello, client.visit)
-    // The logout of another device would revoke that device's token, and leave this connection open.
+    // Logging out another device would revoke that device's token, but leave this connection open.
     if (identity?.domain !== domain || identity.user !== user || identity.client !== device)
       return client.refuse(id, otherUser)
     endpoints.identify(endpoint, identity)

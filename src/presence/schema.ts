@@ -269,8 +269,9 @@ const migrations: Migrations = {
       update plenum.presence p set expires_at = now() + grace where p.node = me;
     end if;
   end $$`,
-  // A plan is kept until its table is analyzed, and a crowd comes faster than that. With joins that were planned for an
-  // empty table, 1,000 departures took 6 s. Here the planner has no choice: each device is found by its key.
+  // A plan is cached until its table is analyzed, and a burst of clients arrives faster than that. With joins that were
+  // planned for an empty table, 1,000 departures took 6 s. Here the planner has no choice: each device is found by its
+  // key.
   23: `
   create or replace function plenum.presence_apply(
     me integer, of_domain text, arrived_users text[], arrived_clients text[],

@@ -136,7 +136,7 @@ export class PresenceService implements DoorHub<PresenceStats> {
     this.#log({ level: 'info', event: 'presenceServing' })
   }
 
-  /** Ends all connections. Clients have a grace time to reconnect, here or elsewhere. */
+  /** Ends all connections. Clients have a grace period to reconnect, here or elsewhere. */
   async drain(): Promise<void> {
     await this.close()
   }
@@ -186,7 +186,7 @@ export class PresenceService implements DoorHub<PresenceStats> {
   }
 }
 
-/** Counts failures of the database, and logs one now and then. */
+/** Counts database failures, and logs one occasionally. */
 function failureReporter({ log: write, clock, metrics }: Node): OnFailed {
   const log: Log = write
   const failures = new LogThrottle(refusalEveryMs, clock)

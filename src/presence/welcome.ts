@@ -6,7 +6,7 @@ import type { PresenceConfig } from './flags.ts'
 import { queryOf } from './links.ts'
 import { maxQueryBytes, maxWatched } from './protocol.ts'
 
-/** What a websocket is told first: its welcome, the events after number `after`, and the peer messages that wait. */
+/** The first messages for a websocket: its welcome, the events after number `after`, and the buffered peer messages. */
 export function welcomeOf(
   endpoint: Endpoint,
   after: number,

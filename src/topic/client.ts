@@ -147,7 +147,7 @@ export class TopicClient implements SocketHandlers {
       ...inForce(subscribed.patterns),
       replay,
     })
-    // An old client cannot be told why it was cut, and would come back at once.
+    // An old client cannot be sent the reason for a disconnect, and would reconnect immediately.
     if (this.#reader.wire === 'old') return
     const hasToken = !this.#deps.access.wantsToken || this.#rights.leftMs !== null
     if (subscribed.refused.length > 0 && subscribed.patterns.length === 0 && !hasToken)

@@ -39,7 +39,7 @@ export type TopicConfig = Readonly<{
   publishable: readonly Pattern[]
   /** Whether Moksha clients' patterns match whole topics instead of prefixes. */
   strict: boolean
-  /** Keys that are taken out of each body. */
+  /** Keys that are removed from each body. */
   strip: readonly string[]
   /** With `text`, bodies need not be JSON and are delivered as strings. */
   body: 'json' | 'text'
@@ -68,17 +68,17 @@ const flags = {
     secret: true,
     value: 'URL',
     default: '',
-    help: 'serve the topics of a message bus too, at /topics and /ws/topics, and to clients of Moksha at /',
+    help: 'also serve the topics of a message bus, at /topics and /ws/topics, and to Moksha clients at /',
     meaning:
-      'Serve the topics of a message bus too: to clients of Moksha and fedmsg at `/`, to others at `/ws/topics` and `/topics/events`, with a page at `/topics`. `local:` is a bus within this process',
+      'Also serve the topics of a message bus: to Moksha and fedmsg clients at `/` and to other clients at `/ws/topics` and `/topics/events`, with a page at `/topics`. `local:` is an in-process bus',
     takes: 'the URL of a message bus',
     parse: (text) => (text === '' ? null : withReason(() => parseSourceUrl(text))),
   }),
   'topic-listen': flag({
     ...optionalListener,
-    help: 'one more address at which only topics are served',
+    help: 'additional address that serves only topics',
     meaning:
-      'One more address at which only topics are served, at `/` too whatever is asked for there. It speaks TLS where `-listen` does',
+      'An additional address that serves only topics, even at `/`, whatever the request asks for. It uses TLS if `-listen` does',
   }),
   'topic-origin': flag({
     value: 'ORIGIN',
@@ -90,33 +90,34 @@ const flags = {
   }),
   'topic-ca': flag({
     ...contents,
-    help: "who has signed the bus's certificate, in PEM",
-    meaning: "Certificates in PEM of who has signed that of the bus; without it the runtime's are believed",
+    help: "CA certificates for verifying the bus's certificate, in PEM",
+    meaning:
+      "CA certificates in PEM for verifying the bus's certificate. By default the runtime's CAs are trusted",
     takes: 'a file with certificates in PEM',
   }),
   'topic-cert': flag({
     ...contents,
-    help: 'certificate in PEM that the bus is shown',
-    meaning: 'With `-topic-key`: the certificate in PEM that the bus is shown',
+    help: 'client certificate to present to the bus, in PEM',
+    meaning: 'With `-topic-key`: the client certificate to present to the bus, in PEM',
     takes: 'a file with a certificate in PEM',
   }),
   'topic-key': flag({
     ...contents,
-    help: 'its key in PEM, without a passphrase',
-    meaning: 'Its key in PEM, without a passphrase',
+    help: 'key for -topic-cert, in PEM, without a passphrase',
+    meaning: 'The key for `-topic-cert`, in PEM, without a passphrase',
     takes: 'a file with the key of -topic-cert in PEM',
   }),
   'topic-creds': flag({
     ...contents,
-    help: 'credentials file of NATS',
-    meaning: 'A credentials file of NATS, as `nsc` writes it',
+    help: 'NATS credentials file',
+    meaning: 'A NATS credentials file, as written by `nsc`',
     takes: 'a file with credentials of NATS',
   }),
   'topic-verify': flag({
     ...contents,
-    help: "who has signed the certificates of fedmsg's publishers, in PEM: what they did not sign is left out",
+    help: "CA certificates of fedmsg's publishers, in PEM; messages that they did not sign are dropped",
     meaning:
-      "Certificates in PEM of who has signed those of fedmsg's publishers. With it a message that none of these has signed is left out",
+      "Certificates in PEM of the CAs that signed the certificates of fedmsg's publishers. If set, a message that none of these publishers has signed is dropped",
     takes: 'a file with certificates in PEM',
     parse(text, context): Verifier | null {
       const authorities = contents.parse(text, context)
@@ -125,37 +126,38 @@ const flags = {
   }),
   'topic-jwtkey': flag({
     ...jwtKey,
-    help: 'key that JWTs are signed with (HS256): topics are read with a JWT only then',
+    help: 'JWT signing key (HS256); if set, reading topics requires a JWT',
     meaning:
-      'Key that JWTs are signed with (HS256). With it topics are read by those whose JWT says so, and without a JWT only those of `-topic-public`. 32 bytes at least',
+      'The JWT signing key (HS256), at least 32 bytes. If it is set, clients can read the topics that their JWT allows; without a JWT they can read only the topics in `-topic-public`',
   }),
   'topic-jwtkey-base64': flag({
     ...onOff,
-    help: 'that key is given in Base64',
-    meaning: 'That key is given in Base64',
+    help: 'the value of -topic-jwtkey is in Base64',
+    meaning: 'The value of `-topic-jwtkey` is in Base64',
   }),
   'topic-public': flag({
     ...patterns,
-    help: 'with -topic-jwtkey: what is read without a JWT',
-    meaning: 'With `-topic-jwtkey`: which topics are read without a JWT',
+    help: 'with -topic-jwtkey: topics that can be read without a JWT',
+    meaning: 'With `-topic-jwtkey`: the topics that can be read without a JWT',
   }),
   'topic-publish': flag({
     ...patterns,
-    help: 'to which topics clients may publish; to none without it',
+    help: 'topics that clients may publish to; none by default',
     meaning:
-      'To which topics clients may publish; to none without it. With `-topic-jwtkey` their JWT has to allow it too',
+      "The topics that clients may publish to; none by default. With `-topic-jwtkey`, the client's JWT must allow it too",
   }),
   'topic-strict': flag({
     ...onOff,
-    help: 'patterns of clients of Moksha are whole topics, as with its zmq_strict',
-    meaning: "Patterns of Moksha's clients are whole topics and not beginnings, as with its `zmq_strict`",
+    help: "patterns from Moksha clients match whole topics, as with Moksha's zmq_strict",
+    meaning:
+      "Patterns from Moksha clients match whole topics instead of prefixes, as with Moksha's `zmq_strict`",
   }),
   'topic-strip': flag({
     value: 'KEYS',
     default: '',
-    help: 'keys that are taken out of each message, as signature,certificate',
+    help: 'keys to remove from each message, for example signature,certificate',
     meaning:
-      'Keys, comma-separated, that are taken out of each message: `signature,certificate` makes those of fedmsg shorter by two thirds',
+      "Keys to remove from each message, comma-separated. `signature,certificate` makes fedmsg's messages two thirds shorter",
     takes: 'keys of JSON objects, separated by commas',
     parse: (text) => (text === '' ? [] : text.split(',').map((key) => key.trim())),
   }),
@@ -163,26 +165,26 @@ const flags = {
     ...oneOf(['json', 'text']),
     value: 'FORM',
     default: 'json',
-    help: 'what messages are: json, or text, which is told as a string',
-    meaning: 'What messages are: `json`, or `text`, of which each is told as a string',
+    help: 'format of messages: json, or text, which is delivered as a string',
+    meaning: 'The format of messages: `json` or `text`. With `text`, each message is delivered as a string',
   }),
   'topic-keep': flag({
     ...wholeNumber(0, maxKept),
     default: '100',
-    help: 'how many messages of each topic are kept for those who come back',
-    meaning: 'How many messages of each topic are kept for those who come back',
+    help: 'how many messages per topic are kept for clients that reconnect',
+    meaning: 'How many messages per topic are kept for clients that reconnect',
   }),
   'topic-memory': flag({
     ...mebibytes(maxMebibytes),
     default: '64',
-    help: 'how much memory they may take in all, in MiB',
-    meaning: 'How much memory they may take in all, in MiB',
+    help: 'maximum total memory for kept messages, in MiB',
+    meaning: 'Maximum total memory for kept messages, in MiB',
   }),
   'topic-maxbody': flag({
     value: 'KIB',
     default: '256',
-    help: 'longest message of the bus in KiB; a longer one is left out',
-    meaning: 'Longest message of the bus, in KiB. A longer one is left out',
+    help: 'maximum size of a bus message, in KiB; larger ones are dropped',
+    meaning: 'Maximum size of a bus message, in KiB. Larger ones are dropped',
     takes: `kibibytes, from 1 to ${maxKibibytes}`,
     parse: (text) => Math.round(parseDecimal(text, 1, maxKibibytes) * 1024),
   }),

@@ -312,7 +312,7 @@ export class TopicHub implements Topics {
     if (!reader.open) return
     const { upTo, grants: old } = reader
     const { from } = placed
-    // A reader that has other subscriptions is already past the part of a backfill that has yet to come.
+    // A reader with other subscriptions is already positioned past the part of the backfill that has yet to arrive.
     const replay = old.length > 0 && this.#intake.isBackfilling ? 'gap' : placed.replay
     const { grants, refused } = this.#grant(reader, requests, from ?? upTo)
     const fresh = freshOf(grants)

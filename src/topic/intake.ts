@@ -11,7 +11,7 @@ export type IntakeDeps = {
   log: Log
   /** Called for each new message. Returns whether its body is valid, or null if nobody subscribes to it. */
   received: (message: Message) => boolean | null
-  /** Called before a backfill: the messages up to this position are no news to the present readers. */
+  /** Called before a backfill: the messages up to this position do not count as new for the current readers. */
   skipped: (position: number) => void
 }
 
@@ -19,7 +19,7 @@ export type IntakeDeps = {
 type Fault = SourceFault | 'topic' | 'body' | 'signature'
 
 const logEveryMs = 60_000
-/** Readers are no longer kept waiting for a backfill that has brought nothing for this long. */
+/** Readers stop waiting for a backfill that has delivered nothing for this long. */
 const backfillIdleMs = 30_000
 
 /** Validates and counts incoming bus messages, and appends them to the timeline. */
@@ -64,18 +64,18 @@ export class Intake implements SourceHandlers {
     return this.#downSince === null ? 0 : this.#deps.clock() - this.#downSince
   }
 
-  /** The position after which messages are news. It is ahead of the timeline during a backfill. */
+  /** The position after which messages count as new. It is ahead of the timeline during a backfill. */
   get liveAfter(): number {
     return Math.max(this.#deps.timeline.position, this.#backfill?.end ?? 0)
   }
 
-  /** Whether the source is still reading what its stream retained at the start. */
+  /** Whether the source is still reading what its stream retained at startup. */
   get isBackfilling(): boolean {
     const backfill = this.#backfill
     return backfill !== null && !backfill.isRead && this.#deps.timeline.position < backfill.end
   }
 
-  /** Whether a backfill is under way that is still worth waiting for. */
+  /** Whether a backfill is in progress and still worth waiting for. */
   get awaitsBackfill(): boolean {
     return this.isBackfilling && this.#deps.clock() - (this.#backfill?.movedAt ?? 0) < backfillIdleMs
   }
@@ -116,7 +116,7 @@ export class Intake implements SourceHandlers {
 
   gap(): void {
     this.#deps.timeline.gap()
-    // A backfill may have thousands of holes, which are no loss of this node and no cause for an alert.
+    // A backfill may have thousands of holes. This node did not lose them, so they should not raise an alert.
     if (this.awaitsBackfill) this.#lastGap = ++this.#change
     else this.#missing()
   }
@@ -131,10 +131,10 @@ export class Intake implements SourceHandlers {
 
   #beginBackfill(sequence: number): void {
     const { timeline, clock, skipped } = this.#deps
-    // The timeline stands where the stream's sequence numbers begin.
+    // The timeline's position is the base for the stream's sequence numbers.
     this.#backfill = { end: timeline.position + sequence, movedAt: clock(), isRead: false }
     if (sequence === 0) return
-    // Readers who came before the source do not get what was published while they waited.
+    // Readers that connected before the source was up do not get what was published while they waited.
     this.#lastGap = this.#change
     skipped(this.#backfill.end)
   }

@@ -49,7 +49,7 @@ const maxKey = 100
 const digestLength = 12
 const endOfEvent = Buffer.from('}\n\n')
 
-/** A topic of the bus as text; null where it is empty, too long, not UTF-8, or has control characters. */
+/** Decodes a bus topic; null if it is empty, too long, not UTF-8, or has control characters. */
 export function readTopic(topic: string | Buffer): string | null {
   const text = typeof topic === 'string' ? topic : decode(topic)
   // A UTF-16 code unit takes three bytes at most.
@@ -67,7 +67,7 @@ export function readBody(message: Message, options: BodyOptions): boolean {
   return message.state === 'json'
 }
 
-/** Returns null for invalid UTF-8. That always leaves a replacement character, so most texts need no second look. */
+/** Returns null for invalid UTF-8. That always leaves a replacement character, so most texts need no second check. */
 function decode(bytes: Buffer): string | null {
   const text = bytes.toString()
   return text.includes('\ufffd') && !isUtf8(bytes) ? null : text
@@ -150,7 +150,7 @@ function encode(message: Message, wire: Wire, cursor: (message: Message) => stri
   }
 }
 
-/** The text of a JSON object without some of its own keys; all else stays as it was written. */
+/** Removes some top-level keys from a JSON object's text, and leaves everything else as it was written. */
 export function withoutKeys(json: string, keys: readonly string[]): string {
   const kept: string[] = []
   const begin = json.indexOf('{') + 1

@@ -80,7 +80,7 @@ export function matches({ text, end }: Pattern, topic: string): boolean {
   return wanted.every((word, at) => word === '*' || word === words[at])
 }
 
-/** Whether every topic of `inner` is one of `outer`. */
+/** Whether every topic that `inner` matches is also matched by `outer`. */
 export function contains(outer: Pattern, inner: Pattern): boolean {
   if (outer.end === 'prefix') return beginningOf(inner).startsWith(outer.text)
   const wanted = wordsOf(outer)

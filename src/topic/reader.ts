@@ -52,7 +52,7 @@ export type Recovery = {
 export class Reader {
   readonly wire: Wire
   readonly outlet: Outlet
-  /** What it may read; null is everything. `permit` of the hub changes it. */
+  /** The topics that it may read; null means all. The hub's `permit` changes it. */
   allowed: readonly Pattern[] | null
   grants: readonly Grant[] = []
   /** The readers with the same patterns; null without subscriptions. */
@@ -97,10 +97,10 @@ export interface Topics {
   permit(reader: Reader, allowed: readonly Pattern[] | null): readonly Pattern[]
   /** Resolves when the broker has it; rejects with `NotPublished`. `body` is JSON. */
   publish(topic: string, body: string): Promise<void>
-  /** The newest position: what a client that has just come would give as `after`. */
+  /** The newest position, which a client that has just connected would pass as `after`. */
   readonly cursor: string
   readonly source: SourceState
-  /** For how long there has been no source, in milliseconds; 0 while it is up. */
+  /** How long the source has been down, in milliseconds; 0 while it is up. */
   readonly downMs: number
   stats(): TopicStats
 }

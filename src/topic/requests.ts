@@ -15,7 +15,7 @@ export type TopicRouteDeps = PlainEdge &
 /** Why a client is refused, for the metrics. */
 export type RefusalReason = 'origin' | 'token' | 'full' | 'closed'
 
-/** The token that a request has: in `Authorization`, or in the query, where browsers can put it. */
+/** The request's token: from `Authorization`, or from the query, where browsers can put it. */
 export function tokenOf(c: Context): string | null {
   return bearerOf(c) ?? c.req.query('token') ?? null
 }

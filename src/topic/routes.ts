@@ -21,7 +21,7 @@ export function topicRoutes(deps: TopicRouteDeps, { alone }: { alone: boolean })
   const app = new Hono()
   const handlers = websocketRoute(deps)
   app.get('/ws/topics', ...handlers)
-  // Old clients know a host and a port, and no path.
+  // Old clients are configured with only a host and a port, not a path.
   app.get('/', ...(handlers.map(forUpgrades) as Handlers))
   if (alone) app.get('/', (c) => c.redirect('topics'))
   app.route('/', eventRoutes(deps))
@@ -38,7 +38,7 @@ export function topicRoutes(deps: TopicRouteDeps, { alone }: { alone: boolean })
 
 type Handlers = [MiddlewareHandler, MiddlewareHandler, MiddlewareHandler]
 
-/** Refusals are delayed, because known clients reconnect at once and for ever. */
+/** Refusals are delayed, because known clients reconnect immediately and forever. */
 function websocketRoute(deps: TopicRouteDeps): Handlers {
   const { service, connectionLimits } = deps
   const tarpit = new Tarpit(() => connectionLimits.maxPending / 2)

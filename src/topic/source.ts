@@ -20,8 +20,8 @@ export type SourceStream = Readonly<{
   /** It is the same on every node, and changes if the stream is recreated. */
   tag: string
   /**
-   * The sequence number at which the backfill ends: what the stream held when the source first found it. It is 0
-   * if there is nothing to read. That message can be filtered out, deleted or unusable, so `caughtUp` tells the end.
+   * The sequence number at which the backfill ends: what the stream held when the source first found it. It is 0 if
+   * there is nothing to read. That message can be filtered out, deleted or unusable, so `caughtUp` signals the end.
    */
   end: number
 }>
@@ -40,7 +40,7 @@ export type SourceHandlers = Readonly<{
    * them. Called before the first message after a reconnect, and possibly also at the loss.
    */
   gap(): void
-  /** All that the stream held at the start has been delivered, as far as it ever will be. */
+  /** Everything that the stream held at startup and that can still be delivered has been delivered. */
   caughtUp(): void
   /** For the log: one endpoint of several (`host:port`), and what is wrong with it. */
   trouble(endpoint: string, reason: string): void
@@ -75,7 +75,7 @@ export interface Source {
   /** Backpressure: stops reading from the broker until `resume`. Idempotent. */
   pause(): void
   resume(): void
-  /** Resolves when the broker has confirmed; rejects with `NotPublished`. Missing where one cannot publish. */
+  /** Resolves when the broker has confirmed; rejects with `NotPublished`. Undefined if the source cannot publish. */
   publish?(topic: string, body: Buffer): Promise<void>
   /** The number of open connections, and the configured number. */
   connections(): Readonly<{ up: number; wanted: number }>

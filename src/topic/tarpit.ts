@@ -9,7 +9,10 @@ const answersPerSecond = 40
 export const tarpitDelayMs = (waiting: number): number =>
   Math.min(maxMs, Math.max(minMs, (waiting / answersPerSecond) * 1000))
 
-/** A crowd is answered at multiples of this time: waking up for each of them costs more than the answer. */
+/**
+ * A large number of waiting clients is answered at multiples of this time: waking up for each one costs more than the
+ * answer.
+ */
 const beatMs = 2000
 
 /** Shortens a delay to end on a beat, unless it would fall below the minimum. `now` is monotonic milliseconds. */
@@ -22,7 +25,7 @@ export const onBeat = (delayMs: number, now: number): number =>
  */
 export class Tarpit {
   readonly #max: () => number
-  /** In the order in which they came. */
+  /** In arrival order. */
   readonly #waiting = new Set<() => void>()
 
   constructor(max: () => number) {

@@ -63,7 +63,8 @@ export class Timeline {
     if (isSameOrigin(origin, this.#origin)) return false
     const isOther = this.ring.newest !== null
     this.#origin = origin
-    // Readers may wait behind a backfill that the former stream never finished: the new one begins above it.
+    // Readers may be waiting beyond a backfill that the previous stream never finished, so the new stream starts above
+    // it.
     this.#base = this.#position = Math.max(this.#position, reserved)
     this.ring.restart(this.#base)
     this.gap()

@@ -13,7 +13,7 @@ type Deps = {
   checkUsers: () => void
 }
 
-/** Both only make a node know sooner what it also reads from the database. */
+/** Both notices only speed things up: a node also reads the same information from the database. */
 type Notice = { type: 'users' } | { type: 'quota'; bytes: number }
 
 /** Background work that one node does for all. */
@@ -28,19 +28,19 @@ const busBurst = 1024 * 1024
 /** What the nodes share beyond single documents: permissions, the quota, and who does the background work. */
 export class DocumentCluster {
   readonly nodes: Nodes
-  /** Limits the bytes that this node's documents tell their followers. */
+  /** Limits the bytes that this node's documents send to their followers. */
   readonly pace = new TokenBucket(busBurst, busBytesPerSecond)
   readonly #deps: Deps
   readonly #timers: readonly NodeJS.Timeout[]
   readonly #unsubscribe: () => void
-  /** The node that has each task, and since when that is known here. */
+  /** The node that holds each task, and when this node learned of it. */
   readonly #leaders = new Map<Task, { node: number; since: number }>()
 
   constructor(nodes: Nodes, deps: Deps) {
     this.nodes = nodes
     this.#deps = deps
     const { quota, checkUsers } = deps
-    // A room's name does not tell its document's id, so the node that asks has to own it. It asks again on failure.
+    // A room's name does not reveal its document's id, so the requesting node has to own it. It retries on failure.
     nodes.serve('document', (room, from) => void nodes.disown(room, [from]).catch(() => undefined))
     this.#unsubscribe = nodes.subscribe(topic, (from, value) => {
       if (from === nodes.number) return
@@ -55,12 +55,12 @@ export class DocumentCluster {
     this.#timers = [setInterval(reportQuota, reportQuotaMs), setInterval(checkUsers, checkUsersMs)]
   }
 
-  /** Tells the other nodes. It never rejects, because they read the database in any case. */
+  /** Notifies the other nodes. It never rejects, because they read the database anyway. */
   async tell(notice: Notice): Promise<void> {
     await this.nodes.publish(topic, notice).catch(() => undefined)
   }
 
-  /** Whether this node does the task now. It takes the task from a dead or silent node. Rejects as the database does. */
+  /** Whether this node does the task now. It takes the task from a dead or silent node. Rejects on database errors. */
   async leads(task: Task): Promise<boolean> {
     const { nodes } = this
     const known = this.#leaders.get(task)
@@ -72,7 +72,7 @@ export class DocumentCluster {
     return owner === nodes.number
   }
 
-  /** Gives up the claims whose release has failed: their documents would count as open for good. */
+  /** Releases the claims whose earlier release failed: otherwise their documents would count as open forever. */
   async releaseUnused(): Promise<void> {
     for (const room of await findClaims(this.#deps.sql, this.nodes.number)) await this.nodes.disown(room, [])
   }

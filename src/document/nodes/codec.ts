@@ -1,4 +1,4 @@
-/** What nodes tell each other of a document, as JSON with bytes in Base64. */
+/** The messages between nodes about a document, as JSON with bytes in Base64. */
 import postgres from 'postgres'
 import { codeOf } from '../../db/pool.ts'
 import type { RoomCodec } from '../../hub/nodes/contracts.ts'
@@ -17,7 +17,7 @@ type Head =
   | (Omit<SetKey, 'name' | 'value'> & { nameLength: number })
   | TooLong
 
-/** The bytes from `at` on of a command that has `length` in all. */
+/** One part of a command: its bytes from offset `at`, out of `length` in total. */
 export type CommandPart = Readonly<{
   type: 'command'
   subscriber: number
@@ -28,7 +28,9 @@ export type CommandPart = Readonly<{
   bytes: string
 }>
 
-/** What a node asks of a document's owner. The answer only says that it is done, and follows its facts. */
+/**
+ * A node's request to a document's owner. The answer only confirms completion, and is sent after the request's facts.
+ */
 export type Request =
   | CommandPart
   | LeaveJob
@@ -88,10 +90,10 @@ export function carriedBytes(fact: Fact): number {
   return 'data' in fact && fact.data.length <= partBytes ? fact.data.length : 0
 }
 
-/** About how many bytes the packed view carries: its keys, and the JSON around each. */
+/** The approximate size of the packed view in bytes: its keys, and the JSON around each. */
 export const snapshotBytes = ({ keyBytes, keys }: View): number => keyBytes + 48 * keys.size
 
-/** Serializes a fact. Of a long append only its place is told. */
+/** Serializes a fact. For a long append, only its position is sent. */
 export function packFact(fact: Fact): PackedFact {
   switch (fact.type) {
     case 'appended': {
@@ -148,7 +150,7 @@ export const documentCodec: RoomCodec<View, Request, PackedFact, Request> = {
   answerTo: (_packed, request) => request,
   view: packView,
   viewFrom: (packed) => unpackView(packed as PackedView),
-  // The SQLSTATE decides what a client or an application is told.
+  // The SQLSTATE determines the error that a client or an application gets.
   explain: (error) => codeOf(error) ?? '',
   refusal: (code) =>
     Object.assign(new postgres.PostgresError(''), {

@@ -19,7 +19,7 @@ import {
 } from './codec.ts'
 
 type Deps = LocalHalfDeps & {
-  /** Takes what the followers are told. */
+  /** Receives everything that is sent to the followers. */
   stream: SharedHooks<View, Request, PackedFact, Request>
   followers: () => readonly number[]
   /** Limits the bytes that all documents of this node put on the bus. */
@@ -30,7 +30,7 @@ type Deps = LocalHalfDeps & {
 const unpacedBytes = 16 * 1024
 const maxMissedPings = 5
 
-/** A document that this node owns: it does the requests of all nodes, and streams its facts to the followers. */
+/** A document that this node owns: it executes all nodes' requests, and streams its facts to the followers. */
 export class DocumentOwner implements OwnedRoom<View, Request> {
   /** This node's own clients push their jobs here. */
   readonly room: LocalHalf
@@ -77,12 +77,12 @@ export class DocumentOwner implements OwnedRoom<View, Request> {
     for (const request of requests) this.#take(request)
   }
 
-  /** Lets the room find out whether it is idle. A closed room need not. */
+  /** Makes the room check whether it is idle. A closed room does not need to. */
   wake(): void {
     this.room.alone(() => Promise.resolve()).catch(() => undefined)
   }
 
-  /** Returns the view for a snapshot. Only a request reads the database, because it can be told of a failure. */
+  /** Returns the view for a snapshot. Only a request reads the database, because a failure can be reported to it. */
   async load(): Promise<View | null> {
     const { replica } = this.#deps
     if (replica.view) await this.#pace(snapshotBytes(replica.view))
@@ -101,12 +101,12 @@ export class DocumentOwner implements OwnedRoom<View, Request> {
     this.room.close()
   }
 
-  /** The clients of other nodes that may have keys, also by commands that are still queued. */
+  /** The clients of other nodes that may hold keys, including keys from commands that are still queued. */
   get senders(): Iterable<number> {
     return this.#senders.keys()
   }
 
-  /** Counts an interval between pings, and returns the followers that have sent none for too long. */
+  /** Counts one ping interval, and returns the followers that have not pinged for too long. */
   overdue(): number[] {
     const followers = this.#deps.followers()
     this.#missedPings = new Map(followers.map((node) => [node, (this.#missedPings.get(node) ?? 0) + 1]))
@@ -137,7 +137,7 @@ export class DocumentOwner implements OwnedRoom<View, Request> {
   #command(part: CommandPart): void {
     const { subscriber, permissions, head, length, at, bytes } = part
     const data = at === 0 ? Buffer.alloc(length) : this.#senders.get(subscriber)
-    // The client was taken for lost amid its command, and its node is about to disconnect it.
+    // The client was declared lost in the middle of its command, and its node is about to disconnect it.
     if (!data) return this.#answer(part)
     const isWhole = at + data.write(bytes, at, 'base64') === length
     this.#senders.set(subscriber, isWhole ? null : data)
@@ -154,7 +154,7 @@ export class DocumentOwner implements OwnedRoom<View, Request> {
       await this.#pace(snapshotBytes(view))
       stream.reloaded(view)
     }
-    // A client that knows more than this node may have it from a newer owner, and must not be refused for good.
+    // A client that is ahead of this node may have its data from a newer owner, and must not be refused permanently.
     if (view && offset > view.length) await store.checkFence()
   }
 
@@ -165,7 +165,7 @@ export class DocumentOwner implements OwnedRoom<View, Request> {
     return paced ? paced.then(() => prepare() ?? undefined) : prepare()
   }
 
-  /** Waits until the followers may be told so many bytes; null if they may at once. */
+  /** Waits until this many bytes may be sent to the followers; null if no wait is needed. */
   #pace(bytes: number): Promise<void> | null {
     const { followers, pace, clock } = this.#deps
     const ms = bytes < unpacedBytes || followers().length === 0 ? 0 : pace.spend(bytes, clock())
@@ -194,7 +194,7 @@ export class DocumentOwner implements OwnedRoom<View, Request> {
   }
 }
 
-/** The requests that end the keys of those of `subscribers` that are on `node`. */
+/** The requests that remove the keys of the `subscribers` that are on `node`. */
 export const leavesOf = (subscribers: Iterable<number>, node: number): Request[] =>
   Array.from(subscribers)
     .filter((subscriber) => nodeOf(subscriber) === node)

@@ -1,7 +1,10 @@
 import type { CommandJob } from '../rules.ts'
 import { partBytes, type Request, splitCommand } from './codec.ts'
 
-/** Called once: with null when the owner has done it, else with the reason why that is not known. */
+/**
+ * Called once: with null when the owner has completed the request, otherwise with the reason why its outcome is
+ * unknown.
+ */
 type Done = (error: unknown) => void
 
 /** Requests are made as late as possible, so that a long command is encoded a part at a time. */
@@ -24,7 +27,7 @@ export class RequestQueue {
     this.#send = send
   }
 
-  /** How many requests wait or have no answer yet. */
+  /** The number of queued or unanswered requests. */
   get size(): number {
     return this.#waiting.size + this.#sent.size
   }
@@ -49,7 +52,7 @@ export class RequestQueue {
     this.#add({ next, done: () => sender.answered(cost) })
   }
 
-  /** Takes the owner's answer. Requests that were not sent from here are ignored. */
+  /** Handles the owner's answer. Requests that were not sent from here are ignored. */
   answered(request: Request, error: unknown): void {
     const done = this.#sent.get(request)
     if (!this.#sent.delete(request)) return
@@ -58,7 +61,7 @@ export class RequestQueue {
     this.#fill()
   }
 
-  /** Fails all requests with `error`, also later ones. */
+  /** Fails all requests with `error`, including later ones. */
   close(error: Error): void {
     this.#closedBy = error
     const all = [...this.#sent.values(), ...Array.from(this.#waiting, ({ done }) => done)]

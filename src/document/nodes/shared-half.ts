@@ -22,7 +22,7 @@ type Deps = LocalHalfDeps & {
   onFailedRead: (error: unknown) => void
 }
 
-/** One thing that the owner has told, to be done after those before it. */
+/** One item from the owner, to be processed after the earlier ones. */
 type Step = () => Promise<void> | void
 
 /** The document's owner has changed or cannot be reached: it is not known whether the request was done. */
@@ -47,9 +47,9 @@ export class SharedHalf implements OwnerHalf {
   readonly #steps: Mailbox<Step>
   readonly #timer = setInterval(() => this.#tick(), pingMs)
   #owner: DocumentOwner | null = null
-  /** Whether another node's snapshot has come. */
+  /** Whether another node's snapshot has arrived. */
   #isFollowing = false
-  /** How many calls of `alone` are under way. */
+  /** How many calls of `alone` are in progress. */
   #working = 0
   #ticks = 0
   #draining = false
@@ -82,10 +82,10 @@ export class SharedHalf implements OwnerHalf {
       },
       hooks: this.#hooks(),
       open: (stream) => (this.#owner = new DocumentOwner({ ...deps, stream, followers, pace })),
-      // A view comes before any client joins, so this node's keys in it are those of ended connections.
+      // A view arrives before any client joins, so any keys of this node in it belong to ended connections.
       missing: (view) => leavesOf(view.owned.keys(), nodes.number),
       lost: (_view, node) => leavesOf(this.#owner?.senders ?? [], node),
-      // An owner without clients keeps the document: handing it over would disconnect those of the followers.
+      // An owner without clients keeps the document: handing it over would disconnect the followers' clients.
       isEmpty: () => !this.#owner && this.#isUnused,
       forget: close,
       unreachable: close,
@@ -111,11 +111,11 @@ export class SharedHalf implements OwnerHalf {
   push(job: Job): void {
     if (this.#owner) this.#owner.room.push(job)
     else if (job.type === 'command') this.#requests.command(job)
-    // If this fails the node is no follower any more, and the owner ends all of its keys.
+    // If this fails, the node is no longer a follower, and the owner removes all of its keys.
     else this.#requests.request(job, () => undefined)
   }
 
-  /** Keeps the room open during `work`. Other nodes cannot be excluded: the owner orders the single requests. */
+  /** Keeps the room open during `work`. Other nodes cannot be excluded: the owner orders the individual requests. */
   async alone<Result>(work: () => Promise<Result>): Promise<Result> {
     if (this.#draining) throw new OwnerLost('this node is about to end')
     this.#working++
@@ -127,7 +127,9 @@ export class SharedHalf implements OwnerHalf {
     }
   }
 
-  /** The answer follows all earlier facts, so the view has whatever any node had told a client before. */
+  /**
+   * The answer follows all earlier facts, so the view includes everything that any node has already sent to a client.
+   */
   async load(offset: number): Promise<View | null> {
     await this.#ask({ type: 'load', offset })
     return this.#deps.replica.view
@@ -194,7 +196,7 @@ export class SharedHalf implements OwnerHalf {
     }
   }
 
-  /** Pings show either side that the other has closed the room, if the bus lost the message that said so. */
+  /** Pings let either side detect that the other has closed the room, in case the bus lost that message. */
   #tick(): void {
     if (this.#owner) for (const node of this.#owner.overdue()) this.#shared.receive(node, { type: 'detach' })
     else if (this.#isFollowing) this.#shared.push({ type: 'ping', node: this.#deps.cluster.nodes.number })

@@ -8,15 +8,15 @@ export const hashOfId = (id: string): string => createHash('sha256').update(id).
 /** A document's room name, unique across all doors. `hasOwner` computes the same in SQL. */
 export const roomOf = (id: string): string => `document.${hashOfId(id)}`
 
-/** The condition that a live node owns the document with this `id`, as one does while anybody has it open. */
+/** The SQL condition that a live node owns the document with this `id`, which holds while anybody has it open. */
 export const hasOwner = (sql: ISql): Fragment => sql`
   coalesce((
     select plenum.node_lives(node) from plenum.room
     where name = 'document.' || translate(encode(sha256(convert_to(id, 'UTF8')), 'base64'), '+/=', '-_')), false)`
 
 /**
- * Returns a store whose statements also fail unless `node` owns the document. The check stands in the epoch's place,
- * so that the statements of a process that serves alone do not have it.
+ * Returns a store whose statements also fail unless `node` owns the document. The check is embedded in the epoch
+ * expression, so that a standalone process's statements do not include it.
  */
 export const ownedBy = ({ sql, epoch }: Store, id: string, node: number): Store => ({
   sql,
@@ -35,7 +35,7 @@ export async function findClaims(sql: ISql, node: number): Promise<string[]> {
   return rows.map(({ name }) => name)
 }
 
-/** Deletes the claims that no live node holds. Every id that a client ever asked for would keep its row. */
+/** Deletes the claims that no live node holds. Otherwise every id that a client ever requested would keep its row. */
 export async function purgeClaims(sql: ISql): Promise<void> {
   await sql`
     delete from plenum.room where name in (

@@ -18,7 +18,7 @@ import {
 type Deps = {
   store: Store
   id: string
-  /** This node's number; null if the process serves alone. */
+  /** This node's number; null if the process runs standalone. */
   node: number | null
   /** Retries loading, creating and deleting. `retryReading` is shared by all documents. */
   retry: Retry
@@ -26,7 +26,7 @@ type Deps = {
   quota: Quota
 }
 
-/** The document that was opened is not there any more. */
+/** The document that was opened no longer exists. */
 export class DocumentGone extends Conflict {}
 
 /** The database holds fewer bytes of a document than its recorded length; reconnecting would not help. */
@@ -38,7 +38,7 @@ export class BytesMissing extends Error {}
  */
 export class DocumentStore implements RoomStore<View, Write, null> {
   readonly #deps: Deps
-  /** For what only the document's owner may do. Any node may create and read. */
+  /** The store for operations reserved to the document's owner. Any node may create and read. */
   readonly #owned: Store
 
   constructor(deps: Deps) {
@@ -91,7 +91,7 @@ export class DocumentStore implements RoomStore<View, Write, null> {
     }
   }
 
-  /** Reads the bytes from `begin` to `end`. Throws `Conflict`, `BytesMissing`, or what the database says. */
+  /** Reads the bytes from `begin` to `end`. Throws `Conflict`, `BytesMissing`, or the database's error. */
   async read({ number }: View, begin: number, end: number): Promise<Buffer> {
     const { store, retryReading } = this.#deps
     const bytes = await retryReading(() => readBytes(store.sql, number, begin, end))

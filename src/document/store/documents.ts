@@ -5,7 +5,7 @@ import { hasOwner } from './claims.ts'
 /** The lease's epoch, or an expression that yields it (`ownedBy`). */
 type Epoch = string | Fragment
 
-/** The documents' tables; writes name the lease's epoch, so that they fail once another process has taken over. */
+/** The documents' tables; writes carry the lease's epoch, so that they fail once another process has taken over. */
 export type Store = Readonly<{ sql: Sql; epoch: Epoch }>
 
 /** A stored document without its bytes. `counted` says whether it counts toward the quota. */
@@ -90,7 +90,7 @@ export async function openDocument({ sql, epoch }: Store, id: string): Promise<S
   }
 }
 
-/** How long a document is; null where there is none. */
+/** The document's length; null if it does not exist. */
 export async function findDocument(
   sql: ISql,
   id: string,
@@ -113,7 +113,7 @@ export async function writeDocument({ sql, epoch }: Store, number: string, chang
 
 async function writeWithin(sql: ISql, epoch: Epoch, number: string, change: Change): Promise<boolean> {
   const { length, data, keys } = change
-  // An append may be empty. It must leave no part, which would take the place of the next one.
+  // An append may be empty. It must not store a part, which would occupy the next part's position.
   const isStored = await (keys.length === 0 && data.length > 0 ? writeBytes : writeBoth)(
     sql,
     epoch,
@@ -180,7 +180,7 @@ async function writeBoth(
   return row !== undefined
 }
 
-/** Reads the bytes from `from` up to `to`; fewer where the document ends before. */
+/** Reads the bytes from `from` up to `to`; fewer if the document ends earlier. */
 export async function readBytes(sql: ISql, number: string, from: number, to: number): Promise<Buffer> {
   const [row] = await sql<{ data: Buffer | null }[]>`
     select string_agg(

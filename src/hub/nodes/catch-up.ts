@@ -3,20 +3,23 @@ import * as timing from './timing.ts'
 
 type CatchUpDeps = {
   clock: () => Millis
-  /** Whether jobs of some follower may be unable to reach the owner now. */
+  /** Whether some follower's jobs may currently be unable to reach the owner. */
   isCutOff: () => boolean
   /** Runs `work` after the jobs that are queued. */
   afterQueued: (work: () => void) => void
 }
 
 /**
- * Whether a room's owner may still get jobs that were given long ago: after a takeover, after its process was
- * suspended, and while a follower is not heard. Deadlines wait for these, but not for ever.
+ * Tracks whether a room's owner may still receive jobs that were submitted long ago: after a takeover, after its
+ * process was suspended, and while a follower is unresponsive. Deadlines wait for these jobs, but not forever.
  */
 export class CatchUp {
   readonly #deps: CatchUpDeps
   #isOver = false
-  /** Ticks since it began, and since the last disturbance. They are counted: a suspended process hears nothing. */
+  /**
+   * Ticks since the start, and since the last disturbance. Time is counted in ticks because a suspended process
+   * receives nothing.
+   */
   #ticks = 0
   #calmTicks = 0
   #tickedAt: Millis
@@ -49,7 +52,10 @@ export class CatchUp {
     })
   }
 
-  /** When a process wakes its timers run before it reads what has come, and a deadline's may run before the tick. */
+  /**
+   * When a process wakes up, its timers run before it reads pending input, and a deadline's timer may run before the
+   * tick.
+   */
   get #isDisturbed(): boolean {
     return this.#deps.clock() - this.#tickedAt > timing.suspendedMs || this.#deps.isCutOff()
   }

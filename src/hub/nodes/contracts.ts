@@ -57,8 +57,8 @@ export type OwnerHalf<Job> = {
   push: (...jobs: Job[]) => void
   wake: () => void
   /**
-   * Tells a follower where the record ends in the database. One that stays behind attaches again, or reads the
-   * view from there if it cannot hear the owner. Rejects if the database fails.
+   * Passes a follower the record's end position in the database. A follower that stays behind attaches again, or reads
+   * the view from the database if it cannot hear from the owner. Rejects if the database fails.
    */
   followRecord?: (end: number) => Promise<void>
   drain: () => Promise<void>
@@ -83,7 +83,7 @@ export type SharedRoomDeps<View, Job, Fact, Answer> = {
     onFacts: (facts: readonly Fact[]) => void
     reload: (view: View | null, tellsSame?: boolean) => void
   }
-  /** Without it `followRecord` does nothing: a follower learns only what the bus brings. */
+  /** Without it `followRecord` does nothing: a follower learns only what the bus delivers. */
   stored?: StoredRoom<View>
   /** What the door does for this node's clients, whichever node owns the room. */
   hooks: SharedHooks<View, Job, Fact, Answer>
@@ -102,6 +102,6 @@ export type SharedRoomDeps<View, Job, Fact, Answer> = {
   isEmpty: () => boolean
   /** Called when this node no longer needs the room. */
   forget: () => void
-  /** Called at each tick once the bus has been away too long: clients that need the owner should reconnect. */
+  /** Called at each tick once the bus has been down too long: clients that need the owner should reconnect. */
   unreachable: () => void
 }

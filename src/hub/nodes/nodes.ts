@@ -58,14 +58,14 @@ export type NodesDeps = {
   onError: (error: unknown) => void
 }
 
-/** A node, and whether it was heard lately. */
+/** A node, and whether it has been heard from recently. */
 export type NodeReport = Heartbeat & { isHeard: boolean }
 
 const tickMs = 500
 /** A node that is silent this long counts as lost. Shorter than the stock page's reconnect delay. */
 const silentMs = 1900
 const lookEveryTicks = 4
-/** A database that is away must not keep this process from ending. */
+/** An unavailable database must not keep this process from exiting. */
 const maxReleaseMs = 1000
 const beats = 'nodes'
 /** Job counter of the whole process; it keeps counting when the lease is lost and regained. */
@@ -192,7 +192,10 @@ export class Nodes {
     this.#releasing.add(released)
   }
 
-  /** Releases a room that is not open here, if this node still has its claim. `listeners` look up the owner again. */
+  /**
+   * Releases a room that is not open here, if this node still has its claim. The `listeners` then look up the owner
+   * again.
+   */
   async disown(room: string, listeners: readonly number[]): Promise<void> {
     if (this.#rooms.has(room)) return
     const { term } = await this.claim(room, false)
@@ -254,7 +257,7 @@ export class Nodes {
     })
   }
 
-  /** Resolves when the others know which rooms they may take over. */
+  /** Resolves when the other nodes know which rooms they may take over. */
   async close(): Promise<void> {
     clearInterval(this.#timer)
     for (const end of this.#ends) end()
@@ -297,7 +300,7 @@ export class Nodes {
 
   #tick(): void {
     const now = this.#deps.clock()
-    // If this process was suspended it received nothing, and must not take the others for silent.
+    // If this process was suspended it received nothing, and must not mistake the other nodes for silent.
     if (this.#busSince !== null && now - this.#tickedAt > silentMs) this.#busSince = now
     this.#tickedAt = now
     const body = JSON.stringify(this.#ownBeat())

@@ -34,7 +34,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
   readonly room: OwnedRoom<View, Job>
   readonly term: number
   readonly #deps: OwnerDeps<View, Job, Fact, Answer>
-  /** The nodes that have the room open, each with the highest number of a job that it has sent since it attached. */
+  /** The nodes that have the room open, each with the highest job number that it has sent since it attached. */
   readonly #listeners = new Map<number, number>()
   /** Unresponsive followers, which must attach again when they return. */
   readonly #silent = new Set<number>()
@@ -67,7 +67,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
     return Array.from(this.#listeners.keys())
   }
 
-  /** Whether a job is another node's, which asks for it again if it is not done here. */
+  /** Whether a job belongs to another node, which resends it if it is not done here. */
   isForeign(job: Job): boolean {
     return originOf(job) !== undefined
   }
@@ -111,7 +111,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
     this.#takeForLost(node)
   }
 
-  /** That node is heard again. */
+  /** Called when that node is responsive again. */
   back(node: number): void {
     const { nodes, name } = this.#deps
     if (this.#silent.delete(node)) nodes.send(node, name, { type: 'attachAgain' })
@@ -143,7 +143,10 @@ export class Owner<View, Job extends object, Fact, Answer> {
     return this.#silent.size > 0 || this.#shown.size > 0 || this.listeners.some(isUnheard)
   }
 
-  /** Treats all of that node's connections as lost: those of the view, and then those whose joins are still queued. */
+  /**
+   * Treats all of that node's connections as lost: first those in the view, and then those whose joins are still
+   * queued.
+   */
   #takeForLost(node: number): void {
     const { replica, lost } = this.#deps
     const take = (): void => {
@@ -156,7 +159,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
   }
 
   #afterQueued(work: () => void): void {
-    // It is refused only by a room that is being given up.
+    // Only a room that is being released rejects this.
     this.room.alone(async () => work()).catch(() => undefined)
   }
 

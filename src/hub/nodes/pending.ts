@@ -102,7 +102,7 @@ export class Pending<Job> {
     return jobs
   }
 
-  /** Resolves when nothing waits. */
+  /** Resolves when no job is pending. */
   async empty(): Promise<void> {
     while (this.#jobs.length > 0) await new Promise<void>((resolve) => (this.#emptied = resolve))
   }

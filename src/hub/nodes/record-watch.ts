@@ -17,7 +17,7 @@ type RecordWatchDeps<View> = {
   stored?: StoredRoom<View>
 }
 
-/** Facts are told after their commit, so the database may be ahead for this long without anything being lost. */
+/** Facts are published after their commit, so the database may be ahead for this long without anything being lost. */
 const inFlightMs = 500
 
 /**
@@ -28,14 +28,16 @@ export class RecordWatch<View> {
   readonly #deps: RecordWatchDeps<View>
   /** The end that the view has to reach, and when it was seen. */
   #awaited = { end: 0, at: -Infinity }
-  /** An end is reported once: the owner does not know of a line that another program has written. */
+  /** Each end position is reported once: the owner does not know about a line that another program has written. */
   #reported = 0
 
   constructor(deps: RecordWatchDeps<View>) {
     this.#deps = deps
   }
 
-  /** Notes where the record ends now, and says whether the view has not even reached an end noted earlier. */
+  /**
+   * Records the record's current end position, and returns whether the view still has not reached one recorded earlier.
+   */
   staysBehind(end: number): boolean {
     const earlier = this.#awaited
     const at = this.#deps.clock()

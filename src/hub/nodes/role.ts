@@ -2,7 +2,7 @@ import type { Millis } from '../telling.ts'
 import type { Owner } from './owner.ts'
 
 /**
- * Another node has owned the room `since` then, as far as we know. `seq` is the last batch applied to the
+ * As far as we know, another node has owned the room from the time `since`. `seq` is the last batch applied to the
  * view; it is null while we wait for the snapshot requested at `askedAt`.
  */
 export type Following = {
@@ -12,11 +12,13 @@ export type Following = {
   since: Millis
   seq: number | null
   askedAt: Millis
-  /** Rises when the view is read from the database. A snapshot requested with a lower mark may be older than that. */
+  /**
+   * Increases when the view is read from the database. A snapshot requested with a lower mark may be older than that.
+   */
   mark: number
 }
 
-/** What a node is to a shared room. */
+/** A node's role in a shared room. */
 export type Role<View, Job extends object, Fact, Answer> =
   | { type: 'finding' }
   | { type: 'owning'; owner: Owner<View, Job, Fact, Answer> }

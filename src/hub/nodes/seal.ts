@@ -17,7 +17,7 @@ export function seal(key: Buffer, about: string, text: string): string {
   )
 }
 
-/** The text that was sealed; null for what was not sealed with this key, or is about something else. */
+/** Returns the decrypted text; null if it was not sealed with this key, or has different associated data. */
 export function unseal(key: Buffer, about: string, sealed: string): string | null {
   const bytes = Buffer.from(sealed, 'base64')
   if (bytes.length < nonceBytes + tagBytes) return null

@@ -18,7 +18,7 @@ const maxPending = 20_000
 export class SharedRoom<View, Job extends object, Fact, Answer> implements OwnerHalf<Job>, NodeRoom {
   readonly #deps: SharedRoomDeps<View, Job, Fact, Answer>
   #role: Role<View, Job, Fact, Answer> = { type: 'finding' }
-  /** Empty where this node owns the room. */
+  /** Empty if this node owns the room. */
   readonly #pending: Pending<Job>
   #isSendDue = false
   readonly #record: RecordWatch<View>
@@ -26,11 +26,11 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
   readonly #asking = new Set<number>()
   readonly #leave: () => void
   #unlisten: (() => void) | null = null
-  /** When the owner was heard last. */
+  /** When the owner was last heard from. */
   #reachedAt: Millis
   /**
-   * Ticks since the owner was last heard, except while the database was down, when no other node would do better.
-   * Counted rather than measured: a suspended process hears nothing.
+   * Ticks since the owner was last heard from, except while the database was down, when no other node would do better.
+   * Counted rather than measured, because a suspended process receives nothing.
    */
   #lonelyTicks = 0
   /** Consecutive ticks in which the room had clients only on other nodes. */
@@ -56,7 +56,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     return this.#role.type === 'owning' ? this.#role.owner.listeners : []
   }
 
-  /** Whether deadlines have to wait, because jobs from before them may still come. */
+  /** Whether deadlines must wait, because jobs submitted before them may still arrive. */
   get isCatchingUp(): boolean {
     return this.#role.type === 'owning' && this.#role.owner.isCatchingUp
   }
@@ -83,7 +83,8 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     this.#keep(jobs)
     if (this.#isSendDue) return
     this.#isSendDue = true
-    // While the owner is busy with earlier jobs these would wait anyway, and each message costs three processes time.
+    // While the owner is busy with earlier jobs these would wait anyway, and each message costs time in three
+    // processes.
     if (this.#pending.size > jobs.length) setTimeout(() => this.#send(), timing.gatherMs)
     else setImmediate(() => this.#send())
   }
@@ -113,7 +114,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     await this.#room?.drain()
   }
 
-  /** Gives the room up: another node may take it over at once. */
+  /** Releases the room, so that another node may take it over immediately. */
   close(): void {
     if (this.#closed) return
     this.#closed = true
@@ -137,7 +138,8 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
         return role.owner.receive(from, message)
       case 'following':
       case 'finding':
-        // The sender takes this node for the owner, and may be right: the answer to our claim may have been lost.
+        // The sender believes that this node is the owner, and may be right: the answer to our claim may have been
+        // lost.
         if (message.type === 'attach') this.#asking.add(from)
         if (message.type === 'attachAgain' && role.type === 'following') role.seq = null
         if (message.type === 'attach' || message.type === 'attachAgain') void this.#find(false)
@@ -183,7 +185,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     if (isHeard && role.seq !== null) this.#reachedAt = now
     this.#lonelyTicks = isHeard || this.#isFinding ? 0 : this.#lonelyTicks + 1
     if (!nodes.isConnected && this.#lonelyTicks > timing.lonelyTicks) unreachable()
-    // Nodes that cannot hear each other must not take the room from each other all the time.
+    // Nodes that cannot reach each other must not keep taking the room from each other.
     if (!isHeard) return void this.#find(Math.min(silence, now - role.since) > timing.forceAfterMs)
     const isWanted = this.#pending.size > 0 && silence > timing.worriedMs
     if (isWanted || (role.seq === null && now - role.askedAt > timing.timeoutMs)) void this.#find(false)
@@ -208,7 +210,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
           this.close()
           forget()
         })
-        // It has been given up already.
+        // The room has already been released.
         .catch(() => undefined)
   }
 
@@ -220,7 +222,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     this.#reachedAt = this.#deps.clock()
     this.#lonelyTicks = 0
     role.owner.room.close()
-    // The followers still hear this node, and would not look for the new owner in time.
+    // The followers still hear from this node, and would not look for the new owner in time.
     role.owner.missed()
     void this.#find(false)
   }
@@ -373,7 +375,7 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     replica.reload(view, wasReloaded)
     if (wasReloaded) return this.push(...(view ? missing(view) : []))
     this.#reachedAt = clock()
-    // Joins go before commands: the owner ignores clients that it takes for lost.
+    // Joins go before commands: the owner ignores clients that it considers lost.
     this.#pending.restart(view ? missing(view) : [])
     this.#send()
   }

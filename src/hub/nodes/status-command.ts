@@ -10,9 +10,9 @@ type NodeRow = { number: number; name: string; since: string; rooms: string[]; c
 export const statusCommand: DoorCommand = {
   name: 'status',
   args: '',
-  help: 'list the nodes of -bus, with their rooms',
+  help: 'list the nodes on -bus, with their rooms',
   manual:
-    'Lists the nodes that serve together (-bus): number, name, since when, and the rooms that each owns. Nothing is listed of a process without -bus.',
+    'Lists the nodes that serve together (-bus), each with its number, name, start time and the rooms that it owns. A process without -bus is not listed.',
   async run(sql: Sql) {
     const nodes = await sql<NodeRow[]>`
       select n.number, n.name, to_char(n.started_at, 'YYYY-MM-DD HH24:MI') since,

@@ -1,4 +1,4 @@
-// The times by which the nodes of a shared room act. Safety depends on none of them.
+// The timing constants for the nodes of a shared room. Safety depends on none of them.
 
 /** How long a follower gathers jobs while the owner is busy with its earlier ones. */
 export const gatherMs = 2
@@ -8,7 +8,7 @@ export const timeoutMs = 2000
 export const worriedMs = 700
 /** After this long without an owner, clients are told to try again. */
 export const stalledMs = 5000
-/** After this long without its heartbeat a node loses what it owns. */
+/** After this long without its heartbeat a node loses its rooms. */
 export const forceAfterMs = 10_000
 /** The same duration as `forceAfterMs`, in ticks. */
 export const lonelyTicks = 20

@@ -98,7 +98,7 @@ function go({ assembly, state, poll }: InAssembly, id: number | null): Change | 
   ])
 }
 
-/** Closes the item under way, as the meeting is finished. */
+/** Closes the current item when the meeting is finished. */
 export function closeItem(meeting: InAssembly): Change {
   const closed = go({ ...meeting, poll: null }, null)
   return isRejection(closed) ? changeIn('agenda', []) : closed
@@ -124,7 +124,7 @@ const atDesk = (meeting: InAssembly): MemberId[] =>
 
 const eventOf = (data: AgendaData) => ({ type: 'agenda', data }) as const
 
-/** The item on which a vote has ended with a result by this fact, or on which a tie was decided; else null. */
+/** The item on which this fact ends a vote with a result, or breaks a tie; otherwise null. */
 function votedBy(fact: Fact, { result }: InAssembly): number | null {
   const isEnd = fact.type === 'pollEnded' && fact.ending !== 'aborted'
   const isDecided = fact.type === 'assembly' && fact.fact.type === 'tieBroken'
@@ -148,7 +148,7 @@ function tell(meeting: InAssembly, fact: Fact): PartTelling[] {
     const concerned = agenda.filter((one) => one === item || one.id === item.parent)
     return [{ to: 'everyone', event: eventOf({ items: concerned.map(itemData) }) }]
   }
-  // Others may see notes and prepared questions from now on.
+  // The set of people who may see notes and prepared questions may have changed.
   const isNewDesk = fact.type === 'attendeesChanged' || (fact.type === 'part' && fact.part === 'office')
   return isNewDesk && agenda.length > 0
     ? [{ to: atDesk(meeting), event: eventOf({ items: agenda.map(deskData) }) }]

@@ -39,7 +39,7 @@ function withCandidate(candidates: Candidates, person: Person, stands: boolean):
   return known ? candidates.map((one) => (one === known ? candidate : one)) : [...candidates, candidate]
 }
 
-/** The item, if there can be others as candidates on it now. */
+/** Returns the item if its candidates can be changed now, otherwise a rejection. */
 function electionIn({ assembly, state, poll }: InAssembly, id: number): Item | Rejection {
   const item = itemOf(assembly.parts.agenda, id)
   if (!item || !isOn(item)) return noItem

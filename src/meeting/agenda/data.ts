@@ -7,7 +7,7 @@ export type ItemKind = 'report' | 'motion' | 'amendment' | 'election' | 'other'
 
 export type ItemState = 'planned' | 'now' | 'done' | 'withdrawn' | 'postponed'
 
-/** Somebody who may be elected; `stands`: they have accepted, and are on the paper. */
+/** A candidate. `stands` means that they have accepted and are on the ballot paper. */
 export type Candidate = {
   /** This is null if the candidate is not a known member. */
   user: MemberId | null
@@ -43,7 +43,7 @@ export type ItemData = {
 export type DeskData = {
   id: number
   notes: string
-  /** A question that is ready to be put, as the fields of `newpoll`. */
+  /** A prepared question, in the form of the fields of `newpoll`. */
   draft: Readonly<Record<string, unknown>> | null
 }
 

@@ -3,7 +3,7 @@ import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import type { MemberId } from '../rules/member.ts'
 import type { DeskData, ItemData, ItemNews, ItemState } from './data.ts'
 
-/** `by`: the member who has proposed it. */
+/** `by` is the member who proposed the item. */
 export type Item = ItemData & DeskData & { by: MemberId | null }
 
 /** All items in order. Amendments follow their motion. */
@@ -19,11 +19,14 @@ export type Patch = Partial<
 >
 
 const maxItems = 200
-/** Limit of all items' texts, in characters: they are sent on joining, and a megabyte unread cuts a client off. */
+/**
+ * Maximum total length of item texts, in characters. They are sent on joining, and a client with a megabyte
+ * of unread data is disconnected.
+ */
 const maxTexts = 100_000
-/** Limit of what only chairs and secretaries see, in characters. */
+/** Maximum length of the content that only chairs and secretaries see, in characters. */
 const maxNotes = 200_000
-/** Limits of members' proposals that nobody has taken up; the rest is reserved for the chair. */
+/** Limits for members' proposals that have not been taken up; the rest is reserved for the chair. */
 const maxProposed = { items: 50, texts: maxTexts / 2 }
 
 export const noItem = reject('There is no such item')
@@ -47,7 +50,7 @@ export const itemOf = (agenda: Agenda, id: number | null): Item | undefined =>
 
 export const itemNow = (agenda: Agenda): Item | undefined => agenda.find(({ state }) => state === 'now')
 
-/** Whether it has its place in the meeting, and is not to come only perhaps. */
+/** Whether the item is really on the agenda: neither merely proposed nor withdrawn. */
 export const isOn = ({ proposed, state }: Item): boolean => !proposed && state !== 'withdrawn'
 
 /** The changed items and the order of all items. */
@@ -91,7 +94,7 @@ export function difference(before: Agenda, after: Agenda): Changed {
 export const changedBy = (agenda: Agenda, { items, order }: Pick<Changed, 'items' | 'order'>): Agenda =>
   order.flatMap((id) => itemOf(items, id) ?? itemOf(agenda, id) ?? [])
 
-/** Puts an item before another one, or at the end, and each amendment behind its motion. */
+/** Places an item before another one or at the end, and each amendment after its motion. */
 function placed(agenda: Agenda, item: Item, before: number | null): Agenda {
   const others = agenda.filter(({ id }) => id !== item.id)
   const at = others.findIndex(({ id }) => id === before)
@@ -154,7 +157,7 @@ export function addItem(
   return checked(agenda, item, before, isFixed)
 }
 
-/** Changes an item, moves it, or says whether it will be dealt with. `asked`: the item that is voted on now. */
+/** Edits an item, moves it, or sets whether it will be dealt with. `asked` is the item being voted on. */
 export function changeItem(
   agenda: Agenda,
   id: number,
@@ -190,7 +193,10 @@ function checked(agenda: Agenda, item: Item, before: number | null, isFixed: boo
   return isTooLong(notesOf, maxNotes) ? notesTooLong : labelled(all, isFixed)
 }
 
-/** Goes to an item, or to none; the one before is closed, unless it is the motion that the new one would amend. */
+/**
+ * Moves on to an item, or to none. The previous item is closed, unless it is the motion that the new one
+ * amends.
+ */
 export function goTo(agenda: Agenda, id: number | null, isAsking: boolean): Agenda | Rejection {
   const next = itemOf(agenda, id)
   if (id !== null && !next) return noItem

@@ -1,8 +1,8 @@
 import type { Patch } from './items.ts'
 
 /**
- * Reads an agenda from Markdown: each heading is an item, and what stands under it is its text. Where there is one heading of the
- * first level, it is the title of the page; a text without headings has an item on each line.
+ * Parses an agenda from Markdown: each heading is an item, and the content below it is the item's text. A
+ * single top-level heading is the page title. In a text without headings, each line is an item.
  */
 export function itemsFrom(markdown: string): Patch[] {
   const lines = markdown.replaceAll('\r\n', '\n').split('\n')
@@ -16,7 +16,7 @@ export function itemsFrom(markdown: string): Patch[] {
   const items: { title: string; text: string }[] = []
   for (const line of lines) {
     const [, level = '', title = ''] = /^(#{1,6}) +(.*?)(?: +#+)? *$/.exec(line) ?? []
-    // Numbers are the agenda's own.
+    // Strip leading numbers: the agenda assigns its own.
     if (title !== '' && !(isPage && level === '#'))
       items.push({ title: title.replace(/^\d+[.)]\s+/, ''), text: '' })
     else if (title === '' && items.length > 0) {

@@ -14,7 +14,7 @@ export const agendaStore: PartStore<'agenda'> = {
     from plenum.item i where i.meeting_id = m.id), '[]')`,
 
   async write(tx, meeting, { known, items, order }) {
-    // The operator may have added some on the command line, which would have the same ids.
+    // The operator may have added items on the command line, which would have the same ids.
     await tx`select from plenum.assembly where meeting_id = ${meeting} for update`
     const [stored] = await tx<{ count: number }[]>`
       select count(*)::int count from plenum.item where meeting_id = ${meeting}`

@@ -126,7 +126,7 @@ function tellFact(meeting: Meeting, assembly: Assembly, fact: AssemblyFact): Tel
       return [{ type: 'all', to: 'everyone', stock: null, v1: assemblyFrame(data), newestOf: 'assembly' }]
     }
     case 'mandated': {
-      // Holders, who may have many, and chairs are told by `mandatesTold`.
+      // Holders, who may have many mandates, and chairs are updated by `mandatesTold`.
       const changed = [...fact.given, ...fact.ended]
       const principals = changed.map(({ principal }) => principal)
       const holders = changed.map(({ holder }) => holder)

@@ -57,7 +57,10 @@ function setRules({ assembly, state }: Meeting, by: Attendee, rules: Checked<Rul
   return changeOf({ ...write, lines: [] }, { type: 'rulesSet', rules })
 }
 
-/** Adds somebody to the roll, or strikes them off it. Whose name is not known here was never in the meeting. */
+/**
+ * Adds somebody to the roll, or strikes them off it. A member whose name is unknown here was never in the
+ * meeting.
+ */
 function changeRoll(
   { attendees, departed, poll }: Meeting,
   { roll, isFixed }: Assembly,
@@ -82,7 +85,7 @@ function changeRoll(
   )
 }
 
-/** Before the opening the roll is only read again: the site may have changed. */
+/** Before the opening, this only rereads the roll, because the site's data may have changed. */
 function sayCensus({ census, isFixed }: Assembly): Change {
   if (!isFixed || !census) return changeOf({ lines: [] }, { type: 'rollRead', people: null, isFixed: false })
   return recordCensus(census)
@@ -103,7 +106,7 @@ export function recordCensus(census: Census, opening: readonly string[] | null =
 /** Whether the last question is tied, and somebody present may break the tie. */
 export function isTieOpen({ result, attendees }: Meeting): boolean {
   const { outcome, majority, barred = [] } = result ?? {}
-  // After an election a new vote may decide too.
+  // A tied election can also be decided by a new vote.
   if (!outcome?.tied || outcome.tiebreak || outcome.election) return false
   const isOpenTo = ({ id, admin }: Attendee): boolean => admin && !barred.includes(id)
   return majority?.tie === 'lot' || Array.from(attendees.values()).some(isOpenTo)

@@ -26,7 +26,7 @@ export type Census = {
   presentAlone?: true
 }
 
-/** A member, the principal, has given another one their vote. */
+/** A proxy mandate: one member (the principal) has given their vote to another. */
 export type Mandate = {
   principal: MemberId
   principalName: string
@@ -73,8 +73,8 @@ export type Outcome = {
 }
 
 /**
- * How persons are elected, and so how a paper is marked: `single` with one name, `limited` with as many as there are seats, `approval`
- * with any number, `each` with yes or no for every name.
+ * The election method, which determines how a paper is marked: `single` with one name, `limited` with as many
+ * as there are seats, `approval` with any number, `each` with yes or no for every name.
  */
 export type Method = (typeof methods)[number]
 
@@ -110,7 +110,7 @@ export type Kind = 'motion' | 'choice' | 'election'
 
 /** The terms that are fixed when a question is put. */
 export type QuestionTerms = {
-  /** Counted over the meeting. */
+  /** The question's sequence number within the meeting. */
   number: number
   kind: Kind
   mode: Mode
@@ -119,7 +119,7 @@ export type QuestionTerms = {
   repeats: number | null
   barred: MemberId[]
   census: Census
-  /** The item of the agenda on which it is. */
+  /** The agenda item that the question belongs to. */
   item?: number
   /** Set only for an election. */
   election?: Election
@@ -145,7 +145,7 @@ export type AssemblyData = Census & {
   forecast: boolean
 }
 
-/** `mandates`: chairs get all of them, others those that they have given or hold. */
+/** The `mandates` event. Chairs get all mandates; others get the ones that they gave or hold. */
 export type MandatesData = (Mandate & {
   /** Whether the holder could vote for the principal now. */
   counts: boolean
@@ -153,7 +153,7 @@ export type MandatesData = (Mandate & {
 
 /** The extra fields of `poll` for a question decided by rules. */
 export type QuestionData = QuestionTerms & {
-  /** How many votes are in. While a hidden or secret vote goes on `tally` is null. */
+  /** The number of votes cast. `tally` is null while a hidden or secret vote is running. */
   cast: number
   electors: number
 } & Partial<BallotData>
@@ -175,7 +175,7 @@ export type BallotData = {
     member: MemberId
     name: string
     key: string
-    /** The key by which they countersign papers, and how many wait for that. */
+    /** The teller's countersigning key, and the number of papers awaiting their signature. */
     signs?: string
     unsigned?: number
   }[]

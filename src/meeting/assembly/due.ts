@@ -18,8 +18,8 @@ const tellCrowdEveryMs = 10_000
 const tellMandateMs = 7
 
 /**
- * Returns the assembly's next automatic change, or null: reading the roll, recording the quorum, telling clients the
- * attendance, or giving latecomers a vote.
+ * Returns the assembly's next automatic change, or null: reading the roll, recording the quorum, sending
+ * clients the attendance, or giving latecomers a vote.
  */
 export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
   const { assembly, state, poll } = meeting

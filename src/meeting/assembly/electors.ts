@@ -39,7 +39,7 @@ export const noStandings = (): Standings => ({
   late: new Map(),
 })
 
-/** Looks at everybody on the roll. */
+/** Recomputes the standing of everybody on the roll. */
 export function lookAtAll(meeting: Meeting, assembly: Assembly): void {
   const { roll } = assembly
   assembly.standings = noStandings()

@@ -19,7 +19,7 @@ export type AssemblyFact =
   | { type: 'counted'; census: Census }
   /** These holders and all chairs are sent the mandates. */
   | { type: 'mandatesTold'; holders: MemberId[] }
-  /** They may vote on the question under way too. */
+  /** These members may also vote on the current question. */
   | { type: 'electorsJoined'; members: MemberId[] }
   | { type: 'pollExtended'; endsInMs: number; isLastCall?: true }
   | { type: 'tieBroken'; outcome: Outcome }
@@ -38,7 +38,10 @@ export type BallotFact = Extract<
   { type: 'paperDrawn' | 'papersSigned' | 'tellerJoined' | 'urnOpened' | 'urnClosed' | 'ballotsCast' }
 >
 
-/** Somebody who may vote on a question; `holder`: the member who held their vote then, if they were absent. */
+/**
+ * Somebody who may vote on a question. If they were absent, `holder` is the member who held their vote at the
+ * time.
+ */
 export type Elector = { member: MemberId; holder: MemberId | null; barred: boolean }
 
 /** A mandate that is given, replacing any older one, or revoked. `by` is 0 for the operator. */

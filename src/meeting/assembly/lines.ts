@@ -128,7 +128,7 @@ export function votersLines(
   ]
 }
 
-/** The same, once a hidden vote is over. */
+/** The same lines as `votersLines`, for a hidden vote that has ended. */
 export function disclosureLines(
   { answers, votes }: Pick<Poll, 'answers' | 'votes'>,
   { casters }: Question,

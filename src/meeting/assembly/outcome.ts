@@ -34,8 +34,8 @@ function minimumOf(majority: Majority | null, yes: number, { entitled }: Basis):
 }
 
 /**
- * Decides a motion by its majority. Half of the votes is a tie where one half is needed: then the chair decides or the lot does, if
- * the rules say so, else the motion has failed.
+ * Decides a motion by its required majority. If one half is required, an even split is a tie: the chair or a
+ * lot breaks it if the rules say so, and otherwise the motion fails.
  */
 export function decideMotion(majority: Majority, counted: Counted, basis: Basis): Decided {
   const { yes, no } = counted
@@ -102,7 +102,7 @@ export function outcomeOf(question: Terms, tally: readonly number[], blank = 0):
 export const withUnread = (outcome: Outcome, unread: number): Outcome =>
   unread === 0 ? outcome : { ...outcome, notVoted: outcome.notVoted - unread, unread }
 
-/** The outcome once somebody has decided the tie. */
+/** The outcome after a tie has been broken. */
 export const breakTie = (
   outcome: Outcome,
   { roles }: Pick<Question, 'roles'>,

@@ -43,7 +43,10 @@ export type Part<Name extends PartName> = {
   /** `stored` is undefined if nothing was ever stored. Other nodes get the same form. */
   build: (stored: PartTypes[Name]['stored'] | undefined, now: Millis) => PartTypes[Name]['state']
   pack: (state: PartTypes[Name]['state'], now: Millis) => PartTypes[Name]['stored']
-  /** Changes its state in `meeting.assembly` by any fact, which the meeting itself has already. */
+  /**
+   * Applies any fact to the part's state in `meeting.assembly`. The fact has already been applied to the
+   * meeting.
+   */
   apply: (meeting: InAssembly, fact: Fact, now: Millis) => void
   /** Returns the next scheduled change, or null. */
   due?: (meeting: InAssembly) => Due | null

@@ -31,7 +31,7 @@ export type PartCommand<Any extends PartName = PartName> = {
 
 export const partNames = Object.keys(parts) as PartName[]
 
-/** Reads a command of one of the parts; null where none has it. */
+/** Parses a command of one of the parts; null if no part has that command. */
 export function parseForPart(wire: string, json: object): PartCommand | null {
   const part = partNames.find((name) => Object.hasOwn(parts[name].commands, wire))
   if (!part) return null

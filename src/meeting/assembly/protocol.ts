@@ -21,7 +21,7 @@ const maxExtension = 30
 
 const note = (invalid: string) => v.pipe(textField(invalid), v.trim(), atMost(maxReason))
 
-/** Fields of the commands of an assembly (docs/protocol.md, Assemblies), by their types. */
+/** The fields of each assembly command, by type (docs/protocol.md, Assemblies). */
 const fields = {
   rules: v.object({ rules: v.unknown() }),
   roll: v.pipe(
@@ -95,7 +95,7 @@ const countersignFields = v.object({
   ),
 })
 
-/** Reads a command that is about an assembly; null where it is none of these. */
+/** Parses an assembly command; null for any other command. */
 export function parseV1(type: string, json: object): V1Command | Rejection | null {
   const ofAssembly = (command: AssemblyCommand): V1Command => ({ type: 'assembly', command })
   switch (type) {
@@ -192,7 +192,10 @@ const ofQuestions = [
 ]
 const defaults = { answers: ['Yes', 'No', 'Abstain'], roles: ['yes', 'no', 'abstain'] }
 
-/** Reads `newpoll` of a client that may ask for a question by rules; `parsePoll` reads what every poll has. */
+/**
+ * Parses `newpoll` from a client that may request a question decided by rules. `parsePoll` parses the fields
+ * common to all polls.
+ */
 export function parseDraft(
   json: Readonly<Record<string, unknown>>,
   parsePoll: (json: object, isElection?: boolean) => PollDraft | Rejection,

@@ -15,11 +15,11 @@ export type QuestionDraft = {
   /** Null means the ordinary majority for a motion and plurality for a choice. For elections see `majorityFor`. */
   majority: MajorityChoice | null
   barred: MemberId[]
-  /** The poll of which this is a new vote. */
+  /** The poll that this vote repeats. */
   repeats: number | null
   /** Whether to put the question even without a quorum. */
   anyway: boolean
-  /** The item of the agenda on which it is. */
+  /** The agenda item that the question belongs to. */
   item?: number | null
   /** Set for a secret vote whose ballots the tellers must open. */
   seal?: 'tellers'

@@ -40,7 +40,7 @@ function quorumRefusal(census: Census, needed: number): Rejection {
 /** A question as it is put. */
 export type Put = { terms: QuestionTerms; electors: Elector[] }
 
-/** The majority that a question is decided by; null for the most votes, undefined where the rules have none of that name. */
+/** The majority that decides a question; null for a plurality, undefined if the rules have no majority of that name. */
 function majorityFor(
   { majorities }: Rules,
   { kind, majority, election }: QuestionDraft,
@@ -68,7 +68,7 @@ function heldByOthers(electors: readonly Elector[], mandates: Assembly['valid'])
   return Array.from(held, ([name, votes]) => `${name} ${votes}`)
 }
 
-/** Puts a question that rules will decide, or says why it cannot be put. */
+/** Puts a question that rules will decide, or returns why it cannot be put. */
 export function putQuestion(
   meeting: Meeting,
   by: Attendee,
@@ -130,7 +130,7 @@ export function putQuestion(
   }
 }
 
-/** Why somebody may not cast the vote of `member`, their own or that of somebody else; null if they may. */
+/** Why somebody may not cast the vote of `member` (their own or a principal's); null if they may. */
 export function voteRefusal(meeting: Meeting, by: MemberId, member: MemberId): Rejection | null {
   const { assembly, attendees, poll, departed } = meeting
   const question = poll?.assembly

@@ -29,8 +29,8 @@ const maxFound = 100
 const plain = (name: string): string => name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase()
 
 /**
- * Searches the members whom a chair can name: those on the roll, and present or former attendees. `count`: how many
- * have `search` in their name; `people`: the first of them by name.
+ * Searches the members whom a chair can name: those on the roll, and present or former attendees. `count` is
+ * the number with `search` in their name; `people` lists the first matches, ordered by name.
  */
 export function findMembers(
   roll: Roll | null,

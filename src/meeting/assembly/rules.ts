@@ -14,7 +14,7 @@ const Fraction = v.pipe(
 
 /** With `atLeast`, reaching the share is enough; otherwise it must be exceeded. */
 const Threshold = { need: Fraction, atLeast: v.boolean() }
-/** More than all of something is never there. */
+/** A threshold of more than 100% can never be met. */
 const isPossible = ({ need: [numerator, denominator], atLeast }: Threshold): boolean =>
   atLeast || numerator < denominator
 const ThresholdFields = v.pipe(
@@ -60,7 +60,7 @@ const RulesFields = v.strictObject({
   /** A second call needs no quorum; `firstCall` is the meeting that lacked one. */
   call: v.optional(v.picklist([1, 2]), 1),
   firstCall: v.optional(v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(1))), null),
-  /** The first call was on this day. The desk counts from it, as the site may know no such meeting. */
+  /** The date of the first call. The desk counts days from it, because the site may have no such meeting. */
   firstCallDate: v.optional(v.pipe(v.string(), v.isoDate())),
   /** The allowed range of days between the first and the second call. */
   secondCall: v.optional(v.nullable(v.strictObject({ days: v.strictTuple([days, days]) })), null),
@@ -85,7 +85,10 @@ const RulesFields = v.strictObject({
     v.strictObject({
       method: v.picklist(methods),
       order: v.picklist(['name', 'drawn']),
-      /** Whether results show the counts of unelected candidates, or the share of papers from which they do. */
+      /**
+       * Whether results show the counts of unelected candidates, or the minimum share of papers for a count
+       * to be shown.
+       */
       showAll: v.optional(v.union([v.boolean(), ThresholdFields])),
     }),
   ),
@@ -95,14 +98,14 @@ const RulesFields = v.strictObject({
   ),
 })
 
-/** A part of something. */
+/** A share of a total. */
 export type Fraction = v.InferOutput<typeof Fraction>
 export type Threshold = Readonly<{ need: Fraction; atLeast: boolean }>
 export type Majority = v.InferOutput<typeof MajorityFields>
 /** An assembly's rules, which are fixed before its roll is. */
 export type Rules = v.InferOutput<typeof RulesFields>
 
-/** Reads rules, or says which of them is not understood. */
+/** Parses rules, or returns a rejection that names the invalid one. */
 export function parseRules(input: unknown): Rules | Rejection {
   const parsed = v.safeParse(RulesFields, input, { abortEarly: true })
   if (parsed.success) return parsed.output
@@ -115,7 +118,7 @@ export function parseRules(input: unknown): Rules | Rejection {
 export const MajorityChoice = v.union([name, MajorityFields], 'Invalid majority')
 export type MajorityChoice = v.InferOutput<typeof MajorityChoice>
 
-/** The least number that reaches this part of `of`. */
+/** The smallest number that reaches this share of `of`. */
 export function neededOf(of: number, { need: [numerator, denominator], atLeast }: Threshold): number {
   const share = numerator * of
   return atLeast ? Math.ceil(share / denominator) : Math.floor(share / denominator) + 1

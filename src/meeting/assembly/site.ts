@@ -37,7 +37,7 @@ export function followAssembly(
     ({ principal, holder }) => valid.get(principal)?.holder !== holder,
   )
   const facts: AssemblyFact[] = []
-  // They hold once the roll is fixed.
+  // The rules cannot change once the roll is fixed.
   if (!assembly?.isFixed && !isDeepStrictEqual(assembly?.rules, rules))
     facts.push({ type: 'rulesSet', rules }, { type: 'rollRead', people: null, isFixed: false })
   if (given.length > 0 || ended.length > 0) facts.push({ type: 'mandated', given, ended })

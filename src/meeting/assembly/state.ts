@@ -23,7 +23,7 @@ export type Assembly = {
   mandates: Map<MemberId, Mandate>
   /** The mandates that the rules and the roll allow. Only these count. */
   valid: Map<MemberId, Mandate>
-  /** The numbers of the questions that were put, by the ids of their polls. */
+  /** The number of each question that was put, keyed by poll id. */
   questions: Map<number, number>
   /** The last recorded quorum state, or null if there is none yet. */
   recorded: boolean | null
@@ -40,7 +40,7 @@ export type Assembly = {
   /** The time since which the recorded quorum state has been out of date. */
   crossedAt: Millis | null
   standings: Standings
-  /** The meeting's revision of the newest change that the site could make too. */
+  /** The meeting's revision at the last change that the site could also have made. */
   revision: number
   parts: PartStates
 }
@@ -136,7 +136,7 @@ const noAssembly = {
   questions: [],
 } satisfies Partial<StoredAssembly>
 
-/** Changes the secret vote under way by one fact about it. */
+/** Applies a fact to the running secret vote. */
 function applyToBallot(poll: Poll | null, fact: BallotFact, now: Millis): void {
   const question = poll?.assembly
   if (!poll || !question?.secret) return
@@ -187,7 +187,7 @@ function changeRoll(
   countAssembly(meeting, now, judgeMandates(assembly, [member]))
 }
 
-/** Changes the view by one fact about the assembly. */
+/** Applies an assembly fact to the view. */
 export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Millis): void {
   if (fact.type === 'rulesSet') {
     const { rules } = fact

@@ -15,7 +15,7 @@ type Veiled = Readonly<{ blinded: string; inverse: string }>
 /** An unsigned paper. `countersign` holds the blinded version for each teller, in order. */
 export type Blinded = Veiled & Readonly<{ pk: string; prefix: string; countersign?: readonly Veiled[] }>
 
-/** A paper, on which a choice can be made. */
+/** A signed paper, ready for a choice. */
 export type SignedPaper = Omit<Ballot, 'choice' | 'signature'>
 
 /** Blinds the key `pk`, so that it can be signed without the signer seeing it. */
@@ -80,10 +80,10 @@ export async function signUnseen({ signer }: SigningKey, blinded: string): Promi
 
 const exportKey = (key: Parameters<typeof crypto.subtle.exportKey>[1]) => crypto.subtle.exportKey('jwk', key)
 
-/** The private half of a key that was made for one vote, as JSON. */
+/** The private half of a single-vote key, as JSON. */
 export type OneTimeKey = Awaited<ReturnType<typeof exportKey>>
 
-/** Makes the choice, by the paper's own key. */
+/** Signs the choice with the paper's own key. */
 export async function signBallot(
   { vote }: Checker,
   ballot: Omit<Ballot, 'signature'>,
@@ -95,7 +95,10 @@ export async function signBallot(
   return { ...ballot, signature: toBase64url(new Uint8Array(signature)) }
 }
 
-/** A new key that will sign one ballot: its public half as ballots have it, and its private one as the browser keeps it. */
+/**
+ * Generates a key for signing one ballot: the public half in the ballot's format, and the private half in the
+ * format that the browser stores.
+ */
 export async function makeBallotKey(): Promise<{ pk: string; key: OneTimeKey }> {
   const pair = await crypto.subtle.generateKey(ballotKeys, true, ['sign', 'verify'])
   const point = await crypto.subtle.exportKey('raw', pair.publicKey)

@@ -13,7 +13,7 @@ import { type Ballot, toBase64url, type Vote } from './texts.ts'
 type Deps = {
   sql: Sql
   retry: Retry
-  /** Hands ballots to the room of a meeting, wherever that is owned; null while the meetings are not served here. */
+  /** Passes ballots to a meeting's room, on whichever node owns it; null while meetings are not served here. */
   cast: ((meeting: number, job: CastJob) => void) | null
 }
 
@@ -154,7 +154,10 @@ export class BallotBox {
     })
   }
 
-  /** The stamps of those that are stored, by their digests. When the vote is over they are in the list. */
+  /**
+   * Returns the stamps of the stored ballots, keyed by digest. After the vote, the ballots are in the
+   * published list.
+   */
   async #stamps(vote: Vote, ballots: readonly One[]): Promise<Map<string, string>> {
     if (ballots.length === 0) return new Map()
     const asked = ballots.map(({ checked }) => checked)
@@ -170,7 +173,7 @@ export class BallotBox {
         where coalesce(u.body, b.body) = convert_to(asked.body, 'UTF8')`,
     )
     const stored = new Map(rows.map((row) => [row.digest, row]))
-    // Every row has the same key, and to read it takes ten times as long as a stamp.
+    // Every row has the same key, and parsing it takes ten times as long as making a stamp.
     const key = rows[0]?.key && privateKeyOf(rows[0].key)
     return new Map(
       ballots.flatMap(({ ballot, checked: { digest } }) => {

@@ -31,7 +31,7 @@ export async function openChecker(
 ): Promise<Checker> {
   const [spki, stampSpki] = [fromBase64url(key), fromBase64url(stampKey)]
   const { meeting, poll, question, answers, election, tellers, signers } = vote
-  // The page blinds by them, for which the library reads their numbers.
+  // The keys must be extractable: the library reads their numbers when the page blinds a paper.
   const read = (key: Uint8Array<ArrayBuffer>): Promise<Key> =>
     subtle.importKey('spki', key, papers, true, ['verify'])
   return {
@@ -64,7 +64,7 @@ export async function isPaper({ vote, papers: keys }: Checker, ballot: Ballot): 
 export async function isSigned({ vote }: Checker, ballot: Ballot): Promise<boolean> {
   const key = await subtle
     .importKey('raw', fromBase64url(ballot.pk), ballotKeys, false, ['verify'])
-    // No point of the curve.
+    // The key is not a point on the curve.
     .catch(() => null)
   if (!key) return false
   return await subtle.verify(ballotKeys, key, fromBase64url(ballot.signature), utf8(ballotText(vote, ballot)))

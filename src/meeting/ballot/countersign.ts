@@ -25,7 +25,7 @@ export const maySign = (
 ): boolean =>
   signers.some(({ member }) => member === teller) && !known.some(({ member }) => member === teller)
 
-/** Takes the signatures of a teller. Those that are known already change nothing. */
+/** Accepts a teller's signatures. Signatures that are already known change nothing. */
 export function countersign(
   by: MemberId,
   { poll, papers }: { poll: number; papers: readonly Countersigned[] },
@@ -49,7 +49,7 @@ export function countersign(
   )
 }
 
-/** The paper, once the teller at this place has signed it. */
+/** Returns the paper with the signature of the teller at index `place`. */
 export const withSignature = (paper: Paper, place: number, signed: string): Paper => ({
   ...paper,
   ...(paper.countersigned && {

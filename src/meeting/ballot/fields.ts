@@ -3,7 +3,7 @@ import { maxNames } from '../election/marks.ts'
 import { maxTellers } from './sealed.ts'
 import { fromBase64url, toBase64url } from './texts.ts'
 
-/** Bytes have one spelling in base64url, so that nothing can be sent in two forms. */
+/** Requires canonical base64url, so that no value can be sent in two forms. */
 const isCanonical = v.check(
   (text: string) =>
     /^[\w-]*$/.test(text) && text.length % 4 !== 1 && toBase64url(fromBase64url(text)) === text,
@@ -18,7 +18,8 @@ export const der = v.pipe(v.string(), v.minLength(1), isCanonical)
 
 /** A ballot (see `Ballot`), as it is cast and as it is published. */
 export const BallotFields = {
-  // The first byte is 4. OpenSSL reads points that begin with 6 or 7 too, and browsers do not: they would find the list wrong.
+  // The first byte must be 4. OpenSSL also accepts points that begin with 6 or 7, but browsers do not, and
+  // would report the list as invalid.
   pk: v.pipe(bytes(65), v.regex(/^B[A-P]/)),
   prefix: bytes(32),
   paper: bytes(256),

@@ -9,14 +9,16 @@ import type { Ballot } from './texts.ts'
 type Deps = {
   sql: Sql
   retry: Retry
-  /** Hands what was in the urn to the room of its meeting; null while the meetings are not served here. */
+  /** Passes the urn's contents to its meeting's room; null while meetings are not served here. */
   cast: ((meeting: number, job: OpenJob) => void) | null
 }
 
 /** A client that gets no answer within this time sends its request again. */
 const timeoutMs = 8000
 
-/** `early`: the vote is still under way; `closed`: it is over; `foreign`: this is no key of the urn. */
+/**
+ * `early`: the vote is still running; `closed`: it is over; `foreign`: the key does not belong to the urn.
+ */
 export type Opening = 'opened' | 'unknown' | 'early' | 'closed' | 'foreign' | 'unavailable'
 
 type StoredUrn = {
@@ -28,7 +30,7 @@ type StoredUrn = {
   tellers: string[]
 }
 
-/** Opens the sealed urn of a vote, by the private key that a teller's page gives out once the urn is closed. */
+/** Opens a vote's sealed urn with the private key that a teller's page releases once the urn is closed. */
 export async function openUrn({ sql, retry, cast }: Deps, poll: number, pair: SealKey): Promise<Opening> {
   const [urn] = await retry(
     () => sql<StoredUrn[]>`

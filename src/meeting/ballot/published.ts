@@ -25,7 +25,7 @@ const PublishedFields = v.object({
   electors: count,
   papers: v.array(v.object({ id: count, name: v.string() })),
   ballots: v.array(v.object({ ...BallotFields, stamp: bytes(64) })),
-  /** Votes for each answer, and those for none. */
+  /** The votes per answer, and the number of blank ballots. */
   tally: v.array(count),
   blank: count,
   /** Set for an election, with the votes against each name. */
@@ -111,7 +111,7 @@ export async function checkBallots(text: string): Promise<Checked | null> {
   return { checks, list, ballots: new Map(byCode) }
 }
 
-/** The keys by which its papers had to be countersigned. */
+/** The keys with which the vote's papers had to be countersigned. */
 export const signersOf = ({ tellers = [] }: Published): string[] => tellers.flatMap(({ signs = [] }) => signs)
 
 /** Reads each ballot's choice. Sealed ballots are decrypted with the key that a teller's page released. */

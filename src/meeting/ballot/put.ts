@@ -10,7 +10,7 @@ const minMinutes = 2
 
 type SecretTerms = Pick<QuestionTerms, 'seal' | 'signers'>
 
-/** The tellers who are here. */
+/** The tellers who are present. */
 const tellersIn = ({ attendees, assembly }: Meeting): Signer[] =>
   (assembly?.parts.office ?? []).flatMap(({ user, role }) => {
     const attendee = role === 'teller' ? attendees.get(user) : undefined

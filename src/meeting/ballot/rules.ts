@@ -161,14 +161,20 @@ function drawPaper(meeting: Meeting, { by, paper }: PaperAsked): BlindedPaper | 
   }
 }
 
-/** Whether it is a number between 0 and the modulus: a teller's page would stop at any other one, and sign nobody's paper any more. */
+/**
+ * Whether the value is between 0 and the modulus. Any other value would stop a teller's page, which would
+ * then sign no more papers.
+ */
 function isSignable(blinded: string, key: string): boolean {
   const [number, modulus] = [fromBase64url(blinded), modulusOf(key)]
   const n = number.findIndex((byte, n) => byte !== modulus[n])
   return number.some(Boolean) && n >= 0 && (number[n] ?? 0) < (modulus[n] ?? 0)
 }
 
-/** The record names who has no paper: a member on the site's own page has no other way to see that none was made in their name. */
+/**
+ * Opens the urn, and records the members without a paper: a member on the site's own page has no other way to
+ * see that none was issued in their name.
+ */
 function openUrn(
   { assembly }: Meeting,
   { id: poll, assembly: question }: Poll,
@@ -272,13 +278,13 @@ export function readUrn(
   }
 }
 
-/** A ballot whose paper and signature have been found right, as it is stored. */
+/** A ballot with a verified paper and signature, in its stored form. */
 export type Checked = InUrn & { body: string }
 
 /** `again`: this ballot is already in the urn; `used`: another ballot on the same paper is. */
 export type CastResult = 'cast' | 'again' | 'used' | 'closed'
 
-/** Puts ballots into the urn, in the order of their hashes. Whose they are nobody knows. */
+/** Puts ballots into the urn in hash order. Nobody knows who cast them. */
 export function castBallots(
   { poll }: Meeting,
   asked: number,

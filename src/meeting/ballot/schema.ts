@@ -12,12 +12,15 @@ export const sealedUrns = `
     primary key (poll_id, member_id)
   )`
 
-/** Papers that tellers sign too. `countersigned`: what each of them was asked to sign, and their signature. */
+/**
+ * The schema for countersigned papers. `countersigned` holds what each teller was asked to sign, and their
+ * signature.
+ */
 export const countersignedPapers = `
   alter table plenum.poll add column signers jsonb;
   alter table plenum.teller_key add column signing_key text;
   alter table plenum.paper add column countersigned jsonb`
 
-/** Whether a chair has ended a secret vote, whose urn then stays open for ballots that are on their way. */
+/** Records whether a chair has ended a secret vote. Its urn then stays open for ballots in flight. */
 export const lastCalls = `
   alter table plenum.poll add column last_call boolean not null default false`

@@ -3,7 +3,8 @@ import { isChoice } from '../election/marks.ts'
 import { ballotKeys } from './check.ts'
 import { type Ballot, choiceOnPaper, fromBase64url, toBase64url, type Vote } from './texts.ts'
 
-// Choices that are sealed for tellers (docs/verify.md), by WebCrypto alone: pages seal them; server, pages and "plenum verify" open them.
+// Choices sealed for tellers (docs/verify.md), using only WebCrypto. Pages seal them; the server, pages and
+// "plenum verify" open them.
 const { subtle } = crypto
 const curve = { name: 'ECDH', namedCurve: 'P-256' }
 const pointLength = 65
@@ -19,7 +20,10 @@ export const maxTellers = 10
 /** The maximum number of signatures that a teller's page submits at once. The server has to verify each. */
 export const maxSigned = 10
 
-/** A P-256 key of a teller, or of one ballot: the point as in `Ballot.pk`, and the private number, in base64url. */
+/**
+ * The P-256 key of a teller or of one ballot: the point (as in `Ballot.pk`) and the private scalar, in
+ * base64url.
+ */
 export type SealKey = Readonly<{ key: string; opens: string }>
 
 /** A vote that is sealed with these tellers' keys. */
@@ -46,7 +50,7 @@ function jwkOf({ key, opens }: SealKey): { kty: string; crv: string; x: string; 
   return { kty: 'EC', crv: curve.namedCurve, x: toBase64url(x), y: toBase64url(y), d: opens }
 }
 
-/** Whether both halves belong together. Not every import looks at that. */
+/** Whether the two halves form a key pair. Not every key import checks that. */
 export async function isPair(pair: SealKey): Promise<boolean> {
   try {
     const own = await subtle.importKey('jwk', jwkOf(pair), ballotKeys, false, ['sign'])
@@ -58,7 +62,9 @@ export async function isPair(pair: SealKey): Promise<boolean> {
   }
 }
 
-/** The key that a ballot's own key and a teller's have in common, for this ballot and this teller alone. */
+/**
+ * Derives the shared key of a ballot's own key and a teller's. It is unique to this ballot and this teller.
+ */
 async function commonKey(
   { meeting, poll }: SealedVote,
   { pk, once, teller }: { pk: string; once: string; teller: string },
@@ -81,7 +87,7 @@ async function commonKey(
   )
 }
 
-/** Each key encrypts once, so that it needs no other number. */
+/** Each key encrypts only once, so a fixed IV is enough. */
 const cipher = { name: 'AES-GCM', iv: new Uint8Array(12) }
 
 async function sealContent(
@@ -118,8 +124,9 @@ export function mayBeChoice(
 }
 
 /**
- * Opens a choice with one teller's key. It contains the key that sealed it, so the sealing can be repeated as a check:
- * if another teller would find something else in it, it is void, whichever teller opens the urn.
+ * Opens a choice with one teller's key. The choice contains the key that sealed it, so the sealing can be
+ * repeated as a check: if another teller would decrypt something different, the choice is void, whichever
+ * teller opens the urn.
  */
 export async function openChoice(
   vote: SealedVote,
@@ -129,7 +136,7 @@ export async function openChoice(
   if (typeof choice !== 'string' || !mayBeChoice(vote, choice)) return 'unread'
   try {
     const sealed = fromBase64url(choice)
-    // Other forms of a point are read by OpenSSL, and not by browsers.
+    // OpenSSL accepts other point encodings, but browsers do not.
     if (sealed[0] !== 4) return 'unread'
     const at = pointLength + vote.tellers.indexOf(teller.key) * partLength
     const once = toBase64url(sealed.subarray(0, pointLength))

@@ -94,12 +94,15 @@ export function isPaperKey(key: string): boolean {
   }
 }
 
-/** The modulus in an SPKI of such a key, in base64url. */
+/** Extracts the modulus from such a key, given as SPKI in base64url. */
 export const modulusOf = (key: string): Buffer => Buffer.from(key, 'base64url').subarray(33, 289)
 
 const maxTrialDivisor = 1000n
 
-/** Voters' pages cannot blind what has a factor in common with the modulus: nobody would get a paper, nor know whose fault that is. */
+/**
+ * Voters' pages cannot blind a value that shares a factor with the modulus: nobody would get a paper, or know
+ * whose fault that was.
+ */
 function hasSmallFactor(key: string): boolean {
   const modulus = BigInt(`0x${modulusOf(key).toString('hex')}`)
   for (let factor = 2n; factor < maxTrialDivisor; factor++) if (modulus % factor === 0n) return true
@@ -117,6 +120,6 @@ export function isSignedBlinded(key: string, blinded: string, signed: string): b
   }
 }
 
-/** Says that the ballot is in the urn. */
+/** Creates the stamp that confirms that the ballot is in the urn. */
 export const stampOf = (vote: Pick<Vote, 'meeting' | 'poll'>, ballot: Ballot, key: KeyObject): Buffer =>
   sign(null, createHash('sha256').update(stampText(vote, ballot)).digest(), key)

@@ -13,7 +13,7 @@ export class SpareKeys {
     })
   }
 
-  /** Each is given once. */
+  /** Each set of keys is handed out only once. */
   async take(): Promise<BallotKeys> {
     this.prepare()
     const spare = this.#spare

@@ -15,7 +15,10 @@ export type Paper = {
   countersigned?: readonly { blinded: string; signed: string | null }[]
 }
 
-/** A ballot in the urn: the hash of its key, and of the whole, in hex. As long as it is sealed its choice is `unread`. */
+/**
+ * A ballot in the urn, with hex hashes of its key and of the whole ballot. While it is sealed, its choice is
+ * `unread`.
+ */
 export type InUrn = { hash: string; digest: string; choice: Read }
 
 /** A member who can open a sealed urn, and their public key (encoded as `Ballot.pk`). */
@@ -23,7 +26,7 @@ export type Teller = {
   member: MemberId
   name: string
   key: string
-  /** The key by which they countersign papers, where the vote asks for that: SPKI in base64url. */
+  /** The teller's countersigning key, if the vote requires one, as SPKI in base64url. */
   signs?: string
 }
 
@@ -44,7 +47,7 @@ export type SecretVote = PublishedKeys & {
   urn: Map<string, InUrn>
   /** Only a sealed urn has tellers. */
   tellers?: readonly Teller[]
-  /** Whether a chair has cut its time short, and has not extended it since. */
+  /** Whether a chair has cut the vote short, and has not extended it since. */
   isLastCall?: boolean
 }
 
@@ -63,7 +66,7 @@ export const unpackSecret = ({ papers, urn, ...rest }: PackedSecret): SecretVote
   urn: new Map(urn.map((ballot) => [ballot.hash, ballot])),
 })
 
-/** How long papers are given out at most; it is a part of the poll's time until the urn is opened. */
+/** The maximum time for issuing papers. It is part of the poll's time until the urn opens. */
 export const papersMinutes = 60
 /** The only answer shown to pages that cannot vote secretly. */
 export const whereToVote = 'Where do I vote?'
@@ -93,7 +96,7 @@ export const newSecret = (
 export const isWhole = ({ countersigned = [] }: Paper): boolean =>
   countersigned.every(({ signed }) => signed !== null)
 
-/** How many papers wait for each teller to countersign them, in their order. */
+/** The number of papers awaiting each teller's countersignature, in teller order. */
 export const unsignedIn = ({ tellers = [], papers }: SecretVote): number[] =>
   tellers.map(
     (_, place) =>
@@ -101,13 +104,13 @@ export const unsignedIn = ({ tellers = [], papers }: SecretVote): number[] =>
         .length,
   )
 
-/** Ballots may be on their way when the time is over. */
+/** Ballots may still be in flight at the deadline. */
 export const lateMs = 5000
 
 /** Returns when a poll actually closes. A secret vote allows for late ballots. */
 export const closingOf = ({ endsAt, assembly }: Poll): number => endsAt + (assembly?.secret ? lateMs : 0)
 
-/** Why a poll has ended that has reached its deadline. */
+/** The ending reason for a poll that has reached its deadline. */
 export const endingAtDeadline = ({ assembly }: Poll): 'ended' | 'time' =>
   assembly?.secret?.isLastCall ? 'ended' : 'time'
 
@@ -121,14 +124,14 @@ export const tooFew = reject(`A secret ballot needs at least ${minVoters} voters
 
 export const tooManyTellers = reject(`An urn is sealed by at most ${maxTellers} tellers`)
 
-/** Stands in a line for the hash of a key that is known once the vote is stored. */
+/** The placeholder in a line for a key's hash, which is known only once the vote is stored. */
 const keyPlace = '…'
 
 /** Returns the line that announces the signing key, so that everybody can compare it with the one they got. */
 export const keyLine = (number: number, keyHash: string | null): string =>
   `Question ${number} is a secret ballot; its papers are signed by key ${keyHash === null ? keyPlace : digestText(keyHash)}`
 
-/** Ballots without an answer, and those that cannot be read. */
+/** Counts the blank and the unreadable ballots. */
 export function uncountedIn(secret: SecretVote | undefined): { blank: number; unread: number } {
   const choices = Array.from(secret?.urn.values() ?? [], ({ choice }) => choice)
   return {

@@ -22,11 +22,11 @@ export type Vote = Readonly<{
  * for a blank ballot; in a sealed urn it is ciphertext that tellers can decrypt.
  */
 export type Ballot = Readonly<{
-  /** The public half of a key that signs this ballot and nothing else: a point of P-256, not compressed. */
+  /** The public half of a key that signs only this ballot: an uncompressed P-256 point. */
   pk: string
-  /** Random bytes that stand before the paper's text (RFC 9474, 4.1). */
+  /** Random bytes prepended to the paper's text (RFC 9474, 4.1). */
   prefix: string
-  /** The server's signature of that, which it gave without seeing it. */
+  /** The server's blind signature of the prefixed text. */
   paper: string
   /** The tellers' signatures of the same text, in order, if the vote has `signers`. */
   countersigned?: readonly string[]
@@ -35,7 +35,7 @@ export type Ballot = Readonly<{
   signature: string
 }>
 
-/** A choice as it is signed, and sealed. */
+/** A choice in the form that is signed and sealed. */
 export const choiceOnPaper = (choice: Ballot['choice']): string => String(choice ?? 'blank')
 
 /**
@@ -48,7 +48,10 @@ export const paperText = ({ meeting, poll, keyHash, signers = [] }: Vote, pk: st
 export const tellerText = ({ key, signs }: { key: string; signs?: string | undefined }): string =>
   signs === undefined ? key : `${key}\n${signs}`
 
-/** The words are signed too: nobody can say later that another question was asked, or that an answer meant another one. */
+/**
+ * The wording is signed too, so that nobody can later claim that the question was different, or that an
+ * answer meant something else.
+ */
 export function ballotText(
   { meeting, poll, question, answers, election }: Vote,
   { pk, choice }: Pick<Ballot, 'pk' | 'choice'>,
@@ -87,7 +90,7 @@ export const shortHash = (hash: string, letters = 16): string =>
  */
 export const digestLetters = 32
 
-/** A digest as people read it, and type it. */
+/** Formats a digest for people to read and type. */
 export const digestText = (hash: string): string => shortHash(hash, digestLetters)
 
 /** Encodes as unpadded base64url, the format of all ballot data between pages and server. */

@@ -9,7 +9,7 @@ export type BlindedPaper = Omit<Paper, 'signed'>
 /** The changes to store for a secret vote. */
 export type BallotWrite = {
   poll: number
-  /** Nothing else is written with them. */
+  /** Papers are never combined with other changes in one write. */
   papers?: readonly BlindedPaper[]
   /** The signatures of the teller at index `place`. */
   countersigned?: { place: number; papers: readonly Countersigned[] }
@@ -19,6 +19,6 @@ export type BallotWrite = {
   teller?: Teller
   /** Closes the urn, which then waits this many minutes for a key. */
   keyMinutes?: number
-  /** The private key of the teller who has opened it. */
+  /** The private key of the teller who opened the urn. */
   opened?: { member: MemberId; opens: string }
 }

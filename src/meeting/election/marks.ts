@@ -31,7 +31,7 @@ export function isChoice(
   return areMarks(election, names, choice) && markedIn(choice) <= maxMarks(election, names)
 }
 
-/** Votes for each name and against it, and how many papers have no mark. */
+/** The votes for and against each name, and the number of unmarked papers. */
 export type Counted = { yes: number[]; no: number[]; papers: number; blank: number }
 
 export function countMarks(names: number, choices: readonly (Choice | null)[]): Counted {

@@ -27,7 +27,7 @@ export function electionOutcome(question: Terms, election: Election, counted: Co
   }
 }
 
-/** The outcome once a lot was drawn for `name`, one of those with equal votes. */
+/** The outcome after a lot has picked `name`, one of the tied candidates. */
 export function drawFor(outcome: Outcome, election: Election, name: number): Outcome {
   if (!outcome.election) return outcome
   const { tied, ...elected } = draw(election, outcome.election, name)

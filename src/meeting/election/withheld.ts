@@ -22,7 +22,7 @@ export function markWithheld(outcome: Outcome, rules: Pick<Rules, 'elections'> |
 export const shownOf = <T>(all: readonly T[], outcome: Outcome | null | undefined): (T | null)[] =>
   all.map((one, name) => (outcome?.election?.withheld?.includes(name) ? null : one))
 
-/** An outcome as it is given out. */
+/** An outcome in its published form. */
 export function shownOutcome(outcome: Outcome): Outcome {
   const { election, tally } = outcome
   if (!election?.withheld) return outcome

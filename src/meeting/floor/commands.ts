@@ -95,7 +95,7 @@ export function decideFloor(
   }
 }
 
-/** The request of this kind that somebody has made, whether they wait or speak. */
+/** A member's request of this kind, whether they are waiting or speaking. */
 function requestOf({ requests, speech }: Floor, user: MemberId, kind: RequestKind): Request | undefined {
   const isThat = (one: Request): boolean => one.user === user && one.kind === kind
   return speech && isThat(speech.request) ? speech.request : Array.from(requests.values()).find(isThat)
@@ -109,7 +109,7 @@ const requestFor = ({ last }: Floor, { id, name }: Attendee, kind: RequestKind, 
   note,
 })
 
-/** Puts them on the list. */
+/** Adds the attendee to the speakers' list. */
 function enlist(floor: Floor, attendee: Attendee, kind: RequestKind, note: string): Done {
   const request = requestFor(floor, attendee, kind, note)
   const order = `${attendee.name} raised a point of order${note && `: ${note}`}`

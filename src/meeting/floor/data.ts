@@ -6,7 +6,7 @@ import type { MemberId } from '../rules/member.ts'
 /** A request is for a speech, a point of order, a reply to the speaker, or a question. */
 export type RequestKind = 'speak' | 'order' | 'reply' | 'question'
 
-/** Somebody who wants to speak, or does so. */
+/** Somebody who has asked to speak, or is speaking. */
 export type Request = {
   /** Sequence number within the meeting; earlier requests have lower ones. */
   number: number
@@ -20,10 +20,10 @@ export type Request = {
 export type FloorData = {
   /** The current speaker. `left`: their remaining milliseconds, negative in overtime, null without a limit. */
   speaker: (Request & { left: number | null; paused: boolean }) | null
-  /** The first of those who wait, in their order; `waiting`: how many there are. */
+  /** The start of the queue, in speaking order. `waiting` is the queue's full length. */
   queue: Request[]
   waiting: number
-  /** Whether everybody can get on the list; points of order are always heard. */
+  /** Whether anybody can join the queue. Points of order are always accepted. */
   open: boolean
   /** Whether only the speaker and chairs may write. */
   called: boolean

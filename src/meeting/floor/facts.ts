@@ -9,7 +9,7 @@ export type FloorFact =
   | { type: 'requested'; request: Request }
   /** `requests` holds request numbers. */
   | { type: 'withdrawn'; requests: number[] }
-  /** They have the floor now, and nobody else. */
+  /** This member now has the floor, and nobody else does. */
   | ({ type: 'called' } & Call)
   | { type: 'speechEnded' }
   | { type: 'timed'; leftMs: number; isPaused: boolean }
@@ -23,7 +23,7 @@ export type FloorFact =
 /** The floor changes to store. */
 export type FloorWrite = {
   requests?: Request[]
-  /** The requests that no longer wait, or whose speech has ended. */
+  /** The requests that are no longer waiting, or whose speech has ended. */
   ended?: { requests: number[]; by: MemberId }
   called?: Call
   time?: { request: number; leftMs: number; isPaused: boolean }
@@ -36,7 +36,7 @@ export type FloorWrite = {
 export type StoredFloor = {
   /** The waiting requests, ordered by number. */
   requests: Request[]
-  /** The highest number that there was. */
+  /** The highest request number so far. */
   last: number
   speech: { request: Request; leftMs: number | null; isPaused: boolean } | null
   /** How often each member has spoken on each item. */

@@ -42,7 +42,7 @@ function eventsIn(meeting: InAssembly, wallAt: WallAt): (member: MemberId | null
   }
 }
 
-/** Tells everybody how the floor stands. */
+/** Sends everybody the floor's state. */
 function tellFloor(meeting: InAssembly, wallAt: WallAt): PartTelling[] {
   const eventFor = eventsIn(meeting, wallAt)
   return [

@@ -6,7 +6,7 @@ const seconds = v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxV
 export const FloorRules = v.strictObject({
   /** In the mode `called`, only the speaker and chairs may write while the meeting is open. */
   mode: v.picklist(['free', 'called']),
-  /** Whether those come first who have spoken least. */
+  /** Whether the members who have spoken least go first. */
   quietFirst: v.boolean(),
   /** The time limit per kind of request. A missing one means no limit. */
   seconds: v.strictObject({ speak: seconds, order: seconds, reply: seconds, question: seconds }),

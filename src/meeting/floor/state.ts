@@ -13,10 +13,10 @@ export type SpeakingTime =
 export type Floor = {
   /** The waiting requests, keyed by number. */
   requests: Map<number, Request>
-  /** The highest number that there was. */
+  /** The highest request number so far. */
   last: number
   speech: { request: Request; time: SpeakingTime } | null
-  /** How often each has spoken, by the items of the agenda. */
+  /** How often each member has spoken, per agenda item. */
   turns: Map<number | null, Map<MemberId, number>>
   isOpen: boolean
   hands: { question: string; shown: Map<MemberId, boolean> } | null
@@ -34,7 +34,7 @@ const timeOf = (leftMs: number | null, isPaused: boolean, now: Millis): Speaking
       ? { type: 'paused', leftMs }
       : { type: 'running', until: now + leftMs }
 
-/** How many milliseconds are left; below 0 once the time is up, null where there is no limit. */
+/** The remaining milliseconds; negative once the time is up, null if there is no limit. */
 export const leftOf = (time: SpeakingTime, now: Millis): number | null =>
   time.type === 'unlimited' ? null : time.type === 'paused' ? time.leftMs : Math.round(time.until - now)
 
@@ -52,7 +52,7 @@ export function buildFloor(stored: StoredFloor = nothing, now: Millis): Floor {
     turns: new Map(),
     isOpen,
     hands: hands && { question: hands.question, shown: new Map(hands.shown) },
-    // Clients may lack what was stored last.
+    // Clients may have missed the last stored change.
     news: last > 0 || hands || !isOpen ? 'some' : 'none',
     toldAt: -Infinity,
   }

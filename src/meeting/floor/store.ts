@@ -46,7 +46,7 @@ export const floorStore: PartStore<'floor'> = {
         ended.requests.length,
       )
     if (called) {
-      // Chairs also call those who have not asked.
+      // Chairs can also call members who have not asked to speak.
       await insert(called.request)
       await changed(
         'plenum.request',

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 
-/** A line of the record as it is sealed. `t`: microseconds since 1970, UTC; `sender`: null for what the system says. */
+/** A line of the record as it is sealed. `t`: microseconds since 1970, UTC; `sender`: null for system lines. */
 export type ChainLine = Readonly<{ id: number; t: number; sender: number | null; text: string }>
 
 function sha256(...parts: readonly (string | Buffer)[]): Buffer {

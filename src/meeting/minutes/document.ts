@@ -12,7 +12,7 @@ import type { MinutesWords } from './words.ts'
 export type Block =
   | { type: 'facts'; rows: (readonly [string, string])[] }
   | { type: 'section'; title: string }
-  /** An item of the agenda, or a question, which may belong to one. `title`: what somebody has asked. */
+  /** An agenda item, or a question, which may belong to an item. `title` is user-supplied text. */
   | { type: 'item' | 'question'; number: string; title: string }
   /** `isResult` marks a question's outcome. */
   | { type: 'lines'; texts: string[]; isResult?: true }
@@ -142,7 +142,7 @@ const headingOf = (poll: MinutesPoll, index: number, { words, formats }: Languag
   title: poll.question,
 })
 
-/** Says who voted how. Under each question hundreds of names would bury the decisions. */
+/** Lists who voted how. Printed under each question, hundreds of names would bury the decisions. */
 const namedVotes = ({ polls }: MinutesFacts, language: Language): Block[] =>
   polls.flatMap((poll, index) => {
     // Translation leaves lists of names alone, so a proxy is worded here.
@@ -203,7 +203,7 @@ function resultOf({ decision, answers }: MinutesPoll, language: Language): Block
   if (!decision || !outcome) return []
   const { tiebreak } = outcome
   const sums = resultLines(decision, answers, outcome)
-  // The turnout comes first, and of an election all else is its result.
+  // The turnout comes first. In an election, all remaining lines are the result.
   const last = decision.election ? 1 : -1
   const result = [...sums.slice(last), ...(tiebreak ? [tieLine(tiebreak, answers)] : [])]
   return [...lines(said(sums.slice(0, last))), { type: 'lines', texts: said(result), isResult: true }]

@@ -5,7 +5,7 @@ import type { SealData } from './data.ts'
 import type { Officer } from '../office/data.ts'
 import type { Moment, RecordPoll } from '../record/record.ts'
 
-/** Somebody who was there. `isEntitled`: on the roll. */
+/** Somebody who attended. `isEntitled` means that they are on the roll. */
 export type Attendee = {
   id: number
   name: string
@@ -23,7 +23,7 @@ export type GivenMandate = {
   ended: Moment | null
 }
 
-/** An item of the agenda; `notes`: what the secretary has written down. */
+/** An agenda item. `notes` are the secretary's notes. */
 export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'text' | 'mover' | 'state'> & {
   notes: string
 }
@@ -46,7 +46,7 @@ export type MinutesFacts = {
   /** The version increases each time the meeting finishes. `previous` is the SHA-256 of the prior version. */
   version: number
   previous: string | null
-  /** The public key by which they are signed, SPKI in base64url; null where they are not. */
+  /** The public key for the minutes' signature, as SPKI in base64url; null if they are unsigned. */
   key: string | null
   meeting: { id: number; name: string; scheduled: Moment; timezone: string }
   opened: Moment
@@ -78,7 +78,7 @@ export type Note = {
   signature: string | null
 }
 
-/** Minutes as they are given out. `text`: the facts as they were signed; null as long as the meeting is not finished. */
+/** Minutes as they are served. `text` holds the facts as they were signed; it is null until the meeting is finished. */
 export type Minutes = {
   facts: MinutesFacts
   text: string | null

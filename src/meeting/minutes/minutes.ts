@@ -4,7 +4,7 @@ import type { Change } from '../rules/facts.ts'
 import type { Meeting } from '../rules/view.ts'
 import type { SealData } from './data.ts'
 
-/** The newest seal of the record is the state. No command changes it: the sealer does. */
+/** The state is the record's newest seal. Only the sealer changes it; no command does. */
 export type MinutesTypes = {
   command: never
   fact: { type: 'sealed'; seal: SealData }

@@ -15,9 +15,9 @@ const everyMs = 5 * 60_000
 type Deps = Readonly<{
   /** The address of the minutes. It is public, so it contains nobody's key. */
   address: string
-  /** Seals the record; `isWhole`: older seals are compared with it. */
+  /** Seals the record. With `isWhole`, older seals are also checked against it. */
   seal: (isWhole: boolean) => Promise<Sealed | null>
-  /** The record is final, and sealed. */
+  /** Called once the record is final and sealed. */
   finished: () => Promise<void>
   push: (job: SealJob) => void
   changed: (lines: readonly number[]) => void

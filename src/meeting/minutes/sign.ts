@@ -18,7 +18,7 @@ export type Signature = Readonly<{ key: string; signature: string }>
 
 const spki = (key: KeyObject): Buffer => key.export({ type: 'spki', format: 'der' })
 
-/** A new key for signing, in PEM. */
+/** Generates a signing key, in PEM. */
 export const makeKey = (): string =>
   generateKeyPairSync(kind).privateKey.export({ type: 'pkcs8', format: 'pem' }).toString()
 
@@ -50,7 +50,7 @@ export function isSignedBy(text: string, { key, signature }: Signature): boolean
 /** Returns the hash in hex. */
 export const sha256 = (data: string | Buffer): string => createHash('sha256').update(data).digest('hex')
 
-/** The hash of a public key, by which people compare it. */
+/** A public key's hash, which people use to compare keys. */
 export const hashOfKey = (key: string): string => sha256(Buffer.from(key, 'base64url'))
 
 /** Returns canonical JSON (RFC 8785), with sorted keys. */

@@ -21,7 +21,7 @@ export type MinutesWords = {
   there: string
   valid: string
   untilEnd: string
-  /** Behind the name of a proxy of the site. */
+  /** The phrase that names a proxy. */
   byProxy: (name: string) => string
   proxies: string
   whose: string

@@ -3,7 +3,7 @@ import { idField } from '../fields.ts'
 import type { MemberId } from '../rules/member.ts'
 import type { Role } from './data.ts'
 
-/** Gives an office, or with `appointed: false` takes it back. */
+/** Appoints somebody to an office, or dismisses them with `appointed: false`. */
 export type Appointment = { user: MemberId; role: Role; appointed: boolean }
 
 export const Appoint = v.object({

@@ -21,7 +21,7 @@ export type Formats = {
 }
 
 export function formatsOf({ language }: Pick<Words, 'language'>): Formats {
-  // The day before the month, as in the other languages.
+  // Put the day before the month, as the other languages do.
   const locale = language === 'en' ? 'en-GB' : language
   const numbers = new Intl.NumberFormat(locale)
   const percents = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 1 })

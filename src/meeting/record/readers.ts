@@ -18,7 +18,7 @@ export type ReadersDeps = {
   log: Log
   authThrottle: AuthThrottle
   callerOf: (context: Context) => Caller
-  /** Whether the database has answered, and has the tables. */
+  /** Whether the database has responded and has the required tables. */
   prepared: () => boolean
 }
 

@@ -22,12 +22,12 @@ export type RecordHead = {
   asOf: Moment
   /** This is null if the meeting was never opened and so has no record. */
   opened: Moment | null
-  /** Null while the record is not final, and where nobody finished the meeting. */
+  /** Null until the record is final, or if nobody finished the meeting. */
   finished: Moment | null
   /** The meeting is over. (An admin can still open it again.) */
   final: boolean
   lines: number
-  /** How many members have said something in it. */
+  /** The number of members who wrote a line in it. */
   speakers: number
   /** How many members attended during the record; 0 if attendance was not stored. */
   present: number
@@ -38,7 +38,7 @@ export type RecordHead = {
 /** A member who attended during the record. */
 export type RecordAttendee = {
   id: number
-  /** Null where there is no such member any more. */
+  /** Null if the member no longer exists. */
   name: string | null
   /** The name of their proxy, from the site's table. */
   proxy: string | null
@@ -56,7 +56,10 @@ export type RecordPoll = {
   id: number
   question: string
   answers: string[]
-  /** A sum for each answer that is not withheld; null for an aborted poll, which has no result, and while votes are hidden. */
+  /**
+   * The total for each answer that is not withheld; null for an aborted poll, which has no result, and while
+   * votes are hidden.
+   */
   tally: (number | null)[] | null
   /** How many members have voted. */
   voters: number
@@ -64,12 +67,12 @@ export type RecordPoll = {
    * How many could have voted: those present at its end, and those who voted. Null if that was not stored.
    */
   present: number | null
-  /** `name` is null where there is no such member any more. */
+  /** `name` is null if the member no longer exists. */
   by: { id: number; name: string | null }
   opened: Moment
   /** The poll's deadline, even if it ended earlier. */
   closes: Moment
-  /** Both null while it is under way. */
+  /** Both are null while the poll is running. */
   ended: Moment | null
   ending: PollEnding | null
   /**
@@ -207,7 +210,7 @@ const attended = (sql: ISql, from: PendingQuery<Row[]>, to: PendingQuery<Row[]>)
   a.attended_at is not null
   or (a.entered_at <= coalesce(${to}, 'infinity') and coalesce(a.left_at, 'infinity') >= ${from}))`
 
-/** `last` is null where there are no more. */
+/** `last` is null if there are no more attendees. */
 async function readAttendees(
   sql: Sql,
   meeting: number,
@@ -233,7 +236,7 @@ async function readAttendees(
   }
 }
 
-/** `last` is null where there are no more. */
+/** `last` is null if there are no more lines. */
 async function readLines(
   sql: Sql,
   meeting: number,

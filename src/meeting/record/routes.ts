@@ -107,7 +107,7 @@ function give(c: Context, { head, write }: Opened, giving: Giving): Response {
   const body = streamOf(write(words, brand), {
     // A client that is still reading does not count as idle.
     onRead: () => connectionLimits.requested(socket),
-    // Cut off, so that nobody takes a part for the whole.
+    // Abort the response, so that nobody mistakes a partial document for a complete one.
     onError(error) {
       fail(error)
       socket.destroy()

@@ -1,4 +1,4 @@
-// Shared by the record's page and the meeting page, so it imports nothing of the server.
+// Shared by the record's page and the meeting page, so it imports no server code.
 
 type Translated = Readonly<{ de: string; fr: string; sv: string }>
 

@@ -3,7 +3,7 @@ import type { MeetingRecord } from './record.ts'
 /** Makes spreadsheet programs read the file as UTF-8. */
 export const byteOrderMark = '\uFEFF'
 
-/** The lines of a record as CSV (docs/record.md), in pieces. */
+/** Streams a record's lines as CSV (docs/record.md). */
 export async function* lineTable({ lines }: MeetingRecord): AsyncGenerator<string> {
   yield byteOrderMark + row('id', 'time', 'name', 'kind', 'text')
   for await (const page of lines())
@@ -47,7 +47,7 @@ export const plainTime = (moment: string): string => moment.slice(0, 19).replace
 
 export const row = (...cells: (string | number)[]): string => `${cells.map(cell).join()}\r\n`
 
-/** A cell by RFC 4180; each text is in quotes. */
+/** Formats a cell according to RFC 4180. Text is always quoted. */
 function cell(value: string | number): string {
   return typeof value === 'number' ? String(value) : `"${guarded(value).replaceAll('"', '""')}"`
 }

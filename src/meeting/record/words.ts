@@ -1,7 +1,7 @@
 import { preferredLanguage } from '../../edge/language.ts'
 import type { PollEnding } from '../rules/poll.ts'
 
-/** The page's words in one language; what members have said stays as it was said. */
+/** The page's texts in one language. Members' messages are not translated. */
 export type Words = {
   language: string
   back: string
@@ -31,7 +31,7 @@ export type Words = {
   /** The labels for the leading answer, and for tied leading answers. */
   most: string
   tied: string
-  /** `present`: how many could have voted; null where that is not known. */
+  /** `present` is the number who could have voted; null if unknown. */
   voters: (count: string, one: boolean, present: string | null) => string
   /** The words before and after the name of a poll's starter. */
   startedBy: readonly [string, string]

@@ -8,13 +8,13 @@ export class Figures {
   readonly line = new Histogram()
   /** Like `entry`, but for reconnecting, measured from the moment the server was killed. */
   readonly back = new Histogram()
-  /** How often the web server has refused somebody while the server was there, by its status. */
+  /** How often the web server refused somebody while the server was up, by HTTP status. */
   readonly refused = new Map<number, number>()
   /** The numbers of votes sent, stored in the tables, and counted in the record. */
   readonly votes = { sent: 0, stored: 0, counted: 0 }
   readonly #sent = new Map<string, number>()
 
-  /** A line with this text goes out now. */
+  /** Records that a line with this text is being sent. */
   sending(text: string): void {
     this.#sent.set(text, performance.now())
   }
@@ -28,7 +28,7 @@ export class Figures {
     this.#sent.clear()
   }
 
-  /** A line has come to a screen. */
+  /** Records that a line has reached a screen. */
   shown(text: string): void {
     const sentAt = this.#sent.get(text)
     if (sentAt !== undefined) this.line.add(performance.now() - sentAt)

@@ -8,10 +8,10 @@ import { Fault } from './fault.ts'
 
 export type Answer = Readonly<{ status: number; headers: IncomingHttpHeaders; body: string }>
 
-/** The way by which members reach the server: directly, or through the web server. */
+/** How members reach the server: directly, or through the web server. */
 export type Front = Readonly<{
   socketUrl(path: string): string
-  /** A GET, or with a body a POST. */
+  /** Sends a GET, or a POST if there is a body. */
   ask(path: string, body?: string): Promise<Answer>
 }>
 
@@ -46,7 +46,7 @@ export const directFront = (socket: string): Front => ({
   ask: (path, body) => askAt({ socketPath: socket }, 'localhost', path, body),
 })
 
-/** Through the web server at `site`. */
+/** Connects through the web server at `site`. */
 export const webFront = (site: URL): Front => ({
   socketUrl: (path) => `wss://${site.host}${location}${path}`,
   ask: (path, body) => askAt(placeOf(site), site.host, `${location}${path}`, body),
@@ -92,10 +92,10 @@ export function judgeCertificate(
   return { days, isUsable: true, fault: null }
 }
 
-/** Looks at the certificate of the web server. Throws `Fault` where nobody answers there. */
+/** Inspects the web server's certificate. Throws `Fault` if the web server does not respond. */
 export async function seeCertificate(site: URL): Promise<Shown> {
   const place = placeOf(site)
-  // Whether it is believed is found out by the members' own connections.
+  // The members' own connections will show whether the certificate is trusted.
   const socket = connect({ ...place, rejectUnauthorized: false, timeout: timeoutMs })
   try {
     const raw = await new Promise<Buffer>((resolve, reject) => {
@@ -126,7 +126,7 @@ export class Refused extends Error {
   }
 }
 
-/** Opens a websocket, and has it prepared before it hears anything. Rejects with `Refused`. */
+/** Opens a websocket, and calls `prepare` before any message arrives. Rejects with `Refused`. */
 export function openSocket(
   url: string,
   protocols: string[],
@@ -152,7 +152,7 @@ export function openSocket(
   })
 }
 
-/** Words of the page that nginx.conf has for `/rehearsal/` while nobody listens there. */
+/** Text from the page that nginx.conf serves for `/rehearsal/` while no rehearsal is listening. */
 const emptyPage = 'No rehearsal is under way'
 
 /** An nginx location that leads to a rehearsal. The one in nginx.conf also has a page for when none is running. */

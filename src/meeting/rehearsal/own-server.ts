@@ -13,7 +13,7 @@ type Place = Parameters<Stage['launch']>[0]
 
 /** The server of a rehearsal: a process that can be killed and started again. */
 export class OwnServer {
-  /** Past the web server. */
+  /** Bypasses the web server. */
   readonly direct: Front
   readonly #admin: Front
   readonly #stage: Stage
@@ -35,7 +35,7 @@ export class OwnServer {
     return this.#ready
   }
 
-  /** The most memory that it was seen to have. */
+  /** The highest memory use observed. */
   get residentBytes(): number {
     return this.#residentBytes
   }
@@ -65,7 +65,7 @@ export class OwnServer {
     this.#ready = true
   }
 
-  /** Ends it as a crash does. */
+  /** Kills the server, simulating a crash. */
   async kill(): Promise<void> {
     const child = this.#child
     this.#child = null
@@ -76,7 +76,7 @@ export class OwnServer {
     await exited
   }
 
-  /** Kills it, and removes its socket, unless that is another rehearsal's. */
+  /** Kills the server and removes its socket, unless the socket belongs to another rehearsal. */
   async remove(): Promise<void> {
     await this.kill()
     const isAnswered = await this.direct.ask('/').then(
@@ -86,7 +86,7 @@ export class OwnServer {
     if (!isAnswered) await unlink(this.#place.socket).catch(() => undefined)
   }
 
-  /** Looks at its memory. */
+  /** Samples the server's memory use. */
   async measure(): Promise<void> {
     const { body } = await this.#admin.ask('/metrics')
     const [, bytes = '0'] = /^process_resident_memory_bytes (\S+)$/m.exec(body) ?? []

@@ -15,7 +15,7 @@ export type Evening = Readonly<{
   ms: number
   /** Returns advice for a refused connection. */
   explain: (refused: Refused) => string
-  /** Says in a line that a step is done. */
+  /** Reports a completed step in one line. */
   done: (step: string, text: string) => void
 }>
 
@@ -26,9 +26,9 @@ export type Play = Evening &
     people: Attendee[]
     chair: Attendee
     talk: Talk
-    /** Waits for a part (0 to 1) of the evening. */
+    /** Waits for a fraction (0 to 1) of the evening. */
     pass: (share: number) => Promise<void>
-    /** Votes for each answer that were sent, by the question. */
+    /** The votes sent for each answer, by question. */
     sent: Map<string, number[]>
   }>
 

@@ -70,7 +70,7 @@ function wordsOf(error: unknown, signal: AbortSignal): string {
   return describeError(error)
 }
 
-/** Looks whether it may be now, and whether there is room for it. */
+/** Checks that a rehearsal may run now, and that there is capacity for it. */
 async function lookAround(
   site: Sql,
   { connections }: Stage,
@@ -182,7 +182,7 @@ async function lookAtWebServer(site: URL, socket: string, report: Report): Promi
   try {
     const { status, headers, body } = await front.ask('/')
     report.place.webServer = String(headers.server ?? 'a web server without a name')
-    // Nobody listens there yet.
+    // Nothing is listening behind the web server yet.
     if (status >= 300 && status < 500) throw new Refused(status, body)
   } catch (error) {
     const refused =

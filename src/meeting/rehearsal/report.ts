@@ -45,7 +45,7 @@ export class Report {
     this.#json = json
   }
 
-  /** Whether nothing was wrong so far. */
+  /** Whether no problem has been found so far. */
   get ok(): boolean {
     return this.#steps.every(({ ok }) => ok)
   }

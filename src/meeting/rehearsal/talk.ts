@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { AttendeeDeps, Attendee } from './attendee.ts'
 
-/** Little enough for a machine that serves other things too. */
+/** Low enough for a machine that also runs other services. */
 const linesPerSecond = 5
 
 /** Simulates the evening's chat: members take turns to send a line. */
@@ -22,7 +22,7 @@ export class Talk {
     void this.#talk()
   }
 
-  /** Resolves when all that was said is acknowledged. */
+  /** Resolves when every line sent has been acknowledged. */
   async end(): Promise<void> {
     this.stop()
     await Promise.all(this.#underWay)
@@ -44,7 +44,7 @@ export class Talk {
   #say(one: Attendee, message: string): void {
     this.#attendeeDeps.figures.sending(message)
     const line = { type: 'message', message }
-    // Nobody tells pgeu-system's page whether its line has arrived.
+    // pgeu-system's page gets no acknowledgement for its lines.
     if (!one.isV1) return one.send(line)
     const asked = one.ask(line).then(
       () => void this.said.push(message),

@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { Fault } from './fault.ts'
 
 const lookEveryMs = 20
-/** A machine that does other things too may be slow, and is not broken for that. */
+/** A machine with other work may be slow without being broken. */
 const timeoutMs = 120_000
 
 /** Waits for a condition. Throws a `Fault` that names `what` on timeout, and an error if `signal` aborts. */

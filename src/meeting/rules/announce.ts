@@ -59,8 +59,8 @@ const audiences = {
 const screenAudiences = ['members', 'screens'] as const satisfies readonly Audience[]
 
 /**
- * If this many people, and a tenth of all, come or go at once, one `users` frame announces it. Fewer are announced one
- * by one, because the list of a large meeting is long.
+ * If this many people, and a tenth of all attendees, join or leave together, one `users` frame announces it.
+ * Fewer are announced one by one, because the list of a large meeting is long.
  */
 const manyPeople = 3
 
@@ -77,7 +77,7 @@ const telling =
   (to: Audience) =>
   ({ stock, v1 }: BothFormats): ToAll => ({ type: 'all', to, stock, v1 })
 
-/** Everybody who is in the meeting, in the order in which they came. */
+/** All attendees, in order of arrival. */
 const allUsers = ({ attendees }: Meeting): BothFormats => usersFrame(Array.from(attendees.values()))
 
 /** Sends the attendee list. In a crowd, non-admins get only the people shown to everybody. */

@@ -31,7 +31,7 @@ function isBack(attendee: Attendee, { subscriber, first }: JoiningConnection): b
   return known === null || (first > 0 && nodeOf(known) !== nodeOf(subscriber))
 }
 
-/** Why somebody may not join, or null if they may (meeting door spec, Who may enter). */
+/** Why somebody may not join, or null if they may (docs/protocol.md, Who may enter). */
 export function refusal(
   credential: Credential | null,
   meeting: Meeting | null,
@@ -45,7 +45,8 @@ export function refusal(
   if (states.includes('closed')) return disconnects.finished
   if (credential.admin) return null
   if (states.includes('open') && !credential.allowRejoin) return disconnects.inProgress
-  // A member away for less than the grace time has not left. Without a view only the stored state is known.
+  // A member away for less than the grace period has not left. Without a view, only the stored state is
+  // known.
   const attendee = meeting?.attendees.get(credential.id)
   const mayReturn = meeting ? attendee !== undefined && isBack(attendee, coming) : credential.attends
   if (states.includes('finished') && !mayReturn) return disconnects.finished

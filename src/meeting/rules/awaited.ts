@@ -19,11 +19,11 @@ export type Awaited = {
   voters: Set<MemberId>
 }
 
-/** Whether the vote of somebody who is here is missing. */
+/** Whether an attendee's vote is still missing. */
 const isMissing = ({ votes, assembly }: Poll, id: MemberId): boolean =>
   !votes.has(id) && (assembly?.electors.has(id) ?? true)
 
-/** Completes a view that has just been made. */
+/** Completes a newly built view. */
 export function withAwaited(view: Omit<Meeting, 'awaited'>): Meeting {
   return Object.assign(view, { awaited: awaitedIn(view) })
 }

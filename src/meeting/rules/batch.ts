@@ -68,8 +68,9 @@ function kind(job: Job): string {
 }
 
 /**
- * The lines that go before the waiting ballot papers after each run of papers. Everybody asks for a paper at the same time, and on a
- * slow machine the talk would stop until all were signed. The commands of one connection keep their order, and so do all lines.
+ * Returns the lines that overtake the waiting ballot papers after each batch of papers. Everybody asks for a
+ * paper at the same time, and on a slow machine the discussion would stall until all were signed. The
+ * commands of one connection keep their order, and so do all lines.
  */
 export function prioritize(done: Job, waiting: readonly Job[]): Job[] {
   if (kind(done) !== 'drawPaper') return []
@@ -363,7 +364,7 @@ export function factsOf(
   return known
 }
 
-/** The lines of a commit as members read them. */
+/** A commit's lines as members see them. */
 function linesOf(
   meeting: Meeting,
   drafts: readonly LineDraft[],

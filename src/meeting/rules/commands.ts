@@ -170,7 +170,7 @@ function finish(meeting: Meeting): Change | Rejection {
   const { state, poll, assembly } = meeting
   if (state === 'finished') return reject('Meeting is already finished')
   if (state === 'pending') return reject('Meeting is not open')
-  // It could end in a tie, which would then be decided after the end of the permanent record.
+  // The question could end in a tie, which would then be decided after the end of the permanent record.
   if (poll?.assembly) return reject('The question under way has to be ended first')
   if (isTieOpen(meeting)) return tieFirst
   const { write, facts } = both(

@@ -12,7 +12,7 @@ export type Crowd = {
   isOne: boolean
   /** The speakers. `count`: `said` at their last line; `shownAt`: the id of the line with which they were shown to all. */
   speakers: Map<MemberId, { count: number; shownAt: number }>
-  /** How many lines members have said. */
+  /** The number of lines that members have sent. */
   said: number
   /** The attendee count last sent to members, which is approximate. */
   told: number
@@ -49,7 +49,7 @@ export function hearSpeakers({ crowd }: Meeting, lines: readonly MessageData[]):
       crowd.speakers.set(from, { count, shownAt: id })
       continue
     }
-    // Members who joined during this speaker's long silence have not been told of them.
+    // Members who joined during this speaker's long silence have not been notified of them.
     if (count - known.count >= maxSpeakers) known.shownAt = id
     known.count = count
   }
@@ -59,7 +59,7 @@ export function hearSpeakers({ crowd }: Meeting, lines: readonly MessageData[]):
 export const hearsOfEach = (meeting: Meeting | null, member: MemberId): boolean =>
   !meeting?.crowd.isOne || meeting.attendees.get(member)?.admin === true
 
-/** Whether everybody in a crowd sees that this person is there. */
+/** Whether this attendee is shown to everybody in a crowd. */
 export const isShown = ({ crowd }: Meeting, { id, admin }: { id: MemberId; admin: boolean }): boolean =>
   admin || crowd.speakers.has(id)
 
@@ -73,7 +73,10 @@ export function shownIn({ attendees, crowd }: Meeting): Attendee[] {
   return [...new Set([...admins, ...speakers])]
 }
 
-/** How lines for everybody begin that have names or titles in them. Without those with the tellers' keys nobody could vote. */
+/**
+ * The prefixes of lines that go to everybody and contain names or titles. They include the lines with the
+ * tellers' keys, without which nobody could vote.
+ */
 const forAll =
   'A new poll has been posted for |Answer "|(Question|Item) [0-9]|Candidates on item |Proxies(:| that ended,) |Not cast on question |' +
   'Votes (for|against|held) |(Ballot|Blank) papers|The (urn of|roll was|best,) |(Chosen|Elected|Elected by lot|Not elected): |' +
@@ -86,7 +89,7 @@ export const aboutOne =
   `^(?!${forAll}|.* raised a point of order: ).* (voted|changed their vote (to|for)) `
 const isAboutOne = new RegExp(aboutOne)
 
-/** Whether in a crowd the line is for admins alone. */
+/** Whether only admins get this line in a crowd. */
 export const isForAdmins = ({ from, message }: Pick<MessageData, 'from' | 'message'>): boolean =>
   from === systemSender && isAboutOne.test(message)
 

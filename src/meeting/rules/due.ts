@@ -50,7 +50,7 @@ export function due(
     const names = [endOf(poll)]
     if (Math.max(closingOf(poll), heldUntil) <= now)
       return { names, change: endPoll(poll, endingAtDeadline(poll), assembly) }
-    // The site has ended the meeting, and did not know of the poll.
+    // The site has ended the meeting without knowing about the poll.
     const isSealed = poll.assembly?.secret?.phase === 'closed'
     if (state !== 'open' && !isSealed) return { names, change: endPoll(poll, 'finished', assembly) }
     // An empty meeting does not mean that everybody has voted: a network outage must not end a poll early.

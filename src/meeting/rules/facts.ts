@@ -100,8 +100,9 @@ export const tellerKeyLine = (number: number, hash: string, name: string): LineD
 })
 
 /**
- * Every other line of the system. Many begin with a name, which members choose by themselves: one that passed for a teller's key would
- * have all pages refuse the vote. They cannot tell the two apart, as both end with any words.
+ * Creates any other system line. Many begin with a name, which members choose themselves. A line that looked
+ * like a teller's key would make all pages refuse the vote, and pages cannot tell the two apart, because both
+ * end in arbitrary text.
  */
 export const systemLine = (text: string): LineDraft => ({
   sender: null,

@@ -1,9 +1,9 @@
 import type { Millis, Origin } from '../../hub/telling.ts'
 import type { IdempotencyKey } from './facts.ts'
 
-// A node sends its unanswered commands again after a takeover. Those without an id of their client are recognized by
-// their origin. Ranges of numbers are stored, so that a batch of lines costs one row. The highest number alone would not
-// do: a vote that had failed would pass for done because of a later line.
+// A node resends its unanswered commands after a takeover. Commands without a client-supplied id are
+// recognized by their origin. Ranges of numbers are stored, so that a batch of lines costs one row. The
+// highest number alone would not be enough: a later line would make a failed vote look done.
 
 /** Consecutive commands of one node that were done at the time `at`. */
 type Range = { first: number; last: number; at: Millis }
@@ -26,7 +26,7 @@ export function keysOfOrigins(origins: readonly Origin[]): IdempotencyKey[] {
   return ranges.map(({ node, first, last }) => ({ member: noMember, id: `~${node}.${first}-${last}` }))
 }
 
-/** Adds a key of `keysOfOrigins`. Returns false for any other key. */
+/** Adds a key made by `keysOfOrigins`. Returns false for any other key. */
 export function rememberRange(forwarded: Forwarded, { id }: IdempotencyKey, at: Millis): boolean {
   const found = rangeId.exec(id)
   if (!found) return false

@@ -3,13 +3,15 @@ import { closingOf } from '../ballot/state.ts'
 import type { Job } from './jobs.ts'
 import type { Meeting } from './view.ts'
 
-// In a cluster a vote may wait for a takeover, and reach the owner after the deadline. So the node that receives it
-// says whether it was in time. It counts as long as the poll has not ended, for which the owner waits (`CatchUp`).
+// In a cluster, a vote may wait for a takeover and reach the owner after the deadline, so the node that
+// receives it marks whether it was in time. It counts as long as the poll has not ended, and the owner waits
+// before ending the poll (`CatchUp`).
 
 /** Marks a vote or ballots that this node has received before the deadline. */
 export function markInTime(job: Job, meeting: Meeting | null, clock: () => Millis): Job {
   const poll = meeting?.poll
-  // Ballots come without a connection, also to a node that has not seen the meeting, and cannot be cast twice.
+  // Ballots arrive without a connection, even at a node that has not seen the meeting, and cannot be cast
+  // twice.
   if (job.type === 'cast') return !poll || clock() < closingOf(poll) ? { ...job, isInTime: true } : job
   if (job.type !== 'command' || job.command.type !== 'vote' || !poll || clock() >= poll.endsAt) return job
   return { ...job, command: { ...job.command, isInTime: true } }

@@ -24,7 +24,7 @@ type AnyJoinJob<Type> = JoiningConnection & {
   type: Type
   credential: Credential
   remote: string
-  /** Whether the connection has ended, or been told to. */
+  /** Whether the connection has ended or is being closed. */
   readonly gone: boolean
 }
 export type JoinJob = AnyJoinJob<'join'>

@@ -57,7 +57,7 @@ export type Vote = {
   isInTime?: true
 }
 
-/** The time for which the question of a poll that ended may not be asked again: votes name only the question. */
+/** How long an ended poll's question may not be asked again, because votes name only the question. */
 export const sameQuestionMs = 10_000
 
 /**
@@ -133,7 +133,7 @@ export function resultOf(poll: Poll, ending: PollEnding, outcome?: Outcome): Pol
   return assembly ? { ...result, ...termsOf(assembly), outcome: outcome ?? null } : result
 }
 
-/** A result as clients are told it. */
+/** A result as it is sent to clients. */
 export function shownResult(result: PollResult): PollResult {
   const outcome = result.outcome && shownOutcome(result.outcome)
   return outcome?.election?.withheld ? { ...result, tally: outcome.tally, outcome } : result
@@ -145,7 +145,7 @@ export function endingLines(poll: Poll, ending: PollEnding, outcome?: Outcome): 
   const counts = tally(poll)
   // In a secret vote all issued papers may be in while some attendees never drew one.
   const isByAll = ending === 'voted' && !poll.assembly?.secret
-  // Pages add these lines up, so there are all or none: the result has the numbers that are shown.
+  // Pages add these lines up, so write all or none. The result carries the numbers that are shown.
   const answers = outcome?.election?.withheld ? [] : poll.answers
   return [
     isByAll ? 'All attendees have voted, poll has completed.' : 'Poll has completed',

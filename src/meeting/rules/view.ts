@@ -20,7 +20,7 @@ import { type Poll, type PollEnding, type PollResult, resultOf, sameQuestionMs }
 
 export type MeetingState = 'pending' | 'open' | 'finished' | 'closed'
 
-/** A member as the others see them. `color` is a digit, the last one of the id of their key row. */
+/** A member as the others see them. `color` is the last digit of their key row's id. */
 export type Person = { id: MemberId; name: string; color: string }
 
 /** Where an attendee is: connected by a subscriber, or away for less than the grace time. */
@@ -49,14 +49,16 @@ export type Meeting = {
   readonly id: number
   name: string
   state: MeetingState
-  /** By member, in the order in which they came. */
+  /** Keyed by member, in order of arrival. */
   attendees: Map<MemberId, Attendee>
   departed: Map<MemberId, Departed>
   banned: Set<MemberId>
   crowd: Crowd
   poll: Poll | null
   awaited: Awaited
-  /** When polls ended, by their questions: those of the last `sameQuestionMs`, perhaps older ones too. */
+  /**
+   * When polls ended, keyed by question. It covers the last `sameQuestionMs`, and may include older polls.
+   */
   endedPolls: Map<string, Millis>
   /** How the last poll ended. */
   result: PollResult | null
@@ -68,7 +70,7 @@ export type Meeting = {
   lastLine: { id: number; time: string | null }
   /** Incremented by each change to something that the site can change too. */
   revision: number
-  /** The revisions of the newest change of the state, and of the bans. */
+  /** The revisions at the last change to the state, and to the bans. */
   stateRevision: number
   banRevision: number
   /** The fingerprint of the site state that was last applied, and the revision at that time. */
@@ -88,11 +90,11 @@ export function isDone(meeting: Meeting, command: IdempotencyKey): boolean {
   return meeting.done.has(doneKey(command))
 }
 
-/** The connection of an attendee, null for those who are away. */
+/** An attendee's connection; null if they are away. */
 export const subscriberOf = ({ presence }: Attendee): number | null =>
   presence.type === 'here' ? presence.subscriber : null
 
-/** The attendee who is connected by this subscriber; undefined where another connection has taken its place. */
+/** The attendee connected through this subscriber; undefined if another connection has replaced it. */
 export function attendeeBy(meeting: Meeting, member: MemberId, subscriber: number): Attendee | undefined {
   const attendee = meeting.attendees.get(member)
   return attendee && subscriberOf(attendee) === subscriber ? attendee : undefined
@@ -118,7 +120,7 @@ export type StoredMeeting = {
   } | null
   /** The polls that ended within the last `sameQuestionMs`. */
   endedPolls: { question: string; endedAgoMs: number }[]
-  /** The last one that ended, however long ago, aborted or not. */
+  /** The last poll that ended, however long ago, aborted or not. */
   lastPoll:
     | ({
         id: number
@@ -206,7 +208,7 @@ export function buildView(
   return complete
 }
 
-/** Changes the view by one fact. */
+/** Applies one fact to the view. */
 export function apply(meeting: Meeting, fact: Fact, now: Millis): void {
   applyFact(meeting, fact, now)
   if (!meeting.assembly) return

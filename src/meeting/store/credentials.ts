@@ -4,7 +4,7 @@ import { hashOfKey } from './keys.ts'
 import type { Credential } from '../rules/attendance.ts'
 import { stateOf } from './states.ts'
 
-/** The digit that gives a member their color everywhere: the last one of their key row's id. */
+/** The digit that determines a member's color everywhere: the last digit of their key row's id. */
 const colorOf = (keyId: number): string => String(keyId % 10)
 
 /**
@@ -15,8 +15,8 @@ export async function findCredentials(
   sql: ISql,
   requests: readonly { meeting: number; key: string }[],
 ): Promise<(Credential | null)[]> {
-  // The site has no index on keys. `is true` keeps the planner from making a join of the `in`, which may read a meeting's
-  // keys again for each request: so they are read once, and looked up in a hash table.
+  // The site has no index on keys. `is true` keeps the planner from turning the `in` into a join, which might
+  // reread a meeting's keys for each request. This way they are read once, and looked up in a hash table.
   const rows = await sql<
     {
       given: string

@@ -3,8 +3,8 @@ import { kickLine } from '../rules/commands.ts'
 import type { Person } from '../rules/view.ts'
 
 /**
- * The id of the newest line of each of these meetings that has any. It goes by the time, which rises with the id,
- * because the site has an index for that.
+ * The id of the newest line of each of these meetings that has any. The query orders by time, which increases
+ * with the id, because the site has an index on it.
  */
 export async function readRecordEnds(sql: ISql, meetings: readonly number[]): Promise<Map<number, number>> {
   const rows = await sql<{ meeting: number; id: number }[]>`
@@ -15,8 +15,8 @@ export async function readRecordEnds(sql: ISql, meetings: readonly number[]): Pr
 }
 
 /**
- * Returns those of `gone` whose last departure was a kick. Only the record says why somebody has gone. The line of a kick
- * is written with the departure, and is never dated before it.
+ * Returns the members in `gone` whose last departure was a kick. Only the record shows why somebody left. A
+ * kick's line is written with the departure, and is never dated before it.
  */
 export async function readKicked<One extends Person>(
   sql: ISql,

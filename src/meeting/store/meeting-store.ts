@@ -83,11 +83,11 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
     const { sql, retry, meeting } = this.#deps
     const stored = await retry(() => readMeeting(sql, meeting))
     if (!stored) return null
-    // The result may be thrown away, so it must not count into the crowd of the view that is in use.
+    // The result may be discarded, so it must not update the current view's crowd.
     return await this.#build(stored, { ...before, crowd: { ...before.crowd } })
   }
 
-  /** Builds the view, with the kicks that a connection may have missed: here, or at a node that is further behind. */
+  /** Builds the view, including kicks that a connection may have missed, here or at a node that is further behind. */
   async #build(stored: StoredMeeting, before: Meeting | null): Promise<Meeting> {
     const { sql, retry, meeting, clock, graceMs, crowd, owner } = this.#deps
     const gone = before || owner ? stored.attendance.filter(({ present }) => !present) : []
@@ -149,10 +149,13 @@ export type LineWrite = Readonly<{
   lastTime: string | null
 }>
 
-/** Limit of one meeting's lines in a shared commit; more get their own, so that other meetings do not wait. */
+/**
+ * Maximum number of one meeting's lines in a shared commit. More get their own commit, so that other meetings
+ * do not wait.
+ */
 const maxShared = 20
 
-/** Writes lines with those of other meetings; null where they have to be written alone. */
+/** Writes lines together with those of other meetings; returns null if they must be written separately. */
 export type Together = (write: LineWrite) => Promise<StoredLine[] | null>
 
 /**
@@ -253,13 +256,16 @@ async function insertLines(
 
 type LineRow = Pick<StoredLine, 'id' | 't' | 'message'>
 
-/** Sessions write times as ISO 8601 with a space. To cut that is cheaper than `to_char`, for which every line waits. */
+/**
+ * Sessions format times as ISO 8601 with a space. Slicing that is cheaper than `to_char`, which would delay
+ * every line.
+ */
 function lineOf({ id, t, message }: LineRow): StoredLine {
   const space = t.indexOf(' ')
   return { id, t, time: t.slice(space + 1, space + 9), date: t.slice(0, space), message }
 }
 
-/** Limits of the meetings in one statement, and of concurrent statements. */
+/** Maximum numbers of meetings per statement, and of concurrent statements. */
 const [maxTogether, statementsAtOnce] = [500, 2]
 
 /** How long a shared statement waits for a foreign lock on one of its meetings. */
@@ -317,8 +323,9 @@ export async function insertTogether(
 type MeetingLine = LineRow & { meeting: number | null }
 
 /**
- * Writes the lines of the writes whose fences hold; there is at most one write per meeting. Without idempotency
- * keys, as from the stock page, their part is left out: PostgreSQL would prepare it for each commit all the same.
+ * Writes the lines of the writes whose fences hold; there is at most one write per meeting. If there are no
+ * idempotency keys, as with the stock page, that part of the statement is omitted: PostgreSQL would otherwise
+ * still prepare it for each commit.
  */
 async function insertAll(
   sql: Sql,

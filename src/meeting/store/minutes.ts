@@ -27,7 +27,7 @@ const nameOf = (sql: ISql, member: PendingQuery<Row[]>): PendingQuery<Row[]> => 
   coalesce((select r.name from plenum.roll r where r.meeting_id = y.meeting_id and r.member_id = ${member}),
     (select p.fullname from membership_member p where p.user_id = ${member}), '')`
 
-/** A copy without direction marks, with which a name could reverse the neighbouring text. */
+/** A copy without direction marks, which a name could use to reverse the neighbouring text. */
 const bare = <T>(value: T): T => JSON.parse(withoutDirections(JSON.stringify(value))) as T
 
 /** Reads the attendance, the rules and the mandates. Returns null if the meeting has no rules. */

@@ -4,18 +4,19 @@ import { directionMarks } from '../../hub/text.ts'
 /** How many lines, and about how many bytes of them, are read at once. */
 const page = { lines: 500, bytes: 64 * 1024 }
 
-/** The lines with ids above `after` and up to `upTo`, but for system lines that match the regex `without`. */
+/** The lines with ids above `after` and up to `upTo`, except system lines that match the regex `without`. */
 export type PageQuery = Readonly<{
   after: number
   upTo: number
   without: string | null
-  /** Which of them the page has, if not all fit. 'aligned' are newest ones too: see `alignment`. */
+  /** Which lines the page holds if not all fit. 'aligned' also takes the newest: see `alignment`. */
   from: 'oldest' | 'newest' | 'aligned'
 }>
 
 /**
- * Lets a page that does not reach the record's beginning start at its roundest id: that with the most zeros at its end, in
- * binary. Readers who go back from different lines then soon ask for the same pages, and share them.
+ * Makes a page that does not reach the record's beginning start at its roundest id, the one with the most
+ * trailing zeros in binary. Readers who page back from different lines then soon request the same pages, and
+ * share them.
  */
 const alignment = (sql: ISql): PendingQuery<Row[]> => sql`
   and l.id >= (

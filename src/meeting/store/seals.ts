@@ -27,7 +27,7 @@ export const readSeals = (sql: ISql, meeting: number): PendingQuery<Seal[]> => s
   select line_id id, ${microseconds(sql, 't')} t, encode(hash, 'hex') hash, changed_at is not null "isChanged"
   from plenum.seal where meeting_id = ${meeting} order by seal.t, line_id`
 
-/** The first and the last line of the official record, as the site finds it; none where there is no record. */
+/** The first and last lines of the official record, as the site finds them; no rows if there is no record. */
 const findEnds = (sql: ISql, meeting: number): PendingQuery<Place[]> => sql<Place[]>`
   with opening as materialized (
     select id, t from membership_meetingmessagelog
@@ -127,7 +127,7 @@ const insertSeal = (sql: ISql, meeting: number, { id, t }: Place, hash: Buffer):
   insert into plenum.seal (meeting_id, line_id, t, hash) values (${meeting}, ${id}, ${timeOf(sql, t)}, ${hash})
   on conflict do nothing`
 
-/** The lines of the record from the first one that was sealed to `last`, by which a digest can be checked. */
+/** Yields the record's lines from the first sealed one to `last`, for verifying a digest. */
 export async function* readRecordChain(
   sql: Sql,
   read: Retry,

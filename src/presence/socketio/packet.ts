@@ -1,7 +1,7 @@
 import { isTooComplex } from '../protocol.ts'
 
 /**
- * Socket.IO, inside of Engine.IO's messages: protocol 4 and 5, which differ in how a connection begins
+ * Socket.IO packets, carried in Engine.IO messages: protocols 4 and 5, which differ in how a connection begins
  * (github.com/socketio/socket.io-protocol).
  */
 export type SocketPacket = Readonly<{ namespace: string }> &
@@ -49,7 +49,7 @@ const prefix = (digit: number, namespace: string): string =>
 
 /** Encoders of Socket.IO packets as Engine.IO messages. `json` must be one complete JSON value. */
 export const frames = {
-  /** `sid` is sent in protocol 5 only. Without it, those clients take the server for an older version. */
+  /** `sid` is sent in protocol 5 only. Without it, those clients mistake the server for an older version. */
   connected: (sid: string | null): string => (sid === null ? '40' : `40${JSON.stringify({ sid })}`),
   event: (name: string, json: string): string => `42[${JSON.stringify(name)},${json}]`,
   acknowledged: (ack: number): string => `43${ack}[]`,

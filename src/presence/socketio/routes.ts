@@ -86,7 +86,10 @@ function refuseForeign({ origins, log, callerOf }: SocketIoRouteDeps): Middlewar
 
 const refuse = (c: Context, reason: keyof typeof refusals): Response => c.json(refusals[reason], 400)
 
-/** Refuses a ticket that is bad, expired or used up. Among several nodes it expires before any of them has used it up. */
+/**
+ * Refuses a ticket that is bad, expired or used up. With several nodes, it expires before it is used up on any one of
+ * them.
+ */
 function refuseTicket(c: Context, ticket: string, polls: Polls, metrics: Metrics): Response {
   if (polls.refuse(ticket)) metrics.counted('presence_polling_only', {})
   return refuse(c, 'session')

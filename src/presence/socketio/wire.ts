@@ -70,7 +70,7 @@ function textsOf(telling: Telling, revision: Revision, sid: string): string[] {
           ]
     case 'error':
       return telling.id === null ? [] : [refusedAction(telling.id, telling.rejection)]
-    // The submergence client takes an error without a query for a new peer, and offers it a connection.
+    // The submergence client mistakes an error without a query for a new peer, and offers it a connection.
     case 'peerError':
     case 'presence':
     case 'linked':
@@ -89,7 +89,7 @@ function refusedAction(id: string, { text, again }: { text: string; again: boole
  * These clients learn of departures from WebRTC; any message about a departed peer would make them connect to it.
  *
  * `suffix` gives peers other names on each connection. After a reconnect they make new offers, and the submergence
- * client would apply one from a known name to the channel that it still has, which breaks that channel for good.
+ * client would apply one from a known name to the channel that it still has, which breaks that channel permanently.
  */
 function peerTexts(news: PeerNews, suffix: string): string[] {
   if (!('init' in news || 'signal' in news)) return []

@@ -83,7 +83,7 @@ export async function connect(
   return link ? { link: toLink(link), isNew: made.token === token } : 'OFFLINE'
 }
 
-/** Ends a link. False where there is none in this domain. */
+/** Ends a link. Returns false if it does not exist in this domain. */
 export async function disconnect(sql: ISql, domain: string, token: string): Promise<boolean> {
   const { count } = await sql`delete from plenum.presence_link where token = ${token} and domain = ${domain}`
   return count > 0

@@ -16,7 +16,7 @@ export async function readEvents(
     where domain = ${domain} and seq > ${after}::bigint order by seq limit ${max}`
 }
 
-/** The numbers of the first event that is kept and of the last one; 0 where there is none. */
+/** The numbers of the first retained event and of the last one; 0 if there are no events. */
 export async function readBounds(sql: ISql, domain: string): Promise<{ first: number; last: number }> {
   const [bounds] = await sql<{ first: number; last: number }[]>`
     select coalesce(min(seq), 0)::float8 first, coalesce(max(seq), 0)::float8 last

@@ -25,8 +25,8 @@ export async function findDevices(sql: ISql, domain: string, users: readonly str
 export type Audience = Readonly<{ domain: string; targets: readonly Target[] }>
 
 /**
- * The nodes that have rows of each audience. It is null if a row belongs to a node that was taken for dead: that one
- * has lost its number, and may still have the connections.
+ * The nodes that have rows for each audience. It is null if a row belongs to a node that was declared dead: that node
+ * has lost its number, but may still have the connections.
  */
 export async function findNodes(sql: ISql, audiences: readonly Audience[]): Promise<(number[] | null)[]> {
   const all = audiences.flatMap(({ domain, targets }, place) =>

@@ -139,7 +139,7 @@ export async function findEnded(
   return { sessions: new Set(sessions.map(({ id }) => id)), cutoffs }
 }
 
-/** Forgets sessions that are long over. */
+/** Deletes sessions that ended long ago. */
 export async function forgetSessions(sql: ISql): Promise<void> {
   await sql`
     delete from plenum.presence_session

@@ -30,8 +30,8 @@ export type Changes = Readonly<{ events: readonly PresenceEvent[]; closed: reado
 /** How long a dead node's clients have to reconnect, in seconds. */
 const deathGraceSeconds = 10
 /**
- * The sweep counts the grace from 2 s after the last heartbeat, which came 1 s before the death at most. This much of the
- * difference goes into writing the departures, which are due within 13 s (presence spec, "A node dies").
+ * The sweep counts the grace period from 2 s after the last heartbeat, which was at most 1 s before the node died. This
+ * much of the difference is used for writing the departures, which are due within 13 s of the node's death.
  */
 const sweepAheadSeconds = 0.75
 
@@ -48,7 +48,7 @@ export async function register(sql: Sql, member: number | null): Promise<number>
 
 /**
  * Records arrivals at and departures from node `me` in one transaction, and returns the cluster-wide changes. All
- * belong to one domain, and each device appears once. Rejects with `fencedState` if the node was taken for dead.
+ * belong to one domain, and each device appears once. Rejects with `fencedState` if the node was declared dead.
  */
 export async function applyChanges(
   sql: ISql,
@@ -68,7 +68,7 @@ export async function applyChanges(
   }
 }
 
-/** The columns of an event; times as text, for the driver would drop the microseconds. */
+/** An event's columns. Times are text, because the driver would drop the microseconds. */
 export const eventColumns = (sql: ISql) => sql`
   domain, seq::float8 seq, to_char(at at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') at,
   kind, user_id "user", client, why`

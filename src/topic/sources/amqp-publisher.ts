@@ -15,7 +15,7 @@ export class AmqpPublisher {
     this.#exchange = exchange
   }
 
-  /** Resolves when the broker has taken the message. */
+  /** Resolves when the broker has accepted the message. */
   async publish(topic: string, body: Buffer): Promise<void> {
     if (Buffer.byteLength(topic) > 255)
       throw new NotPublished('the topic is too long: AMQP takes 255 bytes', false)

@@ -6,7 +6,7 @@ import type { Reading, Take } from './amqp-queue.ts'
 import { JumpCheck } from './jump-check.ts'
 import type { LinkHandlers } from './reconnecting-source.ts'
 
-/** RabbitMQ does not say that a stream is empty. It counts as empty if no message comes in this many rounds. */
+/** RabbitMQ does not report that a stream is empty. It counts as empty if no message arrives in this many rounds. */
 const quietRounds = 10
 const quietRoundMs = 100
 /** The most messages that one chunk of a stream can hold. */
@@ -20,7 +20,7 @@ export class StreamReader {
   readonly #virtualHost: string
   readonly #retained: number
   #stream: SourceStream | null = null
-  /** The offset of the last message that came; null before the first. */
+  /** The offset of the last message received; null before the first. */
   #last: number | null = null
   /** How often the stream was found to have been recreated. */
   #renewals = 0
@@ -52,15 +52,15 @@ export class StreamReader {
     handlers.over.throwIfAborted()
     this.#stream = { tag, end }
     found
-      // Of a stream that was empty, every message is news.
+      // If the stream was empty, every message in it is new.
       .then(({ first, last }) => consume(Math.max(0, (isEmpty ? first : last) - this.#retained)))
       .catch((error: Error) => handlers.lost(error.message))
     return { stream: this.#stream, continues: false }
   }
 
   /**
-   * RabbitMQ does not report where a stream ends, so this reads its newest chunk. `found` resolves when
-   * that has come, which for an empty stream is with its first message.
+   * RabbitMQ does not report where a stream ends, so this reads its newest chunk. `found` resolves when that has
+   * arrived, or for an empty stream with its first message.
    */
   async #findEnd(
     connection: ChannelModel,
@@ -82,7 +82,7 @@ export class StreamReader {
       { arguments: { 'x-stream-offset': 'last' } },
     )
     const found = begun.then(async () => {
-      // A chunk is sent as a whole, so all of it comes before this answer.
+      // A chunk is sent as a whole, so all of it arrives before this answer.
       await channel.cancel(consumerTag)
       channel.close().catch(() => undefined)
       return offsets
@@ -111,10 +111,10 @@ export class StreamReader {
     handlers: LinkHandlers,
     take: Take,
   ): Promise<void> {
-    // Offsets also jump where other consumers have stored their own in the stream.
+    // Offsets also jump where other consumers have stored their own offsets in the stream.
     const jumps = new JumpCheck(handlers, () => this.#findOldest(connection))
     let previous = this.#last
-    /** How many offsets may be skipped without a question to the broker. */
+    /** How many offsets may be skipped without querying the broker. */
     let slack = 0
     await channel.consume(
       this.#name,
@@ -152,13 +152,13 @@ export class StreamReader {
 }
 
 /**
- * Whether a consumer of `channel` gets nothing although the broker answers. Time alone would not tell: a broker, a
- * network or a process that stalls would have all that a stream holds taken for news.
+ * Whether a consumer on `channel` receives nothing although the broker responds. A timeout alone would not do: if the
+ * broker, the network or the process stalled, everything in the stream would be mistaken for new messages.
  */
 async function staysQuiet(channel: Channel, begun: Promise<void>): Promise<boolean> {
   const round = async (): Promise<true> => {
     await wait(quietRoundMs, undefined, { ref: false })
-    // This changes nothing; it is asked for its answer.
+    // This changes nothing; only its response is needed.
     await channel.prefetch(maxChunk)
     return true
   }
@@ -172,7 +172,7 @@ function offsetOf({ properties }: { properties: { headers?: Record<string, unkno
 
 /**
  * RabbitMQ does not say when a stream was created. A recreated stream should get a new name, or nodes that were absent
- * at the time take it for the old one.
+ * at the time mistake it for the old one.
  */
 function identify({ connection }: ChannelModel, virtualHost: string, name: string, renewals: number): string {
   const cluster = connection.serverProperties['cluster_name'] ?? ''

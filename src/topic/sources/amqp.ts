@@ -17,8 +17,9 @@ const maxFrameSize = 1024 * 1024
 const silentMs = 10_000
 
 /**
- * `amqp:` and `amqps:`: reads an exchange by a queue of its own, or a stream of RabbitMQ, and declares nothing but that queue.
- * With a certificate and without a password it signs in by the certificate (EXTERNAL), as Fedora's broker wants it.
+ * `amqp:` and `amqps:`: reads an exchange through its own queue, or reads a RabbitMQ stream, and declares nothing but
+ * that queue. With a certificate and no password it authenticates by certificate (EXTERNAL), as Fedora's broker
+ * requires.
  */
 export function openAmqp(url: SourceUrl, options: SourceOptions): Source {
   const exchange = url.parameters.get('exchange') ?? 'amq.topic'

@@ -15,7 +15,7 @@ export type SocketHandlers = Readonly<{
 
 /**
  * Connects to a broker whose protocol is implemented here. It counts as gone after three times `pingMs` of silence.
- * @throws Error of the socket, as Node words it
+ * @throws Error from the socket, with Node's message
  */
 export async function openBrokerSocket(
   { host, port }: Endpoint,

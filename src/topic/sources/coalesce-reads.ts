@@ -7,14 +7,17 @@ const busyMs = 3
 const shortBytes = 32 * 1024
 const pauseMs = 8
 
-/** What Node's sockets have beyond their type. `reading` is false while the stream itself has stopped reading. */
+/**
+ * Fields of Node's sockets that their type does not declare. `reading` is false while the stream itself has stopped
+ * reading.
+ */
 type Internals = { _handle?: { reading: boolean; readStop: () => void; readStart: () => void } | null }
 
 /**
  * Reads a busy broker's connection only every `pauseMs`, as a network card coalesces its interrupts: waking up for a
- * message costs more than delivering it. Messages that come now and then, and floods, are read at once. No pause
- * begins right after a request, but an answer that arrives during a pause waits for its end. Call it when the
- * socket has its reader. It does nothing on Deno, whose sockets are built differently.
+ * message costs more than delivering it. Occasional messages and floods are read immediately. No pause begins right
+ * after a request, but an answer that arrives during a pause waits for its end. Call it when the socket has its reader.
+ * It does nothing on Deno, whose sockets are built differently.
  */
 export function coalesceReads(socket: Socket & Internals): void {
   if ('deno' in process.versions) return

@@ -4,8 +4,8 @@ import type { LinkHandlers } from './reconnecting-source.ts'
 type Held = Readonly<{ skipped: number | null; pass: () => void }>
 
 /**
- * Finds out whether a stream was trimmed under its reader, where positions also jump for harmless reasons.
- * Messages wait while the broker is asked, so that a gap is told in its place.
+ * Detects whether a stream was trimmed ahead of its reader, in streams whose positions also jump for harmless reasons.
+ * Messages are held while the broker is queried, so that a gap is reported at the right position.
  */
 export class JumpCheck {
   readonly #handlers: Pick<LinkHandlers, 'gap' | 'lost'>
@@ -27,7 +27,7 @@ export class JumpCheck {
 
   async #release(): Promise<void> {
     while (this.#held.length > 0) {
-      // An answer holds only for the messages that came before the question.
+      // An answer applies only to the messages that arrived before the query.
       const { length } = this.#held
       const oldest = this.#held.some(({ skipped }) => skipped !== null) ? await this.#oldest() : 0
       for (const { skipped, pass } of this.#held.splice(0, length)) {

@@ -7,7 +7,10 @@ import {
 } from '../source.ts'
 import type { SourceUrl } from '../../edge/bus-url.ts'
 
-/** `local:`: a bus within this process, for demonstrations, for tests, and where only the door's own users publish. */
+/**
+ * `local:`: a bus within this process, for demonstrations, for tests, and for setups where only the door's own users
+ * publish.
+ */
 export function openLocal(_url: SourceUrl, options: SourceOptions): Source {
   return new LocalSource(options)
 }

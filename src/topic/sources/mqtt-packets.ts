@@ -1,4 +1,4 @@
-/** The kinds of packets of MQTT 3.1.1 that a reader of topics needs, with the flags that belong to them (section 2.2). */
+/** The MQTT 3.1.1 packet types that a topic reader needs, with their flags (section 2.2). */
 export const kind = {
   connect: 0x10,
   connectAck: 0x20,
@@ -11,7 +11,7 @@ export const kind = {
   disconnect: 0xe0,
 } as const
 
-/** `kind` without its flags. The body is null where it was longer than allowed: then it was skipped. */
+/** `kind` without its flags. The body is null if it exceeded the limit and was skipped. */
 export type Packet = Readonly<{ kind: number; flags: number; body: Buffer | null }>
 
 /** Parses packets from a byte stream with arbitrary chunk boundaries. */

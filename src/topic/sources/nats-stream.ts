@@ -99,7 +99,7 @@ export class StreamReader {
     }
   }
 
-  /** Returns a consumer's callback. JetStream skips in silence what it has removed meanwhile. */
+  /** Returns a consumer's callback. JetStream silently skips what it has removed meanwhile. */
   #receiver(
     { streams }: JetStreamManager,
     handlers: LinkHandlers,
@@ -113,8 +113,8 @@ export class StreamReader {
       const { seq } = message
       const skipped = seq > next ? next : null
       const now = performance.now()
-      // With a filter, numbers jump all the time, and a rare subject outlives what the stream keeps of the
-      // others. Only a reader that works through a backlog can have been overtaken.
+      // With a filter, numbers jump all the time, and a rare subject can stay quiet for longer than the stream retains
+      // the others. Only a reader that is working through a backlog can have been overtaken.
       const isLagging = this.#subject !== undefined && message.info.pending > 0 && now - heardAt < laggingMs
       next = seq + 1
       heardAt = now
@@ -128,7 +128,7 @@ export class StreamReader {
     }
   }
 
-  /** Tells of what the stream has lost during a pause, because no later message may come to show it. */
+  /** Reports what the stream lost during a pause, because no later message may arrive to reveal it. */
   async #checkPause(
     manager: JetStreamManager,
     handlers: LinkHandlers,
@@ -137,11 +137,11 @@ export class StreamReader {
     const info = await manager.streams.info(this.#name)
     if (!(await this.#isLacking(manager, info)) || !isCurrent()) return
     handlers.gap()
-    // The next message must not tell the same loss again.
+    // The next message must not report the same loss again.
     this.#last = Math.max(this.#last, info.state.first_seq - 1)
   }
 
-  /** Chooses where a stream is read from that is new to this process. */
+  /** Chooses where to start reading a stream that is new to this process. */
   #beginAt(tag: string, { state }: StreamInfo): SourceStream {
     this.#last = Math.max(0, state.first_seq - 1, state.last_seq - this.#retained)
     return { tag, end: this.#last < state.last_seq ? state.last_seq : 0 }

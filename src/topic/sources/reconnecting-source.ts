@@ -18,9 +18,9 @@ export type LinkHandlers = Readonly<{
   message(message: SourceMessage): void
   /** A message was unusable and has been dropped. */
   dropped(fault: SourceFault): void
-  /** Messages may be missing for good, from here on. */
+  /** From here on, messages may be permanently missing. */
   gap(): void
-  /** The stream has nothing more of what it held at the start. It may be called again. */
+  /** Everything that the stream held at startup has been read. It may be called again. */
   caughtUp(): void
   /** The connection has ended or become unusable. */
   lost(reason: string): void
@@ -38,7 +38,7 @@ export type Link = Readonly<{
   continues: boolean
   /** Called once the messages so far have been passed to the hub, so that they can be acknowledged. */
   taken?: () => void
-  /** A few messages may still come. */
+  /** A few messages may still arrive. */
   pause?: () => void
   resume?: () => void
   /** Rejects with `NotPublished`, or with another error if the outcome is unknown. */
@@ -46,7 +46,7 @@ export type Link = Readonly<{
   close(): Promise<void>
 }>
 
-/** Connects to a broker, signs in, and begins to read. */
+/** Connects to a broker, authenticates, and starts reading. */
 export type Dial = (endpoint: Endpoint, handlers: LinkHandlers) => Promise<Link>
 
 const dialMs = 10_000
@@ -69,7 +69,7 @@ export class ReconnectingSource implements Source {
   #link: Link | null = null
   /** Received messages not yet passed to the hub. Each boundary between batches marks a gap. */
   #inbox: SourceMessage[][] = [[]]
-  /** `due` once a link has said so, until the hub is told, after the messages that came before. */
+  /** `due` from when a link reports that it has caught up until the hub is notified, after the earlier messages. */
   #caughtUp: 'no' | 'due' | 'told' = 'no'
   #isFlushing = false
   #isDialling = false

@@ -12,7 +12,7 @@ export type RedisHandlers = Readonly<{
   ended(reason: string): void
 }>
 
-/** One connection to Redis or Valkey, signed in. */
+/** One authenticated connection to Redis or Valkey. */
 export class RedisClient {
   readonly #questions: { resolve: (reply: Reply) => void; reject: (error: Error) => void }[] = []
   #write: (data: Buffer) => void = () => undefined

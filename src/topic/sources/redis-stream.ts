@@ -21,7 +21,7 @@ export class StreamReader {
   readonly #retained: number
   readonly #retainedBytes: number
   readonly #pingMs: number
-  /** The last entry that came, or after which to begin; null before the first connection. */
+  /** The last entry received, or the one to start after; null before the first connection. */
   #last: string | null = null
   /** The position of the newest entry at the first connection. */
   #end = 0
@@ -65,7 +65,7 @@ export class StreamReader {
   }
 
   async #keepReading(client: RedisClient, handlers: LinkHandlers, continues: boolean): Promise<void> {
-    /** The entry after which a gap has been told. */
+    /** The entry after which a gap has been reported. */
     let told = continues ? null : this.#last
     const check = async (id: string): Promise<void> => {
       if (id === told || (await this.#isThere(client, id))) return

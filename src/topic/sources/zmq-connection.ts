@@ -7,7 +7,7 @@ import { type ZmtpOptions, ZmtpPeer } from './zmtp.ts'
 /** A connection's callbacks. None is called after `ended`. */
 export type ConnectionHandlers = Readonly<{
   ready(): void
-  /** The parts of each message that one read brought. */
+  /** The parts of each message from one read. */
   messages(batch: readonly (readonly Buffer[])[]): void
   dropped(fault: SourceFault, count: number): void
   pong(context: string): void
@@ -22,7 +22,7 @@ const maxUnsentBytes = 1024 * 1024
 
 export type ConnectionOptions = ZmtpOptions & Readonly<{ pingMs: number; subscription: Buffer | null }>
 
-/** How often `tick` has to be called for peers that are to be pinged after a silence of `pingMs`. */
+/** The interval at which `tick` must be called so that peers are pinged after `pingMs` of silence. */
 export const tickMsOf = (pingMs: number): number => pingMs / silentTicks.ping
 
 /**

@@ -52,7 +52,7 @@ export class Dialer {
     return describePlace(this.#endpoint)
   }
 
-  /** Null while there is none; it may not be ready yet. */
+  /** Null while there is no connection. It may not be ready yet. */
   get connection(): ZmqConnection | null {
     return this.#connection
   }

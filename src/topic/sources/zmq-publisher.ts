@@ -23,7 +23,7 @@ type Waiting = {
  */
 export class ZmqPublisher {
   readonly #dialer: Dialer
-  /** In the order in which they came. */
+  /** In arrival order. */
   readonly #waiting = new Set<Waiting>()
   #waitingBytes = 0
   #pings = 0
@@ -83,7 +83,7 @@ export class ZmqPublisher {
     })
   }
 
-  /** The other side has read all that was sent before this ping. */
+  /** Called when the peer has read everything sent before this ping. */
   confirmed(context: string): void {
     const confirmed = Number(context)
     this.#settle(({ ping }) => ping !== null && ping <= confirmed, null)

@@ -32,7 +32,7 @@ class ZmqSource implements Source {
   /** Defined only if a relay is configured. */
   readonly publish?: (topic: string, body: Buffer) => Promise<void>
   #ticks: NodeJS.Timeout | null = null
-  /** Null before the start and after the end. */
+  /** Null before the source starts and after it stops. */
   #handlers: SourceHandlers | null = null
   /** Null until it is known. */
   #isUp: boolean | null = null

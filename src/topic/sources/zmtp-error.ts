@@ -4,7 +4,7 @@
  */
 export type ZmtpFault = 'old' | 'refused' | 'broken' | 'left'
 
-/** Ends a connection to a ZeroMQ peer. The message is for people, without a password. */
+/** Ends a connection to a ZeroMQ peer. The message is human-readable and contains no password. */
 export class ZmtpError extends Error {
   readonly fault: ZmtpFault
 

@@ -93,7 +93,7 @@ export function frameOf(flags: number, body: Uint8Array): Buffer {
   return frame
 }
 
-/** The body of a command: its name, with its length before it, and its data. */
+/** A command's body: its length-prefixed name, then its data. */
 export function commandOf(name: string, ...data: readonly Uint8Array[]): Buffer {
   return Buffer.concat([Buffer.from([name.length]), Buffer.from(name, 'latin1'), ...data])
 }

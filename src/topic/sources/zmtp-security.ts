@@ -25,7 +25,7 @@ export type Box = Readonly<{
 export interface Mechanism {
   readonly name: 'NULL' | 'PLAIN' | 'CURVE'
   readonly isServer: boolean
-  /** The first command; null where the other side begins. */
+  /** The first command; null if the other side begins. */
   begin(): Buffer | null
   /** @throws ZmtpError if the command is unexpected or malformed */
   answer(command: string, data: Buffer): Step

@@ -19,7 +19,7 @@ export type ZmtpHandlers = Readonly<{
   /** The parts are slices of the receive buffer: copy them to keep them for long. */
   message(parts: readonly Buffer[]): void
   dropped(fault: SourceFault): void
-  /** The other side has read all that was sent before this ping. */
+  /** Called when the peer has read everything sent before this ping. */
   pong(context: string): void
 }>
 
@@ -68,7 +68,7 @@ export class ZmtpPeer {
     this.#frames = new FrameReader(maxBytes, (flags, body, isWhole) => this.#frame(flags, body, isWhole))
   }
 
-  /** Whether the other side answers pings, which came with version 3.1. */
+  /** Whether the other side answers pings, which were added in version 3.1. */
   get answersPings(): boolean {
     return this.#phase === 'ready' && this.#minorVersion > 0
   }
@@ -210,7 +210,7 @@ export class ZmtpPeer {
       const context = data.subarray(2, 2 + maxContextBytes)
       this.#push(frameBits.command, commandOf('PONG', context))
     } else if (name === 'PONG') this.#handlers.pong(data.toString('latin1', 0, maxContextBytes))
-    // Others are for later versions, and may be ignored.
+    // Other commands are for later versions, and may be ignored.
   }
 }
 
@@ -222,8 +222,8 @@ function checkCommand(body: Buffer, isWhole: boolean): void {
 }
 
 /**
- * The reason of the command ERROR; null where it is another one. ZeroMQ 4.3 sends "^RROR" under PLAIN: its source says "\x05E",
- * which is one character in C.
+ * The reason in an ERROR command; null for any other command. ZeroMQ 4.3 sends "^RROR" under PLAIN: its source says
+ * "\x05E", which is one character in C.
  */
 function refusalOf(body: Buffer): string | null {
   const begin = body.toString('latin1', 0, 6)

@@ -20,8 +20,8 @@ const colorOf = (user: string): string =>
   String(Array.from(user).reduce((sum, character) => sum + (character.codePointAt(0) ?? 0), 0) % 10)
 
 /**
- * Adds lines by their ids, each once, and keeps about the last `max`. One may come after others with higher ids
- * (docs/chat.md): it is put in its place.
+ * Adds lines by id, without duplicates, and keeps about the last `max`. A line may arrive after others with higher ids
+ * (docs/chat.md), and is then inserted in order.
  */
 export function addLines(log: Log, lines: readonly Line[], max: number, dayOf: DayOf): Log {
   const sorted = lines.toSorted((a, b) => a.id - b.id)

@@ -27,7 +27,7 @@ export type Talk = Reading & {
   error: string | null
   /** The final close code, or 0 if there is none yet. */
   code: number
-  /** Whether the server takes no connections from pages of this address. */
+  /** Whether the server refuses connections from this page's origin. */
   isOriginRefused: boolean
   /** Whether the history is complete, so that further lines are new. */
   live: boolean
@@ -77,7 +77,7 @@ export class ChatClient {
   readonly #own = new Map<string, OfTab>()
   /** The server clock's lead over the page's. It is null after a sleep, during which the page's clock may stop. */
   #ahead: number | null = null
-  /** Lines that have come in this turn, to be shown together. */
+  /** Lines that arrived in this turn, to be rendered together. */
   #arrived: Line[] = []
   #showing = false
 
@@ -160,7 +160,7 @@ export class ChatClient {
     this.#keepRefusals(this.#refusals().filter((refusal) => refusal.key !== key))
   }
 
-  /** Whether somebody looks at the end of the log. */
+  /** Sets whether the user is looking at the end of the log. */
   look(looking: boolean): void {
     if (looking === this.talk.looking) return
     this.#update(look(this.talk, looking))
@@ -205,7 +205,7 @@ export class ChatClient {
     } else if (error !== undefined) this.#refused(typeof id === 'string' ? id : null, error, again)
     else if (typeof id === 'number' && message !== undefined) {
       this.#arrived.push({ id, time, user, message })
-      // A long history comes as thousands of frames, and is shown a few times.
+      // A long history arrives as thousands of frames, but is rendered only a few times.
       if (!this.#showing) setTimeout(() => this.#show(), 30)
       this.#showing = true
     }
@@ -261,7 +261,7 @@ export class ChatClient {
     this.#update(extended(this.talk, log, others), linesAfter(log, before.last))
   }
 
-  /** Does not wait for a closing that nobody may answer. */
+  /** Does not wait for the closing handshake, which may never be answered. */
   #giveUp(): void {
     const socket = this.#socket
     if (!socket) return

@@ -36,7 +36,7 @@ export function Hall({ words }: { words: HallTexts }): JSX.Element {
   // The last result stays visible until the next question.
   const last = poll || floor?.hands || isSpeakerShown || isItemShown ? null : result
   const tally = poll?.tally ?? last?.tally
-  // A paper of an election may have several marks, not all of which are shown.
+  // An election paper may have several marks, and not all of them are shown.
   const papers = last?.election && last.outcome?.of
   const votes = poll?.cast ?? papers ?? (tally ? sumOf(tally) : null)
   return (
@@ -238,7 +238,7 @@ function TimeOfDay(): JSX.Element {
   return <p class="clock">{format.format(wallNow())}</p>
 }
 
-/** Nothing else on the page can be pressed; it is gone once the page fills the screen. */
+/** The page's only button. It disappears once the page is in full screen. */
 function FullScreen({ label }: { label: string }): JSX.Element | null {
   const [isFull, set] = useState(false)
   useEffect(() => {

@@ -8,12 +8,12 @@ function read(): { name: string; logo: string | null } | null {
   return text ? (JSON.parse(text) as { name: string; logo: string | null }) : null
 }
 
-/** The association's logo, or Plenum's mark. The association's name stands beside it. */
+/** The association's logo, or Plenum's mark. The association's name appears beside it. */
 export function Logo(): JSX.Element {
   return brand?.logo ? <img class="logo" src={brand.logo} alt="" /> : <span class="mark" />
 }
 
-/** The association's name, where it is known. */
+/** The association's name, if it is known. */
 export function AssociationName(): JSX.Element | null {
   return (
     brand && (

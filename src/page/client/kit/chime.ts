@@ -1,4 +1,4 @@
-/** Two soft tones. A browser lets a page make sounds only after its reader has touched it. */
+/** Two soft tones. Browsers let a page play sound only after the user has interacted with it. */
 export class Chime {
   #context: AudioContext | null = null
 

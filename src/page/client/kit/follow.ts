@@ -13,7 +13,7 @@ export type Following = {
   follows: () => boolean
   /** The container's `onScroll` handler. */
   scrolled: () => void
-  /** Goes to the end, and stays there. */
+  /** Scrolls to the end and stays there. */
   toEnd: () => void
 }
 

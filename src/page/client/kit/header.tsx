@@ -31,9 +31,9 @@ type ConnectionProps = {
   words: string
   /** Whether the connection is healthy, in which case the text is unobtrusive. */
   isWell: boolean
-  /** Whether that is shown all the same. */
+  /** Whether the text is shown even when the connection is healthy. */
   isShown?: boolean
-  /** Whether it stays lost unless somebody does something. */
+  /** Whether the connection stays down until somebody takes action. */
   isForGood?: boolean
   children?: ComponentChildren
 }
@@ -59,7 +59,7 @@ type ToggleProps = {
   onToggle: (isOn: boolean) => void
 }
 
-/** A switch among the tools. */
+/** A toggle among the header's tools. */
 export function Toggle({
   name,
   isOn,

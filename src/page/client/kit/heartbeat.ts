@@ -3,7 +3,7 @@ import { steadyNow, wallNow } from './clock.ts'
 type Connection = {
   /** Sends something that the server answers at once. */
   ask: () => void
-  /** Whether something was sent that will be answered. */
+  /** Whether an answer is outstanding. */
   awaits: () => boolean
   /** Called when the connection should be considered lost. */
   lost: () => void
@@ -42,7 +42,7 @@ export class Heartbeat {
   /** Whether a possibly stale frame arrived, so that another probe is needed. */
   #isDoubtful = false
 
-  /** Milliseconds of `clock` must not depend on the wall clock. */
+  /** `clock` returns milliseconds, and must not depend on the wall clock. */
   constructor(connection: Connection, clock: () => number = steadyNow) {
     this.#connection = connection
     this.#clock = clock
@@ -52,7 +52,7 @@ export class Heartbeat {
     everyLook(() => this.look(), ends)
   }
 
-  /** A connection is being made. */
+  /** Records the start of a connection attempt. */
   began(): void {
     this.#phase = 'joining'
     this.#isDoubtful = false
@@ -66,7 +66,7 @@ export class Heartbeat {
     this.#awaited = null
   }
 
-  /** Something has come from the server. */
+  /** Records that something arrived from the server. */
   heard(): void {
     const now = this.#clock()
     this.#isLate = false
@@ -80,7 +80,7 @@ export class Heartbeat {
     this.#awaited = this.#phase === 'joining' ? { since: this.#heardAt, limitMs: joinMs.default } : null
   }
 
-  /** There is no connection any more. */
+  /** Records that the connection has ended. */
   ended(): void {
     this.#phase = 'off'
   }
@@ -138,13 +138,13 @@ export function onWake(callback: () => void, ends = never): void {
     const apart = Math.abs(wallNow() - wall - passed)
     steady += passed
     wall = wallNow()
-    // A page that is not shown gets few turns.
+    // Timers fire rarely in a hidden page.
     const isLate = passed > lookEveryMs + gapMs && document.visibilityState === 'visible'
     if (isLate || apart > gapMs) callback()
   }, ends)
   const until = { signal: ends }
   for (const event of ['online', 'focus']) window.addEventListener(event, callback, until)
-  // Chromium's, when it goes on with a page that it has frozen.
+  // Chromium fires this event when it resumes a frozen page.
   document.addEventListener('resume', callback, until)
   const shown = (): void => {
     if (document.visibilityState === 'visible') callback()

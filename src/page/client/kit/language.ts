@@ -26,10 +26,10 @@ export function chooseTag(wanted: readonly string[], language: string): string {
 
 const languages = ['en', 'de', 'fr', 'sv'] as const
 
-/** The languages that pages speak. */
+/** The languages that the pages support. */
 export type Language = (typeof languages)[number]
 
-/** The texts in the first of the reader's languages that there is, English else; `tag` is for dates and times. */
+/** Returns the texts in the reader's first supported language, or else in English. `tag` is for dates and times. */
 export function chooseTexts<Texts>(
   catalogues: Readonly<Record<Language, Texts>>,
   wanted: readonly string[],
@@ -38,13 +38,16 @@ export function chooseTexts<Texts>(
   return { texts: catalogues[language], language, tag: chooseTag(wanted, language) }
 }
 
-/** Makes a value when it is first needed. */
+/** Creates a value on first use. */
 function lazy<T>(make: () => T): () => T {
   let made: T | undefined
   return () => (made ??= make())
 }
 
-/** Numbers and plurals of a language, for its catalogue. Formats are slow to make, and a reader needs one language's. */
+/**
+ * A language's number and plural formats, for its catalogue. Formats are slow to create, and a reader needs only one
+ * language.
+ */
 export function speak(language: string) {
   const rules = lazy(() => new Intl.PluralRules(language))
   const numbers = lazy(() => new Intl.NumberFormat(language))

@@ -1,11 +1,11 @@
-/** A piece of a text: with an `href` if it is an address. */
+/** A piece of text, with an `href` if it is a web address. */
 export type Piece = { text: string; href?: string }
 
 // In scripts without spaces between words, the writer has to mark the end of an address.
 const address = /\bhttps?:\/\/[^\s<>"“”„«»`]+/giu
 const closers: Record<string, string> = { ')': '(', ']': '[', '}': '{' }
 
-/** Splits a text into plain pieces and addresses of the web. No other scheme ever becomes a link. */
+/** Splits a text into plain pieces and web addresses. No other scheme ever becomes a link. */
 export function findLinks(text: string): Piece[] {
   const pieces: Piece[] = []
   let from = 0

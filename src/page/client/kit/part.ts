@@ -29,7 +29,7 @@ export async function loadPart<Part>(
   const [, meeting = ''] = /^(.*\/meeting\/\d+)\//.exec(location.pathname) ?? []
   for (let times = 0; ;) {
     try {
-      // Browsers remember that an address has failed.
+      // Browsers remember that an address failed to load.
       const again = times > 0 ? `?${times}` : ''
       return (await import(`${meeting}/${PAGE_PARTS[name]}${again}`)) as Part
     } catch {

@@ -89,7 +89,7 @@ export function refusalsIn(
   return (said) => known(said) ?? unknown[language](said)
 }
 
-/** Translates only the refusals in `texts`, and gives null for others. A # may also stand for a name. */
+/** Translates only the refusals in `texts`, and returns null for others. A # may also stand for a name. */
 export function knownRefusals(
   language: Language,
   texts: RefusalTexts,

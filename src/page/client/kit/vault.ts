@@ -4,7 +4,7 @@ import { nameFor } from './hash.ts'
 export type Vault = {
   read: <Value>(name: string, fallback: Value) => Value
   write: (name: string, value: unknown) => void
-  /** The names of all that is stored. */
+  /** The names of all stored values. */
   names: () => string[]
   /** Calls back when another tab writes the value. Returns a function that unsubscribes. */
   watch: (name: string, changed: () => void) => () => void

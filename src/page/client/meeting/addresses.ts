@@ -1,6 +1,6 @@
 export const pagePath = location.pathname.replace(/\/+$/, '')
 
-/** A meeting's documents are below the address of its page, which has the member's key. */
+/** A meeting's documents are under its page's address, which contains the member's key. */
 export const recordAddress = `${pagePath}/record`
 export const minutesAddress = `${pagePath}/minutes`
 export const hallAddress = `${pagePath}/hall`

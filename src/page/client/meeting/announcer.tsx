@@ -28,8 +28,8 @@ type AnnouncerProps = {
 }
 
 /**
- * Tells a screen reader what others see: polls at once, everything else when it has finished its sentence. The log itself
- * is silent, as its history would be read out line by line.
+ * Announces to screen readers what others see: polls immediately, everything else after the current sentence. The log
+ * itself is silent, as its history would be read out line by line.
  */
 export function Announcer({ readsLines, spokenResult }: AnnouncerProps): JSX.Element {
   const { texts, client } = useTools()

@@ -332,7 +332,7 @@ function Retry({ until }: { until: number }): JSX.Element {
   )
 }
 
-/** The view shown after the user has left or the connection has ended for good. */
+/** The view shown after the user has left or the connection has ended permanently. */
 function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Element {
   const { texts, client } = useTools()
   const heading = useRef<HTMLHeadingElement>(null)

@@ -16,7 +16,9 @@ import type { Refusal, State } from './state.ts'
 const lookEveryMs = 1000
 /** History is rendered once no further page has arrived for this long. */
 const historyPauseMs = 200
-/** Earlier lines wait this long after the reader has scrolled: on a phone each page of them costs several frames. */
+/**
+ * Earlier lines are delayed this long after the reader has scrolled: on a phone each page of them costs several frames.
+ */
 const browsePauseMs = 300
 
 /**
@@ -41,13 +43,16 @@ export class MeetingClient {
   #heardAt = 0
   /** The ids of requests on this connection that were sent only to get an answer. */
   readonly #probes = new Set<string>()
-  /** Whether the steady clock may have stood still since the server's was last heard. */
+  /** Whether the monotonic clock may have stopped since the server's time was last received. */
   #mayHaveSlept = false
   /** The state whose queue and refusals were last saved to the vault. */
   #kept: State
   /** A token bucket that mirrors the server's rate limit. */
   #tokens = { left: 1, at: 0 }
-  /** The last request for earlier lines on this connection. It is repeated at `againAt`, if the server has said so. */
+  /**
+   * The last request for earlier lines on this connection. It is repeated at `againAt`, if the server asked for a
+   * retry.
+   */
   #askedEarlier: { before: number; id: string; againAt: number } | null = null
   #browsedAt = -Infinity
 
@@ -80,7 +85,7 @@ export class MeetingClient {
     setInterval(() => this.#sendDue(), lookEveryMs)
   }
 
-  /** Calls back with each new state that is to be shown. */
+  /** Calls back with each new state that should be shown. */
   watch(watcher: (state: State, before: State) => void): void {
     this.#watchers.add(watcher)
   }
@@ -129,7 +134,7 @@ export class MeetingClient {
     this.#ask({ type: 'members', search })
   }
 
-  /** Whether somebody looks at the end of the log. */
+  /** Sets whether the user is looking at the end of the log. */
   look(looking: boolean): void {
     this.#update(look(this.state, looking))
   }
@@ -139,7 +144,7 @@ export class MeetingClient {
     this.#browsedAt = steadyNow()
   }
 
-  /** Leaves the meeting: a departure at once, unlike a page that is closed. */
+  /** Leaves the meeting. Unlike closing the page, this counts as a departure immediately. */
   leave(): void {
     clearTimeout(this.#retry)
     this.#update({ ...this.state, phase: { type: 'left' } })
@@ -187,10 +192,10 @@ export class MeetingClient {
     this.#heartbeat.heard()
     const frame = JSON.parse(text) as Frame
     this.#frames.push(frame)
-    // A page that is not shown gets no frames of the screen, and few turns.
+    // A hidden page gets no animation frames, and its timers fire rarely.
     if (document.visibilityState === 'hidden') this.#flush ??= setTimeout(() => this.#take(), 200)
     else if (frame.type === 'messages' && this.state.phase.type === 'in') {
-      // More pages of history may follow at once, and to draw each of them would keep the newest lines waiting.
+      // More pages of history may follow immediately, and rendering each of them would delay the newest lines.
       clearTimeout(this.#flush)
       this.#flush = setTimeout(() => this.#take(), historyPauseMs)
     } else this.#draw()
@@ -239,7 +244,7 @@ export class MeetingClient {
     if (!this.state.wasIn) this.#update({ ...this.state, isOriginRefused })
   }
 
-  /** Does not wait for a closing that nobody may answer. */
+  /** Does not wait for the closing handshake, which may never be answered. */
   #giveUp(): void {
     const socket = this.#socket
     if (!socket) return
@@ -264,7 +269,7 @@ export class MeetingClient {
     this.#tokens = { left: Math.min(burst - 2, left), at: now }
     const moment = states.momentAt(this.state, now)
     const next = commandQueue.due(this.state.queue, moment)
-    // Half of the burst is kept for what the user does.
+    // Half of the burst is reserved for the user's actions.
     if (!next && (!isLimited || this.#tokens.left > burst / 2)) this.#askEarlier(now)
     if (!next || (isLimited && this.#tokens.left < 1)) return
     this.#tokens.left--
@@ -273,8 +278,8 @@ export class MeetingClient {
   }
 
   /**
-   * Fetches the rest of the record: search and print need it, and a secret vote its lines with the keys. It comes a page
-   * at a time, so that a poll never waits behind more than one.
+   * Fetches the rest of the record: search and print need it, and a secret vote needs the lines with its keys. It
+   * arrives one page at a time, so that a poll never waits behind more than one.
    */
   #askEarlier(now: number): void {
     const before = firstId(this.state.log)

@@ -44,7 +44,7 @@ export function DeskView(props: DeskProps): JSX.Element {
   const isConnected = state.phase.type === 'in'
   const meetingState = meeting?.state ?? 'pending'
   const canOpen = isConnected && !isUnderWay(state, 'open')
-  // It could end in a tie, which has to be decided before the meeting is over.
+  // The question could end in a tie, which must be resolved before the meeting is finished.
   const isAsking = poll?.kind !== undefined
   const canFinish = isConnected && !isAsking && !isUnderWay(state, 'finish')
   const ofAssembly = assembly && <assembly.AssemblyDesk state={state} onAsk={onAsk} />
@@ -283,7 +283,7 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
           if (edited) edit(null)
         }}
         onStart={(draft) => {
-          // The form is empty by then, and the chair may say no.
+          // Keep the draft: the form is cleared by then, and the chair may decline to confirm.
           if (assembly?.lacksQuorum(state, draft))
             keepPolls(keep(polls, { ...draft, id: randomId(), held: false }))
           start(draft)

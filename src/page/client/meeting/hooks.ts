@@ -57,7 +57,7 @@ export function useFocusAfter<Known = null>(
   )
 }
 
-/** Calls `pressed` for a key without others, wherever the focus is. */
+/** Calls `pressed` when the key is pressed without modifiers, wherever the focus is. */
 export function useKey(key: string, pressed: () => void): void {
   const latest = useRef(pressed)
   latest.current = pressed

@@ -13,13 +13,13 @@ const newsFor =
   ({ kind, from }: LogLine): boolean =>
     kind !== 'presence' && from !== you?.id
 
-/** Takes lines that follow those of the log. */
+/** Appends lines to the log. */
 export function takeLines<State extends Talk>(state: State, lines: readonly Line[], dayOf: DayOf): State {
   const log = addLines(state.log, lines, state.clock, dayOf)
   return log === state.log ? state : extended(state, log, newsFor(state))
 }
 
-/** Takes lines that precede those of the log. A repeated answer does not start the asking again. */
+/** Prepends earlier lines to the log. A repeated answer does not restart the requests for them. */
 export function takeEarlier<State extends Talk>(state: State, { lines, more }: Earlier, dayOf: DayOf): State {
   const log = addEarlier(state.log, lines, state.clock, dayOf)
   if (log === state.log && more) return state

@@ -70,7 +70,7 @@ export const votersOf = (lines: readonly LogLine[]): string[] => [
   ...new Set(lines.map(({ text }) => text.replace(/ (voted|changed their vote (to|for)) .*/s, ''))),
 ]
 
-/** The names of those who came and those who went, by each person's last line. */
+/** The names of those who arrived and those who left, according to each person's last line. */
 export function comingsOf(lines: readonly LogLine[]): { came: string[]; went: string[] } {
   const last = new Map<string, boolean>()
   for (const { text } of lines) {

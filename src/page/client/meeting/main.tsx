@@ -15,7 +15,8 @@ import { textsFor } from './texts/texts.ts'
 const vault = openVault(pagePath)
 const address = `${location.origin.replace(/^http/, 'ws')}/ws${pagePath}`
 const client = new MeetingClient(address, vault, localDay)
-// A slow phone takes half a second for its first format of a date and for the first view: the server answers meanwhile.
+// A slow phone needs half a second to format its first date and render the first view, so let the server answer
+// meanwhile.
 client.start()
 const { language, tag, texts } = textsFor(navigator.languages)
 new Intl.DateTimeFormat(tag).format()

@@ -15,16 +15,16 @@ type PollViewProps = {
   /** Whether the running tally is shown before the user has voted. */
   showsSums: boolean
   isConnected: boolean
-  /** Whether the server has been asked several times in vain to take the vote. */
+  /** Whether several attempts to send the vote have failed. */
   isStuck: boolean
 }
 
 /** Answers are stacked if they are longer or more numerous than this. */
 const shortAnswer = 20
 const fewAnswers = 3
-/** A longer question is written smaller. */
+/** A longer question is shown in smaller type. */
 const shortQuestion = 80
-/** Leads to the ballot from wherever the focus is. */
+/** Moves the focus to the ballot from anywhere. */
 export const ballotKey = 'F8'
 
 /** Shows the current poll and the user's vote. Choosing and voting are separate steps, so that a slip is not a vote. */
@@ -338,7 +338,7 @@ export function ResultView({ result, spoken, Verdict, onClose }: ResultViewProps
               </li>
             ))}
           </ul>
-          {/* The turnout has said it already. */}
+          {/* The turnout already shows this. */}
           {(ending !== 'voted' || present === undefined) && <p class="sentence">{texts.endings[ending]}</p>}
         </>
       )}

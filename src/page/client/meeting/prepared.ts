@@ -6,7 +6,7 @@ export type Prepared = Draft & { id: string; held: boolean }
 
 export type PreparedPolls = readonly Prepared[]
 
-/** Puts a poll at the end, or in the place of the one with its id. */
+/** Appends a poll, or replaces the one with the same id. */
 export function keep(polls: PreparedPolls, poll: Prepared): PreparedPolls {
   return polls.some(({ id }) => id === poll.id)
     ? polls.map((one) => (one.id === poll.id ? poll : one))
@@ -30,7 +30,7 @@ export const remove = (polls: PreparedPolls, id: string): PreparedPolls =>
  */
 export type Fault = { type: 'question' | 'minutes' | 'long' } | { type: 'answers' | 'equal'; index: number }
 
-/** Whether both ask the same. */
+/** Whether both polls ask the same thing. */
 export const isSame = (
   one: Pick<Draft, 'question' | 'answers'>,
   other: Pick<Draft, 'question' | 'answers'>,
@@ -48,7 +48,7 @@ export const excess = (text: string, limit: number): number =>
 
 const fold = (text: string): string => text.replace(/\s+/gu, ' ').trim()
 
-/** The draft as it is to be sent: white space folded, empty answers left out. */
+/** The draft as it will be sent: white space folded, empty answers left out. */
 export function tidy({ question, answers, minutes, ...rules }: Draft): Draft {
   return {
     question: fold(question),

@@ -41,7 +41,7 @@ export type Result = {
   id: number
   question: string
   answers: string[]
-  /** None for an aborted poll; in an election none for a name whose votes are withheld. */
+  /** Null for an aborted poll. In an election, an entry is null for a name whose votes are withheld. */
   tally: (number | null)[] | null
   ending: Ending
   /** The attendance at the end, as counted by the page. It is unknown for polls that ended before the page joined. */
@@ -77,7 +77,7 @@ export type Absent = { count: number; people: { id: number; name: string }[] }
 /** Attendees who match a search. `people` holds the first few by name. */
 export type Present = { count: number; people: Person[] }
 
-/** The last lines before some line; `more`: whether there may be still earlier ones. */
+/** The last lines before some line; `more`: whether there may be even earlier ones. */
 export type Earlier = { lines: Line[]; more: boolean }
 
 export type Frame =
@@ -134,7 +134,7 @@ export const technical: readonly string[] = [
 
 export const subprotocol = 'plenum.v1'
 export const leavingCode = 1000
-/** The page's own, for a connection that it gives up. The server takes it as lost. */
+/** The page's own close code for a connection that it abandons. The server treats that connection as lost. */
 export const lostCode = 3001
 export const finishedCode = 4501
 export const elsewhereCode = 4504

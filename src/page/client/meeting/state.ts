@@ -58,13 +58,13 @@ export type State = Reading &
     members: Members
     /** The total attendance if the list is incomplete, otherwise 0. */
     here: number
-    /** Whether the record may have lines before those of the log. */
+    /** Whether the record may have lines before the start of the log. */
     hasEarlier: boolean
     clock: WallClock
     poll: Poll | null
     /** The current poll's latest end, on the monotonic clock. */
     pollEndsAt: number
-    /** The own vote, as the index of an answer, and in which poll. */
+    /** The user's own vote, as an answer's index, and its poll. */
     vote: { poll: number; answer: number } | null
     /** The highest poll id seen, so that a repeated poll is not taken for a new one. */
     newestPoll: number
@@ -88,7 +88,7 @@ export type State = Reading &
     queue: CommandQueue
     refusals: readonly Refusal[]
     disconnectText: string
-    /** Whether the server takes no connections from pages of this address. */
+    /** Whether the server refuses connections from this page's origin. */
     isOriginRefused: boolean
   }
 
@@ -246,7 +246,8 @@ export function afterWake(state: State, now: number, serverNow: number): State {
 
 function takePoll(state: State, poll: Poll | null, now: number): State {
   if (!poll) return state.joining ? { ...state, joining: { ...state.joining, poll } } : { ...state, poll }
-  // The difference of both is right even if somebody sets the server's clock; the frame that was delayed least is the best.
+  // The difference between the two is correct even if the server's clock is changed; the least delayed frame is the
+  // most accurate.
   const endsAt = now + poll.closesAt - poll.now
   // Polls are extended by whole minutes: a smaller difference is only a delayed frame.
   const isExtended = endsAt > state.pollEndsAt + 30_000
@@ -327,7 +328,7 @@ function keepRefusals(refusals: readonly Refusal[]): readonly Refusal[] {
 export const isWritten = (command: Command | null): boolean =>
   command?.type === 'message' || command?.type === 'newpoll'
 
-/** The connection has ended with this close code; `until`, by the steady clock, is when the next attempt is made. */
+/** Handles a disconnect with this close code. `until` is the time of the next attempt, on the monotonic clock. */
 export function disconnected(state: State, code: number, until: number, offline: boolean): State {
   const queue = commandQueue.lost(state.queue)
   const next: State = { ...state, queue, joining: null }
@@ -381,7 +382,7 @@ export function isAsked(state: State): boolean {
     : poll.number === undefined && ownVote(state) === null
 }
 
-/** Whether a command of this kind is under way. */
+/** Whether a command of this kind is pending. */
 export const isUnderWay = ({ queue }: State, type: Command['type']): boolean =>
   queue.some((entry) => entry.command.type === type && !entry.asks)
 

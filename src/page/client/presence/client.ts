@@ -3,7 +3,7 @@ import { isRefusedHere } from '../kit/origin.ts'
 import type { Channel, Link, Options, State as PresenceState } from './module/api.ts'
 import { Presence, Refusal } from './module/presence.ts'
 
-/** `isOnline` is null while it is unknown. `tabs` counts those that are connected, if the application tells. */
+/** `isOnline` is null while it is unknown. `tabs` counts those that are connected, if the application reports that. */
 export type Person = { user: string; isOnline: boolean | null; tabs?: number | undefined }
 
 /** One tab of the other side of a link. Times in milliseconds; null before they are known. */
@@ -43,9 +43,12 @@ export type State = {
 const maxNews = 200
 const measureMs = 2000
 const countMs = 1000
-/** A connection that is lost on purpose stays away until others have counted, which is half of the default grace. */
+/**
+ * A deliberately dropped connection stays away until other pages have counted tabs. That is half the default grace
+ * period.
+ */
 const awayMs = 2500
-/** A path of its own, so that the page never sets off what an application means by `/send` or `/logout`. */
+/** A separate path, so that the page never triggers an application's own `/send` or `/logout`. */
 const actions = '/presence-page'
 
 /** The page's side of the presence door: the people online, past events, and this tab's links. */
@@ -120,7 +123,7 @@ export class PresenceClient {
     this.#addLine(link, true, text)
   }
 
-  /** Has the application send an event to all tabs of `user`. */
+  /** Asks the application to send an event to all tabs of `user`. */
   async send(user: string): Promise<void> {
     await this.#try(async () => {
       const sent = (await this.#act('send', { user })) as { delivered?: number } | null
@@ -128,7 +131,7 @@ export class PresenceClient {
     })
   }
 
-  /** Has the application log this device out. */
+  /** Asks the application to log this device out. */
   async logOut(): Promise<void> {
     await this.#try(async () => void (await this.#act('logout', {})))
   }
@@ -151,7 +154,9 @@ export class PresenceClient {
     return reply.content
   }
 
-  /** Polls the application, because a second tab or a short loss is no transition that anybody is told of. */
+  /**
+   * Polls the application, because a second tab or a brief disconnect is not a transition that anybody is notified of.
+   */
   async #countTabs(waitedMs = countMs): Promise<void> {
     if (this.state.connection.phase === 'ended') return
     const asked = this.state.people.filter(({ isOnline }) => isOnline)
@@ -161,7 +166,7 @@ export class PresenceClient {
     const hasApplication = isAnswered || this.state.hasApplication
     if (!hasApplication && reply && reply.status < 500 && reply.status !== 429) return
     const counts = isAnswered ? (reply.content as (number | null)[]) : []
-    // A person who came or left during the request is a new object, and so gets no stale count.
+    // A person who arrived or left during the request is a new object, and so gets no stale count.
     const people = this.state.people.map((person) => ({
       ...person,
       tabs: counts[asked.indexOf(person)] ?? undefined,
@@ -211,7 +216,7 @@ export class PresenceClient {
     this.#update({ links: this.state.links.map((view) => (view.link === link ? { ...view, lines } : view)) })
   }
 
-  /** Looks how the channels are. */
+  /** Checks the state of the channels. */
   async #measure(): Promise<void> {
     const views = Array.from(this.#lines.keys(), async (link) => ({
       link,
@@ -220,7 +225,7 @@ export class PresenceClient {
       channels: await Promise.all(Array.from(link.channels, ([sid, channel]) => measure(sid, channel))),
     }))
     const links = await Promise.all(views)
-    // Meanwhile something may have been said, or a link have ended.
+    // Meanwhile a message may have been exchanged, or a link may have ended.
     this.#update({
       links: links.flatMap((view) => {
         const lines = this.#lines.get(view.link)

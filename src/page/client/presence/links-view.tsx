@@ -28,7 +28,7 @@ function OneLink(props: LinkView & Omit<Props, 'links'>): JSX.Element {
   const { link, name, isWanted, channels, lines, onSay, onEnd } = props
   const [text, write] = useState('')
   const field = useRef<HTMLInputElement>(null)
-  // The button that was pressed for it is gone.
+  // The button that requested this link is gone, so move the focus here.
   useEffect(() => {
     if (isWanted) field.current?.focus()
   }, [isWanted])

@@ -84,7 +84,7 @@ function App({ state, client }: { state: State; client: PresenceClient }): JSX.E
   )
 }
 
-/** The first four bytes of a sid are the number of its node, which is 0 where one process serves alone. */
+/** The first four bytes of a sid are the number of its node, which is 0 for a standalone process. */
 function nodeOf(sid: string): number {
   const bytes = atob(sid.replaceAll('-', '+').replaceAll('_', '/')).slice(0, 4)
   return Array.from(bytes).reduce((number, byte) => number * 256 + byte.charCodeAt(0), 0)
@@ -153,6 +153,6 @@ if (page) {
     render(<App state={state} client={client} />, page),
   )
   client.start(people)
-  // Another link to this page, in the same tab.
+  // Handles another link to this page that is opened in the same tab.
   window.addEventListener('hashchange', () => location.reload())
 }

@@ -155,7 +155,7 @@ export function Board({
       onPointerMove={(event) => {
         if (drawing.current !== null && drawing.current !== event.pointerId) return
         if (drawing.current === null && (own.current !== null || event.pointerType === 'touch')) return
-        // A fast hand is between two frames at several places.
+        // A fast movement passes several points between two frames.
         const passed = drawing.current === null ? [] : event.getCoalescedEvents()
         for (const each of passed) move(onSheet(event.currentTarget, each))
         move(onSheet(event.currentTarget, event))

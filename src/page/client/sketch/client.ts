@@ -23,15 +23,15 @@ export type Sketch = {
   entries: readonly Entry[]
   /** Local entries that the server has not confirmed yet. */
   pending: readonly Entry[]
-  /** Others who are here, by the names of their keys. */
+  /** The other people present, by key name. */
   others: ReadonlyMap<string, Pointer>
-  /** Whether the server takes no connections from pages of this address. */
+  /** Whether the server refuses connections from this page's origin. */
   isOriginRefused: boolean
   /** Why nothing can be added, if so. */
   closed: 'readOnly' | 'full' | null
   /** The server's error, if any. */
   fault: string | null
-  /** Whether a step was taken back because the server refuses it for good. */
+  /** Whether a step was undone because the server permanently refuses it. */
   stepRefused: boolean
 }
 
@@ -299,7 +299,7 @@ export class SketchClient {
   #closed(): void {
     this.#socket = null
     this.#heartbeat.ended()
-    // Whether it was stored shows when the rest of the document has come.
+    // The rest of the document will show whether the append was stored.
     this.#underWay = null
     if (this.#complaint !== null) this.#update({ fault: this.#complaint })
     this.#complaint = null

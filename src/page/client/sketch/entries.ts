@@ -15,7 +15,7 @@ export type Undo = { type: 'undo'; id: string; by: string; target: string }
 export type Redo = { type: 'redo'; id: string; by: string; target: string }
 /** Sets the name shown on all of a person's strokes; '' removes it. The latest entry wins. */
 export type Name = { type: 'name'; id: string; by: string; name: string }
-/** The document is a log of these, one JSON object a line, in the order in which the server took them. */
+/** The document is a log of these, one JSON object per line, in the order in which the server accepted them. */
 export type Entry = Stroke | Clear | Undo | Redo | Name
 
 /** Points are delta-encoded to keep them short. */
@@ -67,7 +67,10 @@ export const isName = (value: unknown): value is string =>
 /** The maximum length of a name, in characters. */
 export const maxName = 40
 
-/** A name as it is shown: on one line, without characters that turn or break a line, or that XML cannot hold. */
+/**
+ * A name as it is shown: on one line, without characters that change a line's direction or break it, or that XML cannot
+ * hold.
+ */
 export function cleanName(name: string): string {
   const text = name
     .slice(0, 10 * maxName)
@@ -98,7 +101,7 @@ export type Picture = {
   undoable: ReadonlyMap<string, string>
   /** The step that each person would redo next. */
   redoable: ReadonlyMap<string, string>
-  /** The names of those who want to have one. */
+  /** The names of the people who have set one. */
   names: ReadonlyMap<string, string>
 }
 
@@ -126,7 +129,7 @@ export function pictureOf(entries: readonly Entry[]): Picture {
   }
 }
 
-/** A step can be taken back, and done again. */
+/** A step can be undone and redone. */
 const isStep = ({ type }: Entry): boolean => type === 'stroke' || type === 'clear'
 
 /** People undo only their own steps, so author and id together identify a step. */

@@ -122,7 +122,7 @@ const passing = new Set<keyof Faults>([
   'too much is unanswered',
 ])
 
-/** Whether the same may be done a moment later. */
+/** Whether a retry may succeed a moment later. */
 export const passes = (text: string): boolean => (passing as Set<string>).has(text)
 
 /** Whether an error concerns a single step, so that others can still be stored. */

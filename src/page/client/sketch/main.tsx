@@ -17,7 +17,7 @@ const { texts, language } = textsFor(navigator.languages)
 keepFocus()
 const page = document.getElementById('page')
 
-/** A random name. A sketch's has 120 bits, so that it cannot be guessed. */
+/** A random name. A sketch's name has 120 bits, so that it cannot be guessed. */
 const randomName = (bytes: number): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(bytes)), (byte) =>
     byte.toString(16).padStart(2, '0'),
@@ -31,7 +31,7 @@ function givenName(): string {
   try {
     return decodeURIComponent(written)
   } catch {
-    // A % that encodes nothing stands for itself.
+    // A % that is not a valid escape is literal.
     return written
   }
 }
@@ -112,7 +112,7 @@ function App({ sketch, client }: { sketch: Sketch; client: SketchClient }): JSX.
     const pressed = (event: KeyboardEvent): void => {
       const key = event.key.toLowerCase()
       if ((key !== 'z' && key !== 'y') || event.altKey || !(event.ctrlKey || event.metaKey)) return
-      // A field has its own steps.
+      // A text field has its own undo history.
       if (event.target instanceof HTMLInputElement && event.target.type === 'text' && !event.target.readOnly)
         return
       event.preventDefault()

@@ -6,7 +6,7 @@ import type { Texts } from './texts.ts'
 type NamesProps = {
   texts: Texts
   picture: Picture
-  /** The reader's own name, '' for none; null where they may not draw. */
+  /** The reader's own name, '' for none; null if they may not draw. */
   own: string | null
   isShown: boolean
   onShow: (show: boolean) => void

@@ -17,7 +17,7 @@ export type Palette = { pens: readonly string[]; card: string; ink: string; font
 /** Height of a name's letters on the screen, in CSS pixels. */
 const nameSize = 13
 
-/** Paints on three canvases, one above the other: strokes that stay, what moves, and the names at strokes. */
+/** Paints on three stacked canvases: permanent strokes, moving things, and the strokes' name labels. */
 export class Painter {
   readonly #still: HTMLCanvasElement
   readonly #moving: HTMLCanvasElement
@@ -151,7 +151,7 @@ export class Painter {
   }
 }
 
-/** The colors that the page has for its screen (`pen`), or for paper (`ink`). */
+/** The page's colors for the screen (`pen`) or for paper (`ink`). */
 export function paletteOf(element: Element, kind: 'pen' | 'ink'): Palette {
   const styles = getComputedStyle(element)
   const value = (name: string): string => styles.getPropertyValue(name)
@@ -175,7 +175,7 @@ export function paintStroke(
   context.stroke()
 }
 
-/** Writes the names at the strokes; `size` in the sheet's units. */
+/** Paints the strokes' name labels; `size` is in the sheet's units. */
 export function paintNames(
   context: CanvasRenderingContext2D,
   palette: Palette,

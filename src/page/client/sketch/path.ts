@@ -7,7 +7,7 @@ export type PathTarget = {
   quadraticCurveTo: (controlX: number, controlY: number, x: number, y: number) => void
 }
 
-/** Draws a stroke's path through the middles between its points, so that the line has no corners. */
+/** Draws a stroke's path through the midpoints between its points, so that the line has no corners. */
 export function tracePath(target: PathTarget, points: readonly Point[]): void {
   const [first, ...rest] = points
   if (!first) return
@@ -17,6 +17,6 @@ export function tracePath(target: PathTarget, points: readonly Point[]): void {
     if (next) target.quadraticCurveTo(x, y, (x + next.x) / 2, (y + next.y) / 2)
     else target.lineTo(x, y)
   }
-  // A dot is a line to where it began.
+  // A dot is a line back to its own starting point.
   if (rest.length === 0) target.lineTo(first.x, first.y)
 }

@@ -9,7 +9,7 @@ export type Shown = { title: string; strokes: readonly Stroke[]; names: Names; p
 /** Height of a name's letters in a saved picture, in the sheet's units. */
 const nameSize = 32
 
-/** The sheet as a PNG, one pixel for each of the sheet's units; null where the browser cannot make one. */
+/** The sheet as a PNG, one pixel for each of the sheet's units; null if the browser cannot create one. */
 export async function pngOf({ strokes, names, palette }: Shown): Promise<Blob | null> {
   const canvas = document.createElement('canvas')
   canvas.width = sheet.width
@@ -51,7 +51,7 @@ export function svgOf({ title, strokes, names, palette }: Shown, measure: (text:
   ].join('')
 }
 
-/** The width of a name in a saved picture, as this browser's font has it, in the sheet's units. */
+/** The width of a name in a saved picture, in this browser's font, in the sheet's units. */
 export function measureNames(palette: Palette): (text: string) => number {
   const context = document.createElement('canvas').getContext('2d')
   if (context) context.font = fontOf(palette, nameSize)
@@ -65,7 +65,7 @@ export function saveFile(blob: Blob, name: string): void {
   link.href = address
   link.download = name
   link.click()
-  // A browser that asks where to put it reads it later.
+  // A browser that asks where to save the file reads it later.
   setTimeout(() => URL.revokeObjectURL(address), 60_000)
 }
 

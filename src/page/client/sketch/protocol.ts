@@ -1,6 +1,6 @@
 /**
- * Messages of Zwibbler's collaboration protocol, version 3, as a client speaks it: integers are unsigned and big-endian,
- * byte 0 is the type, byte 1 says whether more of the message follows. Nothing here needs a browser.
+ * The client side of Zwibbler's collaboration protocol, version 3: integers are unsigned and big-endian, byte 0 is the
+ * type, byte 1 says whether more of the message follows. Nothing here needs a browser.
  */
 export type Bytes = Uint8Array<ArrayBuffer>
 
@@ -22,7 +22,7 @@ const maxFrame = 102_400
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
-/** Opens the document, or creates it; everything after `offset` is asked for. */
+/** Opens or creates the document, and requests everything after `offset`. */
 export function initMessage(id: string, offset: number, data: Uint8Array = new Uint8Array()): Bytes {
   const name = encoder.encode(id)
   const message = new Uint8Array(headLengths.init + name.length + data.length)
@@ -61,7 +61,7 @@ export function setKeyMessage(key: Key & { oldVersion: number; request: number }
   return message
 }
 
-/** The frames of a message, none longer than the other side takes. */
+/** Splits a message into frames no longer than the other side accepts. */
 export function framesOf(message: Bytes): Bytes[] {
   if (message.length <= maxFrame) return [message]
   const first = message.slice(0, maxFrame)
@@ -78,11 +78,11 @@ export function framesOf(message: Bytes): Bytes[] {
   return frames
 }
 
-/** Joins frames to messages. */
+/** Reassembles frames into messages. */
 export class Reassembler {
   #parts: Bytes[] = []
 
-  /** The whole message, with its last frame. */
+  /** Returns the whole message once its last frame has arrived. */
   push(frame: Bytes): Bytes | null {
     this.#parts.push(this.#parts.length === 0 ? frame : frame.subarray(2))
     if (frame[1] !== 0) return null

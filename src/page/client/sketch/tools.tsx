@@ -3,7 +3,7 @@ import type { Pen } from './board.tsx'
 import { widths } from './entries.ts'
 import type { Texts } from './texts.ts'
 
-/** Formats in which a picture is saved, by the ends of the files' names. */
+/** The formats for saving a picture, by file extension. */
 export type Format = 'png' | 'svg'
 
 const formats: readonly Format[] = ['png', 'svg']

@@ -11,7 +11,7 @@ export function Figures({ report }: { report: StatusReport }) {
   const { figures, history, maxDatabaseConnections } = report
   const series = (name: SeriesName): Series => history.series[name] ?? []
   const sampled = history.series.linesPerSecond?.length ?? 0
-  // A value of the last sample, or of the last one that had any.
+  // The value from the last sample, or from the last one that had a value.
   const last = (name: SeriesName): number | null => series(name).findLast((value) => value !== null) ?? null
   const every = history.everySeconds
 

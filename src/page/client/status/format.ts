@@ -4,7 +4,7 @@ const wholes = new Intl.NumberFormat('en', { maximumFractionDigits: 0 })
 /** Formats a number with three significant digits, or as an integer if it is large. */
 export const number = (value: number): string => (Math.abs(value) >= 100 ? wholes : numbers).format(value)
 
-/** The unit of a latency, and how many milliseconds it is. */
+/** A latency's unit, and that unit's size in milliseconds. */
 function unitOf(milliseconds: number): [unit: string, size: number] {
   if (milliseconds >= 1000) return ['s', 1000]
   return milliseconds >= 0.1 ? ['ms', 1] : ['µs', 0.001]
@@ -16,7 +16,7 @@ export function latency(...milliseconds: number[]): string {
   return `${milliseconds.map((one) => number(one / size)).join(' / ')} ${unit}`
 }
 
-/** A number of bytes. */
+/** Formats a number of bytes. */
 export function bytes(count: number): string {
   for (const [unit, size] of [
     ['GB', 2 ** 30],
@@ -27,7 +27,7 @@ export function bytes(count: number): string {
   return `${count} B`
 }
 
-/** A time that has gone by, by its two largest units. */
+/** Formats a duration with its two largest units. */
 export function duration(milliseconds: number): string {
   const seconds = Math.max(0, Math.floor(milliseconds / 1000))
   const parts = [

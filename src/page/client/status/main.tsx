@@ -22,7 +22,7 @@ async function read(): Promise<StatusReport> {
   return (await answer.json()) as StatusReport
 }
 
-/** Asks every two seconds, as long as the page is looked at. */
+/** Polls every two seconds while the page is visible. */
 function useStatus(): Known & { clock: number } {
   const [known, setKnown] = useState<Known>({ report: null, at: steadyNow(), silentSince: null })
   const [clock, setClock] = useState(steadyNow())

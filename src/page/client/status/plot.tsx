@@ -8,25 +8,25 @@ export type Series = readonly (number | null)[]
 
 type PlotProps = {
   name: string
-  /** The value now, in words. */
+  /** The current value as text. */
   now: string
   /** A suffix in smaller type: the unit or the quantile. */
   unit?: string
   note: string
   /** Oldest first; null where there was nothing to measure. */
   series: Series
-  /** A part of `series` that is shown within it, as the half of latencies. */
+  /** A part of `series` that is drawn inside it, such as the median of latencies. */
   within?: Series
   /** `bars` suits values per interval, and `line` a continuous level. */
   kind: 'bars' | 'line'
-  /** The end of the axis, for the largest value. */
+  /** Returns the end of the axis for the largest value. */
   end: (max: number) => number
   show: (value: number) => string
   /** Seconds from one value to the next. */
   every: number
 }
 
-/** A figure with its course over the last ten minutes, from zero up; the newest value is at the right. */
+/** Plots a figure over the last ten minutes, on an axis from zero. The newest value is on the right. */
 export function Plot({ name, now, unit, note, series, within, kind, end, show, every }: PlotProps) {
   const known = series.filter((value) => value !== null)
   const max = Math.max(0, ...known)

@@ -16,7 +16,7 @@ export type Transport = 'websocket' | 'events'
 export type State = {
   phase: 'connecting' | 'in' | 'waiting' | 'refused'
   way: Transport
-  /** Whether the server has its message bus; null while nobody knows. */
+  /** Whether the server is connected to its message bus; null while that is unknown. */
   isSourceUp: boolean | null
   /** The reason for not reconnecting, or null. */
   ending: Exclude<Ending, 'lost'> | null
@@ -100,7 +100,7 @@ export class FeedClient {
     this.#heartbeat.start()
     onWake(() => {
       this.retryNow()
-      // Server-sent events cannot be pinged: there the next tick has to do.
+      // Server-sent events cannot be pinged, so they rely on the next tick.
       if (this.state.way === 'websocket') this.#heartbeat.check()
     })
     onOffline(() => {
@@ -152,7 +152,7 @@ export class FeedClient {
       case 'message':
         this.#arrived.push(arrival.message)
         this.#goOnFrom(arrival.message.cursor)
-        // A page in the background draws once a minute.
+        // A background page renders only once a minute.
         if (this.#arrived.length >= maxArrived) this.#take()
         return this.#draw()
       case 'tick':

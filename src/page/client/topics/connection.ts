@@ -39,7 +39,7 @@ export type Connection = {
   close: () => void
 }
 
-/** Makes a connection, whose first `heard` comes later than this returns. */
+/** Opens a connection. `heard` is never called before this returns. */
 export type Connect = (request: Request, heard: (arrival: Arrival) => void) => Connection
 
 type Served = { topics?: readonly string[]; prefixes?: readonly string[] }
@@ -124,7 +124,7 @@ export const connectByWebSocket: Connect = ({ page, patterns, after, token }, he
     heard({ type: 'ended', ending })
   })
   return {
-    // Nothing is unsubscribed, and that is acknowledged.
+    // Unsubscribing from nothing has no effect, but is acknowledged.
     ask: () => socket.readyState === WebSocket.OPEN && say({ type: 'unsubscribe', id: 'alive', topics: [] }),
     close() {
       isClosed = true
@@ -158,7 +158,7 @@ export function readEvent(name: string, id: string, data: string): Arrival[] {
   }
 }
 
-/** Server-sent events: for networks that let no websocket through. */
+/** Connects by server-sent events, for networks that block websockets. */
 export const connectByEvents: Connect = ({ page, patterns, after, token }, heard) => {
   const address = new URL('topics/events', page)
   address.hash = ''

@@ -67,7 +67,7 @@ export function FeedView({ rows, vault, counted, silence, onFilter }: FeedProps)
         <div
           class="log"
           role="log"
-          // The announcer says what is new, and can be silenced.
+          // The announcer reads out new messages instead, and can be silenced.
           aria-live="off"
           aria-label={texts.messages}
           // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reached by keyboard
@@ -130,7 +130,7 @@ function Table({ rows, onRead, onFilter }: TableProps): JSX.Element {
       if (!next.delete(number)) next.add(number)
       return next
     })
-    // Not every browser gives the focus to what is clicked.
+    // Not every browser focuses a clicked element.
     reach(number)
   }, [])
   return (
@@ -216,7 +216,7 @@ const RowView = memo(({ row, isOpen, isStop, onToggle, onReach, onFilter }: RowP
   )
 })
 
-/** A topic may be broken behind each of its dots. */
+/** A topic may wrap after each of its dots. */
 const Topic = ({ topic }: { topic: string }): JSX.Element => (
   <>
     {topic.split(/(?<=\.)/).map((word, index) => (

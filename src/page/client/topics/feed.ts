@@ -27,9 +27,9 @@ export const keyOf = (cursor: string): string => /^n\.[^.]*\.[^.]*\.(.+)$/.exec(
 
 /** The newest messages, each once. Times are in milliseconds since 1970. */
 export class Feed {
-  /** Oldest first; another list whenever something has changed. */
+  /** Oldest first. The list is replaced on every change. */
   rows: readonly Row[] = []
-  /** How many messages have come. */
+  /** The number of messages received. */
   count = 0
   #number = 0
   #size = 0
@@ -57,7 +57,7 @@ export class Feed {
     this.#append(news.map((message) => ({ type: 'message', message, at, number: ++this.#number })))
   }
 
-  /** Messages are missing here. */
+  /** Marks a gap: messages are missing here. */
   tellGap(at: number): void {
     if (this.rows.at(-1)?.type === 'message') this.#append([{ type: 'gap', at, number: ++this.#number }])
   }

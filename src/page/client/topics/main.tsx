@@ -128,7 +128,7 @@ if (page) {
     render(<App state={state} client={client} />, page),
   )
   client.start()
-  // Another link to this page, in the same tab.
+  // Handles another link to this page that is opened in the same tab.
   window.addEventListener('hashchange', () => {
     const isNewToken = readFragment(location.hash).token !== null
     const { patterns } = takeFragment()

@@ -10,9 +10,9 @@ export type Entry<Command extends Given> = {
   command: Command
   /** The server's time in Unix milliseconds, or null if it was unknown. */
   madeAt: number | null
-  /** When it was sent for the first time, by the server's clock. */
+  /** When it was first sent, by the server's clock. */
   sentAt: number | null
-  /** Whether it was sent on the connection that there is now, and is not answered. */
+  /** Whether it was sent on the current connection and has not been answered. */
   onWire: boolean
   /** The earliest time to send it, on the page's monotonic clock. */
   waitUntil: number
@@ -39,7 +39,7 @@ const stuckTries = 3
 /** The state of a command that has not been sent on the current connection. */
 export const untried = { onWire: false, waitUntil: 0, tries: 0 } as const
 
-/** Puts a command in line. */
+/** Appends a command to the queue. */
 export const enqueue = <Command extends Given>(
   queue: CommandQueue<Command>,
   id: string,
@@ -47,7 +47,7 @@ export const enqueue = <Command extends Given>(
   { server }: Moment,
 ): CommandQueue<Command> => [...queue, { id, command, madeAt: server, sentAt: null, asks: false, ...untried }]
 
-/** Whether the server has been asked several times in vain, so that nobody knows when it will be done. */
+/** Whether several attempts have failed, so that it is unknown when the command will be done. */
 export const isStuck = ({ tries }: Pick<Entry<Given>, 'tries'>): boolean => tries >= stuckTries
 
 /**
@@ -69,7 +69,7 @@ export function due<Command extends Given>(
   return null
 }
 
-/** The command with this id has just been sent; the first time counts. */
+/** Marks the command with this id as sent. The time of its first send is kept. */
 export const sent = <Command extends Given>(
   queue: CommandQueue<Command>,
   id: string,
@@ -107,7 +107,10 @@ export const answered = <Command extends Given>(
   id: string,
 ): CommandQueue<Command> => queue.filter((entry) => entry.id !== id)
 
-/** The server could not do it, or does not know whether it has. It is tried again while it is not too old for that. */
+/**
+ * Handles a command that the server could not do, or whose outcome it does not know. It is retried unless it is too
+ * old.
+ */
 export function again<Command extends Given>(
   queue: CommandQueue<Command>,
   id: string,

@@ -4,13 +4,16 @@ import type { Chunk, Log } from './log.ts'
 
 /** The number of chunks rendered initially, and added each time the reader asks for more. */
 const chunksAtOnce = 5
-/** So many new lines at once are history. More of it may follow for `settleMs`, so until then a screenful is drawn. */
+/**
+ * This many new lines at once count as history. More may follow for `settleMs`, so until then only a screenful is
+ * rendered.
+ */
 const history = { minLines: 200, settleMs: 2000, drawnLines: 40 }
 
 /**
- * Chooses the chunks of a log that are in the document: a phone needs half a minute to draw 20,000 lines. Old chunks leave only
- * while the reader is at the end, and none that they asked for. The browser's search and printing get all of them.
- * `showEarlier` is null where all are drawn. `content` is the element that holds the chunks.
+ * Chooses which chunks of a log are in the document: a phone needs half a minute to render 20,000 lines. Old chunks are
+ * removed only while the reader is at the end, and never those that they asked for. The browser's search and printing
+ * get all chunks. `showEarlier` is null if all are rendered. `content` is the element that holds the chunks.
  */
 export function useDrawn(
   { chunks, count }: Log,
@@ -48,7 +51,10 @@ export function useDrawn(
   return { chunks: shown, showEarlier: !isPreview && drawn.length < chunks.length ? showEarlier : null }
 }
 
-/** Keeps the place of a reader above whom lines appear, which not every browser does. `first`: the first drawn line's id. */
+/**
+ * Keeps the scroll position when lines appear above the reader, which not every browser does. `first` is the id of the
+ * first rendered line.
+ */
 function useKeptPlace(first: number, box: HTMLElement | null | undefined): void {
   const before = useRef(first)
   const fromEnd = box && first < before.current ? box.scrollHeight - box.scrollTop : null
@@ -58,18 +64,21 @@ function useKeptPlace(first: number, box: HTMLElement | null | undefined): void 
   }, [first])
 }
 
-/** The key at which the last `count` chunks begin. Where there are fewer, earlier ones that come later are not among them. */
+/**
+ * The key at which the last `count` chunks begin. If there are fewer, earlier chunks that arrive later are not
+ * included.
+ */
 const startOfLast = (chunks: readonly Chunk[], count: number): number =>
   (chunks.at(-count) ?? chunks[0])?.key ?? 0
 
 /**
- * Whether history has just come to the end of a log of `count` lines, which begins with the id `first`. Scrolling away
- * from the end ends that at once.
+ * Whether history has just been appended to a log of `count` lines that begins with the id `first`. Scrolling away from
+ * the end resets this immediately.
  */
 function useHistoryComing(count: number, first: number | undefined, isAtEnd: boolean): boolean {
   const known = useRef({ count: 0, first, jump: 0 }).current
   const [settled, settle] = useState(0)
-  // A burst of live lines must not take away what is drawn already.
+  // A burst of live lines must not remove lines that are already rendered.
   const isLoading = known.count < history.drawnLines || (known.jump !== settled && first === known.first)
   if (isLoading && count - known.count >= history.minLines) known.jump++
   if (!isAtEnd) known.jump = settled
@@ -82,7 +91,7 @@ function useHistoryComing(count: number, first: number | undefined, isAtEnd: boo
   return known.jump !== settled
 }
 
-/** The last `count` lines under the keys of their chunks, so that their elements stay when the others are drawn. */
+/** The last `count` lines, under their chunks' keys, so that their elements are kept when the others are rendered. */
 function lastLines(chunks: readonly Chunk[], count: number): Chunk[] {
   const last = chunks.at(-1)
   if (!last || count <= 0) return []

@@ -12,7 +12,7 @@ import type { TalkTexts } from './texts.ts'
 /** A page's texts and formatters for its log. The object's identity must be stable. */
 export type LogWords = {
   texts: TalkTexts
-  /** A tag by which dates are written. */
+  /** The language tag for formatting dates. */
   language: string
   /** Returns a line's detailed time: as received, or with its zone. */
   timeOf: (line: LogLine) => string
@@ -27,17 +27,17 @@ type LogViewProps = {
   words: LogWords
   seen: number | null
   unseen: number
-  /** Whose lines are the reader's own. */
+  /** The sender whose lines are the reader's own. */
   you: LogLine['from'] | null
   /** The number of lines the reader has sent here. Sending one scrolls to the end. */
   said: number
   /** Whether the history is known, so that an empty log really is empty. */
   isKnown: boolean
-  /** Whether lines before those of the log have yet to come. */
+  /** Whether lines before the start of the log have yet to arrive. */
   hasEarlier?: boolean
-  /** Told whether somebody looks at the end. */
+  /** Called with whether the user is looking at the end. */
   onLook: (looking: boolean) => void
-  /** Called while the reader scrolls through former lines. */
+  /** Called while the reader scrolls through earlier lines. */
   onBrowse?: () => void
   children: ComponentChildren
 }
@@ -124,7 +124,7 @@ type ChunkProps = {
   words: LogWords
   markAfter: number | null
   you: LogLine['from'] | null
-  /** The first line that is drawn has its day above it, wherever that began. */
+  /** The first rendered line gets a day heading, even if that day began earlier. */
   isFirst: boolean
   isPast: boolean
   /** The current day, because day headings change at midnight. */
@@ -140,7 +140,7 @@ const ChunkView = memo(function ChunkView(props: ChunkProps): JSX.Element {
       {runsOf(chunk.lines, marked).flatMap((run) => {
         const [first] = run.lines
         const newDay = first?.newDay === true || (isFirst && first === chunk.lines[0])
-        // Above a run, which would fold them away.
+        // Headings go above the run, which would otherwise hide them when collapsed.
         const heading = first && (newDay || first === marked) && (
           <Heading
             key={`above ${first.id}`}

@@ -43,7 +43,7 @@ const pauseMs = 300_000
 /** Returns the day of an instant in the reader's time zone. */
 export type DayOf = (instant: number) => string | number
 
-/** The day in the browser's zone. It is asked twice for each line, and to write a date takes many times as long. */
+/** The day in the browser's zone. It is called twice per line, and formatting a date would be many times slower. */
 export function localDay(instant: number): number {
   const date = new Date(instant)
   // All times that a browser cannot represent count as one day.
@@ -92,8 +92,8 @@ export function extendLog<Raw extends { id: number | string }>(
 export const firstId = ({ chunks }: Log): number => chunks[0]?.key ?? Infinity
 
 /**
- * Puts a log of earlier lines before another. `timeOf` gives a line's time anew, now that the previous line is known:
- * in the hour that clocks repeat, only that tells which is meant.
+ * Prepends a log of earlier lines to another. `timeOf` recomputes a line's time now that the previous line is known: in
+ * the hour that repeats when clocks go back, only the previous line shows which time is meant.
  */
 export function joinLogs(
   earlier: Log,
@@ -168,7 +168,7 @@ export function runsOf(lines: readonly LogLine[], marked: LogLine | undefined): 
   return runs
 }
 
-/** The lines after an id, oldest first, as far back as they are many. */
+/** The lines after an id, oldest first. It searches back only as far as those lines go. */
 export function linesAfter(log: Log, id: number): LogLine[] {
   const found: LogLine[] = []
   for (let index = log.chunks.length - 1; index >= 0; index--) {

@@ -36,7 +36,7 @@ export function preceded<State extends Reading>(
   return { ...state, log, unseen: state.unseen + news.length }
 }
 
-/** Somebody begins or ceases to look at the end of the log. */
+/** Updates the state when the user starts or stops looking at the end of the log. */
 export function look<State extends Reading>(state: State, looking: boolean): State {
   if (looking === state.looking) return state
   // The marker stays in place while the user looks, and moves to the end when they stop.

@@ -131,7 +131,7 @@ function draftIn({ draft, kind, title }: Item, { assembly }: State, answers: rea
   const isElection = kind === 'election'
   const known: Draft = {
     ...{ question: isElection ? title : '', answers: [...answers], minutes: 5, kind: 'motion' },
-    // Chairs alone have written it, and the server looks at it when it is put.
+    // Only chairs can have written the draft, and the server validates it when the question is put.
     ...(draft as Partial<Draft> | null),
   }
   const isOther = isElection && known.kind !== 'election'

@@ -11,7 +11,7 @@ import { words } from './words.ts'
 /** Returns an item's label and title. */
 export const nameOf = ({ label, title }: Item): string => (label === '' ? title : `${label} ${title}`)
 
-/** The item under way, and the first one that is still to come. */
+/** The current item, and the first upcoming one. */
 export function nowAndNext(agenda: readonly Item[]): { now: Item | undefined; next: Item | undefined } {
   const at = agenda.findIndex(({ state }) => state === 'now')
   const isToCome = ({ state, proposed }: Item): boolean => state === 'planned' && !proposed

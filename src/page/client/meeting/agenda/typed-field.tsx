@@ -38,7 +38,7 @@ export function TypedField({ stored, onSave, ...field }: TypedFieldProps): JSX.E
   return (
     <div onFocusOut={() => !isUnsaved && type(null)}>
       <TextField {...field} value={typed ?? stored} onWrite={type} />
-      {/* The line keeps its height, or a click that leaves the field would miss what is below it. */}
+      {/* The line keeps its height; otherwise a click that blurs the field would miss its target below. */}
       <p class="hint">{typed === null ? '\u00a0' : isUnsaved ? words.saving : words.saved}</p>
     </div>
   )

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 
-/** The reader has to act on this text: it stands out, and is read out at once. */
+/** A text that the reader must act on: it stands out, and is announced immediately. */
 export const Alarm = ({ text }: { text: string }): JSX.Element => (
   <p class="alarm" role="alert">
     {text}

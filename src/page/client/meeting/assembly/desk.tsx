@@ -77,7 +77,7 @@ function RollDesk({ state, onAsk }: DeskProps): JSX.Element | null {
   )
 }
 
-/** Somebody is added to the roll, or struck from it, with a reason. */
+/** The form for adding somebody to the roll or striking them from it, with a reason. */
 function RollForm({ state, onAsk }: DeskProps): JSX.Element {
   const { client } = useTools()
   const [user, choose] = useState<number | null>(null)

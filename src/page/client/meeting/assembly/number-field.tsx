@@ -9,7 +9,7 @@ type NumberFieldProps = {
   onChange: (value: number) => void
 }
 
-/** A whole number from 0 on. */
+/** A field for a non-negative integer. */
 export function NumberField({ id, label, more, value, max, onChange }: NumberFieldProps): JSX.Element {
   return (
     <div class="field">

@@ -19,7 +19,7 @@ const majorities: readonly Pick<Majority, 'base' | 'need' | 'atLeast'>[] = [
   { base: 'cast', need: [3, 4], atLeast: true },
 ]
 
-/** The rules that an association has of its own, as far as a form has them. */
+/** Edits an association's custom rules, as far as the form covers them. */
 export function OwnRules({ rules, onChange }: OwnProps): JSX.Element {
   const { quorum, mandates, latecomersVote } = rules
   const percent = quorum ? (quorum.need[0] * 100) / quorum.need[1] : 0

@@ -72,7 +72,7 @@ export type QuestionDraft = {
   anyway: boolean
   /** Set for an election, whose answers are names. */
   election?: Election
-  /** The item of the agenda on which it is. */
+  /** The agenda item that it belongs to. */
   item?: number
   /** Set for a secret vote whose urn the tellers must open. */
   seal?: QuestionRules['seal']

@@ -97,7 +97,7 @@ export function DecisionFields({
   )
 }
 
-/** Only a secret vote has an urn to be sealed. */
+/** Only a secret vote has an urn that can be sealed. */
 function withMode({ seal, signers, ...draft }: Draft, mode: Mode): Draft {
   return { ...draft, mode, ...(mode === 'secret' && sealing({ seal, signers })) }
 }
@@ -200,7 +200,7 @@ function Barred({ id: field, state, barred, onChange }: BarredProps): JSX.Elemen
   )
 }
 
-/** The first answer of a motion is the yes, the second the no. */
+/** A motion's first answer is yes, and its second is no. */
 const rolesOf = (answers: readonly string[]): Role[] =>
   answers.map((_, index) => (['yes', 'no'] as const)[index] ?? 'abstain')
 

@@ -17,7 +17,7 @@ type QuestionProps = {
   poll: Poll
   /** Whether the running tally is shown before the user has voted. */
   showsSums: boolean
-  /** Whether the server has been asked several times in vain to take a vote. */
+  /** Whether several attempts to send a vote have failed. */
   isStuck: boolean
 }
 

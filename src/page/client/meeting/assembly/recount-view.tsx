@@ -87,7 +87,7 @@ export function RecountView({
     }
   }, [id])
   const count = counts.get(id)
-  // A result folds as soon as somebody speaks, which must not hide what is wrong.
+  // A result collapses as soon as somebody speaks, but that must not hide a problem.
   return isSmall && !(count && isAlarming(count)) ? null : <Findings poll={id} />
 }
 

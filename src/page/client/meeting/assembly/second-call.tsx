@@ -6,7 +6,7 @@ import type { Rules } from './protocol.ts'
 import { secondCallWarning } from './sentences.ts'
 import { words } from './words.ts'
 
-/** The record says for which day the meeting is called, in the association's time zone; no frame does. */
+/** The meeting's scheduled date, in the association's time zone, is only in the record; no frame has it. */
 async function readDate(): Promise<string> {
   const answer = await fetch(`${recordAddress}.json`)
   const { meeting } = (await answer.json()) as { meeting: { scheduled: string } }
@@ -15,7 +15,7 @@ async function readDate(): Promise<string> {
 
 const retryMs = 10_000
 
-/** Warns the chair where a second call is too early or too late. */
+/** Warns the chair if a second call is too early or too late. */
 export function SecondCallWarning({ rules }: { rules: Rules }): JSX.Element | null {
   const [date, setDate] = useState<string | null>(null)
   useEffect(() => {

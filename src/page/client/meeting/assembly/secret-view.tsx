@@ -169,7 +169,7 @@ function PaperState({ paper, vote, isOwn, poll }: StateProps): JSX.Element {
   const [isShown, show] = useState(false)
   switch (paper.state) {
     case 'none':
-      // A holder has no cause for alarm where their principal has drawn the paper.
+      // A proxy holder need not be alarmed if their principal has drawn the paper.
       if (vote.state === 'drawn' || (vote.state === 'taken' && isOwn))
         return <Alarm text={secret.inYourName} />
       return (

@@ -18,7 +18,7 @@ export const ballotsOf = (poll: number): Ballots | undefined => opened.get(poll)
 
 export const redrawSecretViews = (): void => listeners.forEach((listener) => listener())
 
-/** Draws a view again when papers, ballots or counts change. Returns a number that grows with each change. */
+/** Rerenders a view when papers, ballots or counts change. Returns a number that increases with each change. */
 export function useSecretChanges(): number {
   const [changes, redraw] = useReducer((n: number) => n + 1, 0)
   useEffect(() => {
@@ -36,7 +36,7 @@ export function useSecretChanges(): number {
 export function useSpentSecrets({ poll, result }: State): void {
   const { vault } = hooks.useTools()
   const lastEnded = poll ? poll.id - 1 : (result?.id ?? 0)
-  // The stamp of the last ballot comes after the end.
+  // The last ballot's stamp arrives after the vote has ended.
   const changes = useSecretChanges()
   useEffect(() => {
     for (const name of vault.names())
@@ -66,7 +66,7 @@ export function storesNothing(): boolean {
 /** Returns the key that the record announces for signing a question's papers. */
 function announcedKey({ log }: State, number: number): string | null {
   const line = `Question ${number} is a secret ballot; its papers are signed by key `
-  // A member may be called so, but behind a name there are always more words.
+  // A member's name could imitate this line, but a name is always followed by more words.
   const isKey = (text: string): boolean =>
     text.startsWith(line) && /^[\da-f-]+$/.test(text.slice(line.length))
   for (const { lines } of log.chunks.toReversed()) {
@@ -87,7 +87,7 @@ export function sealOf({ log }: State, { tellers, number = 0 }: Poll): Seal | un
   return tellers && { tellers, announced }
 }
 
-/** Papers and ballots of the question under way, once that part of the page is loaded. */
+/** The current question's papers and ballots, once that part of the page is loaded. */
 export function useBallots(state: State, poll: Poll): { ballots: Ballots | null; isWrongKey: boolean } {
   const { client, vault } = hooks.useTools()
   useSecretChanges()
@@ -129,7 +129,7 @@ export function useBallots(state: State, poll: Poll): { ballots: Ballots | null;
   useEffect(() => {
     for (const paper of state.papers) if (paper.poll === id) ballots?.drawn(paper)
   }, [ballots, state.papers])
-  // The chair may end it before its time.
+  // The chair may end the vote early.
   useEffect(() => ballots?.hurry(secondsLeft(state.pollEndsAt, steadyNow())), [ballots, state.pollEndsAt])
   return { ballots, isWrongKey }
 }

@@ -95,7 +95,7 @@ export function explain(
 
 const dayMs = 86_400_000
 
-/** Warns where a second call on `date` (YYYY-MM-DD) is earlier or later than the rules allow. */
+/** Warns if a second call on `date` (YYYY-MM-DD) is earlier or later than the rules allow. */
 export function secondCallWarning(
   { call, firstCallDate, secondCall }: Rules,
   date: string,

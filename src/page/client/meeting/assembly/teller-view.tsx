@@ -9,7 +9,7 @@ const { seal } = words.secret
 /** The names of those whose keys open a sealed urn. */
 export const tellersOf = ({ tellers = [] }: Poll): string => words.list(tellers.map(({ name }) => name))
 
-/** The tellers who countersign papers and are awaited: they have given no key yet, or not signed all papers. */
+/** Shows the countersigning tellers who are still awaited: they have not provided a key, or not signed all papers. */
 export function AwaitedView({ poll }: { poll: Poll }): JSX.Element | null {
   const { signers = [], tellers = [], phase } = poll
   const awaited = signers.filter(({ member }) => {

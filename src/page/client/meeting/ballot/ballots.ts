@@ -43,7 +43,7 @@ export class OwnBallots implements Ballots {
   readonly #timers = new Map<number, ReturnType<typeof setTimeout>>()
   /** The members whose ballots were already hurried. Every later tally would trigger that again. */
   readonly #hurried = new Set<number>()
-  /** Nothing is cast with keys that only this page may have been given; the paper stays good. */
+  /** Nothing is cast with keys that may have been given only to this page; the paper stays valid. */
   #isSealWrong = false
 
   constructor(checker: Checker, options: Options) {
@@ -55,8 +55,8 @@ export class OwnBallots implements Ballots {
       if (step === 'asked') this.#ask(Number(member))
       if (step === 'sealed') this.#send(Number(member))
     }
-    // A ballot that waits would be lost with the page. It now arrives just as the member's websocket ends, which can tell whose it
-    // is: so the page asks them to keep it open.
+    // A delayed ballot would be lost with the page, so it is sent now. It then arrives just as the member's websocket
+    // ends, which can reveal whose it is. That is why the page asks them to keep it open.
     window.addEventListener('pagehide', () => {
       for (const member of this.#timers.keys()) this.#send(member)
     })
@@ -200,8 +200,8 @@ export class OwnBallots implements Ballots {
 }
 
 /**
- * Whether the record names all of these keys, so that everybody has the same. Where tellers countersign papers it names no others, and
- * these are the `signers` of the paper.
+ * Whether the record names all of these keys, so that everybody has the same ones. If tellers countersign papers, the
+ * record must name no other keys, and these must be the paper's `signers`.
  */
 export async function isAnnounced(
   { tellers, announced }: Seal,

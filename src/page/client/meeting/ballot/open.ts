@@ -3,7 +3,7 @@ import { digestText } from '../../../../meeting/ballot/texts.ts'
 import { isAnnounced, OwnBallots } from './ballots.ts'
 import type { Ballots, Options } from './types.ts'
 
-/** The server wants to have papers signed by another key than everybody knows. */
+/** The server wants papers to be signed with a key other than the one that everybody knows. */
 export class WrongKey extends Error {}
 
 /** Loads this browser's state of a secret vote. Rejects with `WrongKey` if the keys are not the announced ones. */

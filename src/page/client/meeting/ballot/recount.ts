@@ -27,7 +27,7 @@ export async function recount(
     list.election?.seats === election?.seats &&
     list.answers.join('\n') === answers.join('\n') &&
     signersOf(list).join() === signers.join()
-  // A server could publish the true ballots, and tell the meeting other sums.
+  // A server could publish the true ballots, and announce different sums to the meeting.
   const isAnnounced = list?.tally.every((sum, n) => announced[n] === null || announced[n] === sum) ?? false
   const cast = own.flatMap((kept) => (kept.step === 'cast' ? [kept] : []))
   const isThere = ({ code, ballot }: (typeof cast)[number]): boolean => {

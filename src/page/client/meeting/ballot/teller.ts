@@ -114,7 +114,7 @@ export class Countersigner {
     changed()
     const known = this.#signatures.get(blinded)
     if (known !== undefined) return known
-    // The page shows that first.
+    // Yield, so that the page shows the change before signing begins.
     await new Promise((resolve) => setTimeout(resolve))
     // A paper that cannot be signed must not block the others.
     const signature = await signUnseen(keys, blinded).catch(() => null)

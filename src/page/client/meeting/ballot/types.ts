@@ -2,7 +2,7 @@
 
 import type { Choice, CountersignData, Election, PaperData } from '../../../../meeting/assembly/data.ts'
 
-/** Under this name a teller's browser keeps the keys of a sealed urn, until its vote is over. */
+/** The storage name for a teller's keys to a sealed urn. The browser keeps them until the vote is over. */
 export const tellerKeys = 'seal'
 /** Papers and ballots are kept under this name, followed by the id of their poll. */
 export const ballotsPrefix = 'ballot.'
@@ -38,13 +38,13 @@ export type Paper =
  */
 export type Failure = 'closed' | 'refused' | 'unsigned' | 'unstamped' | 'unsealed'
 
-/** The public keys of the tellers; `announced`: the first digits of their hashes, as the record has them. */
+/** The public keys of the tellers; `announced`: the first digits of their hashes, as they appear in the record. */
 export interface Seal {
   tellers: readonly { key: string; signs?: string }[]
   announced: readonly string[]
 }
 
-/** A paper that a teller is to countersign. */
+/** A paper that a teller should countersign. */
 export type PaperToSign = CountersignData['papers'][number]
 
 /** Keeps a value for this meeting and browser. */
@@ -65,7 +65,7 @@ export interface Recount {
   missing: readonly string[]
   /** If a ballot is missing, this is the proof, as the text of a file to save. */
   proof: string | null
-  /** The list says that these members were given a paper. */
+  /** The members who were issued a paper, according to the list. */
   listed: readonly number[]
 }
 
@@ -76,13 +76,13 @@ export interface Options {
   /** Set if the urn is sealed. */
   seal?: Seal | undefined
   vault: Vault
-  /** This member has the page open. */
+  /** The member who has the page open. */
   member: number
   /** The address for ballots: `…/ballot/POLL`. */
   urn: string
-  /** Gives the command `paper` to the server; its answer goes to `drawn`. */
+  /** Sends the `paper` command to the server; its answer goes to `drawn`. */
   ask: (paper: { poll: number; for: number; blinded: string; countersign?: readonly string[] }) => void
-  /** Something is as it was not. */
+  /** Called on any change. */
   changed: () => void
 }
 
@@ -94,7 +94,7 @@ export interface Ballots {
   paper(member: number): Paper
   /** Requests a paper after a random delay, unless there is one already. */
   draw(member: number): void
-  /** The answer to `ask`: the data of the frame `paper`. */
+  /** Handles the answer to `ask`: the data of the `paper` frame. */
   drawn(answer: Omit<PaperData, 'poll'>): void
   /**
    * Casts a final choice; null is a blank ballot. It is sent after some seconds, so that timing does not identify the

@@ -14,7 +14,7 @@ type PaperProps = {
   onMark: (marks: Marks | null) => void
 }
 
-/** A paper with names, to be marked as its method has it. It stands in a fieldset of the vote that it is for. */
+/** A ballot paper with names, marked according to the election's method. It is placed in its vote's fieldset. */
 export function ElectionPaper(props: PaperProps): JSX.Element {
   const { election, marks } = props
   return (
@@ -70,7 +70,7 @@ const kinds = [
   [0, 'none'],
 ] as const
 
-/** A vote on each name by itself. */
+/** A separate vote on each name. */
 function EachName({ name, answers, marks, onMark }: PaperProps): JSX.Element {
   return (
     <div class="each">

@@ -5,7 +5,7 @@ export interface Options {
   url: string
   /** Returns a JWT before each connection. Without it, the application's session cookies are used. */
   token?: () => string | Promise<string>
-  /** The name of this device, where neither the token nor the session has one. */
+  /** The name of this device, if neither the token nor the session has one. */
   client?: string
 }
 
@@ -18,7 +18,7 @@ export type Ending = 'left' | 'refused' | 'logout' | 'kicked' | 'crowded' | 'unr
 
 export type State =
   | { phase: 'connecting' }
-  /** The connection is lost: another one is tried soon. */
+  /** The connection is lost; a reconnect follows soon. */
   | { phase: 'waiting' }
   | { phase: 'online'; self: Self }
   | { phase: 'ended'; ending: Ending }
@@ -30,9 +30,9 @@ export interface Self {
   domain: string
   user: string
   client: string
-  /** Whether the page has proved to be of the session's own origin. */
+  /** Whether the page has proved that it is from the session's own origin. */
   domestic: boolean
-  /** Whether no event was missed since the connection before this one. */
+  /** Whether no event was missed since the previous connection. */
   resumed: boolean
 }
 
@@ -49,11 +49,11 @@ export declare class Refusal extends Error {}
 export interface Presence {
   readonly state: State
   onstate: ((state: State) => void) | null
-  /** The application has sent an event. */
+  /** Called when the application sends an event. */
   onevent: ((name: string, ...values: unknown[]) => void) | null
   /** Called when a watched user goes online or offline. */
   onpresence: ((user: string, isOnline: boolean) => void) | null
-  /** Somebody has made a link to this person, or another tab of theirs has made one. */
+  /** Called when somebody creates a link to this person, or another of this person's tabs creates one. */
   onlink: ((link: Link) => void) | null
   /** Subscribes `onpresence` to these users. Returns those who are online now. */
   watch(users: readonly string[]): Promise<string[]>
@@ -63,7 +63,7 @@ export interface Presence {
    * be refused with `DENIED`, `OFFLINE`, `LIMIT` or `UNAVAILABLE`.
    */
   link(query: unknown): Promise<Link>
-  /** Asks the application. */
+  /** Sends a request to the application. */
   action(
     method: string,
     url: string,
@@ -71,9 +71,9 @@ export interface Presence {
   ): Promise<Reply>
   /** Skips the current reconnect delay. */
   retryNow(): void
-  /** Replaces the connection, after `waitMs` if that is given. Watchers notice nothing within the grace. */
+  /** Replaces the connection, after `waitMs` if that is given. Watchers notice nothing within the grace period. */
   reconnect(waitMs?: number): void
-  /** Goes offline at once, and for good. */
+  /** Goes offline immediately and permanently. */
   leave(): void
 }
 
@@ -86,13 +86,13 @@ export interface Link {
   readonly channels: ReadonlyMap<string, Channel>
   /** Called when one of these tabs sends a message. */
   onmessage: ((text: string, from: string) => void) | null
-  /** A channel has come, has opened or has ended. */
+  /** Called when a channel is added, opens or ends. */
   onchange: (() => void) | null
   /** Called when the link has ended. */
   onclose: (() => void) | null
-  /** Says something to each tab that is there. Returns to how many. */
+  /** Sends a message to each connected tab. Returns the number of tabs. */
   send(text: string): number
-  /** Ends it, for all tabs of both sides. */
+  /** Ends the link for all tabs on both sides. */
   close(): Promise<void>
 }
 
@@ -104,5 +104,5 @@ export interface Channel {
   send(text: string): void
 }
 
-/** Comes online. */
+/** Goes online. */
 export declare function connect(options?: Partial<Options>): Presence

@@ -6,19 +6,19 @@ export type Signal =
   | { ice: RTCIceCandidateInit }
   | { bye: true }
 
-/** A word that was lost may leave it waiting for ever. */
+/** A lost signal could leave the channel waiting forever. */
 const openWithinMs = 30_000
 
 export type ChannelEvents = {
   signal: (signal: Signal) => void
-  /** Called when the channel opens or ends for good. */
+  /** Called when the channel opens or ends permanently. */
   changed: () => void
   message: (text: string) => void
 }
 
 /**
- * Both sides may add tracks at the same moment, and then make an offer each. The side that did not make the first offer
- * gives way (the pattern of WebRTC 1.0, section 10.7).
+ * Both sides may add tracks at the same moment, and then each makes an offer. The side that did not make the first
+ * offer gives way (the pattern of WebRTC 1.0, section 10.7).
  */
 export class Channel implements api.Channel {
   readonly connection: RTCPeerConnection

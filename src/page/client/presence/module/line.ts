@@ -1,6 +1,6 @@
 import { Heartbeat, onOffline, onWake } from '../../kit/heartbeat.ts'
 
-/** The server takes a close frame without a code, or with 1000, as leaving for good. */
+/** The server treats a close frame without a code, or with 1000, as leaving permanently. */
 const lostCode = 4000
 /** The first retry comes well within the grace period for lost connections. */
 const firstWaitMs = 250
@@ -8,7 +8,7 @@ const maxWaitMs = 15_000
 
 export type LineDeps = {
   url: string
-  /** The first frame of each connection. Where it cannot be made the next connection is tried. */
+  /** The first frame of each connection. If it cannot be built, the next connection is tried. */
   hello: () => Promise<object>
   heard: (frame: unknown) => void
   /** Called while disconnected: a new attempt is scheduled or under way. */
@@ -28,7 +28,7 @@ export class Line {
   constructor(deps: LineDeps) {
     this.#deps = deps
     this.#heartbeat = new Heartbeat({
-      // Nobody is forgotten, and that is acknowledged.
+      // Unwatching nobody has no effect, but is acknowledged.
       ask: () => this.say({ type: 'unwatch', id: 'alive', users: [] }),
       awaits: () => false,
       lost: () => this.lose(),
@@ -50,7 +50,7 @@ export class Line {
     if (this.#retry !== undefined) this.#connect()
   }
 
-  /** The client has joined: what is sent from now on arrives, or the connection is lost. */
+  /** Marks the join as complete: from now on, whatever is sent either arrives or the connection is lost. */
   joined(): void {
     this.#isIn = true
     this.#failures = 0
@@ -73,7 +73,7 @@ export class Line {
     socket.close(lostCode)
   }
 
-  /** There will be no other connection. */
+  /** Ends the connection without reconnecting. */
   end(): void {
     this.#end.abort()
     clearTimeout(this.#retry)
@@ -91,7 +91,7 @@ export class Line {
     const socket = new WebSocket(this.#deps.url, 'plenum.v1')
     this.#socket = socket
     const hello = this.#deps.hello()
-    // It is awaited when the connection is there.
+    // It is awaited once the connection is open.
     hello.catch(() => undefined)
     const isOurs = (): boolean => this.#socket === socket
     socket.addEventListener('open', () => {

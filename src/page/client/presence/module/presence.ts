@@ -6,7 +6,7 @@ import { Link, type PeerNews } from './link.ts'
 
 export class Refusal extends Error {}
 
-/** The refusal of a `watch`, with those of its users who may not be watched. */
+/** The refusal of a `watch`, with the requested users who may not be watched. */
 class Forbidden extends Refusal {
   readonly users: readonly string[]
 
@@ -60,7 +60,7 @@ export class Presence implements api.Presence {
   #resume: { key: string; n: number } | null = null
   #got: ReturnType<typeof setTimeout> | undefined
   #iceServers: RTCIceServer[] = []
-  /** Whether the watches could not be renewed after a reconnect, as when the database is away. */
+  /** Whether the watches could not be renewed after a reconnect, for example because the database is down. */
   #isWatchOwed = false
 
   constructor(options: Options) {
@@ -171,7 +171,7 @@ export class Presence implements api.Presence {
       | Error
     if (answer instanceof Forbidden) {
       for (const user of answer.users) {
-        // Those who may no longer be watched must not seem online for ever.
+        // Users who may no longer be watched must not appear online forever.
         this.#tellPresence(user, false)
         this.#watched.delete(user)
       }

@@ -87,7 +87,7 @@ export const en = {
   number,
   percent,
   list,
-  /** More than a part of something, or at least that. */
+  /** "More than" or "at least" a given fraction. */
   share: ([n, d]: Fraction, atLeast: boolean) =>
     `${atLeast ? 'at least' : 'more than'} ${parts[`${n}/${d}`] ?? (d === 100 ? `${n}%` : `${n}/${d}`)}`,
   /** A majority's base, worded to follow a share or a number. */
@@ -153,7 +153,7 @@ export const en = {
   tied: 'Tied',
   sum: (votes: number, of: number, base: string, part: string) =>
     `${number(votes)} of ${number(of)} ${base} (${part})`,
-  /** Behind `wereNeeded`. */
+  /** Follows `wereNeeded`. */
   andOfAll: (n: number) => `and ${number(n)} of all members entitled to vote`,
   wereNeeded: (n: number) => plural(n, '# was needed', '# were needed'),
   nobodyVoted: 'nobody voted yes or no',

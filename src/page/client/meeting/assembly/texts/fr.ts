@@ -8,7 +8,7 @@ import type { AssemblyRefusals, AssemblyTexts } from './en.ts'
 
 const { number, percent, plural, list } = speak('fr')
 
-/** Behind « au moins » and behind « plus ». */
+/** The forms used after « au moins » and after « plus ». */
 const parts: Record<string, readonly [atLeast: string, moreThan: string]> = {
   '1/2': ['la moitié', 'de la moitié'],
   '1/3': ['un tiers', 'd’un tiers'],

@@ -1,5 +1,5 @@
-# Alerts for Prometheus (rule_files). The job that scrapes Plenum is to have a name that begins with plenum; processes that
-# share a database, one serving and others standing by, are to be one job.
+# Alerts for Prometheus (rule_files). The name of the job that scrapes Plenum must begin with plenum. Processes that
+# share a database, one serving and the others standing by, must be in the same job.
 groups:
   - name: plenum
     rules:

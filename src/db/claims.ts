@@ -64,7 +64,7 @@ export class Claims {
   async #releaseAll(): Promise<void> {
     const sql = this.#sql
     const rooms = this.#unreleased.splice(0)
-    // Skip rooms locked by a write: while this statement waited for one, nobody could claim the others.
+    // Rooms locked by a write are released afterwards: waiting for one here would block claims on the others.
     const rows = await sql<{ name: string }[]>`
       with free as materialized (
         select name from plenum.room

@@ -20,7 +20,7 @@ export type LinkHandlers = Readonly<{
   dropped(fault: SourceFault): void
   /** From here on, messages may be permanently missing. */
   gap(): void
-  /** Everything that the stream held at startup has been read. It may be called again. */
+  /** Nothing that the stream held at startup is left to read. It may be called again. */
   caughtUp(): void
   /** The connection has ended or become unusable. */
   lost(reason: string): void

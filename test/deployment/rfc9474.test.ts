@@ -7,7 +7,7 @@ import { denoBinary } from '../support/server.ts'
 // Unit tests run on Node, and Deno has its own RSA implementation.
 
 test('Deno reproduces the signature of the RFC 9474 test vector', async () => {
-  const args = ['test', '--no-check', '--no-lock', '--allow-all', '--filter', 'the vector of RFC 9474']
+  const args = ['test', '--no-check', '--no-lock', '--allow-all', '--filter', 'the RFC 9474 test vector']
   const { stdout } = await promisify(execFile)(denoBinary, [...args, 'src/meeting/ballot/blind.test.ts'], {
     env: { ...process.env, NO_COLOR: '1' },
   })

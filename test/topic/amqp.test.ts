@@ -58,6 +58,29 @@ async function stallAtDelivery(port: number, ms: number, t: TestContext): Promis
   return (relay.address() as AddressInfo).port
 }
 
+/**
+ * Relays to the broker, but makes the first consumer of the offset `last` start at `next`. RabbitMQ does this itself
+ * in a few of a hundred attempts if a stream's first messages are written at that moment. Returns the port.
+ */
+async function skipNewestOnce(port: number, t: TestContext): Promise<number> {
+  const argument = Buffer.from('x-stream-offsetS\0\0\0\x04last')
+  let isSkipped = false
+  const relay = createServer((near) => {
+    const far = createConnection(port, '127.0.0.1')
+    for (const side of [near, far]) side.on('error', () => {})
+    far.pipe(near.on('close', () => far.destroy()))
+    near.on('data', (bytes: Buffer) => {
+      const at = isSkipped ? -1 : bytes.indexOf(argument)
+      if (at >= 0) bytes.write('next', at + argument.length - 4)
+      isSkipped ||= at >= 0
+      far.write(bytes)
+    })
+  })
+  await once(relay.listen(0, '127.0.0.1'), 'listening')
+  t.after(() => void relay.close())
+  return (relay.address() as AddressInfo).port
+}
+
 sourceContract(
   'AMQP',
   {
@@ -126,9 +149,6 @@ sourceContract(
       await until('all is heard', () => source.bodies().length === 3)
       await channel.deleteQueue('again')
       await until('the loss is told', () => source.of('down').length > 0)
-      await make()
-      // A stream's first messages may wait for a further one if a reader attaches just then (docs/topic.md).
-      await until('it is read again', () => source.of('up').length > 1, 20_000)
       await make('4', '5')
       await until('what is new is heard', () => source.bodies().length === 5, 20_000)
       assert.deepEqual(source.bodies(), ['1', '2', '3', '4', '5'])
@@ -150,6 +170,21 @@ sourceContract(
       await channel.waitForConfirms()
       const source = await place().open(`${url(await stallAtDelivery(broker.port, 2000, t))}?stream=stalls`)
       assert.equal(source.of('up')[0]?.end, 3)
+      await source.stop()
+    })
+
+    test('messages that are written to an empty stream just as it is opened arrive without a further one', async (t) => {
+      const { broker } = place()
+      const connection = await connect(url(broker.port))
+      t.after(() => connection.close())
+      const channel = await connection.createConfirmChannel()
+      await channel.assertQueue('races', { durable: true, arguments: { 'x-queue-type': 'stream' } })
+      channel.sendToQueue('races', Buffer.from('1'))
+      await channel.waitForConfirms()
+      const source = await place().open(`${url(await skipNewestOnce(broker.port, t))}?stream=races`)
+      assert.equal(source.of('up')[0]?.end, 0)
+      await until('the message arrives', () => source.bodies().length > 0, 20_000)
+      assert.deepEqual(source.bodies(), ['1'])
       await source.stop()
     })
 

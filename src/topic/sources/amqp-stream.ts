@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Channel, ChannelModel } from 'amqplib'
+import type { Channel, ChannelModel, ConsumeMessage } from 'amqplib'
 import type { SourceStream } from '../source.ts'
 import type { Reading, Take } from './amqp-queue.ts'
 import { JumpCheck } from './jump-check.ts'
@@ -71,16 +71,18 @@ export class StreamReader {
     const offsets = { first: Infinity, last: 0 }
     let came = (): void => undefined
     const begun = new Promise<void>((resolve) => (came = resolve))
-    const { consumerTag } = await channel.consume(
-      this.#name,
-      (message) => {
-        if (!message) return this.#renewed(handlers)
-        offsets.last = offsetOf(message)
-        offsets.first = Math.min(offsets.first, offsets.last)
-        came()
-      },
-      { arguments: { 'x-stream-offset': 'last' } },
-    )
+    const onMessage = (message: ConsumeMessage | null): void => {
+      if (!message) return this.#renewed(handlers)
+      offsets.last = offsetOf(message)
+      offsets.first = Math.min(offsets.first, offsets.last)
+      came()
+    }
+    const readNewest = () =>
+      channel.consume(this.#name, onMessage, { arguments: { 'x-stream-offset': 'last' } })
+    const { consumerTag } = await readNewest()
+    const isEmpty = await staysQuiet(channel, begun)
+    // RabbitMQ may start a consumer after the first chunk if that is written at the same moment. A second one gets it.
+    if (isEmpty) await readNewest()
     const found = begun.then(async () => {
       // A chunk is sent as a whole, so all of it arrives before this answer.
       await channel.cancel(consumerTag)
@@ -89,7 +91,7 @@ export class StreamReader {
     })
     // The caller may have given up by then.
     found.catch(() => undefined)
-    return { isEmpty: await staysQuiet(channel, begun), found }
+    return { isEmpty, found }
   }
 
   /** The offset of the oldest message of a stream that is not empty. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
-import { type AddressInfo, createConnection, createServer } from 'node:net'
+import { type AddressInfo, createConnection, createServer, type Socket } from 'node:net'
 import { test, type TestContext } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { connect } from 'amqplib'
@@ -37,14 +37,29 @@ async function shortStream(port: number): Promise<ShortStream> {
   }
 }
 
-/** Relays to the broker, but holds back all its output for `ms` from its first delivery. Returns the port. */
-async function stallAtDelivery(port: number, ms: number, t: TestContext): Promise<number> {
-  /** The class and method of basic.deliver. */
-  const deliver = Buffer.from([0, 60, 0, 60])
+/** Accepts connections, opens one to the broker for each, and lets `forward` join the two. Returns the port. */
+async function openRelay(
+  port: number,
+  t: TestContext,
+  forward: (near: Socket, far: Socket) => void,
+): Promise<number> {
   const relay = createServer((near) => {
     const far = createConnection(port, '127.0.0.1')
     for (const side of [near, far]) side.on('error', () => {})
-    near.on('close', () => far.destroy()).pipe(far)
+    near.on('close', () => far.destroy())
+    forward(near, far)
+  })
+  await once(relay.listen(0, '127.0.0.1'), 'listening')
+  t.after(() => void relay.close())
+  return (relay.address() as AddressInfo).port
+}
+
+/** Relays to the broker, but holds back all its output for `ms` from its first delivery. Returns the port. */
+function stallAtDelivery(port: number, ms: number, t: TestContext): Promise<number> {
+  /** The class and method of basic.deliver. */
+  const deliver = Buffer.from([0, 60, 0, 60])
+  return openRelay(port, t, (near, far) => {
+    near.pipe(far)
     let stalled: Promise<void> | null = null
     far.on('data', (bytes: Buffer) => {
       const at = stalled ? 0 : bytes.indexOf(deliver)
@@ -53,22 +68,17 @@ async function stallAtDelivery(port: number, ms: number, t: TestContext): Promis
       void (stalled ??= wait(ms)).then(() => near.write(bytes.subarray(at)))
     })
   })
-  await once(relay.listen(0, '127.0.0.1'), 'listening')
-  t.after(() => void relay.close())
-  return (relay.address() as AddressInfo).port
 }
 
 /**
- * Relays to the broker, but makes the first consumer of the offset `last` start at `next`. RabbitMQ does this itself
- * in a few of a hundred attempts if a stream's first messages are written at that moment. Returns the port.
+ * Relays to the broker, but makes the first consumer of the offset `last` start at `next`. RabbitMQ sometimes does
+ * this itself if a stream's first messages are written at that moment. Returns the port.
  */
-async function skipNewestOnce(port: number, t: TestContext): Promise<number> {
+function skipNewestOnce(port: number, t: TestContext): Promise<number> {
   const argument = Buffer.from('x-stream-offsetS\0\0\0\x04last')
   let isSkipped = false
-  const relay = createServer((near) => {
-    const far = createConnection(port, '127.0.0.1')
-    for (const side of [near, far]) side.on('error', () => {})
-    far.pipe(near.on('close', () => far.destroy()))
+  return openRelay(port, t, (near, far) => {
+    far.pipe(near)
     near.on('data', (bytes: Buffer) => {
       const at = isSkipped ? -1 : bytes.indexOf(argument)
       if (at >= 0) bytes.write('next', at + argument.length - 4)
@@ -76,9 +86,6 @@ async function skipNewestOnce(port: number, t: TestContext): Promise<number> {
       far.write(bytes)
     })
   })
-  await once(relay.listen(0, '127.0.0.1'), 'listening')
-  t.after(() => void relay.close())
-  return (relay.address() as AddressInfo).port
 }
 
 sourceContract(

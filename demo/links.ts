@@ -39,7 +39,7 @@ export function linksOf({ meeting, chat, presence }: Samples): [first: Link, ...
   ]
 }
 
-/** The file for -home (docs/flags.md). */
+/** The file for -home (docs/reference/flags.md). */
 export const homeFile = (groups: readonly Group[]): string =>
   groups
     .map(({ words, links }) => [words, ...links.map(({ path, words }) => `${path} ${words}`), ''].join('\n'))

@@ -23,7 +23,7 @@ const agenda = [
 ]
 const draft = { kind: 'motion', question, minutes: 5 }
 
-/** The pictures for docs/assembly.md: a meeting of the sample association that decides by rules. */
+/** The pictures for docs/chair/assembly.md: a meeting of the sample association that decides by rules. */
 export async function takeAssembly({ plenum, meeting, open, take }: Studio): Promise<void> {
   const key = (index: number): string => meeting.members[index]?.key ?? ''
   const joinAs = (index: number): Promise<Member> =>

@@ -3,4 +3,4 @@ import { fileURLToPath } from 'node:url'
 import { flagsDocument } from './flags.ts'
 
 // Writes the pages of docs/ that are made from tables in the code.
-writeFileSync(fileURLToPath(new URL('../docs/flags.md', import.meta.url)), flagsDocument())
+writeFileSync(fileURLToPath(new URL('../docs/reference/flags.md', import.meta.url)), flagsDocument())

@@ -1,7 +1,7 @@
 import { commands } from '../src/config/commands.ts'
 import { flags } from '../src/config/flags.ts'
 
-/** Generates docs/flags.md from the commands and flags in src/config/ and the doors. */
+/** Generates docs/reference/flags.md from the commands and flags in src/config/ and the doors. */
 export function flagsDocument(): string {
   const entries = flags.map(({ name, env, value, default: normal, meaning, live }) => {
     const set = normal === null ? 'required' : normal === '' ? 'not set' : `default \`${normal}\``
@@ -32,7 +32,7 @@ ${uses.join('\n')}
 Flags take one dash or two. Write \`-flag value\` or \`-flag=value\`; for a boolean flag, \`-flag\` or \`-flag=false\`. The
 environment variable applies when the flag is not given. An unknown flag or an invalid value aborts startup with exit
 status 2 and one line that names it. For flags marked "reloaded", a running server picks up a new value on
-[SIGHUP](operations.md#settings-and-reload).
+[SIGHUP](../operator/settings.md#settings-and-reload).
 
 ${entries.join('\n')}`
 }

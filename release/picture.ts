@@ -14,7 +14,7 @@ import { scaledTimeout } from '../test/support/timeouts.ts'
 import type { Plenum } from '../test/support/server.ts'
 import { type Studio, takeAssembly } from './assembly-pictures.ts'
 
-// Makes the pictures of the README and of docs/assembly.md: the real pages in meetings of the sample association. It needs
+// Makes the pictures of the README and of docs/chair/assembly.md: the real pages in meetings of the sample association. It needs
 // Chromium, and the bundle that `npm run build` makes.
 
 const size = { width: 1160, height: 800 }

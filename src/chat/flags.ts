@@ -10,7 +10,7 @@ export const chatFlags = flagTable(
       ...onOff,
       help: 'also serve the chat, at /ws/chat and /chat, and to nodejschat clients at /',
       meaning:
-        'Also serve the chat (rooms with session keys): to nodejschat clients at `/` and to other clients at `/ws/chat`, with a page at `/chat` ([chat.md](chat.md))',
+        'Also serve the chat (rooms with session keys): to nodejschat clients at `/` and to other clients at `/ws/chat`, with a page at `/chat` ([chat.md](../clients/chat.md))',
     }),
     'chat-schema': flag({
       value: 'NAME',

@@ -5,7 +5,7 @@ import { cleanText, isAtMost } from '../hub/text.ts'
 
 const maxMessage = 10_000
 
-/** How a connection ends (docs/chat.md, How connections end). */
+/** How a connection ends (docs/clients/chat.md, How connections end). */
 export const closeCodes = {
   stopping: 1012,
   unavailable: 1013,

@@ -15,7 +15,7 @@ export const busFlags = {
     help: `serve ${mainDoor.rooms} with other nodes, connected by this bus: postgres, or nats://host`,
     meaning:
       `Serve ${mainDoor.rooms} ` +
-      'together with other processes on the same database. They exchange events over this bus: `postgres` uses the database itself, and `nats://user:password@host:port,…` (`tls://` for TLS) uses a NATS server ([how](operations.md#several-nodes))',
+      'together with other processes on the same database. They exchange events over this bus: `postgres` uses the database itself, and `nats://user:password@host:port,…` (`tls://` for TLS) uses a NATS server ([how](../operator/nodes.md))',
     takes: 'postgres, or the URL of servers of NATS (nats://host:port,host:port)',
     parse: (text) => (text === '' ? null : withReason(() => parseBus(text))),
   }),

@@ -55,7 +55,7 @@ export type Invocation =
   | { command: 'help' }
 
 /**
- * Reads the command line, the environment and the file of -config (docs/flags.md).
+ * Reads the command line, the environment and the file of -config (docs/reference/flags.md).
  *
  * @param args without the names of runtime and script
  * @throws UsageError

@@ -14,7 +14,7 @@ export type SettingsFile = Readonly<{ path: string; variables: ReadonlyMap<strin
 export type FlagContext = Readonly<{ env: Env; host: Host; file: SettingsFile | null }>
 
 /**
- * A command-line flag. The usage text, manual page, docs/flags.md and environment variable are derived from
+ * A command-line flag. The usage text, manual page, docs/reference/flags.md and environment variable are derived from
  * it.
  */
 export type Flag<T> = Readonly<{
@@ -24,7 +24,7 @@ export type Flag<T> = Readonly<{
   default: string | null
   /** One line for the usage text and the manual page. */
   help: string
-  /** The longer description for docs/flags.md, in Markdown. */
+  /** The longer description for docs/reference/flags.md, in Markdown. */
   meaning: string
   /** Ends the sentence 'the flag takes ...'. */
   takes: string

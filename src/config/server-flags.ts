@@ -147,7 +147,7 @@ export const serverFlags = {
     live: true,
     help: 'additional host names, comma-separated, accepted for status, health and profile requests',
     meaning:
-      'Host names, comma-separated, that are accepted for status, health and profile requests, in addition to IP addresses, `localhost`, and the hosts of `-origin` and of the listeners ([why](operations.md#monitoring))',
+      'Host names, comma-separated, that are accepted for status, health and profile requests, in addition to IP addresses, `localhost`, and the hosts of `-origin` and of the listeners ([why](../operator/monitoring.md))',
     takes: 'names of hosts, separated by commas, without scheme and port',
     parse: parseHosts,
   }),
@@ -226,7 +226,7 @@ export const serverFlags = {
     live: true,
     help: 'JSON file with the name, logo and accent color that the pages show; reloaded on SIGHUP',
     meaning:
-      'A JSON file with the name, logo and accent color that the pages show ([how](operations.md#name-logo-and-color)). The file and the logo are read again on SIGHUP',
+      'A JSON file with the name, logo and accent color that the pages show ([how](../operator/settings.md#name-logo-and-color)). The file and the logo are read again on SIGHUP',
     takes: 'a JSON file with the name of your association',
   }),
   home: flag({

@@ -116,7 +116,7 @@ const ownKeywords = new Set([
 
 /**
  * Parses a connection string (URL or keywords) as lib/pq does, falling back to the `PG*` environment and
- * `~/.pgpass` (docs/flags.md, -dburl). Two things differ from lib/pq: no host means the Unix socket, and a
+ * `~/.pgpass` (docs/reference/flags.md, -dburl). Two things differ from lib/pq: no host means the Unix socket, and a
  * certificate file that is named but missing is an error.
  * @throws Error whose message contains no value: neither the password nor another part of the string
  */

@@ -1,4 +1,4 @@
-/** What a document accepts (docs/document.md, Appending; Keys): decisions only, nothing is stored or sent here. */
+/** What a document accepts (docs/clients/document.md, Appending; Keys): decisions only, nothing is stored or sent here. */
 import type { Append, Key, SetKey } from './protocol.ts'
 import { rowCosts } from './quota.ts'
 import { addTo, type Fact, keyId, sizeOf, type View } from './view.ts'

@@ -36,7 +36,8 @@ const flags = {
   document: flag({
     ...onOff,
     help: 'also serve shared documents to Zwibbler clients, at /socket',
-    meaning: 'Also serve shared documents to Zwibbler clients, at `/socket` ([document.md](document.md))',
+    meaning:
+      'Also serve shared documents to Zwibbler clients, at `/socket` ([document.md](../clients/document.md))',
   }),
   'document-origin': flag({
     value: 'ORIGIN',

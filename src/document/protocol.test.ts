@@ -84,7 +84,7 @@ test('keys are encoded one after another', () => {
   })
 })
 
-/** A client frame or server message in hex, as shown in docs/document.md. */
+/** A client frame or server message in hex, as shown in docs/clients/document.md. */
 const said = (message: Buffer): string => message.toString('hex')
 
 test('the worked examples of client messages are parsed byte for byte', () => {

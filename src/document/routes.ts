@@ -12,7 +12,7 @@ export type DocumentRouteDeps = UpgradeDeps &
   Omit<DocumentClientDeps, 'join'> &
   ManagementDeps & { databaseAnswers: () => Promise<boolean> }
 
-/** The routes of the document door (docs/document.md). */
+/** The routes of the document door (docs/clients/document.md). */
 export function documentRoutes(deps: DocumentRouteDeps): Hono {
   const { hub } = deps
   const [check, upgrade] = upgradeRoute(deps, {

@@ -8,7 +8,7 @@ const maxBytes = 64 * 1024
 const unreadableEveryMs = 60_000
 
 /**
- * Serves `/`: a page that describes the server and lists the links in the -home file (docs/flags.md). The
+ * Serves `/`: a page that describes the server and lists the links in the -home file (docs/reference/flags.md). The
  * file is read on each request. If that fails, the list is omitted and `unreadable` gets the reason and a
  * failure count, at most once a minute because anybody can trigger it.
  */

@@ -2,7 +2,7 @@ import type { LiveSocket } from './socket.ts'
 
 /**
  * Pings each socket every `pingMs`, or at its door's own interval, and closes those that stay silent for two and a half
- * intervals (docs/protocol.md, Keep-alive and limits). Pings are spread over the interval.
+ * intervals (docs/clients/protocol.md, Keep-alive and limits). Pings are spread over the interval.
  */
 export class Keepalive {
   readonly #sockets = new Set<LiveSocket>()

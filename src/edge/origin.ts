@@ -13,7 +13,7 @@ export const noOrigins: AllowedOrigins = { type: 'list', origins: new Set() }
 
 /**
  * Reads one or several origins, comma-separated, or `*`. Path, query and trailing slash are ignored, because operators
- * write `https://www.domain.com/` (docs/flags.md, -origin). A host that begins with `*.` matches any host with exactly
+ * write `https://www.domain.com/` (docs/reference/flags.md, -origin). A host that begins with `*.` matches any host with exactly
  * one label in that position.
  *
  * @throws Error when nothing is left, or a part has no scheme or no host, or one that no page can have

@@ -1,4 +1,4 @@
-/** The messages for a permanent disconnect (docs/protocol.md, Who may enter). The stock page shows them. */
+/** The messages for a permanent disconnect (docs/clients/protocol.md, Who may enter). The stock page shows them. */
 export const disconnects = {
   notAllowed: 'You are not allowed to enter this meeting',
   finished: 'This meeting is already finished and can no longer be joined.',
@@ -23,7 +23,7 @@ export const toldText = (word: DisconnectWord): DisconnectText =>
   word === kickedForGood ? disconnects.kicked : word
 
 /**
- * Close codes for `plenum.v1` (docs/protocol.md, Close codes). Clients reconnect after codes up to 4499. 1012
+ * Close codes for `plenum.v1` (docs/clients/plenum-v1.md, Close codes). Clients reconnect after codes up to 4499. 1012
  * is the registered code for a service restart.
  */
 export const closeCodes = { stopping: 1012, forNow: 4000, notLookedUp: 4001 } as const

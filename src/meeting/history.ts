@@ -28,7 +28,7 @@ export class History {
 
   /**
    * The next page for a client that has the lines up to id `after`: up to about `upTo`, or to the newest line once
-   * `upTo` is passed. A new client that wants the newest lines first gets these (docs/protocol.md, earlier).
+   * `upTo` is passed. A new client that wants the newest lines first gets these (docs/clients/plenum-v1.md, earlier).
    */
   async next(client: Client, after: number, upTo: number): Promise<Page> {
     if (client.wantsNewestFirst && upTo > 0) {

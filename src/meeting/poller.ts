@@ -38,7 +38,7 @@ type PollerDeps = {
 }
 
 /**
- * Polls every `pollMs` for pgeu-system's changes and passes them to the rooms (docs/protocol.md, Presence).
+ * Polls every `pollMs` for pgeu-system's changes and passes them to the rooms (docs/clients/protocol.md, Presence).
  * It also opens rooms for active meetings that have none.
  */
 export class Poller {

@@ -32,7 +32,7 @@ import {
 } from './rules/poll.ts'
 import { type Meeting, type Person, rememberedMs } from './rules/view.ts'
 
-/** The subprotocol of the v1 format (docs/protocol.md, plenum.v1). */
+/** The subprotocol of the v1 format (docs/clients/plenum-v1.md, plenum.v1). */
 export const subprotocol = 'plenum.v1'
 
 const maxMessage = 10_000
@@ -153,7 +153,7 @@ export const isQuestion = (command: { type: string }): command is Question =>
 export type Request = { id: string | null; command: Command | V1Command | Question | Rejection | null }
 
 /**
- * Parses one text frame from a member (docs/protocol.md, What the client may say). An invalid admin command
+ * Parses one text frame from a member (docs/clients/protocol.md, What the client may say). An invalid admin command
  * carries its rejection inside, so that permission is checked first. `isV1`: whether the client speaks
  * `plenum.v1`.
  */

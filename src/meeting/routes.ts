@@ -15,7 +15,7 @@ export type MeetingRouteDeps = UpgradeDeps &
 const screen = 'hall/'
 const path = `/ws/meeting/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]{54}}/:rest{(?:${screen})?[0-9]+}`
 
-/** The websocket routes of the meeting door for members and for screens (docs/protocol.md, Connecting and Screens). */
+/** The websocket routes of the meeting door for members and for screens (docs/clients/protocol.md, Connecting and Screens). */
 export function meetingRoutes(deps: MeetingRouteDeps): Hono {
   const { hub, publicUrl } = deps
   const app = new Hono()

@@ -60,7 +60,7 @@ const flags = {
     ...onOff,
     help: 'also serve presence, at /ws/presence: who is online, events for users, links between browsers',
     meaning:
-      'Also serve presence, at `/ws/presence`: who is online, events for users, and links between browsers ([presence.md](presence.md))',
+      'Also serve presence, at `/ws/presence`: who is online, events for users, and links between browsers ([presence.md](../clients/presence.md))',
   }),
   'presence-domain': flag({
     value: 'NAME',

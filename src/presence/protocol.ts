@@ -12,7 +12,7 @@ import {
   type Wire,
 } from './commands.ts'
 
-/** The subprotocol that this door speaks (docs/presence.md). */
+/** The subprotocol that this door speaks (docs/clients/presence.md). */
 export const subprotocol = 'plenum.v1'
 
 /** Limit of a frame, in bytes: a session description may be long. */

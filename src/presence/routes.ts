@@ -17,7 +17,7 @@ const notHere = 'presence is not served here now'
 const notText = { id: null, command: reject('Only text frames of UTF-8 are understood') }
 
 /**
- * The presence door's websockets, its page, and the client module for third-party pages (docs/presence.md).
+ * The presence door's websockets, its page, and the client module for third-party pages (docs/clients/presence.md).
  */
 export function presenceRoutes(deps: ApiDeps): Hono {
   const { service, config, page, module } = deps

@@ -7,7 +7,7 @@ import { readTopic } from './message.ts'
 import { parseOldPattern, parsePattern, parsePrefix, type Pattern, patternText } from './pattern.ts'
 import type { SourceState, Subscribed, Wire } from './reader.ts'
 
-/** The subprotocol of the v1 format (docs/topic.md). */
+/** The subprotocol of the v1 format (docs/clients/topic.md). */
 export const subprotocol = 'plenum.v1'
 
 /** Close codes of the v1 format. After 4520 a client needs a new token; after the others it reconnects. */

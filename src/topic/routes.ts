@@ -15,7 +15,7 @@ import type { TopicService } from './service.ts'
 const tokenWanted = 'a token is wanted, and this request has none that is good'
 const notHere = 'the topics are not served here now'
 
-/** The routes of the topic door (docs/topic.md). `alone`: nothing else is at `/`. */
+/** The routes of the topic door (docs/clients/topic.md). `alone`: nothing else is at `/`. */
 export function topicRoutes(deps: TopicRouteDeps, { alone }: { alone: boolean }): Hono {
   const { connectionLimits, service, page } = deps
   const app = new Hono()

@@ -626,7 +626,7 @@ suite('database faults', { concurrency: 4 }, () => {
   })
 })
 
-/** Creates a role with the privileges that docs/operations.md lists, on a schema that somebody else owns. */
+/** Creates a role with the privileges that docs/operator/database.md lists, on a schema that somebody else owns. */
 async function createRole(t: TestContext, sql: Sql, url: string): Promise<{ name: string; url: string }> {
   const name = `meetings_${randomBytes(4).toString('hex')}`
   assert.equal((await runPlenum(['migrate', '-dburl', url])).code, 0)

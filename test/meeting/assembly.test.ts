@@ -232,7 +232,10 @@ test('a meeting with rules: no quorum, then a quorum; motions carried, not carri
   assert.equal(await ask(again, { type: 'members', search: '' }), 'done')
 
   // The frames received match the documented examples.
-  const page = await readFile(new URL('../../docs/assembly-protocol.md', import.meta.url), 'utf8')
+  const pages = ['assembly', 'agenda', 'secret'].map((name) =>
+    readFile(new URL(`../../docs/clients/${name}-protocol.md`, import.meta.url), 'utf8'),
+  )
+  const page = (await Promise.all(pages)).join('')
   const examples = Array.from(
     page.matchAll(/```json\n(.*?)```/gs),
     ([, text = '']) => JSON.parse(text) as Frame,

@@ -310,7 +310,7 @@ const utf8: Case[] = [
       pongs: ['p'],
     }
   }),
-  // The RFC lets a server fail the connection; this one sends an error, and the member stays (docs/protocol.md).
+  // The RFC lets a server fail the connection; this one sends an error, and the member stays (docs/clients/protocol.md).
   ...invalidBytes.flatMap(([name, bytes]): Case[] => [
     { name: `not UTF-8: ${name}`, send: [clientFrame(withBytes(...bytes), { mask })], errors: [notText] },
     {

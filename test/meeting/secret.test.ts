@@ -55,7 +55,7 @@ test('a secret vote: papers, urn, a crash in between, and a list that anybody ca
   const checker = await checkerOf(meeting.id, secret)
   const shown = checker.vote.keyHash.slice(0, 32).replace(/(.{4})(?=.)/g, '$1-')
   await ben.line(`Question 1 is a secret ballot; its papers are signed by key ${shown}`)
-  const docs = await readFile(new URL('../../docs/assembly-protocol.md', import.meta.url), 'utf8')
+  const docs = await readFile(new URL('../../docs/clients/secret-protocol.md', import.meta.url), 'utf8')
   const [, example = ''] = /\n## Secret votes\n.*?```json\n(.*?)```/s.exec(docs) ?? []
   const { data: shownToChair } = await chair.next('poll', ({ data }) => data !== null)
   for (const field of Object.keys(JSON.parse(example) as object))

@@ -19,7 +19,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 const maxLines = 200
 
 /**
- * Copies the server's source to a separate folder, adds the door from docs/architecture.md, and builds it.
+ * Copies the server's source to a separate folder, adds the door from docs/contributor/architecture.md, and builds it.
  */
 async function buildWithDoor(folder: string): Promise<string> {
   for (const part of [
@@ -34,7 +34,7 @@ async function buildWithDoor(folder: string): Promise<string> {
   ])
     await cp(join(root, part), join(folder, part), { recursive: true })
   await symlink(join(root, 'node_modules'), join(folder, 'node_modules'))
-  const guide = await readFile(join(root, 'docs/architecture.md'), 'utf8')
+  const guide = await readFile(join(root, 'docs/contributor/architecture.md'), 'utf8')
   const [, door = ''] = /## How to add a door\n.*?\n```ts\n(.*?)^```$/ms.exec(guide) ?? []
   assert.ok(door.split('\n').length <= maxLines)
   await mkdir(join(folder, 'src/echo'))
@@ -58,7 +58,7 @@ async function buildWithDoor(folder: string): Promise<string> {
 }
 
 suite(
-  'a door added by following docs/architecture.md',
+  'a door added by following docs/contributor/architecture.md',
   { skip: currentRuntime() !== 'node' && 'what is built is played on Node' },
   () => {
     let folder: string

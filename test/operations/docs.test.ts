@@ -15,8 +15,8 @@ import { denoPermissions, runPlenum, startPlenum } from '../support/server.ts'
 
 const read = (path: string): string =>
   readFileSync(fileURLToPath(new URL(`../../${path}`, import.meta.url)), 'utf8')
-const operations = read('docs/operations.md')
-const protocol = read('docs/protocol.md')
+const operations = read('docs/operator/database.md')
+const protocol = read('docs/clients/protocol.md') + read('docs/clients/plenum-v1.md')
 
 /** Returns the backticked text at the start of each entry in the list below a heading. */
 function listed(text: string, heading: string): string[] {
@@ -70,8 +70,8 @@ test('people are "they" in code, tests and docs', () => {
   )
 })
 
-test('docs/flags.md matches the flag tables (npm run docs generates it)', () => {
-  assert.equal(read('docs/flags.md'), flagsDocument())
+test('docs/reference/flags.md matches the flag tables (npm run docs generates it)', () => {
+  assert.equal(read('docs/reference/flags.md'), flagsDocument())
 })
 
 test('the README is short, and no table is too wide to read as plain text', () => {
@@ -105,20 +105,20 @@ test('links between pages point to existing files and headings', () => {
   assert.deepEqual(dead, [])
 })
 
-test('the files and functions named in docs/architecture.md and the decisions exist', () => {
+test('the files and functions named in docs/contributor/architecture.md and the decisions exist', () => {
   const sources = filesIn('src').filter((file) => /(?<!\.test)\.tsx?$/.test(file))
   const all = sources.map(read).join('\n')
   const isThere = (path: string): boolean => existsSync(joinPath(root, sourcePath(path)))
   const defines = (source: string, name: string): boolean =>
     new RegExp(`\\b(?:function|class|const) ${name}\\b|^ +(?:async )?#?${name}\\(`, 'm').test(source)
   const unknown = pages
-    .filter((page) => page === 'docs/architecture.md' || page.startsWith('docs/decisions/'))
+    .filter((page) => page === 'docs/contributor/architecture.md' || page.startsWith('docs/decisions/'))
     .flatMap((page) => {
       const text = prose(read(page))
       const files = Array.from(text.matchAll(/`([\w/.-]+\.tsx?)`/g), ([, path = '']) => path)
       const functions = Array.from(text.matchAll(/`(\w+)\(\)`/g), ([, name = '']) => name)
       const places = Array.from(text.matchAll(/`(\w+)(?:\(\))?`,?\s+\((?:in )?`([\w/.-]+\.ts)`\)/g))
-      assert.ok(page !== 'docs/architecture.md' || places.length > 5)
+      assert.ok(page !== 'docs/contributor/architecture.md' || places.length > 5)
       return [
         ...files.filter((path) => !isThere(path) && path !== 'src/echo/door.ts'),
         ...functions.filter((name) => !defines(all, name)),
@@ -158,13 +158,13 @@ test('CHANGELOG.md mentions the current version', () => {
 /** Pages refer to a server file by its path below src/. */
 const sourcePath = (path: string): string => (existsSync(joinPath(root, path)) ? path : `src/${path}`)
 
-test('docs/operations.md names the permissions that the server is tested with under Deno', () => {
-  const command = /^ *deno run (.*)$/m.exec(operations)?.[1] ?? ''
+test('docs/operator/systemd.md names the permissions that the server is tested with under Deno', () => {
+  const command = /^ *deno run (.*)$/m.exec(read('docs/operator/systemd.md'))?.[1] ?? ''
   assert.deepEqual(command.replaceAll("'", '').match(/--allow-\S+/g), denoPermissions)
 })
 
-test('docs/protocol.md explains every error text of the server, and no other', () => {
-  const documented = listed(protocol, '### Errors')
+test('docs/reference/errors.md explains every error text of the server, and no other', () => {
+  const documented = listed(read('docs/reference/errors.md'), '## Errors')
   const patterns = [...errorTexts(), ...Object.values(refusalTexts).map((text) => new RegExp(`^${text}$`))]
   assert.deepEqual(
     patterns.filter((pattern) => !documented.some((text) => pattern.test(text))),
@@ -176,7 +176,7 @@ test('docs/protocol.md explains every error text of the server, and no other', (
   )
 })
 
-test('docs/protocol.md explains every disconnect text of the server, and no other', () => {
+test('docs/clients/protocol.md explains every disconnect text of the server, and no other', () => {
   assert.deepEqual(listed(protocol, '### disconnect'), Object.values(disconnects))
 })
 
@@ -231,7 +231,7 @@ const isCommand = ({ type, message, data }: { [key: string]: Json }): boolean =>
   ((type === 'absent' || type === 'present' || type === 'earlier') && data === undefined) ||
   typeof message === 'string'
 
-test('the server understands the commands that docs/protocol.md gives as examples', () => {
+test('the server understands the commands that docs/clients/protocol.md gives as examples', () => {
   const understood = examples.filter(isCommand).map((example) => {
     const { command } = parseRequest(JSON.stringify(example), true)
     const parts = [command, ...Object.values(command ?? {})]
@@ -256,7 +256,7 @@ before(async () => {
 })
 after(() => database.drop())
 
-test('the privileges granted in docs/operations.md are enough to hold a meeting, and its frames match the documented ones', async () => {
+test('the privileges granted in docs/operator/database.md are enough to hold a meeting, and its frames match the documented ones', async () => {
   const { sql, name } = database
   const { role, url } = await createRole(database)
   const check = ['check', '-origin', '*', '-dburl', url]
@@ -329,7 +329,7 @@ test('the privileges granted in docs/operations.md are enough to hold a meeting,
       assert.ok(seen.has(shape(example)), `nothing was like ${JSON.stringify(example)}`)
 })
 
-test('a role that does not own the schema is told which privileges it lacks, and the grants in docs/operations.md suffice', async (t) => {
+test('a role that does not own the schema is told which privileges it lacks, and the grants in docs/operator/database.md suffice', async (t) => {
   const own = await createDatabase()
   t.after(() => own.drop())
   const { role, url } = await createRole(own)

@@ -224,8 +224,7 @@ suite('log', { concurrency: 3 }, () => {
     const read = (path: string): string =>
       readFileSync(fileURLToPath(new URL(`../../${path}`, import.meta.url)), 'utf8')
     const events = [serverEvents, ...doors.map(({ events }) => events)].flatMap((table) => Object.keys(table))
-    const section = read('docs/operations.md').split('### Events')[1] ?? ''
-    const [list = ''] = section.split('\n#')
+    const list = read('docs/reference/events.md')
     const names = Array.from(list.matchAll(/^- (`[^(]*)\(/gm), ([, entry = '']) => entry)
     const explained = names.flatMap((entry) => Array.from(entry.matchAll(/`(\w+)`/g), ([, event]) => event))
     assert.deepEqual(new Set(explained), new Set(events))

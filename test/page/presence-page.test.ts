@@ -276,8 +276,8 @@ suite('the presence page', { skip }, async () => {
     },
   )
 
-  test("the module example in docs/presence.md works on another site's page", async (t) => {
-    const [, example = ''] = /```html\n(.*?)```/s.exec(readFileSync('docs/presence.md', 'utf8')) ?? []
+  test("the module example in docs/clients/presence.md works on another site's page", async (t) => {
+    const [, example = ''] = /```html\n(.*?)```/s.exec(readFileSync('docs/clients/presence.md', 'utf8')) ?? []
     application.set('/', example.replace('https://plenum.example.org', `http://${listen}`))
     application.set('/my-token', await tokenOf('ada'))
     const ben = await visit(t, 'ben', 'ada')

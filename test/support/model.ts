@@ -1,5 +1,5 @@
 /**
- * A reference model of one meeting, written from the protocol and not from the code (docs/protocol.md: Who may enter,
+ * A reference model of one meeting, written from the protocol and not from the code (docs/clients/protocol.md: Who may enter,
  * What the server says, The record, What the client may say, Polls).
  * It is plain data: an action goes in, and each connection's frames, the record and the tables come out. It has no
  * sockets, clocks or line ids.

@@ -14,7 +14,7 @@ import { Deadline, scaledTimeout } from './timeouts.ts'
 export type Runtime = 'node' | 'deno'
 
 /**
- * The Deno permissions for any socket address, as listed in docs/operations.md. Fixed addresses need fewer: see
+ * The Deno permissions for any socket address, as listed in docs/operator/systemd.md. Fixed addresses need fewer: see
  * bundle.test.ts.
  */
 export const denoPermissions = [

@@ -1,4 +1,4 @@
-// The agenda data sent to `plenum.v1` clients (docs/assembly-protocol.md). Pages import these types.
+// The agenda data sent to `plenum.v1` clients (docs/clients/assembly-protocol.md). Pages import these types.
 
 import type { MemberId } from '../rules/member.ts'
 

@@ -21,7 +21,7 @@ const maxExtension = 30
 
 const note = (invalid: string) => v.pipe(textField(invalid), v.trim(), atMost(maxReason))
 
-/** The fields of each assembly command, by type (docs/protocol.md, Assemblies). */
+/** The fields of each assembly command, by type (docs/clients/plenum-v1.md, Assemblies). */
 const fields = {
   rules: v.object({ rules: v.unknown() }),
   roll: v.pipe(

@@ -7,7 +7,7 @@ import { notPermitted } from '../rejections.ts'
 import { isSignedBlinded } from './sign.ts'
 import type { Paper, SecretVote, Teller } from './state.ts'
 
-// Tellers can blindly countersign papers, so that no paper can be made without all of them (docs/secret.md).
+// Tellers can blindly countersign papers, so that no paper can be made without all of them (docs/member/secret.md).
 
 /** A teller's signature on one member's paper. */
 export type Countersigned = { member: MemberId; signed: string }

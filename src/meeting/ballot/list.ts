@@ -24,7 +24,7 @@ const countedIn = ({ tally, blank, unread = 0, election }: Outcome) => ({
   ...(election && { against: election.counts.map((count) => count?.no ?? 0) }),
 })
 
-/** Reads the published list of a secret vote (docs/verify.md). Returns null unless the vote exists and has ended. */
+/** Reads the published list of a secret vote (docs/member/verify.md). Returns null unless the vote exists and has ended. */
 export async function readBallots(sql: Sql, meeting: number, poll: number): Promise<Published | null> {
   const [row] = await sql<Row[]>`
     select o.question, o.answers, o.election, o.outcome, k.public_key key, k.stamp_public stamp_key,

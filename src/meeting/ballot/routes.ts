@@ -36,7 +36,7 @@ const refusals = {
   noKey: [403, 'This key does not open the urn'],
 } as const satisfies Record<Extract<Receipt, string>, readonly [number, string]> & Record<string, unknown>
 
-/** The routes at which ballots are cast anonymously, and at which they are published (docs/secret.md). */
+/** The routes at which ballots are cast anonymously, and at which they are published (docs/member/secret.md). */
 export function ballotRoutes(deps: Deps): Hono {
   const { sql, retrier, readers, cast } = deps
   const lookUp = retrier()

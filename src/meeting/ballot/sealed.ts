@@ -3,7 +3,7 @@ import { isChoice } from '../election/marks.ts'
 import { ballotKeys } from './check.ts'
 import { type Ballot, choiceOnPaper, fromBase64url, toBase64url, type Vote } from './texts.ts'
 
-// Choices sealed for tellers (docs/verify.md), using only WebCrypto. Pages seal them; the server, pages and
+// Choices sealed for tellers (docs/member/verify.md), using only WebCrypto. Pages seal them; the server, pages and
 // "plenum verify" open them.
 const { subtle } = crypto
 const curve = { name: 'ECDH', namedCurve: 'P-256' }

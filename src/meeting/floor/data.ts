@@ -1,4 +1,4 @@
-// The floor data sent to `plenum.v1` clients (docs/assembly-protocol.md). Pages import these types, so this file must
+// The floor data sent to `plenum.v1` clients (docs/clients/assembly-protocol.md). Pages import these types, so this file must
 // import nothing server-only.
 
 import type { MemberId } from '../rules/member.ts'

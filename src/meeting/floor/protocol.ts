@@ -32,7 +32,7 @@ const fields = {
 const showHand = reading(fields.hand, ({ yes }) => ({ type: 'showHand', isYes: yes }))
 const askHands = reading(fields.hands, ({ question }) => ({ type: 'askHands', question }))
 
-/** Commands by their names on the wire (docs/assembly-protocol.md). */
+/** Commands by their names on the wire (docs/clients/assembly-protocol.md). */
 export const floorCommands = {
   raise: { for: 'everybody', read: reading(fields.raise, (asked) => ({ type: 'raise', ...asked })) },
   lower: { for: 'everybody', read: reading(fields.lower, (asked) => ({ type: 'lower', ...asked })) },

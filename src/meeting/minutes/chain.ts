@@ -12,7 +12,7 @@ function sha256(...parts: readonly (string | Buffer)[]): Buffer {
 /** The length prefix keeps a value from passing for part of the next one. */
 const field = (value: string | number): string => `${Buffer.byteLength(`${value}`)}:${value}`
 
-/** Returns the first hash of a record's chain (docs/verify.md). `opening` is the id of the meeting's opening line. */
+/** Returns the first hash of a record's chain (docs/member/verify.md). `opening` is the id of the meeting's opening line. */
 export const beginChain = (meeting: number, opening: number): Buffer =>
   sha256(`plenum-record-1\n${meeting}\n${opening}`)
 

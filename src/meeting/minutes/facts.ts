@@ -40,7 +40,7 @@ export type MinutesPoll = Omit<RecordPoll, 'decision'> & {
   ballots: Published | null
 }
 
-/** The facts of an assembly, as read from its tables. The signature covers these (docs/verify.md). */
+/** The facts of an assembly, as read from its tables. The signature covers these (docs/member/verify.md). */
 export type MinutesFacts = {
   format: 'plenum-minutes-1'
   /** The version increases each time the meeting finishes. `previous` is the SHA-256 of the prior version. */

@@ -2,7 +2,7 @@ import type { Note } from './facts.ts'
 import { canonical, sha256 } from './sign.ts'
 
 /**
- * Returns the signed text of a note (docs/verify.md). It includes the minutes' SHA-256 and the previous note, so that
+ * Returns the signed text of a note (docs/member/verify.md). It includes the minutes' SHA-256 and the previous note, so that
  * no note can be changed, omitted or moved.
  */
 export const noteText = (

@@ -41,7 +41,7 @@ const text: Write = ({ minutes, head }, words) => {
   return [textOf(head.name, minutesDocument(minutes, language), language.own)]
 }
 
-/** Streams the minutes as JSON (docs/verify.md), with the record lines that the digest covers. */
+/** Streams the minutes as JSON (docs/member/verify.md), with the record lines that the digest covers. */
 async function* data({ minutes, head, sql, read }: Found): AsyncGenerator<string> {
   const { facts, text, signature, notes } = minutes
   yield `{"format":"plenum-minutes-1","facts":${text ?? canonical(facts)}`
@@ -54,7 +54,7 @@ async function* data({ minutes, head, sql, read }: Found): AsyncGenerator<string
   yield ']}\n'
 }
 
-/** The minutes of an assembly: a page, a text, and files (docs/assembly.md). */
+/** The minutes of an assembly: a page, a text, and files (docs/chair/assembly.md). */
 export function minutesForms(signer: Signer | null): readonly DocumentForm[] {
   const form = (path: string, file: string | null, type: string, write: Write): DocumentForm => ({
     ...{ path, file, type, policy: minutesPolicy },

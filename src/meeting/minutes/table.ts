@@ -1,7 +1,7 @@
 import { byteOrderMark, plainTime, row } from '../record/table.ts'
 import type { MinutesFacts } from './facts.ts'
 
-/** The attendance as CSV (docs/record.md), with a row for each stay. */
+/** The attendance as CSV (docs/chair/record.md), with a row for each stay. */
 export const attendanceTable = ({ attendance }: MinutesFacts): string =>
   [
     byteOrderMark + row('member', 'name', 'entitled', 'came', 'left', 'proxy'),

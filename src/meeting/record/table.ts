@@ -3,7 +3,7 @@ import type { MeetingRecord } from './record.ts'
 /** Makes spreadsheet programs read the file as UTF-8. */
 export const byteOrderMark = '\uFEFF'
 
-/** Streams a record's lines as CSV (docs/record.md). */
+/** Streams a record's lines as CSV (docs/chair/record.md). */
 export async function* lineTable({ lines }: MeetingRecord): AsyncGenerator<string> {
   yield byteOrderMark + row('id', 'time', 'name', 'kind', 'text')
   for await (const page of lines())

@@ -31,7 +31,7 @@ function isBack(attendee: Attendee, { subscriber, first }: JoiningConnection): b
   return known === null || (first > 0 && nodeOf(known) !== nodeOf(subscriber))
 }
 
-/** Why somebody may not join, or null if they may (docs/protocol.md, Who may enter). */
+/** Why somebody may not join, or null if they may (docs/clients/protocol.md, Who may enter). */
 export function refusal(
   credential: Credential | null,
   meeting: Meeting | null,

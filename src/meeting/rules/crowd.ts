@@ -4,7 +4,7 @@ import type { Attendee, Meeting } from './view.ts'
 
 /**
  * The state for large meetings. In a crowd, only admins are sent each member's arrival, departure and vote;
- * otherwise the work would be quadratic in its size (docs/protocol.md, Crowds).
+ * otherwise the work would be quadratic in its size (docs/clients/protocol.md, Crowds).
  */
 export type Crowd = {
   /** Above this many attendees a meeting becomes a crowd, and stays one until it is empty. */

@@ -22,7 +22,7 @@ export type SiteState = {
 const operator = 'the operator'
 
 /**
- * The change that syncs the view with the site's tables (docs/protocol.md, Presence), or null if none is
+ * The change that syncs the view with the site's tables (docs/clients/protocol.md, Presence), or null if none is
  * needed. `site` was read after revision `asOf`, so newer local changes are kept.
  */
 export function followSite(meeting: Meeting, site: SiteState, asOf: number): Change | null {

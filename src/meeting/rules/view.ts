@@ -85,7 +85,7 @@ export const rememberedMs = 3_600_000
 /** A command's key in `Meeting.done`. */
 export const doneKey = ({ member, id }: IdempotencyKey): string => `${member} ${id}`
 
-/** Whether a command has been done before (docs/protocol.md, Acknowledged commands). */
+/** Whether a command has been done before (docs/clients/plenum-v1.md, Acknowledged commands). */
 export function isDone(meeting: Meeting, command: IdempotencyKey): boolean {
   return meeting.done.has(doneKey(command))
 }

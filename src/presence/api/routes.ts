@@ -58,7 +58,7 @@ const Send = v.object({
 })
 const Kick = v.object({ domain: Domain, ...Someone, again: v.optional(v.boolean('Invalid again'), false) })
 
-/** The HTTP API for applications (docs/presence.md). */
+/** The HTTP API for applications (docs/clients/presence.md). */
 export function apiRoutes(deps: ApiDeps): Hono {
   const app = new Hono<ApiEnv>().basePath('/presence')
   app.onError((error, c) => answerError(c, error, deps))

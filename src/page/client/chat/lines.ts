@@ -21,7 +21,7 @@ const colorOf = (user: string): string =>
 
 /**
  * Adds lines by id, without duplicates, and keeps about the last `max`. A line may arrive after others with higher ids
- * (docs/chat.md), and is then inserted in order.
+ * (docs/clients/chat.md), and is then inserted in order.
  */
 export function addLines(log: Log, lines: readonly Line[], max: number, dayOf: DayOf): Log {
   const sorted = lines.toSorted((a, b) => a.id - b.id)

@@ -48,7 +48,7 @@ type Frame = Partial<Omit<Line, 'id'>> & {
 const firstLines = 500
 /** The maximum number of lines kept on the page. */
 const maxLines = 5000
-/** The page does not reconnect after these close codes (docs/chat.md). */
+/** The page does not reconnect after these close codes (docs/clients/chat.md). */
 export const badRequestCode = 4400
 export const refusedCode = 4500
 const finalCodes = [badRequestCode, 4401, refusedCode]

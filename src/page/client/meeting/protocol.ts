@@ -1,4 +1,4 @@
-// The page's frames and commands: see plenum.v1 in docs/protocol.md.
+// The page's frames and commands: see plenum.v1 in docs/clients/protocol.md.
 
 import type {
   AssemblyCommand,

@@ -31,7 +31,7 @@ export type State = {
   connection: PresenceState
   /** Whether the server refuses pages of this origin. */
   isOriginRefused: boolean
-  /** Whether an application answers this page's actions (docs/presence.md). */
+  /** Whether an application answers this page's actions (docs/clients/presence.md). */
   hasApplication: boolean
   people: readonly Person[]
   links: readonly LinkView[]

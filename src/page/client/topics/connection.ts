@@ -1,6 +1,6 @@
 import type { Message } from './feed.ts'
 
-/** The completeness of the replay after a cursor (docs/topic.md). */
+/** The completeness of the replay after a cursor (docs/clients/topic.md). */
 export type Replay = 'live' | 'exact' | 'overlap' | 'gap'
 
 /** The reason for a disconnect. Only `lost` is retried; the others need a new token, origin or patterns. */

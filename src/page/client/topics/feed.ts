@@ -20,7 +20,7 @@ const repeatedMs = 5000
 const repeatingMs = 5000
 
 /**
- * Returns a message's key, which is the same on every node (docs/topic.md): the end of its cursor, or the whole cursor
+ * Returns a message's key, which is the same on every node (docs/clients/topic.md): the end of its cursor, or the whole cursor
  * if the broker numbers its messages.
  */
 export const keyOf = (cursor: string): string => /^n\.[^.]*\.[^.]*\.(.+)$/.exec(cursor)?.[1] ?? cursor

@@ -7,7 +7,7 @@ import { words } from './words.ts'
 
 type OwnProps = { rules: Rules; onChange: (rules: Rules) => void }
 
-/** The majorities that statutes usually require. Others need a rules file (docs/assembly.md). */
+/** The majorities that statutes usually require. Others need a rules file (docs/chair/assembly.md). */
 const majorities: readonly Pick<Majority, 'base' | 'need' | 'atLeast'>[] = [
   { base: 'decided', need: [1, 2], atLeast: false },
   { base: 'cast', need: [1, 2], atLeast: false },

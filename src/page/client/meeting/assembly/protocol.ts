@@ -1,4 +1,4 @@
-// The frames and commands of an assembly (docs/assembly-protocol.md). Frames use the server's own types.
+// The frames and commands of an assembly (docs/clients/assembly-protocol.md). Frames use the server's own types.
 
 import type {
   AssemblyData,

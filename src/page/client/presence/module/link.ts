@@ -1,7 +1,7 @@
 import type * as api from './api.ts'
 import { Channel, type Signal } from './channel.ts'
 
-/** The server's news about a link's other side (docs/presence.md). */
+/** The server's news about a link's other side (docs/clients/presence.md). */
 export type PeerNews = {
   from?: string
   init?: true

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { cursorText, parseCursor } from './cursor.ts'
-import { keyOf, type Message, messageFrame, readBody, readTopic, withoutKeys } from './message.ts'
+import { withoutKeys } from '../hub/json-text.ts'
+import { keyOf, type Message, messageFrame, readBody, readTopic } from './message.ts'
 
 const asIs = { body: 'json', strip: [] } as const
 

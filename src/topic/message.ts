@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { objectFrame } from '../edge/frame.ts'
+import { withoutKeys } from '../hub/json-text.ts'
 import type { Wire } from './reader.ts'
 import type { Verifier } from './signature.ts'
 
@@ -148,33 +149,4 @@ function encode(message: Message, wire: Wire, cursor: (message: Message) => stri
       return Buffer.concat([head, lines, endOfEvent])
     }
   }
-}
-
-/** Removes some top-level keys from a JSON object's text, and leaves everything else as it was written. */
-export function withoutKeys(json: string, keys: readonly string[]): string {
-  const kept: string[] = []
-  const begin = json.indexOf('{') + 1
-  for (let at = begin; at < json.length;) {
-    const end = memberEnd(json, at)
-    const member = json.slice(at, end)
-    const name = /^\s*("[^"\\]*(?:\\.[^"\\]*)*")/.exec(member)?.[1]
-    if (name !== undefined && !keys.includes(JSON.parse(name) as string)) kept.push(member)
-    at = end + 1
-    if (json[end] === '}') break
-  }
-  return `{${kept.join(',')}}`
-}
-
-/** Finds the comma or closing brace that ends the object member starting at `at`. */
-function memberEnd(json: string, at: number): number {
-  const signs = /"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{},]/g
-  signs.lastIndex = at
-  let depth = 0
-  for (let found = signs.exec(json); found; found = signs.exec(json)) {
-    const [sign] = found
-    if (depth === 0 && (sign === ',' || sign === '}')) return found.index
-    if (sign === '{' || sign === '[') depth++
-    else if (sign === '}' || sign === ']') depth--
-  }
-  return json.length
 }

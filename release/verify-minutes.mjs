@@ -144,7 +144,9 @@ function isCarried({ majority, roles, census, barred, election }, tally, outcome
   const hasMinimum = !majority.minimum || reaches(entitled, majority.minimum)
   if (reaches(base, majority) && hasMinimum && isAlone) return true
   const isHalf = majority.need[0] * 2 === majority.need[1] && ['decided', 'cast'].includes(majority.base)
-  const isTied = roles && isHalf && yes === no && yes > 0 && majority.tie !== 'fails' && hasMinimum
+  // Minutes of this format may also call it a tie if yes and no are equal, but less than half.
+  const isEven = outcome.tied ? yes * 2 === base || yes === no : yes * 2 === base && yes === no
+  const isTied = roles && isHalf && isEven && yes > 0 && majority.tie !== 'fails' && hasMinimum
   if (!isTied) return false
   return tiebreak ? roles[tiebreak.answer] === 'yes' : null
 }

@@ -79,11 +79,10 @@ export function outcomeLines(
     : [turnout]
   if (winner !== null) return [...sums, `Chosen: ${answers[winner]}, by ${share}`]
   if (!roles) return [...sums, `No answer has the majority: ${share}`]
-  if (tied)
-    return [
-      ...sums,
-      `Tied: ${yes} yes, ${no} no; ${majority.tie === 'lot' ? 'the lot' : 'the chair'} decides`,
-    ]
+  if (tied) {
+    const split = yes === no ? `${yes} yes, ${no} no` : `${yes} yes of ${of} votes with abstentions`
+    return [...sums, `Tied: ${split}; ${majority.tie === 'lot' ? 'the lot' : 'the chair'} decides`]
+  }
   return [...sums, `${carried ? 'Carried' : 'Not carried'}: ${share}; abstentions: ${abstain}`]
 }
 

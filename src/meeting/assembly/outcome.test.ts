@@ -75,14 +75,68 @@ test('exactly half of the votes is a tie if the rules have somebody break it, an
     outcomeOf(question({ majority: { ...half, need: [1, 2], base: 'decided' } }), [4, 4, 1]).carried,
     false,
   )
-  // When abstentions count, half of the yes and no votes is less than half.
-  const cast = outcomeOf(
-    question({ majority: { ...half, need: [1, 2], base: 'cast', tie: 'chair' } }),
-    [4, 4, 1],
-  )
-  assert.equal(cast.tied, true)
   // Nobody has voted for anything.
   assert.deepEqual(outcomeOf(question(), [0, 0, 3]).carried, false)
+})
+
+const withAbstentions = question({ majority: { base: 'cast', need: [1, 2], atLeast: false, tie: 'chair' } })
+
+test('where abstentions count, a tie is exactly half of all votes', () => {
+  const carried = (...tally: number[]) => outcomeOf(withAbstentions, tally).carried
+  assert.deepEqual([carried(1, 1, 8), carried(4, 4, 1), carried(4, 1, 5)], [false, false, false])
+  assert.deepEqual([carried(5, 5, 0), carried(5, 4, 1), carried(6, 0, 4)], [null, null, true])
+  assert.equal(
+    outcomeLines(withAbstentions, ['Yes', 'No', 'Abstain'], outcomeOf(withAbstentions, [5, 4, 1])).at(-1),
+    'Tied: 5 yes of 10 votes with abstentions; the chair decides',
+  )
+})
+
+test('equal votes below half can still be read as a tie, to check earlier minutes', () => {
+  const carried = (...tally: number[]) => outcomeOf(withAbstentions, tally, 0, 'level').carried
+  assert.deepEqual([carried(1, 1, 8), carried(5, 4, 1)], [null, false])
+})
+
+test('a further yes never hurts, a further no never helps, and one more yes carries every tie', () => {
+  const counts = [0, 1, 2, 3, 4, 5]
+  const tallies = counts.flatMap((yes) =>
+    counts.flatMap((no) => counts.map((rest) => [yes, no, rest] as const)),
+  )
+  const needs: Majority['need'][] = [
+    [1, 2],
+    [2, 3],
+    [1, 3],
+  ]
+  const minimums: Majority['minimum'][] = [undefined, { need: [1, 8], atLeast: true }]
+  const majorities = bases.flatMap((base) =>
+    needs.flatMap((need) =>
+      minimums.flatMap((minimum) =>
+        [true, false].map((atLeast): Majority => ({ base, need, atLeast, tie: 'chair', minimum })),
+      ),
+    ),
+  )
+  let ties = 0
+  for (const majority of majorities) {
+    const rank = (yes: number, no: number, abstain: number): number => {
+      const { carried } = decideMotion(
+        majority,
+        { yes, no, abstain, blank: 0 },
+        { electors: 16, entitled: 24 },
+      )
+      return [false, null, true].indexOf(carried)
+    }
+    for (const [yes, no, abstain] of tallies) {
+      const [before, about] = [rank(yes, no, abstain), JSON.stringify({ majority, yes, no, abstain })]
+      // The vote is that of somebody who had not voted, or who had abstained.
+      for (const left of [abstain, Math.max(0, abstain - 1)]) {
+        assert.ok(rank(yes + 1, no, left) >= before, about)
+        assert.ok(rank(yes, no + 1, left) <= before, about)
+      }
+      if (before !== 1) continue
+      ties++
+      assert.equal(rank(yes + 1, no, abstain), 2, about)
+    }
+  }
+  assert.ok(ties > 20, String(ties))
 })
 
 test('a minimum share of all entitled members may be required too; barred members do not count as entitled', () => {

@@ -34,10 +34,26 @@ function minimumOf(majority: Majority | null, yes: number, { entitled }: Basis):
 }
 
 /**
- * Decides a motion by its required majority. If one half is required, an even split is a tie: the chair or a
- * lot breaks it if the rules say so, and otherwise the motion fails.
+ * What is a tie. `deciding`: one more vote would carry or elect. `level`: the votes are equal, however far they are
+ * from the majority. Nothing is decided by `level`; it serves to check the outcomes of `plenum-minutes-1`.
  */
-export function decideMotion(majority: Majority, counted: Counted, basis: Basis): Decided {
+export type Ties = 'deciding' | 'level'
+
+/** Whether the votes are exactly the share of those cast that the majority has to exceed. */
+export const isOnThreshold = ({ base, need }: Majority, yes: number, of: number): boolean =>
+  (base === 'decided' || base === 'cast') && yes * need[1] === of * need[0]
+
+/**
+ * Decides a motion by its required majority. If more than half is required, exactly half is a tie: the chair or a
+ * lot breaks it if the rules say so, and otherwise the motion fails. Where abstentions count, they weigh as a no
+ * does, in a tie too: otherwise a member could help a motion by voting against it.
+ */
+export function decideMotion(
+  majority: Majority,
+  counted: Counted,
+  basis: Basis,
+  ties: Ties = 'deciding',
+): Decided {
   const { yes, no } = counted
   const { base, need, tie } = majority
   const of = baseOf(base, counted, basis)
@@ -46,7 +62,8 @@ export function decideMotion(majority: Majority, counted: Counted, basis: Basis)
   const hasMinimum = minimum?.met ?? true
   const isCarried = isEnough(yes, of, needed) && hasMinimum
   const isHalf = need[0] * 2 === need[1] && (base === 'decided' || base === 'cast')
-  const tied = !isCarried && isHalf && yes === no && yes > 0 && tie !== 'fails' && hasMinimum
+  const isEven = ties === 'level' ? yes === no : isOnThreshold(majority, yes, of)
+  const tied = !isCarried && isHalf && isEven && yes > 0 && tie !== 'fails' && hasMinimum
   return { carried: tied ? null : isCarried, tied, of, needed, minimum }
 }
 
@@ -67,11 +84,16 @@ function decideChoice(
 }
 
 /** The fields needed to decide a question. */
-export type Terms = Pick<Question, 'roles' | 'majority' | 'census'> &
+export type DecidingTerms = Pick<Question, 'roles' | 'majority' | 'census'> &
   Readonly<{ barred: { length: number }; electors: { size: number } }>
 
 /** Decides a question. `tally` holds the votes per answer, and `blank` counts a secret ballot's blank papers. */
-export function outcomeOf(question: Terms, tally: readonly number[], blank = 0): Outcome {
+export function outcomeOf(
+  question: DecidingTerms,
+  tally: readonly number[],
+  blank = 0,
+  ties: Ties = 'deciding',
+): Outcome {
   const { roles, majority, census, barred, electors } = question
   const all = tally.reduce((sum, votes) => sum + votes, 0)
   const sum = (role: string): number =>
@@ -83,7 +105,7 @@ export function outcomeOf(question: Terms, tally: readonly number[], blank = 0):
   const basis = { electors: electors.size, entitled: census.entitled - barred.length }
   const decided =
     roles && majority
-      ? { ...decideMotion(majority, counted, basis), winner: null }
+      ? { ...decideMotion(majority, counted, basis, ties), winner: null }
       : decideChoice(majority, tally, counted, basis)
   return {
     ...decided,

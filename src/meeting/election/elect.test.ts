@@ -107,6 +107,11 @@ test('1,000 elections fill the seats as a literal reading of the rule does', () 
     )
     if (!found.tied) continue
     ties++
+    // Whoever is in the lot has the majority, or would have it with one more vote.
+    for (const name of found.runOff) {
+      const further = countMarks(names, [...cast, ...papers(names, String(name))])
+      assert.ok(elect(election, majority, further, basis).elected.includes(name), about)
+    }
     // The remaining seats are filled by lot, one at a time.
     let result: ReturnType<typeof draw> = found
     while (result.tied) result = draw(election, result, random.pick(result.runOff))
@@ -140,6 +145,25 @@ test('a single winner needs more than half of the papers that name somebody; oth
     tied: true,
   })
   assert.deepEqual(elected(single, half, 2, '', ''), { elected: [], runOff: [], tied: false })
+})
+
+test('no lot is drawn between candidates who are short of the majority', () => {
+  const single = { method: 'single', seats: 1 } as const
+  const twoThirds: Majority = { ...half, need: [2, 3], atLeast: true }
+  const short: [Majority, number, string[]][] = [
+    [half, 3, ['0', '0', '1', '1', '2', '2']],
+    [twoThirds, 2, ['0', '0', '0', '1', '1', '1']],
+    [twoThirds, 2, ['0', '1']],
+    [{ ...half, base: 'cast' }, 2, ['0', '1', '', '']],
+    [{ ...half, base: 'present' }, 2, ['0', '1']],
+    [{ ...half, minimum: { need: [1, 4], atLeast: true } }, 2, ['0', '1']],
+  ]
+  for (const [majority, names, marked] of short) {
+    const runOff = Array.from({ length: names }, (_, name) => name)
+    assert.deepEqual(elected(single, majority, names, ...marked), { elected: [], runOff, tied: false })
+    // Earlier minutes have such lots.
+    assert.ok(elect(single, majority, countMarks(names, papers(names, ...marked)), basis, 'level').tied)
+  }
 })
 
 test('none of the candidates tied across the last seat is elected', () => {

@@ -1,5 +1,5 @@
 import type { Elected, Election } from '../assembly/data.ts'
-import { type Basis, decideMotion } from '../assembly/outcome.ts'
+import { type Basis, decideMotion, isOnThreshold, type Ties } from '../assembly/outcome.ts'
 import type { Majority } from '../assembly/rules.ts'
 import type { Counted } from './marks.ts'
 
@@ -17,10 +17,11 @@ export function elect(
   majority: Majority | null,
   { yes, no, papers, blank }: Counted,
   basis: Basis,
+  ties: Ties = 'deciding',
 ): Elected & { tied: boolean } {
   const decided = yes.map((votes, name) => {
     const marked = papers - blank
-    if (!majority) return { name, yes: votes, carried: votes > 0, of: marked, needed: 1 }
+    if (!majority) return { name, yes: votes, carried: votes > 0, of: marked, needed: 1, minimum: null }
     const against = method === 'each' ? (no[name] ?? 0) : marked - votes
     const counted = { yes: votes, no: against, abstain: 0, blank: papers - votes - against }
     return { name, yes: votes, ...decideMotion({ ...majority, tie: 'fails' }, counted, basis) }
@@ -34,17 +35,21 @@ export function elect(
   const best = method === 'single' && enough.length === 0 ? bestTwo(decided) : []
   // The leaders share all votes equally, so a run-off between them might end the same way.
   const isDivided = best.length > 1 && best.every((one) => one.yes * best.length === papers - blank)
+  // A lot stands in for one vote, so it cannot make up for a majority that is further away.
+  const lacksOneVote = best.every(
+    ({ yes, of, minimum }) => majority !== null && isOnThreshold(majority, yes, of) && (minimum?.met ?? true),
+  )
   return {
     elected: namesOf(elected),
     drawn: [],
     runOff: namesOf(isTied ? equal : best),
-    tied: isTied || isDivided,
+    tied: isTied || (isDivided && (lacksOneVote || ties === 'level')),
     counts: decided.map(({ yes, of, needed }, name) => ({ yes, no: no[name] ?? 0, of, needed })),
   }
 }
 
 /** Returns the top two candidates, plus any who are tied with the second. */
-function bestTwo(standings: readonly Standing[]): Standing[] {
+function bestTwo<One extends Standing>(standings: readonly One[]): One[] {
   const sorted = standings.filter(({ yes }) => yes > 0).sort(byVotes)
   const second = sorted[1]
   return second ? sorted.filter(({ yes }) => yes >= second.yes) : []

@@ -1,13 +1,18 @@
 import type { Election, Outcome } from '../assembly/data.ts'
-import type { Terms } from '../assembly/outcome.ts'
+import type { DecidingTerms, Ties } from '../assembly/outcome.ts'
 import { draw, elect } from './elect.ts'
 import type { Counted } from './marks.ts'
 
 /** Returns an election's outcome in the form common to all questions. `yes` counts the papers with a mark. */
-export function electionOutcome(question: Terms, election: Election, counted: Counted): Outcome {
+export function electionOutcome(
+  question: DecidingTerms,
+  election: Election,
+  counted: Counted,
+  ties: Ties = 'deciding',
+): Outcome {
   const { majority, census, barred, electors } = question
   const basis = { electors: electors.size, entitled: census.entitled - barred.length }
-  const { tied, ...elected } = elect(election, majority, counted, basis)
+  const { tied, ...elected } = elect(election, majority, counted, basis, ties)
   const { papers, blank } = counted
   return {
     carried: elected.elected.length === election.seats,

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { printable } from '../../edge/printable.ts'
 import type { Choice, Outcome, Rules } from '../assembly/data.ts'
-import { breakTie, outcomeOf, withUnread } from '../assembly/outcome.ts'
+import { breakTie, outcomeOf, type Ties, withUnread } from '../assembly/outcome.ts'
 import { countMarks } from '../election/marks.ts'
 import { drawFor, electionOutcome } from '../election/outcome.ts'
 import { markWithheld, shownOf, shownOutcome } from '../election/withheld.ts'
@@ -147,12 +147,16 @@ function recomputed(
   decision: Exclude<MinutesPoll['decision'], undefined>,
   { electors: size, blank, unread = 0, tiebreak, election: elected }: Outcome,
   { tally, secret, rules }: { rules: Rules; tally: Outcome['tally']; secret: readonly (Choice | null)[] },
+  ties: Ties,
 ): Outcome {
   const { election } = decision
   const terms = { ...decision, electors: { size } }
   if (election) {
     const papers = votes?.map(({ answer }) => answer) ?? secret
-    const decided = withUnread(electionOutcome(terms, election, countMarks(answers.length, papers)), unread)
+    const decided = withUnread(
+      electionOutcome(terms, election, countMarks(answers.length, papers), ties),
+      unread,
+    )
     return (elected?.drawn ?? []).reduce(
       (so, name) => (so.election?.runOff.includes(name) ? drawFor(so, election, name) : so),
       shownOutcome(markWithheld(decided, rules)),
@@ -163,6 +167,7 @@ function recomputed(
       terms,
       tally.map((votes) => votes ?? 0),
       blank,
+      ties,
     ),
     unread,
   )
@@ -182,7 +187,9 @@ function checkVotes(poll: MinutesPoll, secret: readonly (Choice | null)[], rules
     return [{ check, ok: false, text: `${asked}: the numbers are not those of the votes` }]
   const { outcome } = decision ?? {}
   if (!decision || !outcome) return [{ check, ok: true, text: `${asked}: counted` }]
-  if (canonical(recomputed(poll, decision, outcome, { tally, secret, rules })) !== canonical(outcome))
+  const isRightBy = (ties: Ties): boolean =>
+    canonical(recomputed(poll, decision, outcome, { tally, secret, rules }, ties)) === canonical(outcome)
+  if (!isRightBy('deciding') && !isRightBy('level'))
     return [{ check, ok: false, text: `${asked}: the result is not that of the votes and the rule` }]
   const result = outcome.carried === null ? 'tied' : outcome.carried ? 'carried' : 'not carried'
   return [{ check, ok: true, text: `${asked}: counted, and ${result} by its rule` }]

@@ -92,6 +92,8 @@ const ofAssembly = [
   `Not carried: ${by}those present or represented; abstentions: 3`,
   'Tied: 15 yes, 15 no; the chair decides',
   'Tied: 15 yes, 15 no; the lot decides',
+  'Tied: 15 yes of 30 votes with abstentions; the chair decides',
+  'Tied: 15 yes of 30 votes with abstentions; the lot decides',
   'Ada decided the tie as the chair: Yes',
   'Ada decided the tie by lot: No',
   'Chosen: Tea, with the most votes',

@@ -184,6 +184,16 @@ export const assemblyLines: Translations = {
     fr: 'Égalité : # pour, # contre ; le sort décide',
     sv: 'Lika röstetal: # ja, # nej; lotten avgör',
   },
+  'Tied: # yes of # votes with abstentions; the chair decides': {
+    de: 'Stimmengleichheit: # Ja von # Stimmen mit Enthaltungen; die Leitung entscheidet',
+    fr: 'Égalité : # pour sur # voix, abstentions comprises ; la présidence décide',
+    sv: 'Lika röstetal: # ja av # röster med nedlagda; ordföranden avgör',
+  },
+  'Tied: # yes of # votes with abstentions; the lot decides': {
+    de: 'Stimmengleichheit: # Ja von # Stimmen mit Enthaltungen; das Los entscheidet',
+    fr: 'Égalité : # pour sur # voix, abstentions comprises ; le sort décide',
+    sv: 'Lika röstetal: # ja av # röster med nedlagda; lotten avgör',
+  },
   '{} decided the tie as the chair: {}': {
     de: '{} hat bei Stimmengleichheit entschieden: {}',
     fr: '{} a départagé les voix : {}',

@@ -23,7 +23,7 @@ test('a rule is stated in plain words before anybody votes', () => {
   assert.deepEqual(
     in4((texts) => ruleSentence({ ...motion, roles, majority: usual }, texts)),
     [
-      '“Yes” needs more than half of all votes, abstentions included. If yes and no are equal, the chair decides.',
+      '“Yes” needs more than half of all votes, abstentions included. In a tie, the chair decides.',
       '„Yes“ braucht mehr als die Hälfte aller Stimmen samt Enthaltungen. Bei Gleichstand entscheidet die Leitung.',
       '« Yes » l’emporte avec plus de la moitié de toutes les voix, abstentions comprises. En cas d’égalité, la présidence décide.',
       '”Yes” kräver mer än hälften av alla röster, nedlagda medräknade. Vid lika röstetal avgör ordföranden.',

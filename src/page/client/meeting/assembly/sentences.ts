@@ -20,6 +20,10 @@ export const hereOf = (
   { quorum }: Pick<Rules, 'quorum'>,
 ): number => (quorum?.represented === false ? present : present + represented)
 
+/** Only a majority of more than half of the votes cast can end in a tie. */
+const canTie = ({ need, atLeast, base }: Majority): boolean =>
+  need[0] * 2 === need[1] && !atLeast && (base === 'decided' || base === 'cast')
+
 /** Explains a question's decision rule to voters. */
 export function ruleSentence(
   { kind, roles, majority, answers }: Pick<QuestionRules, 'kind' | 'roles' | 'majority'> & Answers,
@@ -32,8 +36,7 @@ export function ruleSentence(
   return [
     kind === 'choice' || yes === undefined ? texts.oneNeeds(share) : texts.needs(yes, share),
     ...(minimum ? [texts.besides(shareOf({ ...minimum, base: 'entitled' }, texts))] : []),
-    // A tie matters only if the threshold is one half.
-    ...(kind === 'motion' && majority.need[0] * 2 === majority.need[1] ? [texts.ties[tie]] : []),
+    ...(kind === 'motion' && canTie(majority) ? [texts.ties[tie]] : []),
   ]
     .filter((sentence) => sentence !== '')
     .join(' ')
@@ -45,15 +48,16 @@ export function outcomeSentence(
   outcome: Outcome,
   texts: AssemblyTexts,
 ): string {
-  const { carried, tally, yes, of, base, needed, tiebreak, minimum } = outcome
+  const { carried, tally, yes, no, of, base, needed, tiebreak, minimum } = outcome
   const verdict = verdictOf(kind, outcome, answers, texts)
   if (tiebreak) {
     const answer = answers[tiebreak.answer] ?? ''
     return `${verdict}. ${tiebreak.by === 'lot' ? texts.drawn(answer) : texts.decidedBy(tiebreak.name, answer)}`
   }
-  if (carried === null) return `${verdict}: ${texts.equal(yes)}. ${texts.decides[majority?.tie ?? 'chair']}`
   if (of === 0) return `${verdict}: ${texts.nobodyVoted}.`
   const sum = texts.sum(yes, of, texts.base[named(kind, base)], cut(yes, of, texts))
+  if (carried === null)
+    return `${verdict}: ${yes === no ? texts.equal(yes) : sum}. ${texts.decides[majority?.tie ?? 'chair']}`
   const besides = minimum ? `, ${texts.andOfAll(minimum.needed)}` : ''
   const counted = base ? `${sum}; ${texts.wereNeeded(needed)}${besides}` : sum
   if (kind === 'motion' || carried) return `${verdict}: ${counted}.`

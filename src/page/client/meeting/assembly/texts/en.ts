@@ -127,8 +127,8 @@ export const en = {
   mostWins: 'The answer with the most votes wins.',
   oneNeeds: (share: string) => `An answer needs ${share}.`,
   ties: {
-    chair: 'If yes and no are equal, the chair decides.',
-    lot: 'If they are equal, lots are drawn.',
+    chair: 'In a tie, the chair decides.',
+    lot: 'In a tie, lots are drawn.',
     fails: '',
   },
   modes: {

@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process'
+import { randomInt } from 'node:crypto'
 import { mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
@@ -41,6 +42,10 @@ const playedOnDeno = (
   'amqp mqtt nats redis zmq'
 ).split(' ')
 
+/** With --all, these files also run with the server on the Node that PLENUM_NEWEST_NODE names. */
+const playedOnNewest = 'doors guards refused-requests conformance'.split(' ')
+const newestNode = process.env['PLENUM_NEWEST_NODE']
+
 /**
  * These slow files start early, longest first, so that none runs alone at the end. Shared unit-test processes start
  * before them.
@@ -71,7 +76,7 @@ const idleLookMs = 500
 const enoughIdle = 0.1
 
 // --prepare checks and builds first; `npm test` passes it. Arguments: [--prepare] [--quick | --all] [--runtime
-// node|deno] [--long] [--pictures] [--concurrency N] [part of a test file's path ...]
+// node|deno|newest] [--long] [--seed N] [--pictures] [--concurrency N] [part of a test file's path ...]
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
 const options = readArguments()
 const jobs = await listJobs()
@@ -123,6 +128,7 @@ Object.assign(process.env, {
   PLENUM_TEST_SLOWNESS_FILE: slownessFile,
   PLENUM_TEST_PRISTINE: pristine,
   PLENUM_LONG: options.long ? '1' : '',
+  ...(options.seed !== undefined && { PLENUM_SEED: options.seed }),
   PLENUM_QUICK: options.quick ? '1' : '',
   PLENUM_PICTURES: options.pictures ? '1' : '',
 })
@@ -153,6 +159,7 @@ try {
 }
 if (!(await checked)) process.exit(1)
 for (const line of tally.report()) console.log(line)
+if (options.seed !== undefined) console.log(`to repeat: --seed ${options.seed}`)
 const idlePercent = Math.round(idleInAll() * 100)
 console.log(
   `in ${(performance.now() / 60_000).toFixed(1)} minutes, in which the cores were idle for ${idlePercent} %`,
@@ -160,12 +167,17 @@ console.log(
 if (interruption.signal.aborted) console.error('interrupted')
 process.exit(tally.failed > 0 || interruption.signal.aborted ? 1 : 0)
 
+/** What the server runs on. `newest` is a Node other than the one that runs the tests. */
+type Host = Runtime | 'newest'
+
 type Options = {
   prepare: boolean
   quick: boolean
   all: boolean
-  runtimes: Runtime[]
+  runtimes: Host[]
   long: boolean
+  /** Replaces the fixed seed of randomized tests. */
+  seed: string | undefined
   /** Whether to take screenshots of pages during the tests, for people to review. */
   pictures: boolean
   /** The minimum and maximum number of files that run concurrently. */
@@ -182,20 +194,23 @@ function readArguments(): Options {
       all: { type: 'boolean', default: false },
       runtime: { type: 'string' },
       long: { type: 'boolean', default: false },
+      seed: { type: 'string' },
       pictures: { type: 'boolean', default: false },
       concurrency: { type: 'string' },
     },
   })
   const { prepare, quick, all, long, pictures } = values
-  const runtimes = (['node', 'deno'] as const).filter((name) => (values.runtime ?? name) === name)
-  if (runtimes.length === 0) throw new Error('--runtime takes node or deno')
+  const runtimes = (['node', 'deno', 'newest'] as const).filter((name) => (values.runtime ?? name) === name)
+  if (runtimes.length === 0) throw new Error('--runtime takes node, deno or newest')
+  const seed = values.seed ?? (long ? String(randomInt(2 ** 31)) : undefined)
+  if (seed !== undefined && !/^\d+$/.test(seed)) throw new Error('--seed takes a number')
   let concurrency = { min: 3, max: 6 }
   if (values.concurrency !== undefined) {
     const given = Number(values.concurrency)
     if (!Number.isInteger(given) || given < 1) throw new Error('--concurrency takes a number')
     concurrency = { min: given, max: given }
   }
-  return { prepare, quick, all, runtimes, long, pictures, concurrency, patterns: positionals }
+  return { prepare, quick, all, runtimes, long, seed, pictures, concurrency, patterns: positionals }
 }
 
 /** Resolves to whether the code passes the check that was asked for. */
@@ -205,7 +220,7 @@ async function check(): Promise<boolean> {
 }
 
 /** The work of one process: one file, or several that can share a process. */
-type Job = { name: string; files: string[]; runtime: Runtime }
+type Job = { name: string; files: string[]; runtime: Host }
 
 /** Returns the jobs in starting order. */
 async function listJobs(): Promise<Job[]> {
@@ -235,12 +250,16 @@ async function listJobs(): Promise<Job[]> {
   return jobs.toSorted((a, b) => place(a) - place(b))
 }
 
-function isPlayedOn(runtime: Runtime, file: string): boolean {
-  const { all, patterns } = options
+function isPlayedOn(runtime: Host, file: string): boolean {
+  const { all, patterns, runtimes } = options
+  const name = basename(file, '.test.ts')
+  if (runtime === 'newest') {
+    const isAskedFor = runtimes.length === 1
+    return playedOnNewest.includes(name) ? all || isAskedFor : isAskedFor && patterns.length > 0
+  }
   // Faults affect the server in the same way on both runtimes.
   if (runtime === 'deno' && file.startsWith(join('test', 'faults', '/'))) return false
   if (patterns.length > 0) return true
-  const name = basename(file, '.test.ts')
   const isLeftOut = onlyWithAll.some((folder) => file.startsWith(folder)) || alsoOnlyWithAll.includes(file)
   if (!all && isLeftOut && !pagesAlways.includes(name)) return false
   if (runtime === 'node') return true
@@ -272,6 +291,7 @@ async function runJobs(): Promise<void> {
   console.log(
     `\n${files} test files${long ? ' in their long form' : ''}, ${onDeno} of them with a server on Deno`,
   )
+  if (options.seed !== undefined) console.log(`seed ${options.seed}`)
   const idle = idleMeter()
   const running = new Set<Promise<void>>()
   const waiting = [...jobs]
@@ -291,7 +311,9 @@ async function runJobs(): Promise<void> {
 async function runJob(job: Job): Promise<void> {
   const { name, runtime } = job
   const begun = performance.now()
-  const what = `server on ${runtime}`
+  const what = `server on ${runtime === 'newest' ? 'the newest Node' : runtime}`
+  if (runtime === 'newest' && !newestNode)
+    return tally.skip(`${name}, ${what}`, 'PLENUM_NEWEST_NODE is not set')
   const interrupted = new AbortController()
   const interrupt = (): void => interrupted.abort()
   interruption.signal.addEventListener('abort', interrupt)
@@ -318,8 +340,9 @@ async function runJob(job: Job): Promise<void> {
   interruption.signal.removeEventListener('abort', interrupt)
   // A killed process reports no CPU time.
   const cpu = Number(await readFile(cpuFile, 'utf8').catch(() => 0))
-  tally.took(name, what, (performance.now() - begun) / 1000, cpu)
-  process.stdout.write(`\n${name}, ${what}\n${text}`)
+  const seconds = (performance.now() - begun) / 1000
+  tally.took(name, what, seconds, cpu)
+  process.stdout.write(`\n${name}, ${what}: ${seconds.toFixed(1)} s, ${cpu.toFixed(1)} s of a core\n${text}`)
 }
 
 /** The runtime is set inside the process, because jobs for the other runtime start concurrently. */

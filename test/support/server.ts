@@ -281,11 +281,17 @@ export function currentRuntime(): Runtime {
   return process.env['PLENUM_RUNTIME'] === 'deno' ? 'deno' : 'node'
 }
 
+/** The Node that runs the server: with `--runtime newest` it is not the one that runs the tests. */
+export function nodeBinary(): string {
+  const { PLENUM_RUNTIME, PLENUM_NEWEST_NODE } = process.env
+  return (PLENUM_RUNTIME === 'newest' && PLENUM_NEWEST_NODE) || process.execPath
+}
+
 function launch(args: string[], options: LaunchOptions): ChildProcess {
   const { bundle = builtBundle, passedSockets = [], passedNames, descriptors } = options
   const isDeno = (options.runtime ?? currentRuntime()) === 'deno'
   const command = [
-    ...(isDeno ? [denoBinary, 'run', '--quiet', '--no-prompt', '--no-config'] : [process.execPath]),
+    ...(isDeno ? [denoBinary, 'run', '--quiet', '--no-prompt', '--no-config'] : [nodeBinary()]),
     ...(options.runtimeFlags ?? (isDeno ? denoPermissions : [])),
     bundle,
     ...args,

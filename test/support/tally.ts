@@ -21,10 +21,8 @@ export class Tally {
     if (type !== 'test:pass' && type !== 'test:fail') return
     const { name, skip, todo, details } = data as Ended
     const isSuite = details.type === 'suite'
-    if (skip !== undefined) {
-      const reason = typeof skip === 'string' ? skip : 'no reason is given'
-      this.#skipped.set(reason, [...(this.#skipped.get(reason) ?? []), name])
-    } else if (type === 'test:fail' && !todo) {
+    if (skip !== undefined) this.skip(name, typeof skip === 'string' ? skip : 'no reason is given')
+    else if (type === 'test:fail' && !todo) {
       // A suite fails whenever its tests do, so it counts only if the suite itself failed.
       const cause = (details as EventData.TestFail['details']).error as Error & { failureType?: string }
       if (isSuite && cause.failureType === 'subtestsFailed') return
@@ -34,6 +32,10 @@ export class Tally {
       const named = place.endsWith('.test.ts') ? relative('', place) : file
       this.#failures.push(`${named}, ${what}: ${name}\n${reasonOf(cause)}`)
     } else if (!isSuite) this.passed++
+  }
+
+  skip(name: string, reason: string): void {
+    this.#skipped.set(reason, [...(this.#skipped.get(reason) ?? []), name])
   }
 
   /** Records a file's wall time and its CPU time, including child processes. */

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import * as fc from 'fast-check'
 import { readServerFrames } from '../../test/support/raw-connection.ts'
 import { appendMessage, cut, hex, initMessage, setKeyMessage } from '../../test/support/document-client.ts'
 import { Fragmenter, frameMessage, Reassembler } from './fragments.ts'
 import { parseInit } from './protocol.ts'
+import { fc } from '../../test/support/fast-check.ts'
 
 const megabyte = 1024 * 1024
 

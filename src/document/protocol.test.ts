@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import * as fc from 'fast-check'
 import { casesOf } from '../../test/support/long-form.ts'
 import { hex, initMessage, setKeyMessage, parseServerMessage } from '../../test/support/document-client.ts'
 import {
@@ -17,6 +16,7 @@ import {
   parseInitHead,
   setKeyAnswer,
 } from './protocol.ts'
+import { fc } from '../../test/support/fast-check.ts'
 
 const bytes = fc.uint8Array({ maxLength: 300 }).map((array) => Buffer.from(array))
 

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import * as fc from 'fast-check'
 import type { Permissions } from './draft.ts'
 import { type Command, fault, type Key, type SetKey, type TooLong, types } from './protocol.ts'
 import {
@@ -14,6 +13,7 @@ import {
   tooLargeFault,
 } from './rules.ts'
 import { apply, type Fact, type View, viewOf } from './view.ts'
+import { fc } from '../../test/support/fast-check.ts'
 
 const [ann, bob] = [1, 2]
 const writer: Permissions = { read: true, write: true, admin: false }

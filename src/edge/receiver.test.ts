@@ -6,6 +6,9 @@ import { test } from 'node:test'
 import { WebSocketServer } from 'ws'
 import { clientFrame, opcodes, openRaw, upgradeRequest } from '../../test/support/raw-connection.ts'
 import { receiverOf, takeInParts } from './receiver.ts'
+import { Random, seed } from '../../test/support/random.ts'
+
+const random = new Random(seed)
 
 test('long frames and fragments arrive in parts, one per turn; whole frames, pings and their order are unaffected', async (t) => {
   const server = new WebSocketServer({ port: 0, host: '127.0.0.1' })
@@ -54,7 +57,7 @@ test('long frames and fragments arrive in parts, one per turn; whole frames, pin
   ])
   // Random segment sizes split frames at every kind of boundary.
   for (let at = 0; at < stream.length;) {
-    const end = at + 1 + (randomBytes(3).readUIntBE(0, 3) % (at < 60_000 ? 20_000 : 150))
+    const end = at + 1 + random.below(at < 60_000 ? 20_000 : 150)
     client.write(stream.subarray(at, end))
     if (at % 7 === 0) await new Promise((resolve) => setImmediate(resolve))
     at = end

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import * as fc from 'fast-check'
 import { casesOf } from '../../test/support/long-form.ts'
 import { ada, away, bob, eve, meetingOf, teaPoll } from '../../test/support/view.ts'
 import { isRejection, reject } from '../hub/rejection.ts'
@@ -26,6 +25,7 @@ import {
   welcomeFrame,
 } from './protocol.ts'
 import type { Meeting } from './rules/view.ts'
+import { fc } from '../../test/support/fast-check.ts'
 
 /** An unmasked text frame in one piece (RFC 6455, 5.2) of less than 64 KiB. */
 function textFrame(text: string): Buffer {

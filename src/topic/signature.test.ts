@@ -4,10 +4,10 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import * as fc from 'fast-check'
 import { casesOf } from '../../test/support/long-form.ts'
 import { pythonJson } from './python-json.ts'
 import { fedmsgVerifier } from './signature.ts'
+import { fc } from '../../test/support/fast-check.ts'
 
 test('JSON text is written the way Python writes it', () => {
   const json = String.raw` { "b" : [ 1.500 , -0, 1E5,{},[ ] , null,"\/\u00E4ä\n\u0001\u007f🎉\"" ],"a":{"signature":true},"signature":"x","\u0061b":1}`

@@ -17,7 +17,7 @@ import {
 import type { Database } from '../support/database.ts'
 import { isLong } from '../support/long-form.ts'
 import { hasNginx, startNginx } from '../support/nginx.ts'
-import { Random } from '../support/random.ts'
+import { Random, seed } from '../support/random.ts'
 import { currentRuntime, runPlenum, startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
@@ -168,7 +168,6 @@ suite('a rehearsal', { concurrency: 3 }, () => {
 
   test('cleans up when interrupted; the leftovers of a killed rehearsal are removed later', async (t) => {
     const { db, role, flags, databases } = await openPlace(t)
-    const seed = Math.floor(Math.random() * 2 ** 32)
     const random = new Random(seed)
     const begin = async (): Promise<Plenum> => {
       const begun = await startPlenum({

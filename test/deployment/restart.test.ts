@@ -15,6 +15,7 @@ import type { StockPage } from '../support/stock-page.ts'
 import { meetingStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
 import { scaledTimeout, slowness } from '../support/timeouts.ts'
+import { Random, seed } from '../support/random.ts'
 
 const newPoll = { type: 'newpoll', question: 'Shall we?', answers: ['yes', 'no'], minutes: 5 }
 const open = { state: 1, allowrejoin: true } as const
@@ -56,13 +57,14 @@ function talk(speakers: StockPage[]): () => void {
   const said = speakers.map(() => 0)
   const heard = (page: StockPage, index: number) =>
     page.lines.filter(({ message }) => message.startsWith(`${index} says`)).length
+  const random = new Random(seed)
   const timer = setInterval(() => {
     for (const [index, page] of speakers.entries()) {
       if (page.state !== 'open') said[index] = heard(page, index) // do not wait for lines lost in transit
       else if ((said[index] ?? 0) < heard(page, index) + 10) {
         said[index] = (said[index] ?? 0) + 1
-        page.say(`${index} says ${Math.random()}`)
-        if (page.poll) page.vote(Number(Math.random() < 0.5))
+        page.say(`${index} says ${random.fraction()}`)
+        if (page.poll) page.vote(random.below(2))
       }
     }
   }, 2)

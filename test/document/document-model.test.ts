@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
-import { createHash, randomBytes, randomInt } from 'node:crypto'
+import { createHash, randomBytes } from 'node:crypto'
 import { after, suite, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { createDatabase } from '../support/database.ts'
 import { factsAsJson } from '../support/facts-as-json.ts'
-import { Random } from '../support/random.ts'
+import { Random, seed } from '../support/random.ts'
 import { manage } from '../support/manage.ts'
 import { startPlenum } from '../support/server.ts'
 import { SketchClient } from '../support/sketch-client.ts'
@@ -27,10 +27,7 @@ async function dump(documentID: string, from = plenum): Promise<Buffer> {
 }
 
 suite('against a model', () => {
-  const seed = Number(process.env['PLENUM_MODEL_SEED'] ?? randomInt(2 ** 31))
-
   test('clients of both versions that append, set keys, broadcast and reconnect all end up with the same state', async (t) => {
-    t.diagnostic(`to repeat: PLENUM_MODEL_SEED=${seed}`)
     const random = new Random(seed)
     const id = newId()
     const database = await createDatabase()

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { randomInt } from 'node:crypto'
 import { test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { ResendingMembers } from '../support/resending-members.ts'
@@ -7,15 +6,13 @@ import { faultsOf } from '../support/history.ts'
 import { isLong } from '../support/long-form.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
-import { Random } from '../support/random.ts'
+import { Random, seed } from '../support/random.ts'
 import type { Plenum } from '../support/server.ts'
 
-const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 const kills = isLong ? 200 : 20
 const memberCount = 5
 
 test(`kill -9 ${kills} times, and lost database sessions: a command that is resent until it is answered is executed once`, async (t) => {
-  t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const random = new Random(seed)
   const fixture = await openServerFixture(t, { grace: 60 })
   const { sql } = fixture.db

@@ -1,17 +1,15 @@
 import assert from 'node:assert/strict'
-import { randomInt } from 'node:crypto'
 import { test } from 'node:test'
 import { checkMinutes } from '../../src/meeting/minutes/verify.ts'
 import { enroll, houseRules } from '../support/assembly.ts'
 import { KilledServer } from '../support/killed-server.ts'
 import { isLong } from '../support/long-form.ts'
 import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
-import { Random } from '../support/random.ts'
+import { Random, seed } from '../support/random.ts'
 import { Resender } from '../support/resender.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { until } from '../support/until.ts'
 
-const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 const kills = isLong ? 100 : 6
 const members = 5
 const maxLifeMs = 1500
@@ -77,7 +75,6 @@ class Evening {
 }
 
 test(`kill -9 ${kills} times during agenda, floor, elections and sealing: everything acknowledged is stored once, and the minutes verify`, async (t) => {
-  t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const fixture = await openServerFixture(t, { grace: 600 })
   const { sql } = fixture.db
   const first = await fixture.start()

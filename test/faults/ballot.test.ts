@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { randomInt } from 'node:crypto'
 import { test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Checker } from '../../src/meeting/ballot/check.ts'
@@ -9,13 +8,12 @@ import { enroll } from '../support/assembly.ts'
 import { KilledServer } from '../support/killed-server.ts'
 import { isLong } from '../support/long-form.ts'
 import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
-import { Random } from '../support/random.ts'
+import { Random, seed } from '../support/random.ts'
 import { Resender } from '../support/resender.ts'
 import { checkerOf, makePaper, post, secretMotion, secretRules } from '../support/secret-vote.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { until } from '../support/until.ts'
 
-const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 const kills = Number(process.env['PLENUM_FAULT_KILLS'] ?? (isLong ? 100 : 4))
 const present = 40
 const holders = 10
@@ -152,7 +150,6 @@ class SecretVoters {
 }
 
 test(`kill -9 ${kills} times during secret votes of ${present} members who hold ${holders} extra votes: each stamped ballot is counted once, and nothing else is`, async (t) => {
-  t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const fixture = await openServerFixture(t, { grace: 600 })
   const { sql } = fixture.db
   const first = await fixture.start()

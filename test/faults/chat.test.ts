@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { spawn, spawnSync } from 'node:child_process'
-import { randomInt } from 'node:crypto'
 import { once } from 'node:events'
 import { test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -11,11 +10,9 @@ import { invite } from '../support/chat-client.ts'
 import { isLong } from '../support/long-form.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import type { ServerFixture } from '../support/server-fixture.ts'
-import { Random } from '../support/random.ts'
+import { Random, seed } from '../support/random.ts'
 import type { Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
-
-const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 
 const clientsEach = 50
 const rooms = [0, 1, 2]
@@ -118,7 +115,6 @@ function openApplication(fixture: ServerFixture): {
 }
 
 test(`two processes and an application on one database, ${clientsEach} clients on each, kills and lost LISTENs: every line is posted once, and reaches every client once and in order`, async (t) => {
-  t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const random = new Random(seed)
   const fixture = await openServerFixture(t, { flags: ['-chat', '-rate', '0'] })
   const { sql } = fixture.db

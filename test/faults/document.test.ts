@@ -1,24 +1,22 @@
 import assert from 'node:assert/strict'
-import { randomBytes, randomInt } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import { test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { isLong } from '../support/long-form.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { manage, type ManageAnswer } from '../support/manage.ts'
-import { Random } from '../support/random.ts'
+import { Random, seed } from '../support/random.ts'
 import type { Plenum } from '../support/server.ts'
 import { SketchClient } from '../support/sketch-client.ts'
 import { until } from '../support/until.ts'
 import { appendMessage, initMessage, DocumentClient } from '../support/document-client.ts'
 
-const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 const credentials = { user: 'app', password: 'secret of the app' }
 const flags = ['-document', '-document-user', 'app', '-document-password', 'secret of the app']
 const databaseIsAway = 'The database does not answer'
 const newId = (): string => randomBytes(9).toString('base64url')
 
 test('kills, stops and lost database connections while people write: all clients have the same document, with everything that was acknowledged', async (t) => {
-  t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const random = new Random(seed)
   const fixture = await openServerFixture(t, { flags })
   let server = await fixture.start()

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { randomInt } from 'node:crypto'
 import { test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { isLong } from '../support/long-form.ts'
@@ -7,10 +6,8 @@ import { ScriptedMeeting } from '../support/scripted-meeting.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture, openPages } from '../support/server-fixture.ts'
 import { slowness } from '../support/timeouts.ts'
-import { Random } from '../support/random.ts'
+import { Random, seed } from '../support/random.ts'
 import type { Plenum } from '../support/server.ts'
-
-const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 
 const kills = isLong ? 200 : 10
 const members = 6
@@ -20,7 +17,6 @@ const maxLifeMs = isLong ? 3000 : 700
 const maxStartMs = 400
 
 test(`kill -9 ${kills} times at random moments: nothing that was announced is lost, duplicated or out of order, and polls continue`, async (t) => {
-  t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const random = new Random(seed)
   const fixture = await openServerFixture(t, { grace: graceSeconds })
   const { sql } = fixture.db

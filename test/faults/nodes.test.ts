@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { randomInt } from 'node:crypto'
 import { test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { ResendingMembers } from '../support/resending-members.ts'
@@ -8,11 +7,10 @@ import { faultsOf } from '../support/history.ts'
 import { isLong } from '../support/long-form.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { hasNetworks } from '../support/network.ts'
-import { Random } from '../support/random.ts'
+import { Random, seed } from '../support/random.ts'
 import { ScriptedMeeting } from '../support/scripted-meeting.ts'
 import { openPages } from '../support/server-fixture.ts'
 
-const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 const rounds = isLong ? 100 : 3
 /** In the long form the other nodes occasionally give up on a node, which takes 10 s. */
 const maxMs = isLong ? 14_000 : 1500
@@ -22,7 +20,6 @@ const graceSeconds = 120
 const paceMs = 40
 
 test(`${rounds} faults hit three nodes, their bus or their database: there is one record, and nothing is lost or duplicated`, async (t) => {
-  t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const random = new Random(seed)
   const faulty = await FaultyNodes.open(t, ['node', 'deno', 'node'], random, { grace: graceSeconds })
   t.diagnostic(`the bus: ${faulty.bus}`)

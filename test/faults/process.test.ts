@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { randomInt } from 'node:crypto'
 import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -17,15 +16,13 @@ import { holdTransaction } from '../support/held-transaction.ts'
 import { openServerFixture, openPages } from '../support/server-fixture.ts'
 import type { ServerFixture } from '../support/server-fixture.ts'
 import type { Member } from '../support/meeting-client.ts'
-import { Random } from '../support/random.ts'
+import { Random, seed } from '../support/random.ts'
 import type { Plenum } from '../support/server.ts'
 import { serverStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
 import { openRaw } from '../support/raw-connection.ts'
 import type { RawConnection } from '../support/raw-connection.ts'
 import { scaledTimeout } from '../support/timeouts.ts'
-
-const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 
 const open = { state: 1, allowrejoin: true } as const
 const unavailable = 'The meeting database is not available, please try again'
@@ -41,7 +38,6 @@ interface Talk {
 }
 
 async function beginTalk(t: TestContext, fixture: ServerFixture, plenum: Plenum, paceMs = 5): Promise<Talk> {
-  t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const meeting = await createMeetingFixture(fixture.db.sql, plenum, 5, open)
   const pages = await openPages(t, meeting, plenum, [0, 1, 2, 3], 200)
   const script = new ScriptedMeeting(fixture.db.sql, meeting, pages, { random: new Random(seed), paceMs })

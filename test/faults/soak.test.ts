@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { randomInt } from 'node:crypto'
 import { readdir } from 'node:fs/promises'
 import { test } from 'node:test'
 import type { TestContext } from 'node:test'
@@ -16,13 +15,12 @@ import { hostileFrames, hostileRequest } from '../support/hostile.ts'
 import { openServerFixture, openPages } from '../support/server-fixture.ts'
 import { join } from '../support/meeting-client.ts'
 import { StockPage } from '../support/stock-page.ts'
-import { Random } from '../support/random.ts'
+import { Random, seed } from '../support/random.ts'
 import type { Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 import { clientFrame, opcodes, openRaw, openRawWebSocket } from '../support/raw-connection.ts'
 import { scaledTimeout } from '../support/timeouts.ts'
 
-const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? randomInt(2 ** 31))
 const seconds = Number(process.env['PLENUM_SOAK_SECONDS'] ?? (isLong ? 1800 : 30))
 
 const speakers = [0, 1, 2, 3, 4]
@@ -237,7 +235,6 @@ async function settle(scene: Scene, profileListen: string, quiet: Record<string,
 }
 
 test(`all activities run concurrently for ${seconds} s: nobody misses anything, and nothing leaks`, async (t) => {
-  t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const profileListen = `127.0.0.1:${await freePort()}`
   const fixture = await openServerFixture(t, {
     grace: graceSeconds,

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { randomInt } from 'node:crypto'
 import { after, suite, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { newKey } from '../../src/meeting/rehearsal/association.ts'
@@ -23,6 +22,9 @@ import { startPlenum } from '../support/server.ts'
 import { meetingStatus, serverStatus } from '../support/status.ts'
 import { clientFrame, upgradeRequest } from '../support/raw-connection.ts'
 import { scaledTimeout, slowness } from '../support/timeouts.ts'
+import { Random, seed } from '../support/random.ts'
+
+const random = new Random(seed)
 
 const origin = 'https://www.domain.example'
 const notAllowed = 'You are not allowed to enter this meeting'
@@ -791,7 +793,7 @@ suite('guessing', () => {
     const irc = await inMeeting(1, { meetingtype: 0 })
     const empty = await inMeeting(1)
     return {
-      'no meeting': () => `/ws/meeting/${randomInt(1e6, 2e9)}/${guess()}/0`,
+      'no meeting': () => `/ws/meeting/${1e6 + random.below(1e9)}/${guess()}/0`,
       'no key': () => `/ws/meeting/${live.id}/${guess()}/0`,
       'no key, nobody there': () => `/ws/meeting/${empty.id}/${guess()}/0`,
       'IRC meeting': () => pathOf(irc),
@@ -814,7 +816,7 @@ suite('guessing', () => {
     const took = new Map(kinds.map(([kind]): [string, number[]] => [kind, []]))
     const rounds = isLong ? 150 : 50
     for (let round = -20; round < rounds; round++)
-      for (const [kind, path] of kinds.toSorted(() => randomInt(3) - 1)) {
+      for (const [kind, path] of kinds.toSorted(() => random.below(3) - 1)) {
         const request = path()
         const began = performance.now()
         await ask(request)
@@ -845,7 +847,7 @@ suite('guessing', () => {
       let left = count
       const guesser = async (): Promise<void> => {
         while (left-- > 0) {
-          const id = left % 2 ? meeting.id : randomInt(1e6, 2e9)
+          const id = left % 2 ? meeting.id : 1e6 + random.below(1e9)
           assert.match(await ask(`/ws/meeting/${id}/${guess()}/0`), new RegExp(notAllowed))
         }
       }

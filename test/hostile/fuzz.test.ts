@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { randomInt } from 'node:crypto'
 import { before, test } from 'node:test'
 import { freePort } from '../../demo/port.ts'
 import {
@@ -17,15 +16,13 @@ import { createAssociation, createDatabase, createMeeting } from '../support/dat
 import type { Database, TestUser, TestMeeting } from '../support/database.ts'
 import { hostileFrames, hostileRequest } from '../support/hostile.ts'
 import { isLong } from '../support/long-form.ts'
-import { Random } from '../support/random.ts'
+import { Random, seed } from '../support/random.ts'
 import { secretRules } from '../support/secret-vote.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { clientFrame, opcodes, openRaw, openRawWebSocket } from '../support/raw-connection.ts'
 import type { RawConnection, RawWebSocket } from '../support/raw-connection.ts'
 import { scaledTimeout } from '../support/timeouts.ts'
-
-const seed = Number(process.env['PLENUM_FUZZ_SEED'] ?? randomInt(2 ** 31))
 
 // These counts apply to each of the two rounds.
 const [requests, frames] = isLong
@@ -276,8 +273,7 @@ async function settle(): Promise<Memory> {
 
 // Each test continues where the previous one ended.
 
-test('hostile requests and frames get an answer or a disconnect, and disturb no well-behaved client', async (t) => {
-  t.diagnostic(`to repeat: PLENUM_FUZZ_SEED=${seed}`)
+test('hostile requests and frames get an answer or a disconnect, and disturb no well-behaved client', async () => {
   const { pid } = plenum
   const complaints = await runRound(1)
   // Check for leaks first, because they would explain any other failure.

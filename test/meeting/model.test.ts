@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import * as fc from 'fast-check'
 import { createAssociation, createDatabase } from '../support/database.ts'
 import type { TestUser } from '../support/database.ts'
 import { always } from '../support/concurrently.ts'
@@ -14,6 +13,7 @@ import { ModelRunner } from '../support/model-runner.ts'
 import type { Setting, World } from '../support/model-runner.ts'
 import { describe, joinStep, resolve, steps } from '../support/steps.ts'
 import { Difference } from '../support/frame-oracle.ts'
+import { fc } from '../support/fast-check.ts'
 
 // Many steps in few meetings, because opening a meeting costs as much as several steps.
 const counts = isLong ? { steps: 4000, rushes: 1000 } : { steps: 250, rushes: 60 }

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { randomInt } from 'node:crypto'
 import { after, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
@@ -7,7 +6,7 @@ import { createAssociation, createDatabase, createMeeting } from '../support/dat
 import type { TestUser, TestMeeting } from '../support/database.ts'
 import { join } from '../support/meeting-client.ts'
 import type { Line, Member } from '../support/meeting-client.ts'
-import { Random } from '../support/random.ts'
+import { Random, seed } from '../support/random.ts'
 import { startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
@@ -136,7 +135,7 @@ for (const { grace, losses } of [
 
     const [visits] = await Promise.all([
       Promise.all(late.map((visitor, index) => comeLate(visitor, early[index]!))),
-      Promise.all(early.map((visitor) => talk(visitor, new Random(randomInt(2 ** 31))))),
+      Promise.all(early.map((visitor, index) => talk(visitor, new Random(seed + index)))),
     ])
     let record: Line[] = []
     await until(

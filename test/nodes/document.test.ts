@@ -21,6 +21,9 @@ import { openNodes, talkAcross } from '../support/nodes.ts'
 import { refuseWrites } from '../support/refused-writes.ts'
 import { type Plenum, runPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
+import { Random, seed } from '../support/random.ts'
+
+const random = new Random(seed)
 
 const credentials = { user: 'application', password: 'a password that is long enough' }
 const ask = (node: Plenum, fields: Fields) => manage(node, fields, credentials)
@@ -69,7 +72,7 @@ class Writer {
       }
       const write = (): void => client.send(appendMessage(this.text.length, word))
       if (!this.isStopped && (heard.type === 'answer' || client.heard.length === 1))
-        setTimeout(write, Math.random() * 20)
+        setTimeout(write, random.below(20))
     }
     client.ws.on('open', () => client.send(initMessage('plans', { offset: this.text.length })))
     client.ws.on('close', () => {

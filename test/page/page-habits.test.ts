@@ -27,11 +27,12 @@ suite('people and their devices', { skip }, async () => {
       async () => (await said(page)).join('\n') === lines.join('\n'),
     )
 
+  let lastRoom = 700
   async function openChat(
     t: TestContext,
     options: { hasTouch?: boolean; locale?: string } = {},
   ): Promise<Page> {
-    const key = await invite(sql, 'Ada', 700 + Math.floor(Math.random() * 1e6))
+    const key = await invite(sql, 'Ada', ++lastRoom)
     return openPage(t, browser, plenum, `/chat?session_key=${key}`, options)
   }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import { randomInt } from 'node:crypto'
-import * as fc from 'fast-check'
 import { Difference } from './frame-oracle.ts'
+import { fc } from './fast-check.ts'
+import { seed } from './random.ts'
 
 const lanes = 12
 const shrinkMs = 60_000
@@ -17,12 +17,12 @@ export async function always<T>(
   values: fc.Arbitrary<T>,
   predicate: (value: T, timeoutMs: number) => Promise<void>,
 ): Promise<boolean> {
-  const [only, seed, path] = process.env['PLENUM_MODEL_AGAIN']?.split('/') ?? []
+  const [only, failedSeed, path] = process.env['PLENUM_MODEL_AGAIN']?.split('/') ?? []
   if (only !== undefined && only !== name) return false
   const parameters: fc.Parameters<[T]>[] =
     only === undefined
-      ? Array.from({ length: lanes }, () => ({ seed: randomInt(2 ** 31), numRuns: Math.ceil(runs / lanes) }))
-      : [{ seed: Number(seed), path: path ?? '', numRuns: 1 }]
+      ? Array.from({ length: lanes }, (_, lane) => ({ seed: seed + lane, numRuns: Math.ceil(runs / lanes) }))
+      : [{ seed: Number(failedSeed), path: path ?? '', numRuns: 1 }]
   let failed: { lane: number; until: number } | undefined
   const check = (parameter: fc.Parameters<[T]>, lane: number): Promise<fc.RunDetails<[T]>> => {
     const hasStopped = (): boolean =>

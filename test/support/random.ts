@@ -1,3 +1,6 @@
+/** The seed of all randomized tests. It is fixed, unless the runner sets another: see `--long` and `--seed`. */
+export const seed = Number(process.env['PLENUM_SEED'] ?? 1)
+
 /** A seeded, repeatable random number generator. */
 export class Random {
   #state: number

@@ -1,5 +1,8 @@
 import { WebSocket } from 'ws'
 import { until } from './until.ts'
+import { Random, seed } from './random.ts'
+
+const random = new Random(seed)
 
 type Frame = {
   type: string
@@ -74,7 +77,7 @@ export class TopicReader {
     ws.on('message', (data: Buffer) => this.#heard(JSON.parse(data.toString()) as Frame))
     ws.on('error', () => undefined)
     ws.on('close', () => {
-      if (!this.#isClosed) setTimeout(() => this.#connect(), 50 + Math.random() * 200).unref()
+      if (!this.#isClosed) setTimeout(() => this.#connect(), 50 + random.below(200)).unref()
     })
   }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Random } from '../../../test/support/random.ts'
+import { Random, seed } from '../../../test/support/random.ts'
 import {
   begin,
   Database,
@@ -197,8 +197,6 @@ test('a stopped owner gives up the room immediately; one that hangs loses it, an
 })
 
 test('a bus that drops and duplicates messages causes delays, but no wrong results', async (t) => {
-  const seed = Number(process.env['PLENUM_FAULT_SEED'] ?? Math.trunc(Math.random() * 2 ** 31))
-  t.diagnostic(`to repeat: PLENUM_FAULT_SEED=${seed}`)
   const random = new Random(seed)
   const { database, medium } = begin(t)
   const buses: BadBus[] = []

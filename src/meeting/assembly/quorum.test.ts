@@ -11,7 +11,7 @@ import type { Change, Fact } from '../rules/facts.ts'
 import { apply, type Meeting } from '../rules/view.ts'
 import { revokeOnJoin } from './mandate.ts'
 import { countAssembly, packAssembly, unpackAssembly } from './state.ts'
-import * as fc from 'fast-check'
+import { fc } from '../../../test/support/fast-check.ts'
 
 /** The roll. Member 0 is the chair and always present; 8 and 9 are guests. */
 const enrolled = [0, 1, 2, 3, 4, 5, 6, 7]

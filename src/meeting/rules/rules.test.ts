@@ -11,7 +11,7 @@ import { due, nextDue } from './due.ts'
 import type { Change, Fact, Write } from './facts.ts'
 import { followSite, type SiteState } from './site.ts'
 import { apply, isDone, type Meeting, type MeetingState } from './view.ts'
-import * as fc from 'fast-check'
+import { fc } from '../../../test/support/fast-check.ts'
 
 /** An action by a member, the site, the network or the clock. */
 type ScriptStep =

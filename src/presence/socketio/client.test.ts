@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import * as fc from 'fast-check'
 import { RecordingSocket } from '../../../test/support/recording-socket.ts'
 import { reject } from '../../hub/rejection.ts'
 import type { Request, Telling } from '../commands.ts'
@@ -9,6 +8,7 @@ import type { Revision } from './engine.ts'
 import { Polls } from './polls.ts'
 import { Tickets } from './ticket.ts'
 import { SocketIoWire } from './wire.ts'
+import { fc } from '../../../test/support/fast-check.ts'
 
 /** Creates a Socket.IO client at a door that records the requests it receives. */
 function join(revision: Revision, ticket: string | null = null) {

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import * as fc from 'fast-check'
 import nacl from 'tweetnacl'
 import { casesOf } from '../../../test/support/long-form.ts'
 import { parseZmqCertificate } from './zmq-certificate.ts'
@@ -9,6 +8,7 @@ import { ZmtpError } from './zmtp-error.ts'
 import { commandOf, frameOf } from './zmtp-frames.ts'
 import { type Mechanism, nullMechanism, plainClient, plainServer } from './zmtp-security.ts'
 import { metadataOf, type SocketType, ZmtpPeer } from './zmtp.ts'
+import { fc } from '../../../test/support/fast-check.ts'
 
 const maxPartBytes = 300
 const bytes = (text: string): Buffer => Buffer.from(text)

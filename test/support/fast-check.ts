@@ -1,0 +1,6 @@
+import * as fc from 'fast-check'
+import { seed } from './random.ts'
+
+fc.configureGlobal({ seed })
+
+export { fc }

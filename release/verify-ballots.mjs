@@ -3,7 +3,7 @@
 // It is written from that description, and shares no code with Plenum. Sceptics can read it, or write their own.
 // It exits with 0 if everything is right, 1 if something is not, 2 if the file is not a list of ballots.
 import { createDecipheriv, createECDH, createHash, createPublicKey, hkdfSync, verify } from 'node:crypto'
-import { readFileSync, realpathSync } from 'node:fs'
+import { openSync, readSync, realpathSync } from 'node:fs'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 
@@ -249,13 +249,71 @@ function checkSums(list, choices) {
   need(count(none) === blank, 'the blank ballots are not as many as the result says')
 }
 
+/**
+ * Reads a file in UTF-8 or UTF-16, and returns what `check` makes of its text. A file that is too large, or whose
+ * letters were changed by saving it, is not called wrong: it has status 2.
+ */
+export function checkFile(file, check) {
+  let text
+  try {
+    text = readText(file)
+  } catch (error) {
+    return { status: 2, lines: [`the file cannot be checked: ${error.message}`] }
+  }
+  const report = check(text)
+  // UTF-8 that was read as Windows-1252 has a first byte and its followers for each letter beyond ASCII.
+  const misread = /[\xc2-\xf4][\x80-\xbf€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]{1,3}/g
+  const beyondAscii = /[\x80-\uffff]/
+  if (report.status !== 1 || !beyondAscii.test(text) || beyondAscii.test(text.replace(misread, '')))
+    return report
+  return { status: 2, lines: ['its letters were garbled when it was saved: download it again'] }
+}
+
+function readText(file) {
+  const maxMib = Number(process.env.MAX_MIB ?? 64)
+  const room = Buffer.alloc(maxMib * 2 ** 20 + 1)
+  const descriptor = openSync(file, 'r')
+  let length = 0
+  for (let got = -1; got !== 0 && length < room.length; length += got)
+    got = readSync(descriptor, room, length, room.length - length, null)
+  need(length < room.length, `it has more than ${maxMib} MiB; MAX_MIB in the environment allows more`)
+  const bytes = room.subarray(0, length)
+  const isBig = bytes[0] === 0xfe || bytes[0] === 0
+  const isWide = isBig || bytes[0] === 0xff || bytes[1] === 0
+  need(!isWide || length % 2 === 0, 'it is not UTF-8, nor whole UTF-16')
+  if (isBig) bytes.swap16()
+  checkNesting(isWide ? new Uint16Array(room.buffer, 0, length / 2) : bytes, room.length / 32)
+  try {
+    return new TextDecoder(isWide ? 'utf-16le' : 'utf-8', { fatal: true }).decode(bytes)
+  } catch (error) {
+    throw new Error('it is not UTF-8 (it may have been saved as Windows-1252): download it again', {
+      cause: error,
+    })
+  }
+}
+
+/** Counts brackets outside of strings, before memory is spent on what they hold. */
+function checkNesting(units, maxObjects) {
+  let [depth, objects, isInString] = [0, 0, false]
+  for (let at = 0; at < units.length; at++) {
+    const unit = units[at]
+    if (unit === 0x22) isInString = !isInString
+    else if (isInString) at += unit === 0x5c ? 1 : 0
+    else if (unit === 0x5d || unit === 0x7d) depth--
+    else if (unit === 0x5b || unit === 0x7b) {
+      need(++depth <= 32, 'it is nested more than 32 deep')
+      need(++objects <= maxObjects, 'it has too many lists and objects')
+    }
+  }
+}
+
 if (process.argv[1] && import.meta.url === pathToFileURL(realpathSync(process.argv[1])).href) {
   const [file, code] = process.argv.slice(2)
   if (!file) {
     console.error('usage: node verify-ballots.mjs FILE [CODE]')
     process.exit(2)
   }
-  const { status, lines } = checkList(readFileSync(file, 'utf8'), code)
+  const { status, lines } = checkFile(file, (text) => checkList(text, code))
   console.log(lines.join('\n'))
   process.exitCode = status
 }

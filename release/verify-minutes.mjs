@@ -3,10 +3,10 @@
 // It is written from that description, and shares no code with Plenum. Sceptics can read it, or write their own.
 // It exits with 0 if everything is right, 1 if something is not, 2 if the file has no minutes.
 import { createHash, createPublicKey, verify } from 'node:crypto'
-import { readFileSync, realpathSync } from 'node:fs'
+import { realpathSync } from 'node:fs'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
-import { checkList } from './verify-ballots.mjs'
+import { checkFile, checkList } from './verify-ballots.mjs'
 
 /** Returns the report on minutes and the exit status. `digest` is a digest that somebody has kept. */
 export function checkMinutes(text, digest) {
@@ -165,7 +165,7 @@ if (process.argv[1] && import.meta.url === pathToFileURL(realpathSync(process.ar
     console.error('usage: node verify-minutes.mjs FILE [DIGEST]')
     process.exit(2)
   }
-  const { status, lines } = checkMinutes(readFileSync(file, 'utf8'), digest)
+  const { status, lines } = checkFile(file, (text) => checkMinutes(text, digest))
   console.log(lines.join('\n'))
   process.exitCode = status
 }

@@ -13,6 +13,7 @@ import { checkWritable } from './db/trial.ts'
 import type { ListenAddress } from './edge/address.ts'
 import { describeAddress, findListenProblem } from './edge/listen.ts'
 import { type Brand, describeBrand } from './edge/brand.ts'
+import { checkHome } from './edge/home.ts'
 import type { Certificate } from './edge/tls.ts'
 import type { Outcome } from './hub/door.ts'
 import { checkDoors, checkTables, findExposures, makeTables, migrateDoors, tryDoors } from './setup.ts'
@@ -54,7 +55,11 @@ export async function runMigrate(config: Config): Promise<Outcome> {
  */
 export async function runCheck(
   config: Config,
-  { certificate, brand }: { certificate: Certificate | null; brand: Brand | null },
+  {
+    certificate,
+    brand,
+    doubts,
+  }: { certificate: Certificate | null; brand: Brand | null; doubts: readonly string[] },
 ): Promise<Outcome> {
   const seen = await checkPlaces(config)
   if (seen.failures.length > 0) return { text: seen.failures.join('\n'), ok: false }
@@ -73,6 +78,8 @@ export async function runCheck(
     publicStatus({ ...config, adminApart: config.adminListen !== null }),
     ...servedDoors(config).map(({ door, config: own }) => door.exposure?.(own)?.reason ?? null),
     ...exposures,
+    ...doubts,
+    await checkHome(config.home),
   ]
     .map((exposure) => (exposure === null ? '' : `\nbut ${exposure}`))
     .join('')

@@ -1,6 +1,5 @@
-import { Buffer } from 'node:buffer'
 import { setMaxListeners } from 'node:events'
-import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs'
+import { fstatSync } from 'node:fs'
 import { homedir, userInfo } from 'node:os'
 import process from 'node:process'
 import { isatty } from 'node:tty'
@@ -22,6 +21,7 @@ import { ListenError } from './edge/listen.ts'
 import { createLog, type Log, type LogEntry, type LogFormat, stackOf } from './edge/log.ts'
 import { LogSink, print } from './edge/log-sink.ts'
 import { PassedSocketError, type PassedSockets, takePassedSockets } from './edge/passed-sockets.ts'
+import { readBytes, readSetting as readFile, whyUnreadable } from './edge/read-file.ts'
 import { Supervisor, type SupervisorOptions } from './edge/supervisor.ts'
 import { leaveLostTerminals, terminals } from './edge/terminal.ts'
 import { type Certificate, CertificateError, readCertificate } from './edge/tls.ts'
@@ -41,58 +41,7 @@ const stderrFd = 2
 const flushMs = 500
 const usageStatus = 2
 
-function readFile(path: string | number): string | null {
-  try {
-    return readFileSync(path, 'utf8')
-  } catch {
-    return null
-  }
-}
-
-/** Reads up to `maxBytes` from the start of a file; null on error. */
-function readBytes(path: string, maxBytes: number): Uint8Array | null {
-  let descriptor: number | null = null
-  try {
-    descriptor = openSync(path, 'r')
-    const bytes = Buffer.alloc(maxBytes)
-    let length = 0
-    for (let got = -1; got !== 0; length += got)
-      got = readSync(descriptor, bytes, length, maxBytes - length, null)
-    return bytes.subarray(0, length)
-  } catch {
-    return null
-  } finally {
-    if (descriptor !== null) closeSync(descriptor)
-  }
-}
-
-/** Explains why `readFile` or `readBytes` returned null. */
-function whyUnreadable(path: string): string {
-  try {
-    readFileSync(path)
-    return 'it can be now'
-  } catch (error) {
-    const { code = '', message } = error as Error & { code?: string }
-    const user = attempt(() => userInfo().username) ?? `user ${process.getuid?.() ?? ''}`
-    switch (code) {
-      case 'ENOENT':
-        return 'it does not exist (ENOENT)'
-      case 'ENOTDIR':
-        return 'what stands for its folder is none (ENOTDIR)'
-      case 'EACCES':
-      case 'EPERM':
-        return `${user} has no right to (${code}): give it that right to the file and its folders (ls -l, chown, chmod)`
-      case 'EISDIR':
-        return 'it is a folder (EISDIR)'
-      default:
-        return code || message
-    }
-  }
-}
-
 const sayCannotRead = (path: string): string => cannotRead(path, { whyUnreadable })
-
-const readOwnBrand = (path: string): Brand => readBrand(path, { read: readBytes, cannotRead: sayCannotRead })
 
 function supervisorOptions(): SupervisorOptions {
   const { NOTIFY_SOCKET, WATCHDOG_USEC, WATCHDOG_PID } = process.env
@@ -153,6 +102,7 @@ async function serve(
     setImmediate(() => report())
   }
   tell = log
+  for (const reason of settings.config.doubts ?? []) log({ level: 'warn', event: 'settingDoubtful', reason })
   // Every promise that a client can trigger should have a handler. If one was missed, log it and keep
   // serving.
   process.on('unhandledRejection', (error) => {
@@ -193,7 +143,7 @@ function reloader(settings: Settings, running: RunningNode): () => void {
       return invocation
     },
     readCertificate: (files) => readCertificate(files, readFile, sayCannotRead),
-    readBrand: readOwnBrand,
+    readBrand,
     running,
     log: running.log,
   })
@@ -220,8 +170,7 @@ async function finish(outcome: Promise<Outcome>): Promise<void> {
 /** Runs a local command. Its result goes to stdout, even if negative; usage errors go to stderr. */
 async function runLocal({ command, input }: LocalInvocation): Promise<void> {
   const { text, status } = await command.run(input, {
-    read: (path) => readFile(path === '-' ? stdinFd : path),
-    cannotRead: (path) => (path === '-' ? 'standard input cannot be read' : sayCannotRead(path)),
+    read: (path, maxBytes) => readBytes(path === '-' ? stdinFd : path, maxBytes),
   })
   if (status === usageStatus) complain(text)
   else say(`${text}\n`)
@@ -272,7 +221,9 @@ async function run(prepared: Prepared): Promise<void> {
     case 'migrate':
       return await finish(runMigrate(invocation.config))
     case 'check':
-      return await finish(runCheck(invocation.config, { certificate, brand }))
+      return await finish(
+        runCheck(invocation.config, { certificate, brand, doubts: invocation.settings.config.doubts ?? [] }),
+      )
     case 'health':
       return await finish(runHealth(invocation.config))
     case 'version':
@@ -324,7 +275,7 @@ function prepareFiles(invocation: Invocation): Pick<Prepared, 'certificate' | 'b
   try {
     return {
       certificate: tls && readCertificate(tls, readFile, sayCannotRead),
-      brand: brand === null ? null : readOwnBrand(brand),
+      brand: brand === null ? null : readBrand(brand),
     }
   } catch (error) {
     if (!(error instanceof CertificateError || error instanceof BrandError)) throw error

@@ -39,7 +39,7 @@ test('a backslash escapes the next character, and at the end of a line continues
 test('a malformed line is refused by its number, without quoting it', () => {
   for (const [text, pattern] of [
     ['A=1\ns3cret', /^line 2 is not NAME=value$/],
-    ['export A=s3cret', /^line 1 is not NAME=value$/],
+    ['set A=s3cret', /^line 1 is not NAME=value$/],
     ['1A=s3cret', /^line 1 is not/],
     ['A=1\n\nB="s3cret', /^line 3 has a quote that is not closed/],
     ["B='s3cret", /^line 1 has a quote/],

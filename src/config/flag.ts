@@ -117,16 +117,24 @@ export const file = {
   },
 } as const
 
-/** A file's contents; null if unset. */
+function readContents(text: string, host: Host, as?: 'secret'): string | null {
+  const path = file.parse(text)
+  if (path === null) return null
+  const found = withReason(() => host.readFile(path, as))
+  if (found === null) throw new Reason(cannotRead(path, host))
+  return found
+}
+
+/** A file's text; null if unset. */
 export const contents = {
   ...file,
-  parse(text: string, { host }: FlagContext): string | null {
-    const path = file.parse(text)
-    if (path === null) return null
-    const found = host.readFile(path)
-    if (found === null) throw new Reason(cannotRead(path, host))
-    return found
-  },
+  parse: (text: string, { host }: FlagContext): string | null => readContents(text, host),
+} as const
+
+/** Like `contents`, for a file that is one secret: its line ends and bytes are taken as they are. */
+export const secretContents = {
+  ...file,
+  parse: (text: string, { host }: FlagContext): string | null => readContents(text, host, 'secret'),
 } as const
 
 /** A URL that the server calls; null if unset. It may contain a secret, but no user name or password. */

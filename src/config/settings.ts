@@ -3,14 +3,15 @@ import { databaseVariables, type Env, type Host, unsupportedVariables } from '..
 import { cannotRead } from '../db/place.ts'
 import { nearest } from '../edge/nearest.ts'
 import { printable } from '../edge/printable.ts'
+import { FileError } from '../edge/text-file.ts'
 import { parseEnvFile } from './env-file.ts'
 import type { OwnFlag } from '../hub/door.ts'
 import { envTwin, type Flag, type FlagContext, Reason, UsageError } from './flag.ts'
 import { flagsByName } from './flags.ts'
 import { lastFlags, type serverFlags } from './server-flags.ts'
 
-/** A flag's raw text and parsed value, from any source. It may hold a password. */
-export type Setting = Readonly<{ text: string | null; value: unknown }>
+/** A flag's raw text and parsed value, from any source. It may hold a password; `doubts` about its file do not. */
+export type Setting = Readonly<{ text: string | null; value: unknown; doubts?: readonly string[] }>
 
 /** One setting per flag, keyed by the flag's name. */
 export type Settings = Readonly<Record<string, Setting>> &
@@ -32,9 +33,10 @@ const fileVariables = new Set([
  */
 export function readSettings(texts: ReadonlyMap<string, string>, env: Env, host: Host): Settings {
   const context = withFile(texts.get('config'), env, host)
-  return Object.fromEntries(
+  const settings = Object.fromEntries(
     Array.from(flagsByName, ([name, flag]) => [name, readSetting([name, flag], texts.get(name), context)]),
   ) as Settings
+  return { ...settings, config: { ...settings.config, doubts: context.doubts } }
 }
 
 /**
@@ -58,27 +60,33 @@ export function databaseEnvironment(texts: ReadonlyMap<string, string>, env: Env
   return Object.fromEntries(databaseVariables.map((name) => [name, merged[name]]))
 }
 
-function withFile(given: string | undefined, env: Env, host: Host): FlagContext {
-  const none = { env, host, file: null }
+function withFile(given: string | undefined, env: Env, host: Host): FlagContext & { doubts: string[] } {
+  const doubts: string[] = []
+  const none = { env, host, file: null, doubts }
   const { value: path } = readSetting(['config', lastFlags.config], given, none)
   if (typeof path !== 'string') return none
   const where = given === undefined ? ` (from ${envTwin('config')})` : ''
   const refuse = (reason: string): never => {
     throw new UsageError(`-config${where} takes ${lastFlags.config.takes}: ${path}${reason}`)
   }
-  const text = host.readFile(path) ?? refuse(cannotRead(path, host).slice(path.length))
   const variables = new Map<string, string>()
   try {
-    for (const { name, value, line } of parseEnvFile(text)) {
+    const text = host.readFile(path) ?? refuse(cannotRead(path, host).slice(path.length))
+    for (const { name, value, line, hasRemark } of parseEnvFile(text)) {
       if (!fileVariables.has(name) || name === envTwin('config')) refuse(`: ${unknownVariable(name, line)}`)
       variables.set(name, value)
+      if (hasRemark)
+        doubts.push(
+          `-config: in line ${line} of ${path}, the # and what follows are part of ${name}: put a comment on its own line, or the value in quotes`,
+        )
     }
   } catch (error) {
     if (error instanceof UsageError) throw error
+    if (error instanceof FileError) refuse(error.message.slice(path.length))
     refuse(`: ${error instanceof Error ? error.message : 'unusable'}`)
   }
   const merged = Array.from(fileVariables, (name) => [name, env[name] || variables.get(name)])
-  return { env: Object.fromEntries(merged) as Env, host, file: { path, variables } }
+  return { env: Object.fromEntries(merged) as Env, host, file: { path, variables }, doubts }
 }
 
 function unknownVariable(name: string, line: number): string {

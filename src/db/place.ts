@@ -3,12 +3,12 @@ export type Env = Readonly<Record<string, string | undefined>>
 
 /**
  * Access to the operating system. `readFile` returns null for an unreadable file; `whyUnreadable` then gives
- * the reason and advice, as the end of a sentence.
+ * the reason and advice, as the end of a sentence. It throws `FileError` for a file that is too large.
  */
 export type Host = Readonly<{
   osUser: string
   home: string
-  readFile: (path: string) => string | null
+  readFile: (path: string, as?: 'secret') => string | null
   whyUnreadable?: (path: string) => string
 }>
 

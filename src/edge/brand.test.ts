@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
@@ -21,16 +21,7 @@ const png = Buffer.from(
 function read(file: unknown, logo?: string | Uint8Array): Brand {
   writeFileSync(path, typeof file === 'string' ? file : JSON.stringify(file))
   if (logo !== undefined) writeFileSync(join(folder, 'logo'), logo)
-  return readBrand(path, {
-    read(name, maxBytes) {
-      try {
-        return readFileSync(name).subarray(0, maxBytes)
-      } catch {
-        return null
-      }
-    },
-    cannotRead: (name) => `${name} cannot be read`,
-  })
+  return readBrand(path)
 }
 
 function refusal(file: unknown, logo?: string | Uint8Array): string {
@@ -57,7 +48,7 @@ test('a name is enough; a logo’s path is relative to the file', () => {
 
 test('an unusable file is refused with a message that says what to do', () => {
   for (const [file, words] of [
-    ['{', /brand\.json is not JSON: it is to be like \{ "name"/],
+    ['{', /brand\.json is not JSON: line 1 .*; it is to be like \{ "name"/],
     ['[]', /needs|has to hold one object/],
     ['7', /has to hold one object/],
     [{}, /needs text for "name"/],

@@ -3,9 +3,12 @@ import { dirname, resolve } from 'node:path'
 import type { Context } from 'hono'
 import * as v from 'valibot'
 import { type Accents, accentsOf } from './accent.ts'
-import { LogoError, type LogoType, logoType, maxLogoBytes } from './logo.ts'
+import { decodeJson } from './json-file.ts'
+import { LogoError, type LogoType, logoType } from './logo.ts'
 import { nearest } from './nearest.ts'
 import { printable } from './printable.ts'
+import { maxSettingBytes, readBytes } from './read-file.ts'
+import { FileError } from './text-file.ts'
 
 /** The association's branding. `logo.url` is a `data:` URL. */
 export type Brand = Readonly<{
@@ -16,13 +19,6 @@ export type Brand = Readonly<{
 
 /** The brand is unusable. The message is one line, names the flag and the file, and says what to do. */
 export class BrandError extends Error {}
-
-export type BrandFiles = {
-  /** Reads up to `maxBytes` from the start of a file; null on error. */
-  read: (path: string, maxBytes: number) => Uint8Array | null
-  /** Returns the error message for an unreadable file. */
-  cannotRead: (path: string) => string
-}
 
 const maxName = 80
 const maxFileBytes = 16 * 1024
@@ -40,38 +36,29 @@ const fields = v.strictObject({
  *
  * @throws BrandError
  */
-export function readBrand(path: string, files: BrandFiles): Brand {
-  const read = (file: string, maxBytes: number): Uint8Array => {
-    const bytes = files.read(file, maxBytes + 1)
-    if (bytes === null) throw new BrandError(`-brand: ${files.cannotRead(file)}`)
-    return bytes
-  }
+export function readBrand(path: string): Brand {
   const refuse = (reason: string): never => {
     throw new BrandError(`-brand: ${path} ${reason}`)
   }
-  const given = parseFile(read(path, maxFileBytes), refuse)
+  const given = parseFile(path, refuse)
   return {
     name: given.name,
-    logo: given.logo === null ? null : readLogo(resolve(dirname(path), given.logo), read),
+    logo: given.logo === null ? null : readLogo(resolve(dirname(path), given.logo)),
     accents: given.accent === null ? null : accentsOf(given.accent),
   }
 }
 
 type Given = { name: string; logo: string | null; accent: string | null }
 
-function parseFile(bytes: Uint8Array, refuse: (reason: string) => never): Given {
-  if (bytes.length > maxFileBytes)
-    return refuse(`has more than ${maxFileBytes / 1024} KiB: it is to be like ${example}`)
+function parseFile(path: string, refuse: (reason: string) => never): Given {
   let json: unknown
   try {
-    // Some editors write a byte order mark.
-    json = JSON.parse(
-      Buffer.from(bytes)
-        .toString('utf8')
-        .replace(/^\ufeff/, ''),
+    json = decodeJson(readBytes(path, maxFileBytes), { maxBytes: maxFileBytes }).json
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error
+    return refuse(
+      error.fault === 'unreadable' ? error.message : `${error.message}; it is to be like ${example}`,
     )
-  } catch {
-    return refuse(`is not JSON: it is to be like ${example}`)
   }
   const parsed = v.safeParse(fields, json)
   if (!parsed.success) {
@@ -101,13 +88,13 @@ const unshowable = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\u061c\u200e\u200f\u202a-\u202e\u20
 const longColor = (color: string): string =>
   (color.length === 4 ? color.replaceAll(/[\da-f]/gi, '$&$&') : color).toLowerCase()
 
-function readLogo(path: string, read: (file: string, maxBytes: number) => Uint8Array): Brand['logo'] {
-  const bytes = read(path, maxLogoBytes)
+function readLogo(path: string): Brand['logo'] {
   try {
+    const bytes = readBytes(path, maxSettingBytes)
     const type = logoType(bytes)
     return { type, bytes: bytes.length, url: `data:${type};base64,${Buffer.from(bytes).toString('base64')}` }
   } catch (error) {
-    if (!(error instanceof LogoError)) throw error
+    if (!(error instanceof LogoError || error instanceof FileError)) throw error
     throw new BrandError(`-brand: the logo ${path} ${error.message}`, { cause: error })
   }
 }

@@ -1,8 +1,10 @@
 import type { Context } from 'hono'
-import { readFile, stat } from 'node:fs/promises'
+import { createReadStream } from 'node:fs'
+import { buffer } from 'node:stream/consumers'
 import { respondWithNotice, type InLanguages } from './notice.ts'
 import { type Markup, markup } from './markup.ts'
 import { LogThrottle } from './log-throttle.ts'
+import { decodeText, type FileError } from './text-file.ts'
 
 const maxBytes = 64 * 1024
 const unreadableEveryMs = 60_000
@@ -31,14 +33,28 @@ export function homePage(
   }
 }
 
+/** Requests cause this, so it does not block the process as `readBytes` would. */
 async function readBounded(file: string): Promise<string> {
-  const { size } = await stat(file)
-  if (size > maxBytes) throw new Error(`it has more than ${maxBytes} bytes`)
-  return await readFile(file, 'utf8')
+  const bytes = await buffer(createReadStream(file, { end: maxBytes }))
+  try {
+    return decodeText(bytes, { maxBytes }).text
+  } catch (error) {
+    throw new Error(`it ${(error as FileError).message}`, { cause: error })
+  }
+}
+
+/** A warning for `plenum check` if the -home file cannot be shown; otherwise null. */
+export async function checkHome(file: string | null): Promise<string | null> {
+  try {
+    if (file !== null) await readBounded(file)
+    return null
+  } catch (error) {
+    return `-home: ${file} is left off the page: ${(error as Error).message}`
+  }
 }
 
 /** Matches a URL followed by its label. Other lines become paragraphs between the lists. */
-const link = /^(\/(?!\/)\S*|https?:\/\/\S+)[ \t]+(\S.*)$/
+const link = /^(\/(?!\/)\S*|https?:\/\/\S+)\s+(\S.*)$/
 
 function listOf(text: string): Markup {
   const lines = text

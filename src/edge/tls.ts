@@ -26,14 +26,19 @@ export function readCertificate(
   cannotRead: (path: string) => string,
 ): Certificate {
   const read = (flag: 'tlscert' | 'tlskey', path: string): string => {
-    const text = readFile(path)
+    let text: string | null
+    try {
+      text = readFile(path)
+    } catch (error) {
+      throw new CertificateError(`-${flag}: ${(error as Error).message}`, { cause: error })
+    }
     if (text === null) throw new CertificateError(`-${flag}: ${cannotRead(path)}`)
     return text
   }
   const cert = read('tlscert', files.cert)
   const key = read('tlskey', files.key)
   // Parse every certificate: a runtime may accept a chain without checking it.
-  const chain = cert.match(/-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----/gs) ?? []
+  const chain = cert.match(/-----BEGIN CERTIFICATE-----.*?(?:-----END CERTIFICATE-----|$)/gs) ?? []
   const [own] = chain.map((one) =>
     tried(
       () => new X509Certificate(one),

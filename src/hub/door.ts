@@ -56,10 +56,8 @@ export type DoorCommand<Input = unknown> = Readonly<{
 
 /** The machine's files. `-` is standard input. */
 export type Files = Readonly<{
-  /** Returns a file's text, or null if it cannot be read. */
-  read: (path: string) => string | null
-  /** Explains why a file cannot be read. */
-  cannotRead: (path: string) => string
+  /** Throws `FileError` if the file cannot be read, or has more than `maxBytes`. */
+  read: (path: string, maxBytes: number) => Uint8Array
 }>
 
 /** A command that needs neither settings nor a database. It parses its own arguments. */

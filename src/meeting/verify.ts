@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util'
-import { UsageError } from '../config/flag.ts'
+import { parseDecimal, UsageError } from '../config/flag.ts'
+import { decodeJson, type JsonFile } from '../edge/json-file.ts'
 import { printable } from '../edge/printable.ts'
+import { FileError, isMisread, mib } from '../edge/text-file.ts'
 import type { LocalCommand } from '../hub/door.ts'
-import { parseObject } from '../hub/json.ts'
-import { isRejection } from '../hub/rejection.ts'
 import { choiceText } from './election/marks.ts'
 import { checkBallots, type Checked } from './ballot/published.ts'
 import { checkMinutes } from './minutes/verify.ts'
@@ -13,12 +13,22 @@ import { checkPage } from './verify-page.ts'
 declare const PLENUM_PAGE_HASH: string
 
 /** With `page`, `file` is the address of a meeting. */
-type Input = { file: string; page: boolean; code: string | null; digest: string | null; json: boolean }
+type Input = {
+  file: string
+  page: boolean
+  code: string | null
+  digest: string | null
+  json: boolean
+  maxBytes: number
+}
 type Finding = Readonly<{ ok: boolean | null; text: string }>
 
+/** The default of --max, and its limit, which is about the longest text that a runtime holds. */
+const usualMib = 64
+const maxMib = 500
+
 function parse(args: readonly string[]): Input {
-  const usage =
-    'verify takes FILE, or - for what comes in, or --page URL, and perhaps --code CODE, --digest DIGEST and --json'
+  const usage = `verify takes FILE, or - for what comes in, or --page URL, and perhaps --code CODE, --digest DIGEST, --max MIB (up to ${maxMib}) and --json`
   try {
     const { values, positionals } = parseArgs({
       args: [...args],
@@ -26,6 +36,7 @@ function parse(args: readonly string[]): Input {
       options: {
         code: { type: 'string' },
         digest: { type: 'string' },
+        max: { type: 'string', default: String(usualMib) },
         page: { type: 'boolean', default: false },
         json: { type: 'boolean', default: false },
       },
@@ -38,6 +49,7 @@ function parse(args: readonly string[]): Input {
       code: values.code ?? null,
       digest: values.digest ?? null,
       json: values.json,
+      maxBytes: Math.ceil(parseDecimal(values.max, 1, maxMib)) * mib,
     }
   } catch (error) {
     throw new UsageError(usage, { cause: error })
@@ -64,11 +76,12 @@ function findCode({ ballots, list }: Checked, typed: string): { check: 'code'; o
 }
 
 /** Checks a file and returns the findings; null if it contains neither ballots nor minutes. */
-async function check(text: string, { code, digest }: Input): Promise<readonly Finding[] | null> {
+async function check({ text, json }: JsonFile, { code, digest }: Input): Promise<readonly Finding[] | null> {
+  const minutes = await checkMinutes(json, digest)
+  if (minutes) return minutes
+  if (Array.isArray(json)) return null
   const checked = await checkBallots(text)
-  if (checked) return [...checked.checks, ...(code === null ? [] : [findCode(checked, code)])]
-  const json = parseObject(text)
-  return isRejection(json) ? null : await checkMinutes(json, digest)
+  return checked && [...checked.checks, ...(code === null ? [] : [findCode(checked, code)])]
 }
 
 const marks = { true: 'ok   ', false: 'WRONG', null: '?    ' }
@@ -91,21 +104,38 @@ async function verifyPage({ file, digest, json }: Input): Promise<Report> {
   }
 }
 
+const again = ': download it again, and check it without saving it from an editor'
+const advice: Partial<Record<FileError['fault'], string>> = {
+  large: ': if you trust its source, allow more with --max MIB',
+  encoding: again,
+}
+
 /** `plenum verify`: checks minutes, or the ballots of a secret vote, without the server that has published them. */
 export const verifyCommand: LocalCommand<Input> = {
   name: 'verify',
   args: 'FILE',
   help: 'check minutes, or the ballots of a secret vote',
   manual:
-    'Checks the minutes of an assembly (minutes.json): the sealed record, signatures, numbers and results. Given the published ballots of a secret vote, it checks and recounts them. If FILE is -, it reads standard input. It prints a line for each check. With --digest DIGEST, a digest that somebody has kept, it also reports what that digest covers; with --code CODE it reports how the ballot with that code is counted; with --json all output is JSON. With --page URL instead of FILE, it fetches the meeting page from that URL, along with the scripts that the page loads, and compares them with this release, or with the release whose SHA-256 is given by --digest. It exits with 0 if everything is correct, 1 if something is not, and 2 if there is nothing that it can check. It takes no other flags, and needs neither settings nor a database.',
+    'Checks the minutes of an assembly (minutes.json): the sealed record, signatures, numbers and results. Given the published ballots of a secret vote, it checks and recounts them. If FILE is -, it reads standard input. It prints a line for each check. With --digest DIGEST, a digest that somebody has kept, it also reports what that digest covers; with --code CODE it reports how the ballot with that code is counted; with --json all output is JSON. A file may have 64 MiB, or as many as --max MIB says. With --page URL instead of FILE, it fetches the meeting page from that URL, along with the scripts that the page loads, and compares them with this release, or with the release whose SHA-256 is given by --digest. It exits with 0 if everything is correct, 1 if something is not, and 2 if there is nothing that it can check. It takes no other flags, and needs neither settings nor a database.',
   parse,
-  async run(input, { read, cannotRead }) {
-    const { file, json } = input
+  async run(input, { read }) {
+    const { file, json, maxBytes } = input
     if (input.page) return await verifyPage(input)
-    const text = read(file)
-    if (text === null) return { text: cannotRead(file), status: 2 }
-    const checks = await check(text, input)
-    if (!checks) return { text: `${printable(file)} has neither minutes nor ballots`, status: 2 }
+    const unchecked = (why: string): Report => ({
+      text: `${file === '-' ? 'standard input' : printable(file)} ${why}`,
+      status: 2,
+    })
+    let saved: JsonFile
+    try {
+      saved = decodeJson(read(file, maxBytes), { maxBytes, isUnicode: true })
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error
+      return unchecked(`${error.message}${advice[error.fault] ?? ''}`)
+    }
+    const checks = await check(saved, input)
+    if (!checks) return unchecked('has neither minutes nor ballots')
+    if (checks.some(({ ok }) => ok === false) && isMisread(saved.text))
+      return unchecked(`has letters that were garbled when it was saved (UTF-8 read as Windows-1252)${again}`)
     return report(checks, json)
   },
 }

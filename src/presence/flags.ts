@@ -10,10 +10,13 @@ import {
   parseDecimal,
   Reason,
   seconds,
+  secretContents,
   UsageError,
   type Values,
 } from '../config/flag.ts'
 import type { ListenAddress } from '../edge/address.ts'
+import { decodeJson } from '../edge/json-file.ts'
+import { maxSettingBytes } from '../edge/read-file.ts'
 import { readEd25519 } from '../edge/jwt.ts'
 
 /** An application's key for the HTTP API. `domain` restricts it to one domain; null allows all. */
@@ -111,7 +114,7 @@ const flags = {
       'A file with the key for verifying JWTs: an Ed25519 public key in PEM for EdDSA, or a secret for HS256. The secret is text of at least 32 bytes, not counting the trailing newline',
     takes: `a file with a public key of Ed25519 in PEM, or a secret of ${minSecretLength} bytes at least`,
     parse(text, context): TokenKey | null {
-      const key = contents.parse(text, context)
+      const key = secretContents.parse(text, context)
       return key === null ? null : readTokenKey(key)
     },
   }),
@@ -178,7 +181,7 @@ const flags = {
       'A file with the secret for signing all calls to the application. The secret is text of at least 32 bytes, not counting the trailing newline',
     takes: `a file with a secret of ${minSecretLength} bytes at least`,
     parse(text, context) {
-      const secret = trimEnd(contents.parse(text, context) ?? '')
+      const secret = trimEnd(secretContents.parse(text, context) ?? '')
       if (text !== '' && Buffer.byteLength(secret) < minSecretLength) throw new Reason('this one is shorter')
       return secret
     },
@@ -195,8 +198,8 @@ const flags = {
       'A file with the STUN and TURN servers to send to pages, as a JSON list in the format that `RTCPeerConnection` takes as `iceServers`. Without it no such server is contacted',
     takes: 'a file with a JSON list',
     parse(text, context): readonly unknown[] {
-      const list: unknown = JSON.parse(contents.parse(text, context) ?? '[]')
-      if (!Array.isArray(list)) throw new Error('no list')
+      const list = parseJson(contents.parse(text, context) ?? '[]')
+      if (!Array.isArray(list)) throw new Reason('this one does not begin with [')
       return list
     },
   }),
@@ -257,6 +260,14 @@ function readHooks(values: Values<typeof flags>): Pick<PresenceConfig, 'hooks' |
   return { hooks, hookSecret }
 }
 
+function parseJson(text: string): unknown {
+  try {
+    return decodeJson(Buffer.from(text), { maxBytes: maxSettingBytes }).json
+  } catch (error) {
+    throw new Reason(`this one ${(error as Error).message}`, { cause: error })
+  }
+}
+
 /** Removes the trailing newline that editors add. */
 const trimEnd = (text: string): string => text.replace(/\r?\n$/, '')
 
@@ -272,10 +283,12 @@ function readTokenKey(text: string): TokenKey {
 }
 
 function readApiKeys(text: string): ApiKey[] {
-  const lines = text.split(/\r?\n/).filter((line) => line !== '' && !line.startsWith('#'))
-  return lines.map((line, index) => {
-    const [, name = '', secret = '', domain = null] = /^([^:\s]+):([^:\s]+)(?::(.+))?$/.exec(line) ?? []
-    if (secret.length < minSecretLength) throw new Reason(`key ${index + 1} of this one has no such form`)
-    return { name, secret, domain }
+  return text.split('\n').flatMap((line, index) => {
+    if (/^\s*(?:#|$)/.test(line)) return []
+    const [, name, secret = '', domain = null] = /^\s*([^:\s]+):([^:\s]+)(?::(.+)|\s*)$/.exec(line) ?? []
+    if (name === undefined) throw new Reason(`line ${index + 1} of this one has no such form`)
+    if (secret.length < minSecretLength)
+      throw new Reason(`the secret in line ${index + 1} of this one has ${secret.length}`)
+    return [{ name, secret, domain }]
   })
 }

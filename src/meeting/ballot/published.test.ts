@@ -7,6 +7,7 @@ import { Random } from '../../../test/support/random.ts'
 import type { Marks } from '../assembly/data.ts'
 import { checkBallots } from './published.ts'
 import { makeBallotKeys, privateKeyOf, stampOf } from './sign.ts'
+import { FileError } from '../../edge/text-file.ts'
 import { verifyCommand } from '../verify.ts'
 
 type Second = { checkList: (text: string, code?: string) => { status: number; lines: string[] } }
@@ -28,8 +29,10 @@ const election = publish(keys, marks, 7, { method: 'each', seats: 2 })
 
 const verify = (text: string | null, ...args: string[]) =>
   verifyCommand.run(verifyCommand.parse(['ballots.json', ...args]), {
-    read: () => text,
-    cannotRead: (path) => `${path} cannot be read: it is a folder`,
+    read() {
+      if (text === null) throw new FileError('unreadable', 'cannot be read: it is a folder')
+      return Buffer.from(text)
+    },
   })
 
 const lists = casesOf(200)
@@ -174,7 +177,7 @@ test('a file that is not a list of ballots is not reported as a wrong list', asy
     assert.equal((await verify(text)).status, 2, text)
     assert.equal(checkList(text).status, 2, text)
   }
-  assert.deepEqual(await verify(null), { text: 'ballots.json cannot be read: it is a folder', status: 2 })
+  assert.deepEqual(await verify(null), { text: '"ballots.json" cannot be read: it is a folder', status: 2 })
   assert.throws(() => verifyCommand.parse([]), /^Error: verify takes FILE/)
   assert.throws(() => verifyCommand.parse(['a', 'b']), /verify takes FILE/)
   assert.throws(() => verifyCommand.parse(['a', '-dburl', 'x']), /verify takes FILE/)

@@ -21,8 +21,7 @@ const good = JSON.stringify(file)
 
 const verify = (text: string, ...args: string[]) =>
   verifyCommand.run(verifyCommand.parse(['minutes.json', ...args]), {
-    read: () => text,
-    cannotRead: (path) => `${path} cannot be read`,
+    read: () => Buffer.from(text),
   })
 
 const edits = casesOf(300)

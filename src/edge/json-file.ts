@@ -1,0 +1,159 @@
+// Parses the JSON of a file, and says where it is wrong. It has no I/O, and runs in browsers too.
+import {
+  byteOrder,
+  checkSize,
+  decodeText,
+  FileError,
+  lineAt,
+  refuseDocument,
+  type TextLimits,
+} from './text-file.ts'
+
+/** The deepest nesting of lists and objects in any file. */
+export const maxDepth = 32
+/** An empty object takes twenty times its size in memory; real files have far more bytes for each than this. */
+const bytesPerObject = 32
+
+/** `text` is for `lineOf`. */
+export type JsonFile = Readonly<{ json: unknown; text: string }>
+
+/** Counts brackets in the bytes, before any memory is spent on text or values. */
+function checkNesting(bytes: Uint8Array, maxBytes: number): void {
+  const order = byteOrder(bytes)
+  const [step, low] = [order ? 2 : 1, order === 'be' ? 1 : 0]
+  const maxObjects = maxBytes / bytesPerObject
+  let [depth, objects, line, isInString] = [0, 0, 1, false]
+  for (let at = 0; at < bytes.length; at += step) {
+    if (order && bytes[at + 1 - low] !== 0) continue
+    const byte = bytes[at + low]
+    if (byte === 0x0a) line++
+    else if (byte === 0x22) isInString = !isInString
+    else if (isInString) at += byte === 0x5c ? step : 0
+    else if (byte === 0x5d || byte === 0x7d) depth--
+    else if (byte === 0x5b || byte === 0x7b) {
+      if (++depth > maxDepth)
+        throw new FileError('deep', `is nested more than ${maxDepth} deep in line ${line}`, line)
+      if (++objects > maxObjects)
+        throw new FileError('large', `has more than ${maxObjects} lists and objects`)
+    }
+  }
+}
+
+/**
+ * Decodes a file and parses it as JSON. Size and nesting are checked first.
+ *
+ * @throws FileError
+ */
+export function decodeJson(bytes: Uint8Array, limits: TextLimits): JsonFile {
+  checkSize(bytes.length, limits.maxBytes)
+  refuseDocument(bytes)
+  checkNesting(bytes, limits.maxBytes)
+  const { text } = decodeText(bytes, limits)
+  try {
+    return { json: JSON.parse(text) as unknown, text }
+  } catch {
+    // The runtime's message differs between releases, and quotes the text, which may be secret.
+    new Walk(text, []).all()
+    throw new FileError('json', 'is not JSON')
+  }
+}
+
+/** The line of the field at `path` in valid JSON; for a missing field, that of the object that lacks it. */
+export function lineOf(text: string, path: readonly unknown[]): number {
+  return lineAt(text, new Walk(text, path.map(String)).all())
+}
+
+const space = /[ \t\n\r]*/y
+const letters = /[ !#-[\]-\uffff]*/y
+const escaped = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/y
+const literal = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y
+
+/** Follows the grammar of JSON to the first fault, or to a field. It builds no values. */
+class Walk {
+  readonly #text: string
+  readonly #path: readonly string[]
+  #at = 0
+  #found = 0
+
+  constructor(text: string, path: readonly string[]) {
+    this.#text = text
+    this.#path = path
+  }
+
+  /** Returns the offset of the deepest value on the path. Throws `FileError` at a fault. */
+  all(): number {
+    if (this.#next() === undefined) throw new FileError('json', 'is not JSON: it is empty')
+    this.#value(0)
+    if (this.#next() !== undefined) this.#fail('the end of the file')
+    return this.#found
+  }
+
+  #skip(pattern: RegExp): boolean {
+    pattern.lastIndex = this.#at
+    if (!pattern.test(this.#text)) return false
+    this.#at = pattern.lastIndex
+    return true
+  }
+
+  #next(): string | undefined {
+    this.#skip(space)
+    return this.#text[this.#at]
+  }
+
+  /** `depth` is how much of the path leads here; null beside the path. */
+  #value(depth: number | null): void {
+    const first = this.#next()
+    if (depth !== null) this.#found = this.#at
+    if (first === '"') return void this.#string()
+    if (first !== '{' && first !== '[') return this.#skip(literal) ? undefined : this.#fail('a value')
+    const end = first === '{' ? '}' : ']'
+    this.#at++
+    for (let index = 0; this.#next() !== end; index++) {
+      if (index > 0) this.#comma(end)
+      const key = first === '{' ? this.#name() : String(index)
+      this.#value(depth !== null && this.#path[depth] === key ? depth + 1 : null)
+    }
+    this.#at++
+  }
+
+  #comma(end: string): void {
+    if (this.#next() !== ',') this.#fail(`a comma or ${end}`)
+    const comma = this.#at++
+    if (this.#next() === end) this.#refuse(comma, `has a comma before ${end}: leave it out`)
+  }
+
+  #name(): string {
+    if (this.#next() !== '"') this.#fail('a name in double quotes')
+    const name = this.#string()
+    if (this.#next() !== ':') this.#fail('a colon')
+    this.#at++
+    return name
+  }
+
+  #string(): string {
+    const start = ++this.#at
+    do this.#skip(letters)
+    while (this.#skip(escaped))
+    const last = this.#text[this.#at]
+    if (last === '\\') this.#refuse(this.#at, 'has a single backslash: write two')
+    if (last === '\t') this.#refuse(this.#at, 'has a tab within quotes: write \\t')
+    if (last !== '"') this.#refuse(this.#at, 'has a quote that is not closed')
+    return this.#text.slice(start, this.#at++)
+  }
+
+  #fail(expected: string): never {
+    const found = this.#text[this.#at]
+    if (found === undefined)
+      this.#refuse(this.#at - 1, `is the last, but ${expected} is expected: it is cut off`)
+    if (found === '/' || found === '#') this.#refuse(this.#at, 'has a comment: leave it out')
+    if (/['‘’‚“”„«»]/.test(found))
+      this.#refuse(this.#at, 'has other quotes than the straight double ones (")')
+    if (/\s/.test(found)) this.#refuse(this.#at, 'has a no-break space or the like: write an ordinary one')
+    this.#refuse(this.#at, `has something else where ${expected} is expected`)
+  }
+
+  #refuse(offset: number, what: string): never {
+    const line = lineAt(this.#text, offset)
+    throw new FileError('json', `is not JSON: line ${line} ${what}`, line)
+  }
+}

@@ -1,0 +1,103 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { decodeJson, lineOf } from './json-file.ts'
+import { decodeSecret, decodeText, FileError, kib } from './text-file.ts'
+
+const limits = { maxBytes: 64 * kib }
+const latin = (text: string) => Buffer.from(text, 'latin1')
+const wide = (text: string) => Buffer.from(text, 'utf16le')
+
+function refusal(read: () => unknown): string {
+  try {
+    read()
+  } catch (error) {
+    assert.ok(error instanceof FileError, String(error))
+    return error.message
+  }
+  return assert.fail('it was taken')
+}
+
+test('the same text comes of every way to save it', () => {
+  const text = 'Begrüßung\n„Spaß“: 30 €\n'
+  const windows = text.replaceAll('\n', '\r\n')
+  for (const [bytes, encoding] of [
+    [Buffer.from(text), 'UTF-8'],
+    [Buffer.from(`\ufeff${windows}`), 'UTF-8'],
+    [Buffer.from(text.replaceAll('\n', '\r')), 'UTF-8'],
+    [wide(`\ufeff${windows}`), 'UTF-16'],
+    [wide(`\ufeff${windows}`).swap16(), 'UTF-16'],
+    [wide(text), 'UTF-16'],
+    [wide(text).swap16(), 'UTF-16'],
+    [latin('Begrüßung\r\n\x84Spaß\x93: 30 \x80\r\n'), 'Windows-1252'],
+    [Buffer.concat([Buffer.from('\ufeffBegrüßung\n'), latin('\x84Spaß\x93: 30 \x80\n')]), 'Windows-1252'],
+  ] as const)
+    assert.deepEqual(decodeText(bytes, limits), { text, encoding })
+})
+
+test('what is no plain text, or too large, is refused by what it is', () => {
+  for (const [bytes, words] of [
+    [latin('PK\x03\x04word/'), /an office document/],
+    [latin('%PDF-1.7'), /a PDF document/],
+    [latin('{\\rtf1'), /an RTF document/],
+    [latin('\xff\xfe\0\0a\0\0\0'), /UTF-32/],
+    [latin('some text\0and more'), /is not plain text/],
+    [wide('\ufeffab').subarray(0, 5), /UTF-16 that is damaged/],
+    [latin('one\nBegr\x81\xe1ung'), /neither UTF-8 nor Windows-1252 in line 2/],
+    [Buffer.alloc(64 * kib + 1, 'a'), /^has more than 64 KiB$/],
+  ] as const)
+    assert.match(
+      refusal(() => decodeText(bytes, limits)),
+      words,
+    )
+})
+
+test('a secret loses its byte order mark, and nothing else', () => {
+  assert.equal(decodeSecret(Buffer.from('\ufeffä\r\nb\r')), 'ä\r\nb\r')
+  assert.equal(decodeSecret(wide('\ufeffäb')), 'äb')
+  const random = Buffer.from([0x41, 0, 0xe4, 0x0d, 0x80, 0, 0xff, 0x0a])
+  assert.equal(decodeSecret(random), random.toString('utf8'))
+})
+
+test('a fault in JSON is named with its line, and nothing is quoted', () => {
+  for (const [text, words] of [
+    ['{\n"a": "s3cret",\n}', 'line 2 has a comma before }: leave it out'],
+    ['{\n// s3cret\n"a": 1}', 'line 2 has a comment: leave it out'],
+    ['{"a": 1\n"b": 2}', 'line 2 has something else where a comma or } is expected'],
+    ['{\n\n“a”: 1}', 'line 3 has other quotes than the straight double ones (")'],
+    ['{"a":\u00a01}', 'line 1 has a no-break space or the like: write an ordinary one'],
+    ['{"logo": "C:\\s3cret"}', 'line 1 has a single backslash: write two'],
+    ['{"a": "s3cret\n}', 'line 1 has a quote that is not closed'],
+    ['{"a": True}', 'line 1 has something else where a value is expected'],
+    ['{a: 1}', 'line 1 has something else where a name in double quotes is expected'],
+    ['[1,\n2\n', 'line 2 is the last, but a comma or ] is expected: it is cut off'],
+    ['{}\n{}', 'line 2 has something else where the end of the file is expected'],
+    [' \n', 'it is empty'],
+  ] as const)
+    assert.equal(
+      refusal(() => decodeJson(Buffer.from(text), limits)),
+      `is not JSON: ${words}`,
+    )
+})
+
+test('nesting and the number of objects are limited; brackets in strings do not count', () => {
+  const nested = (depth: number) => `\n${'['.repeat(depth)}"\\"${'['.repeat(99)}孛"${']'.repeat(depth)}`
+  for (const save of [(text: string) => Buffer.from(text), wide, (text: string) => wide(text).swap16()]) {
+    assert.ok(decodeJson(save(nested(32)), limits).json)
+    assert.equal(
+      refusal(() => decodeJson(save(nested(33)), limits)),
+      'is nested more than 32 deep in line 2',
+    )
+    assert.match(
+      refusal(() => decodeJson(save(`[${'{},'.repeat(3000)}0]`), limits)),
+      /more than 2048 lists/,
+    )
+  }
+})
+
+test('a field is found by its path, and a missing one by its object', () => {
+  const text = '{\n"a": {"c": 1},\n"b": {\n"c": [1,\n2]}}'
+  assert.deepEqual(
+    [['b', 'c', 1], ['b', 'd'], ['c'], ['a', 'c']].map((path) => lineOf(text, path)),
+    [5, 3, 1, 2],
+  )
+})

@@ -1,0 +1,119 @@
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { after, test } from 'node:test'
+import { Hono } from 'hono'
+import { parseInvocation } from '../../src/config/config.ts'
+import { readBrand } from '../../src/edge/brand.ts'
+import { checkHome, homePage } from '../../src/edge/home.ts'
+import { readSetting } from '../../src/edge/read-file.ts'
+import { createDatabase } from '../support/database.ts'
+import { runPlenum } from '../support/server.ts'
+
+const saved = (name: string) => join('test', 'files', 'saved', name)
+const folder = mkdtempSync(join(tmpdir(), 'plenum-saved-'))
+after(() => rmSync(folder, { recursive: true }))
+
+function written(name: string, bytes: string | Uint8Array): string {
+  writeFileSync(join(folder, name), bytes)
+  return join(folder, name)
+}
+
+function settingsOf(...args: string[]) {
+  const invocation = parseInvocation(args, {}, { osUser: 'operator', home: folder, readFile: readSetting })
+  assert.ok('settings' in invocation)
+  return invocation.settings
+}
+
+test('minutes and ballots that were saved again are right, or cannot be checked, for both verifiers', async () => {
+  const good = readFileSync(saved('minutes-good.json'), 'utf8')
+  const large = written('minutes-large', '{}')
+  truncateSync(large, 65 * 2 ** 20)
+  const cases = [
+    [saved('minutes-bom.json'), 0, /sealed/],
+    [saved('minutes-utf16.json'), 0, /sealed/],
+    [saved('ballots-bom.json'), 0, /ballots/],
+    [written('minutes-changed', Buffer.from(`\ufeff${good.replace('Hej', 'Hi')}`, 'utf16le')), 1, /WRONG/],
+    [saved('minutes-windows-1252.json'), 2, /is not UTF-8/],
+    [written('minutes-garbled', Buffer.from(good).toString('latin1')), 2, /garbled when it was saved/],
+    [
+      written('minutes-deep', good.replace('"chairs":', `"x":${'['.repeat(99)}${']'.repeat(99)},$&`)),
+      2,
+      /32 deep/,
+    ],
+    [large, 2, /has more than 64 MiB/],
+  ] as const
+  for (const [file, status, words] of cases) {
+    const own = await runPlenum(['verify', file])
+    const script = `release/verify-${file.includes('ballots') ? 'ballots' : 'minutes'}.mjs`
+    const other = spawnSync(process.execPath, [script, file], { encoding: 'utf8' })
+    assert.deepEqual([own.code, other.status], [status, status], file)
+    assert.match(own.stdout + own.stderr, words)
+    assert.match(other.stdout, words)
+  }
+  assert.match((await runPlenum(['verify', '--max', '66', large])).stderr, /is not plain text/)
+})
+
+test('a brand and a home page keep their letters in Windows-1252 and UTF-16', async () => {
+  for (const encoding of ['windows-1252', 'utf16'])
+    assert.equal(readBrand(saved(`brand-${encoding}.json`)).name, 'Bergverein Süd')
+  const page = async (name: string) => {
+    const home = homePage({ en: '', de: '', fr: '', sv: '' }, saved(name), Date.now, assert.fail)
+    return await (await new Hono().get('/', home).request('/', { headers: { accept: 'text/html' } })).text()
+  }
+  for (const encoding of ['windows-1252', 'utf16'])
+    assert.match(await page(`home-${encoding}.txt`), /Für Mitglieder.*<a href="[^"]+">Übersicht/s)
+  assert.equal((await page('home-no-break-space.txt')).match(/<li><a /g)?.length, 2)
+  assert.match((await checkHome(join(folder, 'none'))) ?? '', /^-home: .*none is left off the page: ENOENT/)
+})
+
+test('settings may be in UTF-16, continue a line before CRLF, and say export', () => {
+  const origin = (name: string) => settingsOf('-config', saved(`settings-${name}.env`)).origin.text
+  assert.equal(origin('utf16'), 'https://www.example.org')
+  assert.equal(origin('export'), 'https://www.example.org')
+  assert.equal(origin('crlf-continued'), 'https://www.example.org,https://meetings.example.org')
+})
+
+test('a comment behind a value stays part of it, as for systemd, and check warns of it', async () => {
+  assert.equal(
+    settingsOf('-config', saved('settings-comment.env'))['document-password']?.text,
+    'made-up-password # ask Ann',
+  )
+  const file = written('remark', 'PLENUM_ORIGIN=*\nPGAPPNAME="a # b"\nPGPASSWORD=s3cret # ask Ann\n')
+  const database = await createDatabase()
+  const { code, stdout } = await runPlenum(['check', '-config', file, '-dburl', database.url])
+  await database.drop()
+  assert.deepEqual(
+    [code, stdout.match(/in line \d|part of \w+|s3cret/g)],
+    [0, ['in line 3', 'part of PGPASSWORD']],
+  )
+})
+
+test('a byte order mark is no part of the files of presence', () => {
+  for (const [flag, name] of [
+    ['presence-jwtkey', 'presence-jwtkey-bom.txt'],
+    ['presence-keys', 'presence-keys-bom.txt'],
+    ['presence-ice', 'presence-ice-bom.json'],
+  ] as const) {
+    const valueOf = (file: string) => settingsOf('-origin', '*', `-${flag}`, file)[flag]?.value
+    assert.deepEqual(valueOf(saved(name)), valueOf(written(name, readFileSync(saved(name)).subarray(3))))
+  }
+})
+
+test('settings that are too large, too deep or malformed are refused with the cause, and without the secret', () => {
+  const large = written('large', Buffer.alloc(2 * 2 ** 20 + 1, 'a'))
+  for (const [flag, file, words] of [
+    ['-config', large, /large has more than 2 MiB$/],
+    ['-presence-jwtkey', large, /large has more than 2 MiB/],
+    ['-signkey', '/dev/zero', /zero has more than 2 MiB/],
+    ['-presence-ice', written('deep', '['.repeat(40) + ']'.repeat(40)), /nested more than 32 deep in line 1/],
+    [
+      '-presence-keys',
+      written('keys', '  \n # old\napp:s3cret\n'),
+      /the secret in line 3 of this one has 6;/,
+    ],
+  ] as const)
+    assert.throws(() => settingsOf('-origin', '*', flag, file), words)
+})

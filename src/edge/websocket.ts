@@ -56,6 +56,11 @@ export function createWebSockets(
   return {
     upgradeWebSocket: adapter.upgradeWebSocket,
     attach(server) {
+      // Node 26 parses the body of an upgrade itself and hands over a stream that is no socket, which cannot be read
+      // again. Requests without a body are still read again, because Node drops what is pipelined behind them.
+      const shouldUpgradeCallback = (request: IncomingMessage): boolean =>
+        wantsWebSocket(request) || !hasBody(request)
+      Object.assign(server, { shouldUpgradeCallback })
       const rereadPlain = plainReader(server as Server)
       const pacer = new UpgradePacer()
       let upgrade: Upgrade | null = null
@@ -151,6 +156,8 @@ function guard(request: IncomingMessage, subprotocols: ReadonlySet<string>): 400
   if (headers.host === undefined) return 400
   if (method !== 'GET') return 426
   if (headers['sec-websocket-version'] !== '13') return 426
+  // Runtimes differ on whether the bytes that follow are a body or frames.
+  if (hasBody(request)) return 400
   if (!/^[+/0-9A-Za-z]{22}==$/.test(headers['sec-websocket-key'] ?? '')) return 400
   // `ws` does not understand a list in this header.
   headers.upgrade = 'websocket'
@@ -160,6 +167,10 @@ function guard(request: IncomingMessage, subprotocols: ReadonlySet<string>): 400
   if (spoken === undefined) delete headers['sec-websocket-protocol']
   else headers['sec-websocket-protocol'] = spoken
   return null
+}
+
+function hasBody({ headers }: IncomingMessage): boolean {
+  return headers['transfer-encoding'] !== undefined || Number(headers['content-length'] ?? 0) > 0
 }
 
 function destroy(this: Duplex): void {

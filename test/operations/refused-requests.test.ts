@@ -203,12 +203,13 @@ test('an upgrade to any other protocol is ignored', async () => {
   assert.match(await exchange(adminlisten, offer('/readyz', ', close')), /^HTTP\/1\.1 200 /)
   assert.match(await exchange(profilelisten, offer('/', ', close')), /^HTTP\/1\.1 200 /)
   assert.match(await exchange(listen, offer('/ws/chat', ', close')), /^HTTP\/1\.1 426 /)
-  // Later requests on the connection are answered in order, and their bodies are read.
+  // Later requests on the connection are answered in order, and their bodies are read. Node 26 drops what is
+  // pipelined behind an offer that has a body, so that one comes last.
   const body = 'method=checkDocument'
-  const post = `POST /socket HTTP/1.1\r\nHost: localhost\r\nConnection: upgrade\r\nUpgrade: h2c\r\nContent-Length: ${body.length}\r\n\r\n${body}`
-  const answers = await exchange(listen, offer('/chat') + post + offer(`/${secret}`, ', close'))
+  const post = `POST /socket HTTP/1.1\r\nHost: localhost\r\nConnection: upgrade, close\r\nUpgrade: h2c\r\nContent-Length: ${body.length}\r\n\r\n${body}`
+  const answers = await exchange(listen, offer('/chat') + offer(`/${secret}`) + post)
   const statuses = Array.from(answers.matchAll(/^HTTP\/1\.1 (\d+)/gm), ([, status]) => status)
-  assert.deepEqual(statuses, ['200', '401', '404'])
+  assert.deepEqual(statuses, ['200', '404', '401'])
   assert.deepEqual(await counts(), before)
   const socket = new WebSocket(plenum.socketUrl('/ws/chat?session_key=x'), {
     headers: { upgrade: 'h2c, WebSocket' },

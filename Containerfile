@@ -17,6 +17,8 @@ COPY build.js build-compress.js build-pages.js build-program.js check-patches.js
 COPY patches ./patches
 COPY src ./src
 RUN ["node", "node_modules/patch-package/index.js", "--error-on-fail", "--error-on-warn"]
+# For "plenum version": --build-arg PLENUM_COMMIT=$(git rev-parse HEAD)
+ARG PLENUM_COMMIT
 RUN ["node", "build.js"]
 
 FROM ${DENO_IMAGE} AS deno

@@ -33,6 +33,7 @@ import { openStage } from './stage.ts'
 
 /** Set by the build. */
 declare const PLENUM_VERSION: string
+declare const PLENUM_COMMIT_NOTE: string
 
 const stdinFd = 0
 const stdoutFd = 1
@@ -227,7 +228,7 @@ async function run(prepared: Prepared): Promise<void> {
     case 'health':
       return await finish(runHealth(invocation.config))
     case 'version':
-      return say(`plenum ${PLENUM_VERSION} (${runtimeName()})\n`)
+      return say(`plenum ${PLENUM_VERSION} (${runtimeName()})${PLENUM_COMMIT_NOTE}\n`)
     case 'help':
       return say(usage())
     case 'local':

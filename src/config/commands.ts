@@ -62,6 +62,11 @@ export const commands: readonly Command[] = [
   ...doorCommands,
   ...stagedCommands,
   ...localCommands,
-  { name: 'version', args: '', help: 'print the version', manual: 'Prints the version.' },
+  {
+    name: 'version',
+    args: '',
+    help: 'print the version',
+    manual: 'Prints the version, the runtime, and the commit that was built.',
+  },
   { name: 'help', args: '', help: 'print the usage text', manual: 'Prints the usage text.' },
 ]

@@ -13,7 +13,7 @@ import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { confined, limits, Podman } from '../support/podman.ts'
-import { currentRuntime, denoPermissions } from '../support/server.ts'
+import { runPlenum, currentRuntime, denoPermissions } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { commandOf } from '../support/systemd-unit.ts'
 import { until } from '../support/until.ts'
@@ -60,7 +60,10 @@ async function serves(
 }
 
 suite('in a container', () => {
-  before(() => found.podman?.build(image, currentRuntime()))
+  before(async () => {
+    const [, commit = ''] = /\(commit (.*)\)/.exec((await runPlenum(['version'])).stdout) ?? []
+    await found.podman?.build(image, currentRuntime(), commit)
+  })
   after(() => found.podman?.remove())
 
   test('the image adds one file to the runtime, and declares how to run it', { skip }, async () => {

@@ -329,7 +329,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       await ask(`${dpkg} --install /mnt/dist/${deb}`)
       assert.equal(
         await ask(`${path} plenum --version`),
-        `plenum ${version} (node ${process.versions.node})\n`,
+        (await run(process.execPath, [builtBundle, '--version'])).stdout,
       )
       assert.match(await ask('getent passwd plenum'), /^plenum:.*:\/nonexistent:\/usr\/sbin\/nologin$/m)
       assert.equal(await ask('dpkg --verify plenum'), '')

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { type AddressInfo, createServer } from 'node:net'
@@ -134,6 +135,9 @@ suite('command line', { concurrency: 4 }, () => {
     const told = await runPlenum(['--version'])
     assert.deepEqual([told.code, told.stderr], [0, ''])
     assert.match(told.stdout, new RegExp(`^plenum ${version} \\(${runtime} \\d+\\.`))
+    const head = spawnSync('git', ['--git-dir=.git', 'rev-parse', 'HEAD'], { encoding: 'utf8' })
+    if (head.status === 0)
+      assert.match(told.stdout, new RegExp(`\\d\\) \\(commit ${head.stdout.slice(0, 12)}(-modified)?\\)$`))
     // `--version` is handled before the program proper starts.
     assert.deepEqual(await runPlenum(['version']), told)
     const { code, stdout, stderr } = await runPlenum(['help'])

@@ -62,11 +62,12 @@ export class Podman {
   }
 
   /** Builds a Containerfile target, in the format that keeps HEALTHCHECK. */
-  async build(image: string, target: string): Promise<void> {
+  async build(image: string, target: string, commit: string): Promise<void> {
     const cache = npm('config', 'get', 'cache')
     await this.must(
       ...['build', '--format=docker', '--layers=false', '--network=host', ...limits],
       ...[`--target=${target}`, `--tag=${image}`, `--volume=${cache}:/root/.npm`],
+      `--build-arg=PLENUM_COMMIT=${commit}`,
       `--build-arg=BUILD_IMAGE=${buildBase}`,
       `--build-arg=${target.toUpperCase()}_IMAGE=${runtimeBase}`,
       checkout,

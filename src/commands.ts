@@ -76,7 +76,9 @@ export async function runCheck(
     .join('')
   const warned = [
     publicStatus({ ...config, adminApart: config.adminListen !== null }),
-    ...servedDoors(config).map(({ door, config: own }) => door.exposure?.(own)?.reason ?? null),
+    ...servedDoors(config).flatMap(
+      ({ door, config: own }) => door.exposures?.(own).map(({ reason }) => reason) ?? [],
+    ),
     ...exposures,
     ...doubts,
     await checkHome(config.home),

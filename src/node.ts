@@ -11,6 +11,7 @@ import { openPool } from './db/pool.ts'
 import { doors as allDoors, mainDoor } from './doors.ts'
 import { ConnectionLimits } from './edge/connection-limits.ts'
 import { AuthThrottle } from './edge/auth-throttle.ts'
+import { healthPaths } from './edge/health.ts'
 import { ownHosts, ownNames } from './edge/host.ts'
 import { Keepalive } from './edge/keepalive.ts'
 import type { Log, LogEntry } from './edge/log.ts'
@@ -167,10 +168,8 @@ export class RunningNode {
     this.log({ level: 'info', event: 'started', version, runtime, ...addresses, database })
     const exposure = publicStatus({ ...this.#config, adminApart: this.#adminApart })
     if (exposure !== null) this.log({ level: 'warn', event: 'statusPublic', reason: exposure })
-    for (const { door, config } of this.#doors) {
-      const exposed = door.exposure?.(config) ?? null
-      if (exposed !== null) this.log({ level: 'warn', ...exposed })
-    }
+    for (const { door, config } of this.#doors)
+      for (const exposed of door.exposures?.(config) ?? []) this.log({ level: 'warn', ...exposed })
     this.#serving
       .prepare()
       .catch((error: unknown) => onFatal(error instanceof Error ? error : new Error(String(error))))
@@ -297,6 +296,9 @@ export class RunningNode {
     const listeners = [listen, adminListen, profileListen]
     return ownHosts({
       names: () => ownNames(this.#adjusted.adminHosts, this.#adjusted.origins, listeners),
+      // A heap profile holds every secret, so it does not rest on telling programs from browsers.
+      programs: listener !== 'profilelisten',
+      open: healthPaths,
       // Other sites may link to the status page, but a link must not trigger an expensive profile.
       links: listener !== 'profilelisten',
       refused: (reason, request) => this.#refusals.refused(reason, { listener, ...request }),

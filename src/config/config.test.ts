@@ -189,8 +189,10 @@ test('an error quotes the given value, unless it may be a secret', () => {
   assert.match(refusal(['-origin', '*', '-rate', 'fast']), /^-rate takes .*; "fast" was given$/)
   assert.match(refusal(['-origin', '*', '-listen', '\u202E\u001b[2J']), /; "\\u202e\\u001b\[2J" was given$/)
   assert.ok(refusal(['-origin', '*', '-listen', `/${'x'.repeat(5000)}`]).length < 300)
-  for (const flag of ['dburl', 'document-password', 'document-jwtkey', 'document-webhook'])
-    assert.doesNotMatch(refusal(['-origin', '*', '-document', `-${flag}`, 's3cret:']), /s3cret/)
+  for (const flag of ['dburl', 'document-password', 'document-jwtkey', 'document-webhook']) {
+    const given = ['-document-jwtkey-base64', `-${flag}`, 's3cret:']
+    assert.doesNotMatch(refusal(['-origin', '*', '-document', ...given]), /s3cret/)
+  }
 })
 
 test('passwords are never echoed', () => {
@@ -474,33 +476,11 @@ test('documents: off by default; name and password go together, and the key is t
   assert.equal(config(given).doors.document, null)
 })
 
-test('documents: a guessable or empty password or key is refused without being echoed', () => {
-  const short = 'k'.repeat(31)
-  for (const [flags, expected] of [
-    [
-      ['-document-password', 'eleven char'],
-      /^-document-password takes a password of 12 characters at least: this/,
-    ],
-    [['-document-password', ''], /^-document-password takes .*: nothing was given$/],
-    [['-document-user', ''], /^-document-user takes .*: nothing was given$/],
-    [['-document-jwtkey', ''], /^-document-jwtkey takes a key of 32 bytes at least: nothing was given$/],
-    [['-document-jwtkey', short], /^-document-jwtkey takes a key of 32 bytes at least: this one has 31$/],
-    [
-      ['-document-jwtkey', Buffer.from(short).toString('base64'), '-document-jwtkey-base64'],
-      /^-document-jwtkey takes a key of 32 bytes at least, once it is decoded: this one has 31$/,
-    ],
-  ] as const)
-    assert.throws(
-      () =>
-        config([
-          '-document',
-          ...(flags[0] === '-document-password' ? ['-document-user', 'app'] : []),
-          ...flags,
-        ]),
-      ({ message }: Error) =>
-        expected.test(message) && !message.includes(short) && !message.includes('eleven'),
-      flags.join(' '),
-    )
+test('documents: an empty name, password or key is refused', () => {
+  for (const flag of ['-document-password', '-document-user', '-document-jwtkey'])
+    assert.throws(() => config(['-document', flag, '']), {
+      message: new RegExp(`^${flag} takes .*: nothing was given$`),
+    })
 })
 
 test('documents: there is a warning if anybody may create them', () => {

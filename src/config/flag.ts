@@ -173,7 +173,7 @@ export const optionalListener = {
  * RFC 7518, section 3.2: an HS256 key must be at least as long as the hash. A shorter one can be brute-forced
  * offline from a single JWT.
  */
-const minKeyBytes = 32
+export const minKeyBytes = 32
 
 /** A JWT signing key as written. `readJwtKey` decodes it, according to a companion Base64 flag. */
 export const jwtKey = {
@@ -186,12 +186,18 @@ export const jwtKey = {
 } as const
 
 /** Decodes the key in flag `name`, from Base64 if `NAME-base64` is set. Throws `UsageError`. */
-export function readJwtKey(name: string, text: string | null, isBase64: boolean): Buffer | null {
+export function decodeJwtKey(name: string, text: string | null, isBase64: boolean): Buffer | null {
   if (!text) return null
   const key = Buffer.from(text, isBase64 ? 'base64' : 'utf8')
-  if (isBase64 && !/^[\w+/-]+={0,2}$/.test(text))
+  if (isBase64 && (!/^[\w+/-]+={0,2}$/.test(text) || key.length === 0))
     throw new UsageError(`-${name} takes Base64, with -${name}-base64`)
-  if (key.length < minKeyBytes)
+  return key
+}
+
+/** Like `decodeJwtKey`, but also refuses a short key. */
+export function readJwtKey(name: string, text: string | null, isBase64: boolean): Buffer | null {
+  const key = decodeJwtKey(name, text, isBase64)
+  if (key && key.length < minKeyBytes)
     throw new UsageError(
       `-${name} takes ${jwtKey.takes}${isBase64 ? ', once it is decoded' : ''}: this one has ${key.length}`,
     )

@@ -145,9 +145,9 @@ export const serverFlags = {
     value: 'NAMES',
     default: '',
     live: true,
-    help: 'additional host names, comma-separated, accepted for status, health and profile requests',
+    help: 'additional host names, comma-separated, for the status page and for profiles',
     meaning:
-      'Host names, comma-separated, that are accepted for status, health and profile requests, in addition to IP addresses, `localhost`, and the hosts of `-origin` and of the listeners ([why](../operator/monitoring.md))',
+      'Host names, comma-separated, under which browsers may read status and metrics, and anybody profiles, in addition to IP addresses, `localhost`, and the hosts of `-origin` and of the listeners ([why](../operator/monitoring.md))',
     takes: 'names of hosts, separated by commas, without scheme and port',
     parse: parseHosts,
   }),

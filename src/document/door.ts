@@ -3,7 +3,7 @@ import { importKey } from '../edge/jwt.ts'
 import type { Door, DoorHub } from '../hub/door.ts'
 import { Budget } from './budget.ts'
 import { documentEvents, documentMetrics, type DocumentStats, type Log } from './events.ts'
-import { anonymousDocuments, type DocumentConfig, documentFlags } from './flags.ts'
+import { anonymousDocuments, type DocumentConfig, documentFlags, shortSecrets } from './flags.ts'
 import { DocumentHub } from './hub.ts'
 import { documentPath, documentRoutes } from './routes.ts'
 import { documentSchema } from './schema.ts'
@@ -70,8 +70,11 @@ export const documentDoor = {
 
   maxFrames: ({ maxMessage }) => ({ [documentPath]: maxMessage + frameSlack }),
 
-  exposure(config) {
+  exposures(config) {
     const reason = anonymousDocuments(config)
-    return reason === null ? null : { event: 'documentsPublic', reason }
+    return [
+      ...(reason === null ? [] : [{ event: 'documentsPublic', reason }]),
+      ...shortSecrets(config).map((reason) => ({ event: 'documentSecretShort', reason })),
+    ]
   },
 } as const satisfies Door<DocumentConfig, DocumentStats, Hub>

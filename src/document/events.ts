@@ -6,6 +6,7 @@ import { metricTable } from '../edge/metric-table.ts'
 export const documentEvents = {
   documentsServing: info({}),
   documentsPublic: warn({ reason: 'text' }),
+  documentSecretShort: warn({ reason: 'text' }),
   documentEntered: info({ document: 'text', address: 'text', request: 'text' }),
   documentEnded: info({ document: 'text', address: 'text', request: 'text', how: 'text' }),
   documentRefused: info({ document: 'text', address: 'text', request: 'text', reason: 'text' }),

@@ -1,13 +1,13 @@
 import {
   calledUrl,
+  decodeJwtKey,
   flag,
   flagTable,
   jwtKey,
   mebibytes,
+  minKeyBytes,
   onOff,
   parseDecimal,
-  readJwtKey,
-  Reason,
   UsageError,
   withReason,
 } from '../config/flag.ts'
@@ -29,7 +29,7 @@ export type DocumentConfig = Readonly<{
 const maxExpirationSeconds = 10 * 366 * 24 * 3600
 const maxMebibytes = 1024
 const maxTotalMebibytes = 1024 * 1024
-/** Minimum length of a password that is the only protection. `AuthThrottle` allows a few thousand guesses a day. */
+/** A shorter password earns a warning. `AuthThrottle` allows a few thousand guesses a day. */
 const minPasswordLength = 12
 
 const flags = {
@@ -64,16 +64,17 @@ const flags = {
     value: 'PASSWORD',
     default: '',
     help: 'password for -document-user; without both, document management is disabled',
-    meaning: `The password for \`-document-user\`, at least ${minPasswordLength} characters. Prefer the environment variable: everyone on the machine can read command lines`,
-    takes: `a password of ${minPasswordLength} characters at least`,
+    meaning: `The password for \`-document-user\`; one of fewer than ${minPasswordLength} characters gets a warning. Prefer the environment variable: everyone on the machine can read command lines`,
+    takes: 'a password',
     filled: true,
-    parse: parsePassword,
+    parse: (text) => text || null,
   }),
   'document-jwtkey': flag({
     ...jwtKey,
+    takes: 'a key',
     help: 'JWT signing key (HS256); if set, opening a document requires a token or a JWT',
     meaning:
-      'The JWT signing key (HS256), at least 32 bytes. If it is set, opening a document requires a token or a JWT; knowing its id is not enough',
+      'The JWT signing key (HS256); one of fewer than 32 bytes gets a warning. If it is set, opening a document requires a token or a JWT; knowing its id is not enough',
   }),
   'document-jwtkey-base64': flag({
     ...onOff,
@@ -131,7 +132,7 @@ export const documentFlags = flagTable(flags, (values): DocumentConfig | null =>
   return {
     origins: values['document-origin'],
     credentials: user && password ? { user, password } : null,
-    jwtKey: readJwtKey('document-jwtkey', values['document-jwtkey'], values['document-jwtkey-base64']),
+    jwtKey: decodeJwtKey('document-jwtkey', values['document-jwtkey'], values['document-jwtkey-base64']),
     expirationMs: values['document-expiration'],
     webhook: values['document-webhook'],
     maxMessage: values['document-maxmessage'],
@@ -147,12 +148,17 @@ export function anonymousDocuments(config: Pick<DocumentConfig, 'jwtKey'> | null
     : null
 }
 
-function parseUser(text: string): string | null {
-  if (text.includes(':')) throw new Error('a colon ends the name')
-  return text || null
+/** Warnings about secrets that can be guessed. They are not refused, because installations run with such secrets. */
+export function shortSecrets({ credentials, jwtKey }: DocumentConfig): string[] {
+  const warnings: string[] = []
+  if (credentials && Array.from(credentials.password).length < minPasswordLength)
+    warnings.push(`-document-password can be guessed: give it ${minPasswordLength} characters at least`)
+  if (jwtKey && jwtKey.length < minKeyBytes)
+    warnings.push(`-document-jwtkey can be guessed from any JWT: give it ${minKeyBytes} bytes at least`)
+  return warnings
 }
 
-function parsePassword(text: string): string | null {
-  if (text !== '' && Array.from(text).length < minPasswordLength) throw new Reason('this one is shorter')
+function parseUser(text: string): string | null {
+  if (text.includes(':')) throw new Error('a colon ends the name')
   return text || null
 }

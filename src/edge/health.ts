@@ -1,4 +1,7 @@
 import { Hono } from 'hono'
+import { isStranger } from './host.ts'
+
+export const healthPaths = ['/livez', '/readyz', '/healthz']
 
 /** Returns the reason why the server is not ready, or null if it is. */
 export type Readiness = () => Promise<string | null>
@@ -21,7 +24,9 @@ export function healthRoutes(readiness: Readiness): Hono {
   app.get('/livez', (c) => c.text('ok\n', 200))
   app.on('GET', ['/readyz', '/healthz'], async (c) => {
     const reason = await ask()
-    return reason === null ? c.text('ok\n', 200) : c.text(`not ready: ${reason}\n`, 503)
+    if (reason === null) return c.text('ok\n', 200)
+    // A reason can name the database's address.
+    return c.text(isStranger(c) ? 'not ready\n' : `not ready: ${reason}\n`, 503)
   })
   return app
 }

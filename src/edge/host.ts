@@ -1,5 +1,5 @@
 import type { HttpBindings } from '@hono/node-server'
-import type { MiddlewareHandler } from 'hono'
+import type { Context, MiddlewareHandler } from 'hono'
 import { isIP } from 'node:net'
 import type { ListenAddress } from './address.ts'
 import { refuseRequest } from './notice.ts'
@@ -46,22 +46,43 @@ export function isCrossSite(headers: Headers, { links }: { links: boolean }): bo
   return !(links && mode === 'navigate' && target === 'document')
 }
 
+/**
+ * Whether a request may be from a browser. Over plain HTTP a page of the same origin sends no Fetch Metadata and no
+ * `Origin`. It can replace `Accept-Language`, and in Firefox `User-Agent`, but it cannot remove them. Node's `fetch`
+ * names a language too, and is told apart by a `Sec-Fetch-Mode` that stands alone, which no page can cause.
+ */
+export function mayBeBrowser(headers: Headers): boolean {
+  if (['sec-fetch-site', 'origin', 'referer'].some((name) => name in headers)) return true
+  if (/Gecko|WebKit/.test(String(headers['user-agent']))) return true
+  return 'accept-language' in headers && !('sec-fetch-mode' in headers)
+}
+
+/** Whether `ownHosts` has let the request pass although a page of another site may be reading the answer. */
+export const isStranger = (c: Context): boolean => c.get('isStranger') === true
+
 export type HostOptions = {
   names: () => ReadonlySet<string>
+  /** Whether programs are answered under any host name. */
+  programs: boolean
+  /** Paths that are answered to anybody under any host name. Their routes ask `isStranger`. */
+  open: readonly string[]
   /** Whether links from other sites may lead here. */
   links: boolean
   refused: (reason: 'foreign host' | 'foreign page', request: { peer: string; host: string }) => void
 }
 
 /** Guards routes without a password: a request addressed to another host is refused with an explanation. */
-export function ownHosts({ names, links, refused }: HostOptions): MiddlewareHandler {
+export function ownHosts({ names, programs, open, links, refused }: HostOptions): MiddlewareHandler {
   return async function ownHost(c, next) {
     const { headers, socket } = (c.env as HttpBindings).incoming
     const { host = '' } = headers
     const request = { peer: socket.remoteAddress ?? 'unix', host }
-    if (!isKnownHost(host, names())) {
-      refused('foreign host', request)
-      return refuseRequest(c, 421, foreignHost)
+    if (!isKnownHost(host, names()) && (!programs || mayBeBrowser(headers))) {
+      if (!open.includes(c.req.path)) {
+        refused('foreign host', request)
+        return refuseRequest(c, 421, foreignHost)
+      }
+      c.set('isStranger', true)
     }
     if (isCrossSite(headers, { links })) {
       refused('foreign page', request)

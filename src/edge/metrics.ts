@@ -37,7 +37,7 @@ export type Metrics<Name extends string = string> = {
   counted(name: Name, labels: Readonly<Record<string, string>>): void
 }
 
-type Setter<Label extends string> = (value: number, labels?: Record<Label, string>) => void
+type Setter<Label extends string> = (value: number, labels?: Partial<Record<Label, string>>) => void
 
 const seconds = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]
 /** These start at 0, because a rate alert misses the first sample of a new series. */
@@ -110,11 +110,15 @@ export class MetricsRegistry {
     this.#gauge(
       'event_loop_delay_seconds',
       'Delay of the event loop since the last scrape',
-      ['percentile'],
+      ['percentile', 'quantile'],
       (set) => {
         const delays = sampler.takeLoopDelays()
-        for (const percentile of percentiles)
-          set((delays.quantile(percentile / 100) ?? 0) / 1000, { percentile: String(percentile) })
+        // Installed alerts select by either label. Separate series keep the history of each.
+        for (const percentile of percentiles) {
+          const delay = (delays.quantile(percentile / 100) ?? 0) / 1000
+          set(delay, { percentile: String(percentile) })
+          set(delay, { quantile: String(percentile / 100) })
+        }
       },
     )
     this.#process()

@@ -229,8 +229,8 @@ export type Door<Config = unknown, Stats = unknown, Hub extends DoorHub<Stats> =
     subprotocols?: readonly string[]
     /** Limits of a client message in bytes, by path, if they differ from the default. */
     maxFrames?(config: Config): Readonly<Record<string, number>>
-    /** A log entry that warns of an exposure which the operator may not intend. */
-    exposure?(config: Config): Readonly<{ event: string; reason: string }> | null
+    /** Log entries that warn of exposures which the operator may not intend. `plenum check` prints their reasons. */
+    exposures?(config: Config): readonly Readonly<{ event: string; reason: string }>[]
     /** Routes for the operator, served next to status and health. */
     operatorRoutes?(about: About, hub: () => Hub | null): Hono
     /** The door's entries in `/status.json`, besides its figures. */

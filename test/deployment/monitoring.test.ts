@@ -194,6 +194,9 @@ suite('monitoring', () => {
     promtool('check', 'rules', file)
     const { body } = await plenum.get('/metrics')
     const linted = spawnSync('promtool', ['check', 'metrics'], { input: body })
-    assert.deepEqual([linted.status, String(linted.stdout), String(linted.stderr)], [0, '', ''])
+    // Installed alerts select by this label, so it stays against the convention.
+    const kept = 'plenum_event_loop_delay_seconds non-summary metrics should not have "quantile" label'
+    const remarks = `${String(linted.stdout)}${String(linted.stderr)}`.trim().split('\n')
+    assert.deepEqual(new Set(remarks), new Set([kept]))
   })
 })

@@ -667,6 +667,40 @@ suite('secrets', () => {
     }
   })
 
+  test('a short password and a short key work, with a warning that does not echo them', async (t) => {
+    const short = { password: 'eleven char', key: 'k'.repeat(31) }
+    const flags = ['-document', '-document-user', 'app', '-document-password', short.password]
+    flags.push('-document-jwtkey', short.key)
+    const fixture = await openServerFixture(t, { flags })
+    const server = await fixture.start()
+    const fields = { method: 'createDocument', documentID: 'short', contents: 'kept' }
+    assert.equal((await manage(server, fields, { user: 'app', password: short.password })).status, 200)
+    const claims = { sub: 'short', u: 'ann', p: 'r', exp: Math.floor(Date.now() / 1000) + 600 }
+    const signed = [{ alg: 'HS256', typ: 'JWT' }, claims]
+      .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url'))
+      .join('.')
+    const client = await new DocumentClient(server).opened()
+    clients.push(client)
+    client.send(
+      initMessage(`${signed}.${createHmac('sha256', short.key).update(signed).digest('base64url')}`),
+    )
+    assert.equal(String((await client.hears('append')).data), 'kept')
+    const warnings = server.logs.filter(({ event }) => event === 'documentSecretShort')
+    assert.deepEqual(
+      warnings.map(({ level, reason }) => [level, String(reason).split(' ')[0]]),
+      [
+        ['warn', '-document-password'],
+        ['warn', '-document-jwtkey'],
+      ],
+    )
+    const checked = await runPlenum(['check', '-origin', '*', '-dburl', fixture.db.url, ...flags])
+    assert.equal(checked.code, 0)
+    for (const { reason } of warnings) assert.ok(checked.stdout.includes(`but ${String(reason)}`))
+    for (const secret of Object.values(short))
+      assert.ok(![checked.stdout, ...server.stderr].join().includes(secret))
+    assert.ok(!guarded.logs.some(({ event }) => event === 'documentSecretShort'))
+  })
+
   test('an unusable setting is named, and its value is not echoed', async () => {
     const secret = 'https://user:hidden@hook.example'
     for (const [flags, expected] of [

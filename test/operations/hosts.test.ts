@@ -35,6 +35,9 @@ after(async () => {
 })
 const { operators } = await allRoutes()
 const paths = operators.map(({ path }) => path)
+const health = ['/livez', '/readyz', '/healthz']
+const guarded = paths.filter((path) => !health.includes(path))
+const browser = { 'accept-language': 'en' }
 const heap = '/debug/pprof/heap'
 
 /** Sends a request whose only header is `Connection: close`, and returns the response. */
@@ -60,17 +63,37 @@ for (const [where, address] of [
   suite(`the operator's pages on ${where}`, () => {
     test('are served under an IP address, localhost and the configured names', async () => {
       for (const host of [...own, 'status.example.org'])
-        assert.equal((await fetchFrom(address, '/livez', { host })).status, 200, host)
+        assert.equal((await fetchFrom(address, '/metrics', { ...browser, host })).status, 200, host)
     })
 
     test('are served over HTTP/1.0 without a Host header, as load balancers request them', async () => {
       assert.match(await askWithoutHost(address, 'GET /livez HTTP/1.0'), /^HTTP\/1\.1 200 /)
     })
 
-    test('are refused under any other name, with advice on what to do', async () => {
-      for (const path of paths)
+    test('are served to programs under any name', async () => {
+      const host = 'plenum.internal:8199'
+      const programs = [
+        { 'user-agent': 'Prometheus/2.53.0', 'accept-encoding': 'gzip' },
+        { 'user-agent': 'python-requests/2.32.3', 'accept-encoding': 'gzip, deflate', accept: '*/*' },
+        { 'user-agent': 'node', 'accept-language': '*', 'sec-fetch-mode': 'cors' },
+      ]
+      for (const path of ['/metrics', '/__meetingstatus', '/status.json'])
+        for (const headers of programs)
+          assert.equal((await fetchFrom(address, path, { ...headers, host })).status, 200, path)
+    })
+
+    test('tell a browser under any name whether the server is ready, but not why', async () => {
+      for (const path of health) {
+        const known = await fetchFrom(address, path)
+        const { status, body } = await fetchFrom(address, path, { ...browser, host: 'evil.example' })
+        assert.deepEqual([status, body], [known.status, known.body.replace(/:.*/, '')])
+      }
+    })
+
+    test('are refused to a browser under any other name, with advice on what to do', async () => {
+      for (const path of guarded)
         for (const host of foreign) {
-          const { status, body } = await fetchFrom(address, path, { host })
+          const { status, body } = await fetchFrom(address, path, { ...browser, host })
           assert.equal(status, 421, `${path} of ${host}`)
           assert.equal(
             body,
@@ -79,7 +102,7 @@ for (const [where, address] of [
         }
     })
 
-    test('are refused to a browser too, with an explanation in its language', async () => {
+    test('explain a refusal in the language of the browser', async () => {
       const asks = { accept: 'text/html,*/*;q=0.8', 'accept-language': 'de-AT,en;q=0.5' }
       const named = await fetchFrom(address, '/status', { ...asks, host: 'evil.example' })
       assert.deepEqual([named.status, named.headers['content-language']], [421, 'de'])
@@ -155,5 +178,5 @@ test('refusals are logged once per kind, and counted every time', async () => {
   assert.equal(apart.logs.filter(({ event }) => event === 'requestRefused').length, 4)
   const { body } = await fetchFrom(admin, '/metrics')
   const count = Number(/^plenum_requests_refused_total\{reason="foreign host"\} (\d+)$/m.exec(body)?.[1])
-  assert.equal(count, paths.length * foreign.length + 4)
+  assert.equal(count, guarded.length * foreign.length + 4)
 })

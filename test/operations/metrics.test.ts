@@ -91,7 +91,9 @@ test('a meeting is counted, and nobody in it is named', async () => {
   assert.ok(connections >= 2 && connections <= 10, `${connections} connections`)
   assert.ok((during.get('process_resident_memory_bytes') ?? 0) > 10 * 2 ** 20)
   assert.ok((during.get('process_cpu_seconds_total') ?? 0) > 0)
-  assert.ok((during.get('plenum_event_loop_delay_seconds{percentile="99"}') ?? -1) >= 0)
+  const delay = during.get('plenum_event_loop_delay_seconds{percentile="99"}') ?? -1
+  assert.ok(delay >= 0)
+  assert.equal(during.get('plenum_event_loop_delay_seconds{quantile="0.99"}'), delay)
   assert.ok([...during.keys()].some((name) => /^plenum_build_info\{version="\d.*",runtime="\w+ /.test(name)))
 
   chair.send({ type: 'kick', user: meeting.user(1), canrejoin: false })

@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { WebSocket } from 'ws'
@@ -27,8 +27,12 @@ export class FirefoxPage {
     this.#end = end
   }
 
-  static async open(url: string, beforehand: string): Promise<FirefoxPage> {
+  static async open(url: string, beforehand: string, preferences: object = {}): Promise<FirefoxPage> {
     const profile = await mkdtemp(join(tmpdir(), 'plenum-firefox-'))
+    const settings = Object.entries(preferences).map(
+      (pair) => `user_pref(${JSON.stringify(pair).slice(1, -1)});\n`,
+    )
+    await writeFile(join(profile, 'user.js'), settings.join(''))
     const port = await freePort()
     const child = spawn(
       'firefox-esr',

@@ -43,7 +43,7 @@ const playedOnDeno = (
 ).split(' ')
 
 /** With --all, these files also run with the server on the Node that PLENUM_NEWEST_NODE names. */
-const playedOnNewest = 'doors guards refused-requests conformance'.split(' ')
+const playedOnNewest = 'doors guards refused-requests upgrade-with-body conformance'.split(' ')
 const newestNode = process.env['PLENUM_NEWEST_NODE']
 
 /**

@@ -7,6 +7,7 @@ import { type MeetingConfig, meetingFlags } from './flags.ts'
 import { home } from './home.ts'
 import { MeetingHub } from './hub.ts'
 import { subprotocol } from './protocol.ts'
+import { countCommand } from './cli/count.ts'
 import { keygenCommand } from './keygen.ts'
 import { rehearseCommand } from './rehearse.ts'
 import { minutesForms, minutesRoutes } from './minutes/routes.ts'
@@ -27,7 +28,7 @@ export const meetingDoor = {
   home,
   flags: meetingFlags,
   commands: meetingCommands,
-  localCommands: [verifyCommand, keygenCommand],
+  localCommands: [verifyCommand, countCommand, keygenCommand],
   stagedCommands: [rehearseCommand],
   schema: meetingSchema,
   events: meetingEvents,

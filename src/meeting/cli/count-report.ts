@@ -1,0 +1,122 @@
+// What `plenum count` prints. Candidates are numbered from 1 here, as in the file.
+import type { BallotFile } from '../../counting/ballot-file.ts'
+import { decimal, sum } from '../../counting/decimal.ts'
+import type { RankedCount, SettledTie, Stage, Tie } from '../../counting/ranked.ts'
+import { printable } from '../../edge/printable.ts'
+
+export type Counted = Readonly<{ file: BallotFile; method: string; seats: number; count: RankedCount }>
+
+const numbers = (candidates: readonly number[]): number[] => candidates.map((one) => one + 1)
+
+function totalsOf({ papers, places, withdrawn }: BallotFile): { papers: string; blank: string } {
+  const total = (some: typeof papers): string => decimal(sum(some.map(({ weight }) => weight)), places)
+  const blank = papers.filter(({ paper }) =>
+    paper.every((rank, one) => rank === 0 || withdrawn.includes(one)),
+  )
+  return { papers: total(papers), blank: total(blank) }
+}
+
+export function asJson({ file, method, seats, count }: Counted): string {
+  const { stages, pairs, order, tie } = count
+  const { papers, blank } = totalsOf(file)
+  return JSON.stringify({
+    method,
+    title: file.title,
+    candidates: file.names,
+    withdrawn: numbers(file.withdrawn),
+    seats,
+    papers: Number(papers),
+    blank: Number(blank),
+    elected: numbers(count.elected).sort((a, b) => a - b),
+    tie: tie && { ...tie, among: numbers(tie.among) },
+    settled: count.settled.map((one) => ({ ...one, among: numbers(one.among), picked: one.picked + 1 })),
+    stages: stages.map(({ votes }) => votes),
+    steps: stages.map(({ step, candidate, quota, exhausted, elected }) => ({
+      step,
+      candidate: candidate === null ? null : candidate + 1,
+      quota,
+      exhausted,
+      elected: numbers(elected),
+    })),
+    ...(pairs && { pairs }),
+    ...(order && { order: numbers(order) }),
+  })
+}
+
+/** Lines up the columns: the last to the left, the others to the right. */
+function table(rows: readonly (readonly string[])[]): string[] {
+  const width = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0))
+  const widths = (rows[0] ?? []).map((_, column) => width(column))
+  return rows.map((row) =>
+    `  ${row.map((cell, column) => (column < row.length - 1 ? cell.padStart(widths[column]!) : cell)).join('  ')}`.trimEnd(),
+  )
+}
+
+const stakes: Record<Tie['for'], string> = {
+  exclusion: 'who is excluded',
+  surplus: 'whose surplus is transferred first',
+  seat: 'who is elected',
+}
+
+const grounds: Record<SettledTie['by'], string> = {
+  'earlier-stage': 'by an earlier stage',
+  lot: 'by lot',
+  order: 'as the first in the file, since every choice elects the same candidates',
+}
+
+export function asText({ file, method, seats, count }: Counted): string {
+  const name = (one: number): string => `${printable(file.names[one] ?? '')} (${one + 1})`
+  const list = (some: readonly number[]): string => some.map(name).join(', ')
+  const standing = file.names.map((_, one) => one).filter((one) => !file.withdrawn.includes(one))
+
+  function stageLines(stage: Stage, index: number): string[] {
+    const { step, candidate, votes, quota, exhausted, elected } = stage
+    const whose = candidate === null ? '' : name(candidate)
+    const what = {
+      first: 'first preferences',
+      surplus: `the surplus of ${whose}`,
+      exclusion: `${whose} is excluded`,
+      balance: 'the surpluses of the elected',
+    }[step]
+    const isOut = (one: number): boolean =>
+      count.stages.slice(0, index + 1).some((past) => past.step === 'exclusion' && past.candidate === one)
+    const rows = standing
+      .filter((one) => !isOut(one))
+      .map((one) => [votes[one] ?? '', `${name(one)}${elected.includes(one) ? ': elected' : ''}`])
+    return [
+      '',
+      `Stage ${index + 1}: ${what}; quota ${quota}`,
+      ...table([...rows, [exhausted, 'with nobody']]),
+    ]
+  }
+
+  const { pairs, order = [], settled, tie, elected } = count
+  const pairLines = pairs && [
+    '',
+    'Votes that prefer the candidate of the row to that of the column, best first:',
+    ...table([
+      [...order.map((one) => `(${one + 1})`), ''],
+      ...order.map((a) => [...order.map((b) => (a === b ? '-' : (pairs[a]?.[b] ?? ''))), name(a)]),
+    ]),
+  ]
+  const { papers, blank } = totalsOf(file)
+  const lots = numbers(settled.filter(({ by }) => by === 'lot').map(({ picked }) => picked))
+  return [
+    ...(file.title ? [printable(file.title)] : []),
+    `Method: ${method}. Seats: ${seats}. Papers: ${papers}, of which blank: ${blank}.`,
+    ...(file.withdrawn.length > 0 ? [`Withdrawn: ${list(file.withdrawn)}`] : []),
+    ...count.stages.flatMap(stageLines),
+    ...(pairLines ?? []),
+    '',
+    ...settled.map(
+      (one) => `Tie of ${list(one.among)} on ${stakes[one.for]}: ${name(one.picked)}, ${grounds[one.by]}.`,
+    ),
+    `Elected${tie ? ' so far' : ''}: ${list(elected) || 'nobody'}`,
+    ...(tie
+      ? [
+          `The count stops at a tie of ${list(tie.among)}: a lot must decide ${stakes[tie.for]}.`,
+          `Draw it, and count again with -lots ${[...lots, 'NUMBER'].join(',')}`,
+        ]
+      : []),
+  ].join('\n')
+}

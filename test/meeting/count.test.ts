@@ -1,0 +1,96 @@
+import assert from 'node:assert/strict'
+import { existsSync, readFileSync } from 'node:fs'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { after, test } from 'node:test'
+import { rankedMethods } from '../../src/counting/ranked-methods.ts'
+import { runPlenum } from '../support/server.ts'
+
+const folder = await mkdtemp(join(tmpdir(), 'plenum-count-'))
+after(() => rm(folder, { recursive: true }))
+
+async function count(name: string, content: string | Buffer, ...flags: string[]) {
+  await writeFile(join(folder, name), content)
+  return await runPlenum(['count', join(folder, name), ...flags])
+}
+
+test('the example in the manual prints what the manual shows', async () => {
+  const page = readFileSync('docs/chair/counting.md', 'utf8')
+  const [file = '', session = ''] = Array.from(
+    page.matchAll(/```text\n(.*?)```/gs),
+    ([, block = '']) => block,
+  )
+  const [command = '', ...printed] = session.split('\n')
+  const [name = '', ...flags] = command.replace('$ plenum count ', '').split(' ')
+  const { code, stdout } = await count(name, file, ...flags)
+  assert.deepEqual([code, stdout], [0, printed.join('\n').trimEnd()])
+})
+
+test('a tie is reported with status 1, and the count goes on with the lot', async () => {
+  const table = Buffer.from('\ufeffAda;Bo;Cy\r\n1;2;3\r\n2;1;3\r\n', 'utf16le')
+  const stopped = await count('tie.csv', table, '-method', 'schulze', '-json')
+  const { elected, tie, pairs } = JSON.parse(stopped.stdout)
+  assert.deepEqual(
+    [stopped.code, elected, tie, pairs[0]],
+    [1, [], { for: 'seat', among: [1, 2] }, ['0', '1', '2']],
+  )
+  assert.match((await count('tie.csv', table, '-method=schulze')).stdout, /count again with -lots NUMBER$/)
+  const drawn = await count('tie.csv', table, '--method', 'schulze', '-lots', '2')
+  assert.equal(drawn.code, 0)
+  assert.match(drawn.stdout, /\nElected: "Bo" \(2\)$/)
+  const both = await count('tie.csv', table, '-method', 'schulze', '-seats', '2', '-json')
+  assert.deepEqual(JSON.parse(both.stdout).elected, [1, 2])
+})
+
+test('what cannot be counted ends with status 2 and the cause', async () => {
+  const file = '2 1\n3 1 0\n1 2=1 0\n0\nAda\nBo\n'
+  for (const [content, flags, message] of [
+    [file, '', /count takes FILE -method/],
+    [file, '-method borda', /count takes FILE -method/],
+    [file, '-method scottish', /line 3: this paper has equal ranks/],
+    [file, '-method scottish -unranked last', /-unranked does not apply to scottish/],
+    [file, '-method schulze -seats 3', /3 seats cannot be filled from 2 candidates/],
+    [file, '-method schulze -seats 0', /-seats takes a number from 1/],
+    [file, '-method schulze -lots 1', /more lots than ties/],
+    [file.replace('3 1 0', '3 7 0'), '-method schulze', /line 2: "7" is not a candidate's number/],
+  ] as const) {
+    const { code, stdout, stderr } = await count('bad.blt', content, ...flags.split(' ').filter(Boolean))
+    assert.deepEqual([code, stdout], [2, ''])
+    assert.match(stderr, message)
+  }
+})
+
+// Real elections are other people's data, and so are not in the repository. PLENUM_BALLOTS names their folder.
+const real = process.env['PLENUM_BALLOTS'] ?? '../shared/ballots'
+const index = join(real, 'expected.json')
+
+test(
+  'real elections have their published winners and stages',
+  { skip: !existsSync(index) && `there is no ${index}` },
+  async () => {
+    const elections = Object.entries<Record<string, never>>(JSON.parse(readFileSync(index, 'utf8')))
+    assert.ok(elections.length > 0)
+    for (const [name, { seats, papers, unranked, published, computed }] of elections)
+      for (const method of Object.keys(rankedMethods)) {
+        const results = [computed?.[method], published?.['method'] === method && published].filter(Boolean)
+        if (results.length === 0) continue
+        const flags = ['-method', method, '-seats', String(seats), '-json']
+        if (unranked === 'no opinion') flags.push('-unranked', 'no-opinion')
+        const found = JSON.parse((await runPlenum(['count', join(real, name), ...flags])).stdout)
+        const what = `${name} by ${method}`
+        assert.equal(found.papers, papers, what)
+        for (const { winners, stages, order, pairwise } of results as Record<string, unknown>[]) {
+          assert.deepEqual(found.elected, winners, what)
+          if (stages) assert.deepEqual(found.stages, stages, what)
+          if (order) assert.deepEqual(found.order, order, what)
+          if (pairwise)
+            assert.deepEqual(
+              found.pairs.map((row: string[]) => row.map(Number)),
+              pairwise,
+              what,
+            )
+        }
+      }
+  },
+)

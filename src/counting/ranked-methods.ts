@@ -1,3 +1,4 @@
+import { meek } from './meek.ts'
 import { schulze } from './schulze.ts'
 import { scottishStv } from './scottish-stv.ts'
 
@@ -5,6 +6,7 @@ import { scottishStv } from './scottish-stv.ts'
 export const rankedMethods = {
   scottish: scottishStv,
   schulze,
+  meek,
 } as const
 
 export type RankedMethodName = keyof typeof rankedMethods

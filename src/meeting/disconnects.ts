@@ -3,6 +3,9 @@ export const disconnects = {
   notAllowed: 'You are not allowed to enter this meeting',
   finished: 'This meeting is already finished and can no longer be joined.',
   inProgress: 'This meeting is already in progress and can no longer be joined.',
+  waiting: 'This meeting is already in progress. The chair can see that you are waiting, and can let you in.',
+  proxyForbidden:
+    'The rules of this meeting do not allow this proxy. The member can cancel it on the site, and attend in person.',
   notYet: 'This meeting cannot be entered yet.',
   takenOver: 'You have connected from a different session. This session is disconnected.',
   kicked: 'You have been forcibly disconnected from this meeting',
@@ -32,12 +35,14 @@ const closeCodesOf: Record<DisconnectWord, number> = {
   [disconnects.notAllowed]: 4500,
   [disconnects.finished]: 4501,
   [disconnects.inProgress]: 4502,
+  [disconnects.waiting]: 4502,
   [disconnects.notYet]: 4503,
   [disconnects.takenOver]: 4504,
   [disconnects.kicked]: 4505,
   [disconnects.deleted]: 4506,
   [disconnects.refused]: 4507,
   [kickedForGood]: 4508,
+  [disconnects.proxyForbidden]: 4509,
 }
 
 export const closeCodeOf = (word: DisconnectWord): number => closeCodesOf[word]

@@ -154,7 +154,8 @@ export class JoinQueue {
     const refused = client.isScreen
       ? screenRefusal(credential, view)
       : refusal(credential, view, joinWindowMs, { subscriber: client.socket.id, first })
-    if (credential && !refused) return { client, first, credential }
+    // The room refuses those who wait, because it shows them to the chairs.
+    if (credential && (!refused || refused === disconnects.waiting)) return { client, first, credential }
     const reason = refused ?? disconnects.notAllowed
     const { remote: address, request } = client.socket
     log({ level: 'info', event: 'refused', meeting, address, request, reason })

@@ -244,6 +244,14 @@ test('disconnects: each permanent reason has a close code of 4500 or above, temp
     notAllowed: ['You are not allowed to enter this meeting', 4500],
     finished: ['This meeting is already finished and can no longer be joined.', 4501],
     inProgress: ['This meeting is already in progress and can no longer be joined.', 4502],
+    waiting: [
+      'This meeting is already in progress. The chair can see that you are waiting, and can let you in.',
+      4502,
+    ],
+    proxyForbidden: [
+      'The rules of this meeting do not allow this proxy. The member can cancel it on the site, and attend in person.',
+      4509,
+    ],
     notYet: ['This meeting cannot be entered yet.', 4503],
     takenOver: ['You have connected from a different session. This session is disconnected.', 4504],
     kicked: ['You have been forcibly disconnected from this meeting', 4505],

@@ -13,7 +13,7 @@ import type {
   PaperData,
   VotesData,
 } from './assembly/data.ts'
-import { parseDraft, parseV1, parseVoteFor } from './assembly/protocol.ts'
+import { ofPoll, parseDraft, parseV1, parseVoteFor } from './assembly/protocol.ts'
 import { questionData, shownTally } from './assembly/frames.ts'
 import { whereToVote } from './ballot/state.ts'
 import { maxNames } from './election/marks.ts'
@@ -196,7 +196,7 @@ function parseCommand(
     case 'newpoll':
       return { type: 'newPoll', draft: isV1 ? parseDraft(json, parsePoll) : parsePoll(json) }
     case 'abortpoll':
-      return { type: 'abortPoll' }
+      return isV1 ? ofPoll(json, { type: 'abortPoll' } as const) : { type: 'abortPoll' }
     case 'kick':
       return { type: 'kick', target: readFields(KickFields, json) }
     case 'earlier': {

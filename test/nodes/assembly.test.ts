@@ -4,7 +4,7 @@ import { checkBallots } from '../../src/meeting/ballot/published.ts'
 import type { FloorData } from '../../src/meeting/floor/data.ts'
 import { checkMinutes } from '../../src/meeting/minutes/verify.ts'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
-import type { Member } from '../support/meeting-client.ts'
+import { join, type Member } from '../support/meeting-client.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { openNodes } from '../support/nodes.ts'
 import {
@@ -221,4 +221,35 @@ test('a sealed vote with papers signed by tellers, on two nodes: everybody is co
     checked?.checks.map(({ ok }) => ok),
     Array(8).fill(true),
   )
+})
+
+test('a latecomer at one node is shown to a chair at the other, who lets them in', async (t) => {
+  const house = await openNodes(t, ['node', 'node'])
+  const { sql } = house.fixture.db
+  const [first, second] = house.nodes
+  assert.ok(first && second)
+  const meeting = await createMeetingFixture(sql, house, 4)
+  await enroll(sql, meeting, [0, 1, 2, 3])
+  const at = (node: typeof first, index: number): Promise<Member> =>
+    join(node, meeting.id, meeting.key(index), v1)
+  const owner = await at(first, 1)
+  await owner.next('messages')
+  const chair = await at(second, 0)
+  for (const command of [
+    { type: 'rules', rules: { ...houseRules, latecomersVote: false } },
+    { type: 'open' },
+  ])
+    assert.equal(await ask(chair, command), 'done')
+  for (const [index, node] of [
+    [2, first],
+    [3, second],
+  ] as const) {
+    const user = meeting.user(index)
+    assert.match((await (await at(node, index)).next('disconnect')).data.message, /The chair can see/)
+    await toldOf(chair, 'lobby', ([one]) => one?.id === user)
+    assert.equal(await ask(owner, { type: 'admit', user }), 'Permission denied')
+    assert.equal(await ask(chair, { type: 'admit', user }), 'done')
+    await (await at(node, index)).next('messages')
+  }
+  assert.ok(owner.frames.every(({ type }) => type !== 'lobby'))
 })

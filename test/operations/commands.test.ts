@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { suite, test } from 'node:test'
 import type { TestContext } from 'node:test'
 import { freePort } from '../../demo/port.ts'
-import { createDatabase } from '../support/database.ts'
+import { createCluster, createDatabase } from '../support/database.ts'
 import { answerTo, disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { currentRuntime, fetchFrom, runPlenum } from '../support/server.ts'
@@ -331,4 +331,13 @@ suite('commands for members', { concurrency: 4, skip: isDeno && 'it is the same 
     )
     assert.equal((await runPlenum(['health', '-adminlisten', adminListen])).code, 0)
   })
+})
+
+test('check warns that an archive of the write-ahead log keeps when ballots are cast', async (t) => {
+  const cluster = await createCluster({ archive_mode: 'on', wal_level: 'replica' })
+  t.after(() => cluster.remove())
+  const db = await cluster.createDatabase()
+  await db.sql.end()
+  const { stdout } = await runPlenum(['check', '-origin', '*', '-dburl', db.url])
+  assert.match(stdout, /^but PostgreSQL would keep when ballots .*: archive_mode = on$/m)
 })

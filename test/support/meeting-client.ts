@@ -8,6 +8,7 @@ import type {
   CountersignData,
   MandatesData,
   PaperData,
+  PartEvents,
   VotesData,
 } from '../../src/meeting/assembly/data.ts'
 import { Deadline } from './timeouts.ts'
@@ -92,6 +93,7 @@ export type Frame =
   | { type: 'mandates'; data: MandatesData }
   | { type: 'members'; data: { count: number; people: { id: number; name: string }[] } }
   | { type: 'votes'; data: VotesData }
+  | { type: 'lobby'; data: PartEvents['lobby'] }
   | { type: 'paper'; data: PaperData }
   | { type: 'countersign'; data: CountersignData }
 

@@ -155,6 +155,7 @@ export class Resender {
       case 'mandates':
       case 'members':
       case 'votes':
+      case 'lobby':
       case 'countersign':
     }
   }

@@ -108,7 +108,7 @@ export async function askForPaper(
   blinded: string,
 ): Promise<string> {
   assert.equal(await ask(member, { type: 'paper', poll, for: principal, blinded }), 'done')
-  return (await member.next('paper', ({ data }) => data.for === principal)).data.signed
+  return (await member.next('paper', ({ data }) => data.poll === poll && data.for === principal)).data.signed
 }
 
 /** Draws a paper as the page does, and returns a function that writes a ballot on it. */
@@ -116,7 +116,7 @@ export async function draw(member: Member, checker: Checker, principal: number):
   const { unblind, ...asked } = await makePaper(checker)
   const { poll } = checker.vote
   assert.equal(await ask(member, { type: 'paper', poll, for: principal, ...asked }), 'done')
-  const { data } = await member.next('paper', ({ data }) => data.for === principal)
+  const { data } = await member.next('paper', ({ data }) => data.poll === poll && data.for === principal)
   return await unblind(data.signed, data.countersigned)
 }
 

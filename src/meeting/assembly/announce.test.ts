@@ -95,7 +95,7 @@ test('a member who joins is not shown how their proxy voted in a hidden vote', (
   assert.equal((hello.get('welcome') as { vote: unknown }).vote, null)
   assert.deepEqual(hello.get('votes'), {
     poll: 5,
-    votes: [{ for: 2, name: 'Member 2', state: 'taken', answer: null }],
+    votes: [{ for: 2, name: 'Member 2', state: 'taken', answer: null, by: 'Member 3' }],
   })
   // Joining in person, they see their vote again.
   const own = greeted(assemblyOf(3, [ada, eve], [], {}), bob)

@@ -55,7 +55,12 @@ function tellRules(meeting: Meeting, fact: Fact | null): Telling[] {
   const { assembly, attendees } = meeting
   if (!assembly) return []
   if (!fact)
-    return [...tellMandates(meeting, attendees.keys()), ...tellVotes(meeting), ...tellSigners(meeting)]
+    return [
+      ...tellMandates(meeting, attendees.keys()),
+      ...tellVotes(meeting),
+      ...tellSigners(meeting),
+      ...papersIn(meeting).flatMap((paper) => tellPaper(meeting, paper)),
+    ]
   /** The holders of these members' votes: which votes they may cast depends on who is present. */
   const holdersOf = (members: readonly MemberId[]): MemberId[] =>
     members.flatMap((member) => assembly.mandates.get(member)?.holder ?? [])
@@ -71,16 +76,17 @@ function tellRules(meeting: Meeting, fact: Fact | null): Telling[] {
   return [...tellMandates(meeting, members), ...tellVotes(meeting, [...members, ...holdersOf(members)])]
 }
 
-/** Sends a paper to the member who drew it, once it has all required signatures. */
-function tellPaper(meeting: Meeting, paper: Paper): Telling[] {
-  const { member, by, signed, countersigned } = paper
-  if (!isWhole(paper)) return []
-  const data = {
-    ...{ poll: meeting.poll?.id ?? 0, for: member, signed },
+const papersIn = ({ poll }: Meeting): Paper[] => Array.from(poll?.assembly?.secret?.papers.values() ?? [])
+
+const frameOfPaper = ({ poll }: Meeting, { member, signed, countersigned }: Paper): Buffer =>
+  paperFrame({
+    ...{ poll: poll?.id ?? 0, for: member, signed },
     ...(countersigned && { countersigned: countersigned.map(({ signed }) => signed ?? '') }),
-  }
-  return tellOne(meeting, by, () => paperFrame(data))
-}
+  })
+
+/** Sends a paper to the member who drew it, once it has all required signatures. */
+const tellPaper = (meeting: Meeting, paper: Paper): Telling[] =>
+  isWhole(paper) ? tellOne(meeting, paper.by, () => frameOfPaper(meeting, paper)) : []
 
 /** Sends countersigning tellers their unsigned papers. `only` restricts this to the papers of these members. */
 function tellSigners(meeting: Meeting, only?: readonly MemberId[]): Telling[] {
@@ -203,6 +209,7 @@ export function greeterInAssembly(
   const greetOfParts = greeterOfParts(meeting, wallAt)
   const votesOf = poll?.assembly && votesIn(meeting, poll, poll.assembly)
   const unsignedOf = poll?.assembly?.signers && unsignedFor(meeting)
+  const papers = papersIn(meeting).filter(isWhole)
   return (member, format) => {
     if (format === 'stock') return { before: [], after: [] }
     const unsigned = unsignedOf?.(member)
@@ -215,6 +222,8 @@ export function greeterInAssembly(
       after: [
         ...(votesOf ? [votesFrame(votesOf(member))] : []),
         ...(unsigned ? [countersignFrame(unsigned)] : []),
+        // The page may have been away when its papers were sent.
+        ...papers.filter(({ by }) => by === member).map((paper) => frameOfPaper(meeting, paper)),
       ],
     }
   }

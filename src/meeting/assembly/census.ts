@@ -48,3 +48,12 @@ export const countedIn = ({
   presentAlone,
 }: Pick<Census, 'present' | 'represented' | 'presentAlone'>): number =>
   presentAlone ? present : present + represented
+
+/** A proxy named on the site has nothing but a name, so equal names count as one person. */
+export const proxyIdOf = (name: string): string => name.replace(/\s+/g, '').toLowerCase()
+
+/** The members for whom a proxy of the site attends under this name. */
+export const representedBy = (attendees: People['attendees'], name: string): MemberId[] =>
+  Array.from(attendees).flatMap(([member, { proxyName }]) =>
+    proxyName && proxyIdOf(proxyName) === proxyIdOf(name) ? [member] : [],
+  )

@@ -7,7 +7,7 @@ import { authorise, decide, type V1Command } from '../rules/commands.ts'
 import type { Attendee, Meeting, MeetingState } from '../rules/view.ts'
 import { parseDraft } from './protocol.ts'
 import { packQuestion } from './question.ts'
-import { voteRefusal } from './questions.ts'
+import { voteRefusal } from './vote-refusal.ts'
 import { countAssembly } from './state.ts'
 
 /** Ada, Bob, Eve and Dan are on the roll, Dan is absent; Gil is a guest. */

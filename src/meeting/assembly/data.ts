@@ -4,6 +4,7 @@
 import type { MemberId } from '../rules/member.ts'
 import type { AgendaData } from '../agenda/data.ts'
 import type { FloorData } from '../floor/data.ts'
+import type { LobbyData } from '../lobby/data.ts'
 import type { SealData } from '../minutes/data.ts'
 import type { methods } from '../election/marks.ts'
 import type { OfficesData } from '../office/data.ts'
@@ -187,11 +188,24 @@ export type BallotData = {
  */
 export type VotesData = {
   poll: number
-  votes: { for: MemberId; name: string; state: 'open' | 'cast' | 'drawn' | 'taken'; answer: Choice | null }[]
+  votes: {
+    for: MemberId
+    name: string
+    state: 'open' | 'cast' | 'drawn' | 'taken'
+    answer: Choice | null
+    /** The name of whoever has taken the vote. */
+    by?: string
+  }[]
 }
 
 /** The data of the parts' events, by event name. */
-export type PartEvents = { offices: OfficesData; agenda: AgendaData; floor: FloorData; seal: SealData }
+export type PartEvents = {
+  offices: OfficesData
+  agenda: AgendaData
+  floor: FloorData
+  seal: SealData
+  lobby: LobbyData
+}
 
 export type PartEvent = {
   [Name in keyof PartEvents]: Readonly<{ type: Name; data: PartEvents[Name] }>

@@ -7,6 +7,8 @@ import { changeOf } from './facts.ts'
 import { heldVotes, listLines, rollLine } from './lines.ts'
 import { endInvalid } from './mandate.ts'
 import { dueInParts } from './parts.ts'
+import { operatorsMandates } from './site.ts'
+import { expelProxies } from './site-proxies.ts'
 import type { Assembly } from './state.ts'
 
 /** How long a change of quorum must last to be recorded. */
@@ -25,12 +27,17 @@ export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
   const { assembly, state, poll } = meeting
   if (!assembly || state === 'closed') return null
   const { roll, isFixed, census, recorded, crossedAt, standings, valid } = assembly
+  const unsaid = operatorsMandates(assembly.unsaid)
+  if (unsaid) return unsaid
   if (state === 'open' && !isFixed) return changeOf({ lines: [], assembly: { readRoll: 'fixed' } })
   if (!roll || !census) return changeOf({ lines: [], assembly: { readRoll: 'forecast' } })
   if (state === 'open') {
     const ended = endInvalid(assembly)
     if (ended) return ended
     if (recorded === null) {
+      // The rules may be newer than the last look at the site.
+      const expelled = expelProxies(meeting, assembly)
+      if (expelled) return expelled
       // Lines from before the opening are not in the permanent record.
       const held = listLines('Proxies: ', heldVotes(valid.values()))
       return recordCensus(census, [rollLine(census.entitled), ...held])

@@ -2,6 +2,7 @@ import type { MemberId } from '../rules/member.ts'
 import type { Meeting } from '../rules/view.ts'
 import { peopleIn, type People, standingOf } from './census.ts'
 import type { Elector } from './facts.ts'
+import type { Question } from './question.ts'
 import { entitledBy, isEntitled, type Roll } from './roll.ts'
 import type { Assembly } from './state.ts'
 
@@ -72,6 +73,13 @@ function lookAtMandate(
   if (mandate) untold.add(mandate.holder)
 }
 
+/** Whether the member, or the holder who may vote for them, lost the connection rather than left. */
+function isCutOff({ departed, assembly }: Meeting, { barred }: Question, member: MemberId): boolean {
+  const isLost = (one: MemberId): boolean => (departed.get(one)?.lostAt ?? null) !== null
+  const holder = assembly?.valid.get(member)?.holder
+  return isLost(member) || (holder !== undefined && !barred.includes(holder) && isLost(holder))
+}
+
 function lookAtMember(meeting: Meeting, assembly: Assembly, member: MemberId): void {
   const { attendees, poll, awaited } = meeting
   const { roll, standings, rules } = assembly
@@ -91,7 +99,9 @@ function lookAtMember(meeting: Meeting, assembly: Assembly, member: MemberId): v
   if (!question) return
   const isElector = question.electors.has(member)
   const voter = standingOf(peopleIn(meeting, question), member)
-  if (isElector && voter !== null && !poll.votes.has(member)) awaited.voters.add(member)
+  const isAwaited =
+    isElector && !poll.votes.has(member) && (voter !== null || isCutOff(meeting, question, member))
+  if (isAwaited) awaited.voters.add(member)
   else awaited.voters.delete(member)
   if (!isOnRoll || voter === null || isElector) return
   if (rules.latecomersVote && !question.barred.includes(member))

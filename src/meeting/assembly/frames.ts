@@ -63,31 +63,28 @@ export function votesIn(
   const { electors, casters, secret } = question
   const { mandates } = assembly ?? none
   const people = peopleIn(meeting, question)
+  /** Who has cast this vote or drawn its paper. It stays theirs, whatever happens to the mandate. */
+  const userOf = (of: MemberId): MemberId | undefined =>
+    secret ? secret.papers.get(of)?.by : votes.has(of) ? (casters.get(of) ?? of) : undefined
+  const nameOf = (member: MemberId): string => assembly?.roll?.get(member)?.name ?? ''
   const heldBy = new Map<MemberId, MemberId[]>()
   for (const [principal, { holder }] of mandates)
-    if (casters.get(principal) === holder || standingOf(people, principal) === holder)
+    if (userOf(principal) === holder || standingOf(people, principal) === holder)
       addTo(heldBy, holder, principal)
-  // A mandate may have ended since its vote was cast.
-  for (const [principal, caster] of casters)
-    if (mandates.get(principal)?.holder !== caster) addTo(heldBy, caster, principal)
+  for (const principal of (secret?.papers ?? casters).keys()) {
+    const user = userOf(principal) ?? principal
+    if (user !== principal && mandates.get(principal)?.holder !== user) addTo(heldBy, user, principal)
+  }
   return (member) => ({
     poll: id,
     votes: [member, ...(heldBy.get(member) ?? [])]
       .filter((of) => electors.has(of))
       .map((of) => {
-        const name = assembly?.roll?.get(of)?.name ?? ''
-        const paper = secret?.papers.get(of)
-        if (secret)
-          return {
-            for: of,
-            name,
-            state: paper ? (paper.by === member ? 'drawn' : 'taken') : 'open',
-            answer: null,
-          }
-        const answer = votes.get(of) ?? null
-        const isOurs = (casters.get(of) ?? of) === member
-        const state = answer === null ? 'open' : isOurs ? 'cast' : 'taken'
-        return { for: of, name, state, answer: isOurs ? answer : null }
+        const vote = { for: of, name: nameOf(of) }
+        const user = userOf(of)
+        if (user === undefined) return { ...vote, state: 'open', answer: null }
+        if (user !== member) return { ...vote, state: 'taken', answer: null, by: nameOf(user) }
+        return { ...vote, state: secret ? 'drawn' : 'cast', answer: votes.get(of) ?? null }
       }),
   })
 }

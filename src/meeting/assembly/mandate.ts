@@ -3,29 +3,37 @@ import type { MemberId } from '../rules/member.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
 import { type Change, systemLine } from '../rules/facts.ts'
 import type { Meeting } from '../rules/view.ts'
+import { representedBy } from './census.ts'
 import { changeOf, type MandateWrite } from './facts.ts'
 import { heldVotes, listLines } from './lines.ts'
+import { votesUsedBy } from './question.ts'
 import type { Rules } from './rules.ts'
 import { isEntitled, type Roll } from './roll.ts'
 import type { Assembly } from './state.ts'
 
+export const tooManyProxies = (holderName: string): Rejection =>
+  reject(`${holderName} holds as many votes as the rules allow`, { reason: 'Too many proxies' })
+
 /**
  * Why somebody may not hold another member's vote; null if they may. There are no chains: a principal cannot be a
- * holder, nor a holder a principal.
+ * holder, nor a holder a principal. `besides`: members whose votes the holder has in another way.
  */
 export function mandateRefusal(
   { allowed, perHolder }: Rules['mandates'],
   mandates: ReadonlyMap<MemberId, Pick<Mandate, 'holder'>>,
   { principal, holder, holderName }: Pick<Mandate, 'principal' | 'holder' | 'holderName'>,
+  besides: readonly MemberId[] = [],
 ): Rejection | null {
   if (!allowed) return reject('Proxies are not allowed in this meeting')
   const others = Array.from(mandates).filter(([giver]) => giver !== principal)
   const isChain = mandates.has(holder) || others.some(([, mandate]) => mandate.holder === principal)
   if (holder === principal || isChain) return reject('A proxy cannot be passed on')
-  const held = others.filter(([, mandate]) => mandate.holder === holder).length
-  if (perHolder !== null && held >= perHolder)
-    return reject(`${holderName} holds as many votes as the rules allow`, { reason: 'Too many proxies' })
-  return null
+  const held = new Set([
+    ...others.flatMap(([giver, one]) => (one.holder === holder ? [giver] : [])),
+    ...besides,
+  ])
+  held.delete(principal)
+  return perHolder !== null && held.size >= perHolder ? tooManyProxies(holderName) : null
 }
 
 /**
@@ -74,7 +82,7 @@ export function endInvalid({ mandates, valid }: Assembly): Change | null {
 
 /** Gives a mandate, replacing any older one, or revokes it. */
 export function changeMandate(
-  { state, attendees }: Meeting,
+  { state, attendees, poll }: Meeting,
   { rules, roll, mandates }: Assembly,
   asked: MandateWrite,
 ): Change | Rejection {
@@ -101,7 +109,10 @@ export function changeMandate(
     return source === 'self' ? reject('You are not on the roll') : reject('There is no such member')
   if (holderName === undefined || !isEntitled(roll, holder)) return reject('There is no such member')
   if (before?.holder === holder) return changeOf({ lines: [] })
-  const refused = mandateRefusal(rules.mandates, mandates, { principal, holder, holderName })
+  const refused = mandateRefusal(rules.mandates, mandates, { principal, holder, holderName }, [
+    ...(poll?.assembly ? votesUsedBy(poll.assembly, holder) : []),
+    ...representedBy(attendees, holderName),
+  ])
   if (refused) return refused
   if (state === 'finished' || (state === 'open' && rules.mandates.until === 'opening'))
     return reject('It is too late to give a proxy')

@@ -3,6 +3,7 @@ import { isRejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import { agenda, type AgendaTypes } from '../agenda/agenda.ts'
 import { floor, type FloorTypes } from '../floor/floor.ts'
+import { lobby, type LobbyTypes } from '../lobby/lobby.ts'
 import { minutes, type MinutesTypes } from '../minutes/minutes.ts'
 import { office, type OfficeTypes } from '../office/office.ts'
 import type { Change, Fact } from '../rules/facts.ts'
@@ -10,8 +11,14 @@ import type { Attendee, Meeting } from '../rules/view.ts'
 import { type Due, type InAssembly, isInAssembly, type Part, type Right } from './part.ts'
 
 /** Each part's types: commands, facts, state, stored state and writes. */
-export type PartTypes = { office: OfficeTypes; agenda: AgendaTypes; floor: FloorTypes; minutes: MinutesTypes }
-export const parts: Parts = { office, agenda, floor, minutes }
+export type PartTypes = {
+  office: OfficeTypes
+  agenda: AgendaTypes
+  floor: FloorTypes
+  minutes: MinutesTypes
+  lobby: LobbyTypes
+}
+export const parts: Parts = { office, agenda, floor, minutes, lobby }
 
 export type PartName = keyof PartTypes
 type Parts = { readonly [Name in PartName]: Part<Name> }

@@ -5,7 +5,7 @@ import { readFields } from '../../hub/json.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import { methods } from '../election/marks.ts'
 import { atMost, idField, textField } from '../fields.ts'
-import type { V1Command } from '../rules/commands.ts'
+import type { OfPoll, V1Command } from '../rules/commands.ts'
 import type { PollDraft } from '../rules/poll.ts'
 import type { AssemblyCommand } from './commands.ts'
 import { bytes } from '../ballot/fields.ts'
@@ -95,6 +95,15 @@ const countersignFields = v.object({
   ),
 })
 
+const PollField = v.object({ poll: v.exactOptional(idField('Invalid poll')) })
+const EndFields = v.object({ to: v.exactOptional(v.picklist(['count', 'giveup'], 'Invalid to')) })
+
+/** Adds the poll that the frame names, if any, to a command. */
+export function ofPoll<Command>(json: object, command: Command): (Command & OfPoll) | Rejection {
+  const named = readFields(PollField, json)
+  return isRejection(named) ? named : { ...command, ...named }
+}
+
 /** Parses an assembly command; null for any other command. */
 export function parseV1(type: string, json: object): V1Command | Rejection | null {
   const ofAssembly = (command: AssemblyCommand): V1Command => ({ type: 'assembly', command })
@@ -122,12 +131,14 @@ export function parseV1(type: string, json: object): V1Command | Rejection | nul
     case 'countersign':
       return { type: 'ballot', command: { type: 'countersign', signed: readFields(countersignFields, json) } }
     case 'openurn':
-      return { type: 'ballot', command: { type: 'openUrn' } }
-    case 'endpoll':
-      return { type: 'endPoll' }
+      return ofPoll(json, { type: 'ballot', command: { type: 'openUrn' } } as const)
+    case 'endpoll': {
+      const read = readFields(EndFields, json)
+      return isRejection(read) ? read : ofPoll(json, { type: 'endPoll', ...read } as const)
+    }
     case 'extendpoll': {
       const read = readFields(fields.extendpoll, json)
-      return { type: 'extendPoll', minutes: isRejection(read) ? read : read.minutes }
+      return ofPoll(json, { type: 'extendPoll', minutes: isRejection(read) ? read : read.minutes } as const)
     }
     default:
       return parseForPart(type, json)

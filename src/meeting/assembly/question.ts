@@ -71,3 +71,12 @@ export const termsOf = (question: QuestionTerms): QuestionTerms => {
     ...(signers && { signers }),
   }
 }
+
+/** The members whose votes `holder` has cast on this question, or whose ballot papers they have drawn. */
+export function votesUsedBy({ casters, secret }: Question, holder: MemberId): MemberId[] {
+  const used: MemberId[] = []
+  for (const [member, by] of casters) if (by === holder) used.push(member)
+  for (const { member, by } of secret?.papers.values() ?? [])
+    if (by === holder && member !== holder) used.push(member)
+  return used
+}

@@ -11,7 +11,7 @@ import { resultLines, rulesOf } from '../election/lines.ts'
 import { electionOutcome } from '../election/outcome.ts'
 import { markWithheld } from '../election/withheld.ts'
 import type { Attendee, Meeting } from '../rules/view.ts'
-import { countedIn, peopleIn, standingOf } from './census.ts'
+import { countedIn, peopleIn } from './census.ts'
 import { noRules } from './commands.ts'
 import { electorsBut } from './electors.ts'
 import type { Elector } from './facts.ts'
@@ -128,29 +128,6 @@ export function putQuestion(
     },
     lines: lines.map(systemLine),
   }
-}
-
-/** Why somebody may not cast the vote of `member` (their own or a principal's); null if they may. */
-export function voteRefusal(meeting: Meeting, by: MemberId, member: MemberId): Rejection | null {
-  const { assembly, attendees, poll, departed } = meeting
-  const question = poll?.assembly
-  if (!assembly || !question) return by === member ? null : reject('You do not hold the vote of this member')
-  const { electors, casters } = question
-  const isOwn = by === member
-  const caster = casters.get(member)
-  // Only the member who cast a vote may change it, even if attendance changes.
-  if (poll.votes.has(member) && (caster ?? member) !== by) {
-    const name = assembly.roll?.get(member)?.name
-    const who = caster === undefined ? name : (attendees.get(caster)?.name ?? departed.get(caster)?.name)
-    return isOwn || assembly.mandates.get(member)?.holder === by
-      ? reject(`The vote of ${name} was cast already by ${who}`, { reason: 'Vote cast already' })
-      : reject('You do not hold the vote of this member')
-  }
-  if (!isOwn && caster !== by && standingOf(peopleIn(meeting, question), member) !== by)
-    return question.barred.includes(by)
-      ? reject('You may not vote on this question')
-      : reject('You do not hold the vote of this member')
-  return electors.has(member) ? null : reject('You may not vote on this question')
 }
 
 /** Returns a finished question's outcome, and the lines that follow an ordinary poll's. */

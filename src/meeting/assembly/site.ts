@@ -6,6 +6,7 @@ import type { Meeting } from '../rules/view.ts'
 import { type AssemblyFact, changeOf } from './facts.ts'
 import { changeIn } from './part.ts'
 import type { Rules } from './rules.ts'
+import type { MandateChanges } from './state.ts'
 
 /** The state that an operator can change on the command line while the meeting is served. */
 export type SiteAssembly = {
@@ -40,8 +41,15 @@ export function followAssembly(
   // The rules cannot change once the roll is fixed.
   if (!assembly?.isFixed && !isDeepStrictEqual(assembly?.rules, rules))
     facts.push({ type: 'rulesSet', rules }, { type: 'rollRead', people: null, isFixed: false })
-  if (given.length > 0 || ended.length > 0) facts.push({ type: 'mandated', given, ended })
-  if (facts.length === 0) return ofAgenda
+  const ofMandates = operatorsMandates({ given, ended })
+  if (facts.length === 0 && !ofMandates) return ofAgenda
+  const followed = both(changeOf({ lines: [] }, ...facts), ofMandates ?? changeOf({ lines: [] }))
+  return ofAgenda ? both(followed, ofAgenda) : followed
+}
+
+/** Records the mandates that the operator gave or ended on the command line; null if there are none. */
+export function operatorsMandates({ given, ended }: MandateChanges): Change | null {
+  if (given.length === 0 && ended.length === 0) return null
   const lines = [
     ...ended.map(
       ({ principalName, holderName }) =>
@@ -53,9 +61,5 @@ export function followAssembly(
     ),
   ]
   const said = [...given, ...ended].map(({ principal, holder }) => ({ principal, holder }))
-  const followed = changeOf(
-    { lines: lines.map(systemLine), ...(said.length > 0 && { assembly: { said } }) },
-    ...facts,
-  )
-  return ofAgenda ? both(followed, ofAgenda) : followed
+  return changeOf({ lines: lines.map(systemLine), assembly: { said } }, { type: 'mandated', given, ended })
 }

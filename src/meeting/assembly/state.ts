@@ -12,6 +12,8 @@ import { buildParts, packParts, type PartStates, type StoredParts } from './part
 import { isEntitled, type PackedRoll, packRoll, type Roll, rollOf } from './roll.ts'
 import type { Rules } from './rules.ts'
 
+export type MandateChanges = { given: Mandate[]; ended: Mandate[] }
+
 /** The state of a meeting that decides by rules. */
 export type Assembly = {
   rules: Rules
@@ -23,6 +25,8 @@ export type Assembly = {
   mandates: Map<MemberId, Mandate>
   /** The mandates that the rules and the roll allow. Only these count. */
   valid: Map<MemberId, Mandate>
+  /** The operator's changes that were loaded with `mandates`, and are not in the record yet. */
+  unsaid: MandateChanges
   /** The number of each question that was put, keyed by poll id. */
   questions: Map<number, number>
   /** The last recorded quorum state, or null if there is none yet. */
@@ -49,6 +53,7 @@ export type Assembly = {
 export type StoredAssembly = Pick<Assembly, 'rules' | 'isFixed' | 'recorded'> & {
   roll: PackedRoll | null
   mandates: Mandate[]
+  unsaid?: MandateChanges
   questions: [poll: number, number: number][]
   parts?: StoredParts
 }
@@ -59,6 +64,7 @@ export function buildAssembly(stored: StoredAssembly, revision: number, now: Mil
     ...{ rules, isFixed, recorded, revision },
     roll: roll && rollOf(roll),
     mandates: new Map(mandates.map((mandate) => [mandate.principal, mandate])),
+    unsaid: stored.unsaid ?? { given: [], ended: [] },
     questions: new Map(questions),
     census: null,
     told: null,
@@ -212,6 +218,9 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
       for (const { holder } of [...fact.given, ...fact.ended]) assembly.untold.add(holder)
       assembly.revision = ++meeting.revision
       const principals = [...fact.ended, ...fact.given].map(({ principal }) => principal)
+      const isUnsaid = ({ principal }: Mandate): boolean => !principals.includes(principal)
+      const { given, ended } = assembly.unsaid
+      assembly.unsaid = { given: given.filter(isUnsaid), ended: ended.filter(isUnsaid) }
       return countAssembly(meeting, now, judgeMandates(assembly, principals))
     }
     case 'quorumRecorded':

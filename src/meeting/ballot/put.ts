@@ -4,7 +4,7 @@ import type { QuestionDraft } from '../assembly/question.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
 import type { Meeting } from '../rules/view.ts'
 import { maxTellers } from './sealed.ts'
-import { minVoters, keyLine, tooFew, tooManyTellers } from './state.ts'
+import { minVoters, keyLines, tooFew, tooManyTellers } from './state.ts'
 
 const minMinutes = 2
 
@@ -34,7 +34,7 @@ export function putSecretly(
 
 /** The lines that announce the signers of a question's papers, so that voters can check the keys they get. */
 export const signingLines = ({ number, signers = [] }: SecretTerms & { number: number }): string[] => [
-  keyLine(number, null),
+  ...keyLines(number),
   ...listLines(
     `Ballot papers of question ${number} are signed by these tellers too: `,
     signers.map(({ name }) => name),

@@ -124,12 +124,19 @@ export const tooFew = reject(`A secret ballot needs at least ${minVoters} voters
 
 export const tooManyTellers = reject(`An urn is sealed by at most ${maxTellers} tellers`)
 
+/** The SHA-256 of the key that signs papers and of the one that stamps ballots, in hex. */
+type KeyHashes = { papers: string; stamps: string }
+
 /** The placeholder in a line for a key's hash, which is known only once the vote is stored. */
 const keyPlace = '…'
 
-/** Returns the line that announces the signing key, so that everybody can compare it with the one they got. */
-export const keyLine = (number: number, keyHash: string | null): string =>
-  `Question ${number} is a secret ballot; its papers are signed by key ${keyHash === null ? keyPlace : digestText(keyHash)}`
+const named = (hash: string | undefined): string => (hash === undefined ? keyPlace : digestText(hash))
+
+/** Returns the lines that announce a vote's keys, so that everybody can compare them with the ones they got. */
+export const keyLines = (number: number, hashes?: KeyHashes): string[] => [
+  `Question ${number} is a secret ballot; its papers are signed by key ${named(hashes?.papers)}`,
+  `Ballots of question ${number} are stamped by key ${named(hashes?.stamps)}`,
+]
 
 /** Counts the blank and the unreadable ballots. */
 export function uncountedIn(secret: SecretVote | undefined): { blank: number; unread: number } {
@@ -140,10 +147,13 @@ export function uncountedIn(secret: SecretVote | undefined): { blank: number; un
   }
 }
 
-/** Inserts the key's hash into the lines that open a secret vote. */
-export const withKey = <Line extends { text: string }>(lines: readonly Line[], keyHash: string): Line[] =>
-  lines.map((line) => {
-    const [, number] = /^Question (\d+) is a secret ballot; /.exec(line.text) ?? []
-    const isKeyLine = number !== undefined && line.text === keyLine(Number(number), null)
-    return isKeyLine ? { ...line, text: keyLine(Number(number), keyHash) } : line
-  })
+/** Inserts the keys' hashes into the lines that open the secret vote on question `number`. */
+export const withKeys = <Line extends { text: string }>(
+  lines: readonly Line[],
+  number: number,
+  hashes: KeyHashes,
+): Line[] =>
+  lines.map((line) => ({
+    ...line,
+    text: keyLines(number, hashes)[keyLines(number).indexOf(line.text)] ?? line.text,
+  }))

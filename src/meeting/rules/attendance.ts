@@ -11,6 +11,10 @@ export type Credential = Person & {
   admin: boolean
   proxyName: string | null
   allowRejoin: boolean
+  /** Set in a meeting with rules for a member without `allowRejoin`: whether they need a chair to let them in. */
+  late?: 'enters' | 'waits'
+  /** Set if a proxy has the key, and the meeting's rules do not allow that. */
+  isProxyForbidden?: true
   /** Whether they are stored as attending, connected or away. */
   attends: boolean
   banned: boolean
@@ -43,8 +47,10 @@ export function refusal(
   // The row may be older or newer than the view; either may already know of an end.
   const states = [credential.state, meeting?.state]
   if (states.includes('closed')) return disconnects.finished
+  if (credential.isProxyForbidden) return disconnects.proxyForbidden
   if (credential.admin) return null
-  if (states.includes('open') && !credential.allowRejoin) return disconnects.inProgress
+  if (states.includes('open') && !credential.allowRejoin && credential.late !== 'enters')
+    return credential.late ? disconnects.waiting : disconnects.inProgress
   // A member away for less than the grace period has not left. Without a view, only the stored state is
   // known.
   const attendee = meeting?.attendees.get(credential.id)

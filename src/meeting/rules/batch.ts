@@ -5,7 +5,17 @@ import { castBallots, drawPapers } from '../ballot/rules.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { Millis, Origin } from '../../hub/telling.ts'
 import { silenceOf } from '../floor/silence.ts'
-import { type Ended, endConnections, join, refusal, fallbackFacts, screenRefusal } from './attendance.ts'
+import { disconnects } from '../disconnects.ts'
+import { waitInLobby } from '../lobby/lobby.ts'
+import {
+  type Credential,
+  type Ended,
+  endConnections,
+  join,
+  refusal,
+  fallbackFacts,
+  screenRefusal,
+} from './attendance.ts'
 import { authorise, countUrn, decide, vote } from './commands.ts'
 import {
   both,
@@ -167,6 +177,7 @@ function decideJoins(
 ): MeetingDecision {
   const answers: Answer[] = []
   const joining: JoinJob[] = []
+  const waiting: Credential[] = []
   for (const job of run) {
     if (job.gone) {
       answers.push({ type: 'dropped', job })
@@ -177,9 +188,11 @@ function decideJoins(
     const text = isIn ? null : refusal(job.credential, meeting, joinWindowMs, job)
     if (text) answers.push({ type: 'refused', job, text })
     else joining.push(job)
+    if (text === disconnects.waiting) waiting.push(job.credential)
   }
-  if (joining.length === 0) return { ...nothing(run.length), answers }
-  const joined = join(meeting, joining)
+  const listed = change({ lines: [] }, ...waitInLobby(meeting, waiting))
+  if (joining.length === 0) return decisionOf(listed, run.length, answers)
+  const joined = both(join(meeting, joining), listed)
   const revoked = revokeOnJoin(
     meeting,
     joining.map(({ credential }) => credential.id),

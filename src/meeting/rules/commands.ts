@@ -2,7 +2,8 @@ import type { MemberId } from './member.ts'
 import { closeItem } from '../agenda/agenda.ts'
 import { type AssemblyCommand, decideAssembly, isTieOpen, noRules } from '../assembly/commands.ts'
 import { changeOf } from '../assembly/facts.ts'
-import { endQuestion, putQuestion, voteRefusal } from '../assembly/questions.ts'
+import { endQuestion, putQuestion } from '../assembly/questions.ts'
+import { voteRefusal } from '../assembly/vote-refusal.ts'
 import { isInAssembly } from '../assembly/part.ts'
 import { decideInPart, type PartCommand, rightFor } from '../assembly/parts.ts'
 import type { Assembly } from '../assembly/state.ts'
@@ -28,22 +29,25 @@ import {
 } from './poll.ts'
 import type { Attendee, Meeting } from './view.ts'
 
+/** A command about the running poll may name it: it is then refused if that poll is over. */
+export type OfPoll = { poll?: number }
+
 export type Command =
   | { type: 'say'; text: string }
   | ({ type: 'vote' } & Omit<Vote, 'by'>)
   | { type: 'open' }
   | { type: 'finish' }
   | { type: 'newPoll'; draft: PollDraft | Rejection }
-  | { type: 'abortPoll' }
+  | ({ type: 'abortPoll' } & OfPoll)
   | { type: 'kick'; target: { member: MemberId; canRejoin: boolean } | Rejection }
 
 /** The additional commands of `plenum.v1`. */
 export type V1Command =
   | { type: 'assembly'; command: AssemblyCommand }
-  | { type: 'ballot'; command: BallotCommand }
+  | ({ type: 'ballot'; command: BallotCommand } & OfPoll)
   | PartCommand
-  | { type: 'endPoll' }
-  | { type: 'extendPoll'; minutes: number | Rejection }
+  | ({ type: 'endPoll'; to?: 'count' | 'giveup' } & OfPoll)
+  | ({ type: 'extendPoll'; minutes: number | Rejection } & OfPoll)
 
 const noPoll = reject('There is no active poll')
 const tieFirst = reject('The tie has to be decided first')
@@ -131,6 +135,8 @@ export function decide(
   now: Millis,
 ): Change | Rejection {
   if (meeting.state === 'closed') return meetingClosed
+  if ('poll' in command && command.poll !== meeting.poll?.id)
+    return meeting.poll ? reject('Another poll is under way') : noPoll
   switch (command.type) {
     case 'open':
       return open(meeting, by)
@@ -143,8 +149,7 @@ export function decide(
     case 'kick':
       return kick(meeting, by, command.target)
     case 'endPoll':
-      if (!meeting.poll) return noPoll
-      return lastCall(meeting.poll, now) ?? endPoll(meeting.poll, 'ended', meeting.assembly)
+      return endEarly(meeting, by, command.to, now)
     case 'extendPoll':
       return extendPoll(meeting, command.minutes, now)
     case 'ballot':
@@ -220,16 +225,40 @@ function openPoll(
 }
 
 /**
+ * A chair ends the poll, to count it or to give up a sealed urn that waits for its key. Without `to` the phase decides
+ * which.
+ */
+function endEarly(
+  { poll, assembly }: Meeting,
+  by: Attendee,
+  to: 'count' | 'giveup' | undefined,
+  now: Millis,
+): Change | Rejection {
+  if (!poll) return noPoll
+  const phase = poll.assembly?.secret?.phase
+  if (to === 'giveup')
+    return phase === 'closed'
+      ? withoutResult(poll, `${by.name} stopped waiting for a teller's key`)
+      : reject('The urn is not waiting for a key')
+  if (to === 'count' && phase === 'papers') return reject('The urn is not open yet')
+  // It is counted as soon as a key arrives.
+  if (to === 'count' && phase === 'closed') return change({ lines: [] })
+  return lastCall(poll, now) ?? endPoll(poll, 'ended', assembly)
+}
+
+const withoutResult = (poll: Poll, why: string): Change =>
+  both(change({ lines: [systemLine(why)] }), countPoll(poll, 'aborted'))
+
+/**
  * Ends a poll; `assembly` is set if the meeting has rules. A sealed urn is first closed to await a teller's
- * key. If none opens it in time, the vote is void.
+ * key. If none opens it in time, the vote is void. So is one whose urn never took ballots.
  */
 export function endPoll(poll: Poll, ending: PollEnding, assembly?: Assembly): Change {
-  const closed = ending === 'aborted' ? null : lockUrn(poll)
-  if (closed) return closed
-  if (ending === 'aborted' || poll.assembly?.secret?.phase !== 'closed')
-    return countPoll(poll, ending, assembly)
-  const lost = systemLine(`The urn cannot be opened: no teller's key is left`)
-  return both(change({ lines: [lost] }), countPoll(poll, 'aborted'))
+  if (ending === 'aborted') return countPoll(poll, ending, assembly)
+  const phase = poll.assembly?.secret?.phase
+  if (phase === 'papers') return withoutResult(poll, 'The urn was never opened: the vote has no result')
+  if (phase === 'closed') return withoutResult(poll, `The urn cannot be opened: no teller's key is left`)
+  return lockUrn(poll) ?? countPoll(poll, ending, assembly)
 }
 
 /**

@@ -1,10 +1,11 @@
 import type { MemberId } from './member.ts'
 import { followAssembly, type SiteAssembly } from '../assembly/site.ts'
-import { disconnects, kickedForGood } from '../disconnects.ts'
+import { forbiddenProxyLine } from '../assembly/site-proxies.ts'
+import { type DisconnectWord, disconnects, kickedForGood } from '../disconnects.ts'
 import { type Departing, depart, leftLine } from './attendance.ts'
 import { kickLine } from './commands.ts'
-import { both, type Change, change, type Fact } from './facts.ts'
-import type { Attendee, Meeting, MeetingState } from './view.ts'
+import { both, type Change, change, type Fact, type LineDraft, systemLine } from './facts.ts'
+import type { Meeting, MeetingState } from './view.ts'
 
 /** A meeting's state in the site's tables; null if it was deleted or is no longer a web meeting. */
 export type SiteState = {
@@ -13,7 +14,10 @@ export type SiteState = {
   admins: ReadonlySet<MemberId>
   banned: ReadonlySet<MemberId>
   /** The attendees' key rows. */
-  keys: ReadonlyMap<MemberId, { key: string; name: string; allowRejoin: boolean; proxyName: string | null }>
+  keys: ReadonlyMap<
+    MemberId,
+    { key: string; name: string; allowRejoin: boolean; proxyName: string | null; isProxyForbidden?: true }
+  >
   /** The assembly data that the operator can change; absent if the meeting has no rules. */
   assembly?: SiteAssembly
 } | null
@@ -27,18 +31,14 @@ const operator = 'the operator'
  */
 export function followSite(meeting: Meeting, site: SiteState, asOf: number): Change | null {
   if (!site) return change({ lines: [], depart: [...meeting.attendees.keys()] }, { type: 'vanished' })
-  const { facts: changes, kicked, expelled } = followAttendees(meeting, site, asOf)
+  const { facts: changes, removed } = followAttendees(meeting, site, asOf)
   const facts = [...followMeeting(meeting, site, asOf), ...changes]
   const ofRules = site.assembly ? followAssembly(meeting, site.assembly, asOf) : null
-  if (facts.length === 0 && expelled.length === 0 && kicked.length === 0) return ofRules
-  const departing: Departing[] = [
-    ...kicked.map((attendee) => ({ attendee, told: kickedForGood, lost: false })),
-    ...expelled.map((attendee) => ({ attendee, told: disconnects.notAllowed, lost: false })),
-  ]
-  const departure = depart(departing, [
-    ...kicked.map(({ name }) => kickLine(name, operator)),
-    ...expelled.map(leftLine),
-  ])
+  if (facts.length === 0 && removed.length === 0) return ofRules
+  const departure = depart(
+    removed,
+    removed.flatMap(({ lines }) => lines),
+  )
   const followed = { write: departure.write, facts: [...departure.facts, ...facts] }
   return ofRules ? both(followed, ofRules) : followed
 }
@@ -60,14 +60,17 @@ function followMeeting(meeting: Meeting, site: NonNullable<SiteState>, asOf: num
   return facts
 }
 
+/** An attendee who has to go, and the lines that record it. */
+type Removed = Departing & { lines: LineDraft[] }
+
 function followAttendees(
   meeting: Meeting,
   site: NonNullable<SiteState>,
   asOf: number,
-): { facts: Fact[]; kicked: Attendee[]; expelled: Attendee[] } {
+): { facts: Fact[]; removed: Removed[] } {
   const changed: Extract<Fact, { type: 'attendeesChanged' }>['people'] = []
-  const expelled: Attendee[] = []
-  const kicked: Attendee[] = []
+  const expelled: Removed[] = []
+  const kicked: Removed[] = []
   for (const attendee of meeting.attendees.values()) {
     if (attendee.revision > asOf) continue
     const { id } = attendee
@@ -75,9 +78,21 @@ function followAttendees(
     const admin = site.admins.has(id)
     const keyLost = !row || (attendee.key !== null && attendee.key !== row.key)
     const rejoinLost = row && !row.allowRejoin && !admin && site.state === 'open'
+    const expel = (told: DisconnectWord, ...why: LineDraft[]): void => {
+      expelled.push({ attendee, told, lost: false, lines: [...why, leftLine(attendee)] })
+    }
     // A kick within the meeting removes the member at once, so this ban comes from the command line.
-    if (site.banned.has(id)) kicked.push(attendee)
-    else if (keyLost || rejoinLost) expelled.push(attendee)
+    if (site.banned.has(id))
+      kicked.push({ attendee, told: kickedForGood, lost: false, lines: [kickLine(attendee.name, operator)] })
+    else if (keyLost || rejoinLost) expel(disconnects.notAllowed)
+    // The site keeps the key when a proxy is cancelled, so they would go on as the member in person.
+    else if (attendee.proxyName && !row.proxyName)
+      expel(
+        disconnects.notAllowed,
+        systemLine(`The proxy of ${attendee.name} was cancelled: ${attendee.proxyName}`),
+      )
+    else if (row.isProxyForbidden)
+      expel(disconnects.proxyForbidden, forbiddenProxyLine({ ...attendee, proxyName: row.proxyName }))
     else if (attendee.admin !== admin || attendee.proxyName !== row.proxyName || attendee.name !== row.name) {
       const { name, proxyName } = row
       const isRenamed = name !== attendee.name
@@ -86,7 +101,6 @@ function followAttendees(
   }
   return {
     facts: changed.length === 0 ? [] : [{ type: 'attendeesChanged', people: changed }],
-    kicked,
-    expelled,
+    removed: [...kicked, ...expelled],
   }
 }

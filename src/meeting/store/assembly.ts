@@ -208,19 +208,15 @@ export async function writeStays(
       on conflict do nothing`
 }
 
-/**
- * SQL for the assembly of meeting `m` as JSON; null if it has no rules. `mandates` selects the mandates to
- * include.
- */
-export const storedAssembly = (
-  sql: ISql,
-  mandates: PendingQuery<Row[]> = mandatesWhere(sql, sql`(d.ended_at is null) <> d.unsaid`),
-): PendingQuery<Row[]> => sql`(
+/** SQL for the assembly of meeting `m` as JSON; null if it has no rules. */
+export const storedAssembly = (sql: ISql): PendingQuery<Row[]> => sql`(
   select json_build_object('rules', y.rules, 'isFixed', y.roll_fixed_at is not null, 'recorded', y.quorate,
     'roll', case when y.roll_fixed_at is not null then coalesce((
       select json_agg(json_build_array(r.member_id, r.name, r.struck) order by r.member_id)
       from plenum.roll r where r.meeting_id = m.id), '[]') end,
-    'mandates', ${mandates},
+    'mandates', ${validMandates(sql)},
+    'unsaid', json_build_object('given', ${mandatesWhere(sql, sql`d.unsaid and d.ended_at is null`)},
+      'ended', ${mandatesWhere(sql, sql`d.unsaid and d.ended_at is not null`)}),
     'questions', coalesce((select json_agg(json_build_array(q.id, q.number) order by q.number)
       from plenum.poll q where q.meeting_id = m.id and q.number is not null), '[]'),
     'parts', ${storedParts(sql)})
@@ -239,7 +235,7 @@ const mandatesWhere = (sql: ISql, condition: PendingQuery<Row[]>): PendingQuery<
 /** Reads an assembly; null if the meeting has no rules. */
 export async function readAssembly(sql: ISql, meeting: number): Promise<StoredAssembly | null> {
   const [row] = await sql<{ assembly: StoredAssembly | null }[]>`
-    select ${storedAssembly(sql, validMandates(sql))} assembly from membership_meeting m where m.id = ${meeting}`
+    select ${storedAssembly(sql)} assembly from membership_meeting m where m.id = ${meeting}`
   return row?.assembly ? assemblyFrom(row.assembly) : null
 }
 
@@ -297,4 +293,8 @@ export const assemblyFrom = (stored: StoredAssembly): StoredAssembly => ({
   ...stored,
   roll: stored.roll && stored.roll.map(([member, name, struck]) => [member, withoutDirections(name), struck]),
   mandates: stored.mandates.map(mandateFrom),
+  unsaid: {
+    given: stored.unsaid?.given.map(mandateFrom) ?? [],
+    ended: stored.unsaid?.ended.map(mandateFrom) ?? [],
+  },
 })

@@ -241,6 +241,7 @@ export async function ballotExposure(sql: ISql): Promise<string | null> {
   const [row] = await sql<{ names: string[] | null }[]>`
     select array_agg(name || ' = ' || setting order by name) names from pg_settings
     where (name = 'track_commit_timestamp' and setting = 'on')
+      or (name = 'archive_mode' and setting <> 'off')
       or (name = 'log_statement' and setting in ('mod', 'all'))
       or (name = 'log_min_duration_statement' and setting <> '-1'
         and current_setting('log_parameter_max_length', true) is distinct from '0')`

@@ -8,6 +8,7 @@ import type { PackedRoll } from '../assembly/roll.ts'
 import type { BallotKeys } from '../ballot/sign.ts'
 import { closeUrn, insertBallotKeys, writeBallot } from './ballot.ts'
 import { writeAssembly, writeQuestion, writeStays } from './assembly.ts'
+import { setAllowRejoin } from './credentials.ts'
 import { writeParts } from './parts.ts'
 import { codeOf } from './states.ts'
 
@@ -119,29 +120,6 @@ export async function storeBan(tx: ISql, meeting: number, member: MemberId, by: 
     select plenum.require_rows('plenum.ban', count(*), 1) from plenum.ban
     where meeting_id = ${meeting} and member_id = ${member}`
   return false
-}
-
-/** Sets whether these key holders may rejoin the meeting. */
-export async function setAllowRejoin(
-  tx: ISql,
-  meeting: number,
-  members: MemberId[],
-  allowed: boolean,
-): Promise<void> {
-  const [left] = await tx<{ some: boolean }[]>`
-    with others as materialized (
-      select count(*) n from membership_membermeetingkey
-      where meeting_id = ${meeting} and member_id = any(${members}::bigint[]) and allowrejoin is distinct from ${allowed}),
-    stored as (
-      update membership_membermeetingkey set allowrejoin = ${allowed}
-      where meeting_id = ${meeting} and member_id = any(${members}::bigint[]) and allowrejoin is distinct from ${allowed}
-      returning id)
-    select (select n from others) > (select count(*) from stored) as some`
-  // If rows were skipped, check again below: the site may have made the same change concurrently.
-  if (!left?.some) return
-  await tx`
-    select plenum.require_rows('membership_membermeetingkey', 0, count(*)) from membership_membermeetingkey
-    where meeting_id = ${meeting} and member_id = any(${members}::bigint[]) and allowrejoin is distinct from ${allowed}`
 }
 
 async function insertPoll(

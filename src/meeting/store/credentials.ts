@@ -1,11 +1,40 @@
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import { hashOfKey } from './keys.ts'
 import type { Credential } from '../rules/attendance.ts'
+import type { MemberId } from '../rules/member.ts'
 import { stateOf } from './states.ts'
 
 /** The digit that determines a member's color everywhere: the last digit of their key row's id. */
 const colorOf = (keyId: number): string => String(keyId % 10)
+
+/**
+ * SQL for whether the rules forbid the proxy who has key `k`. Of one name's votes the mandates count first, and then the
+ * keys in order of their members, so the answer does not depend on who attends.
+ */
+export function isProxyForbidden(sql: ISql): PendingQuery<Row[]> {
+  const isSame = (name: PendingQuery<Row[]>): PendingQuery<Row[]> =>
+    sql`lower(regexp_replace(${name}, '[[:space:]]', '', 'g')) = lower(regexp_replace(k.proxyname, '[[:space:]]', '', 'g'))`
+  return sql`case when k.proxyname <> '' then exists (
+    select from plenum.assembly y where y.meeting_id = k.meeting_id and (y.rules #>> '{mandates,allowed}' = 'false'
+      or (y.rules #>> '{mandates,perHolder}')::int <=
+        (select count(*) from membership_membermeetingkey o
+          where o.meeting_id = k.meeting_id and o.member_id < k.member_id and ${isSame(sql`o.proxyname`)})
+        + (select count(*) from plenum.mandate d join membership_member h on h.user_id = d.holder_id
+          where d.meeting_id = k.meeting_id and d.ended_at is null and d.principal_id <> k.member_id
+            and ${isSame(sql`h.fullname`)})))
+    else false end`
+}
+
+/** SQL for `Credential.late` of key `k`. For a member who has attended, the site has withdrawn the right to return. */
+const late = (sql: ISql): PendingQuery<Row[]> => sql`
+  case when not k.allowrejoin then (
+    select case when y.rules ->> 'latecomersVote' = 'true'
+        and exists (select from plenum.roll r
+          where r.meeting_id = k.meeting_id and r.member_id = k.member_id and not r.struck)
+        and not exists (select from plenum.attendance a where a.meeting_id = k.meeting_id and a.member_id = k.member_id)
+      then 'enters' else 'waits' end
+    from plenum.assembly y where y.meeting_id = k.meeting_id) end`
 
 /**
  * Looks up credentials in one query. The result has one entry per request, in order: null for an unknown key
@@ -30,6 +59,8 @@ export async function findCredentials(
       banned: boolean
       proxyname: string | null
       allowrejoin: boolean
+      late: 'enters' | 'waits' | null
+      forbidden: boolean
       state: number
       starts_in: number
     }[]
@@ -40,6 +71,7 @@ export async function findCredentials(
         and key in (select unnest(${requests.map(({ key }) => key)}::text[])) is true)
     select k.key given, k.meeting_id meeting, ${hashOfKey(sql)} as key, k.id key_id, k.member_id member, p.fullname as name, k.proxyname,
       k.allowrejoin, m.state, extract(epoch from m.dateandtime - now())::float8 starts_in,
+      ${late(sql)} late, ${isProxyForbidden(sql)} forbidden,
       exists (select from membership_meeting_meetingadmins a
         where a.meeting_id = k.meeting_id and a.member_id = k.member_id) as admin,
       exists (select from plenum.attendance a
@@ -64,8 +96,33 @@ export async function findCredentials(
       banned: row.banned,
       proxyName: row.proxyname && withoutDirections(row.proxyname),
       allowRejoin: row.allowrejoin,
+      ...(row.late && { late: row.late }),
+      ...(row.forbidden && { isProxyForbidden: true }),
       state: stateOf(row.state),
       startsInMs: row.starts_in * 1000,
     }
   })
+}
+
+/** Sets whether these key holders may rejoin the meeting. */
+export async function setAllowRejoin(
+  tx: ISql,
+  meeting: number,
+  members: MemberId[],
+  allowed: boolean,
+): Promise<void> {
+  const [left] = await tx<{ some: boolean }[]>`
+    with others as materialized (
+      select count(*) n from membership_membermeetingkey
+      where meeting_id = ${meeting} and member_id = any(${members}::bigint[]) and allowrejoin is distinct from ${allowed}),
+    stored as (
+      update membership_membermeetingkey set allowrejoin = ${allowed}
+      where meeting_id = ${meeting} and member_id = any(${members}::bigint[]) and allowrejoin is distinct from ${allowed}
+      returning id)
+    select (select n from others) > (select count(*) from stored) as some`
+  // If rows were skipped, check again below: the site may have made the same change concurrently.
+  if (!left?.some) return
+  await tx`
+    select plenum.require_rows('membership_membermeetingkey', 0, count(*)) from membership_membermeetingkey
+    where meeting_id = ${meeting} and member_id = any(${members}::bigint[]) and allowrejoin is distinct from ${allowed}`
 }

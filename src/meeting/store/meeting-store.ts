@@ -2,13 +2,14 @@ import type { ISql, PendingQuery, Row, Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import { isSchemaFault } from '../../db/failure.ts'
 import { codeOf } from '../../db/pool.ts'
+import { hashOf } from '../../edge/secret.ts'
 import { Batcher } from '../../hub/batcher.ts'
 import type { RoomStore } from '../../hub/room-rules.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { PackedRoll } from '../assembly/roll.ts'
 import type { BallotKeys, PaperSigner } from '../ballot/sign.ts'
 import { SpareKeys } from '../ballot/spare-keys.ts'
-import { type PublishedKeys, withKey } from '../ballot/state.ts'
+import { type PublishedKeys, withKeys } from '../ballot/state.ts'
 import { toBase64url } from '../ballot/texts.ts'
 import type { BlindedPaper } from '../ballot/writes.ts'
 import type { IdempotencyKey, LineDraft, Write } from '../rules/facts.ts'
@@ -99,10 +100,11 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
 
   async commit(write: Write, { lastLine, assembly }: Meeting, retry: Retry): Promise<Committed> {
     const { sql, clock, together } = this.#deps
-    const isSecret = write.openPoll?.assembly?.terms.mode === 'secret'
-    const keys = isSecret ? await spareKeys.take() : null
+    const { mode, number = 0 } = write.openPoll?.assembly?.terms ?? {}
+    const keys = mode === 'secret' ? await spareKeys.take() : null
     const published = keys && publishedKeys(keys.publicKey, keys.stampPublic)
-    const whole = published ? { ...write, lines: withKey(write.lines, published.keyHash) } : write
+    const hashes = keys && { papers: hashOf(keys.publicKey), stamps: hashOf(keys.stampPublic) }
+    const whole = hashes ? { ...write, lines: withKeys(write.lines, number, hashes) } : write
     const signed = write.ballot?.papers && (await this.#sign(write.ballot.poll, write.ballot.papers, retry))
     return await retry(async () => {
       if (!this.#fence) throw new Error('a meeting was written before it was loaded')

@@ -2,6 +2,7 @@ import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
 import { agendaStore } from '../agenda/store.ts'
 import type { PartName, PartTypes, PartWrites } from '../assembly/parts.ts'
 import { floorStore } from '../floor/store.ts'
+import { lobbyStore } from '../lobby/store.ts'
 import { minutesStore } from '../minutes/store.ts'
 import { officeStore } from '../office/store.ts'
 
@@ -17,6 +18,7 @@ const stores: { readonly [Name in PartName]: PartStore<Name> } = {
   agenda: agendaStore,
   floor: floorStore,
   minutes: minutesStore,
+  lobby: lobbyStore,
 }
 const names = Object.keys(stores) as PartName[]
 

@@ -6,6 +6,7 @@ import { withoutDirections } from '../../hub/text.ts'
 import type { Rules } from '../assembly/rules.ts'
 import type { SiteState } from '../rules/site.ts'
 import { mandateFrom, validMandates } from './assembly.ts'
+import { isProxyForbidden } from './credentials.ts'
 import { hashOfKey } from './keys.ts'
 import { codeOf, stateOf } from './states.ts'
 
@@ -52,7 +53,14 @@ type SiteRow = {
     state: number
     admins: number[]
     banned: number[]
-    keys: { member: number; key: string; name: string; allowRejoin: boolean; proxyName: string | null }[]
+    keys: {
+      member: number
+      key: string
+      name: string
+      allowRejoin: boolean
+      proxyName: string | null
+      isProxyForbidden: boolean
+    }[]
     assembly: { rules: Rules; mandates: Mandate[]; agenda: Agenda | null } | null
   } | null
 }
@@ -95,7 +103,7 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
         'banned', coalesce((select json_agg(b.member_id order by b.member_id)
           from plenum.ban b where b.meeting_id = m.id), '[]'),
         'keys', coalesce((select json_agg(json_build_object('member', k.member_id, 'key', ${hashOfKey(sql)}, 'name', p.fullname,
-            'allowRejoin', k.allowrejoin, 'proxyName', k.proxyname) order by k.member_id)
+            'allowRejoin', k.allowrejoin, 'proxyName', k.proxyname, 'isProxyForbidden', ${isProxyForbidden(sql)}) order by k.member_id)
           from membership_membermeetingkey k
             join plenum.attendance t on t.meeting_id = k.meeting_id and t.member_id = k.member_id
             join membership_member p on p.user_id = k.member_id
@@ -123,9 +131,14 @@ function reportsOf({ id, known, fingerprint, details }: SiteRow): SiteReport[] {
         admins: new Set(admins),
         banned: new Set(banned),
         keys: new Map(
-          keys.map(({ member, name, proxyName, ...key }) => [
+          keys.map(({ member, name, proxyName, isProxyForbidden, ...key }) => [
             member,
-            { ...key, name: withoutDirections(name), proxyName: proxyName && withoutDirections(proxyName) },
+            {
+              ...key,
+              name: withoutDirections(name),
+              proxyName: proxyName && withoutDirections(proxyName),
+              ...(isProxyForbidden && { isProxyForbidden }),
+            },
           ]),
         ),
         ...(assembly && { assembly: { ...assembly, mandates: assembly.mandates.map(mandateFrom) } }),

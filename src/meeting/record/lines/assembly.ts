@@ -128,6 +128,31 @@ export const assemblyLines: Translations = {
     fr: 'L’urne de la question # a été ouverte avec la clé de {}',
     sv: 'Urnan för fråga # öppnades med nyckeln från {}',
   },
+  'Ballots of question # are stamped by key {}': {
+    de: 'Die Stimmzettel zu Frage # stempelt der Schlüssel {}',
+    fr: 'Les bulletins de la question # sont estampillés par la clé {}',
+    sv: 'Röstsedlarna för fråga # stämplas med nyckeln {}',
+  },
+  "{} stopped waiting for a teller's key": {
+    de: '{} wartet nicht länger auf einen Schlüssel der Zählkommission',
+    fr: '{} a cessé d’attendre la clé d’un scrutateur',
+    sv: '{} slutade vänta på en rösträknares nyckel',
+  },
+  'The urn was never opened: the vote has no result': {
+    de: 'Die Urne wurde nie geöffnet: Die Abstimmung hat kein Ergebnis',
+    fr: 'L’urne n’a jamais été ouverte : le vote est sans résultat',
+    sv: 'Urnan öppnades aldrig: omröstningen har inget resultat',
+  },
+  'The rules do not allow the proxy of {}: {}': {
+    de: 'Die Regeln lassen die Vertretung von {} nicht zu: {}',
+    fr: 'Les règles n’admettent pas le mandataire de {} : {}',
+    sv: 'Reglerna tillåter inte ombudet för {}: {}',
+  },
+  '{} was let in by {}': {
+    de: '{} wurde eingelassen von {}',
+    fr: 'L’entrée de {} a été autorisée par {}',
+    sv: '{} släpptes in av {}',
+  },
   "The urn cannot be opened: no teller's key is left": {
     de: 'Die Urne kann nicht geöffnet werden: Kein Schlüssel der Zählkommission ist mehr da',
     fr: 'L’urne ne peut pas être ouverte : il ne reste aucune clé de scrutateur',

@@ -22,6 +22,11 @@ export const meetingLines: Translations = {
     fr: 'La réunion est terminée',
     sv: 'Mötet är avslutat',
   },
+  'The proxy of {} was cancelled: {}': {
+    de: 'Die Vertretung von {} wurde widerrufen: {}',
+    fr: 'La procuration de {} a été révoquée : {}',
+    sv: 'Fullmakten från {} har återkallats: {}',
+  },
   'Member {} joined the meeting (through proxy {})': {
     de: '{} ist eingetreten (vertreten durch {})',
     fr: '{} a rejoint la réunion (par procuration : {})',

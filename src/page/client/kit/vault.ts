@@ -36,12 +36,14 @@ export function openVault(secret: string): Vault {
       }
     },
     names() {
+      const inMemory = Array.from(unstored).flatMap(([name, text]) => (text === null ? [] : [name]))
       try {
-        return Object.keys(localStorage).flatMap((key) =>
+        const stored = Object.keys(localStorage).flatMap((key) =>
           key.startsWith(prefix) ? key.slice(prefix.length) : [],
         )
+        return Array.from(new Set([...stored, ...inMemory]))
       } catch {
-        return []
+        return inMemory
       }
     },
     watch(name, changed) {

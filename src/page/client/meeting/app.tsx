@@ -7,6 +7,7 @@ import { recordAddress } from './addresses.ts'
 import { Announcer } from './announcer.tsx'
 import { useAssembly } from './assembly/load.ts'
 import { Asking } from './asking.tsx'
+import { keptVotes } from './ballot/types.ts'
 import { DeskView } from './desk-view.tsx'
 import type { Ask } from './desk-view.tsx'
 import { useKept, useNow, useTools } from './hooks.ts'
@@ -17,7 +18,7 @@ import { lastSaid } from '../kit/talk/log.ts'
 import { elsewhereCode, finishedCode, isForGood, kickedCode } from './protocol.ts'
 import type { Draft, Person } from './protocol.ts'
 import { isStuck } from '../kit/talk/command-queue.ts'
-import { answerOf, isChair, ownVote, pendingVote } from './state.ts'
+import { answerOf, isChair, isInLobby, ownVote, pendingVote } from './state.ts'
 import type { Phase, State } from './state.ts'
 import { TalkView } from './talk-view.tsx'
 import type { Texts } from './texts/texts.ts'
@@ -28,7 +29,7 @@ const noAdmins: readonly number[] = []
 
 /** The page of a meeting. */
 export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean) => void }): JSX.Element {
-  const { client, texts } = useTools()
+  const { client, texts, vault } = useTools()
   const [state, set] = useState(client.state)
   const [view, setView] = useState<View>('talk')
   const [ask, setAsk] = useState<Ask | null>(null)
@@ -44,7 +45,9 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const askKick = useCallback(({ id, name }: Person) => setAsk({ type: 'kick', user: id, name }), [])
 
   const [wantsRules, wantRules] = useState(false)
-  const { part, isMissing } = useAssembly(state.assembly !== null || wantsRules)
+  // A finished meeting lets nobody in, but its ballots can still be checked.
+  const [hasBallots] = useState(() => keptVotes(vault).length > 0)
+  const { part, isMissing } = useAssembly(state.assembly !== null || wantsRules || hasBallots)
 
   const { meeting, you, phase, poll, result, people } = state
   const chair = isChair(state)
@@ -163,6 +166,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
       </Header>
       {part && state.assembly && !isGone && <part.Strips state={state} assembly={state.assembly} />}
       <main>
+        {part && isGone && <part.Recounts state={state} />}
         {isGone && <Gone phase={phase} wasIn={state.wasIn} />}
         {part && state.seal && (isGone || meeting?.state !== 'open') && <part.SealView seal={state.seal} />}
         {!isGone && !state.wasIn && (
@@ -342,10 +346,10 @@ function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Element {
   }, [])
   const { gone } = texts
   const code = phase.type === 'ended' ? phase.code : 0
-  const [words, more] = goneWords(code, texts) ?? [
-    phase.type === 'ended' ? texts.refusal(phase.text) : '',
-    '',
-  ]
+  const isWaiting = isInLobby(phase)
+  const [words, more] = isWaiting
+    ? [gone.waiting, gone.waitingMore]
+    : (goneWords(code, texts) ?? [phase.type === 'ended' ? texts.refusal(phase.text) : '', ''])
   return (
     <section class="gone" role="alert">
       <h2 ref={heading} tabIndex={-1}>
@@ -357,7 +361,7 @@ function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Element {
           <a href={recordAddress}>{texts.record}</a>
         </p>
       )}
-      {!isForGood(code) && (
+      {!isForGood(code) && !isWaiting && (
         <button type="button" class="main" onClick={() => client.comeBack()}>
           {code === 0 || code === kickedCode
             ? gone.comeBack

@@ -25,7 +25,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
           onYes={() => client.give({ type: 'open' })}
           onClose={onClose}
         >
-          <p>{words.openMore}</p>
+          <p>{state.assembly ? words.openByRules : words.openMore}</p>
           <WhoIsHere state={state} />
         </AskDialog>
       )
@@ -48,7 +48,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
           title={words.abort}
           yes={words.abortYes}
           no={words.abortNo}
-          onYes={() => client.give({ type: 'abortpoll' })}
+          onYes={() => client.give({ type: 'abortpoll', poll: state.newestPoll })}
           onClose={onClose}
         >
           <p>

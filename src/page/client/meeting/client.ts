@@ -14,6 +14,8 @@ import type { Refusal, State } from './state.ts'
 
 /** The interval for checking whether delayed commands can be sent. */
 const lookEveryMs = 1000
+/** How often a latecomer's page asks whether it has been let in. */
+const knockEveryMs = 3000
 /** History is rendered once no further page has arrived for this long. */
 const historyPauseMs = 200
 /**
@@ -172,7 +174,8 @@ export class MeetingClient {
 
   #connect(): void {
     clearTimeout(this.#retry)
-    this.#update({ ...this.state, phase: { type: 'connecting', again: this.state.wasIn } })
+    if (!states.isInLobby(this.state.phase))
+      this.#update({ ...this.state, phase: { type: 'connecting', again: this.state.wasIn } })
     const socket = new WebSocket(`${this.#address}/${this.state.log.last}?history=newest`, subprotocol)
     this.#socket = socket
     this.#probes.clear()
@@ -235,8 +238,9 @@ export class MeetingClient {
     const wait = retryDelay(this.#attempt++, Math.random)
     this.#update(states.disconnected(this.state, code, steadyNow() + wait, !navigator.onLine))
     if (this.state.phase.type === 'waiting') this.#retry = setTimeout(() => this.#connect(), wait)
+    if (states.isInLobby(this.state.phase)) this.#retry = setTimeout(() => this.comeBack(), knockEveryMs)
     if (isFinal(code)) this.#attempt = 0
-    if (!this.state.wasIn) void this.#askForOrigin()
+    else if (!this.state.wasIn) void this.#askForOrigin()
   }
 
   async #askForOrigin(): Promise<void> {

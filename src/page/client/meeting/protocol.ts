@@ -109,7 +109,7 @@ export type Command =
   | { type: 'open' }
   | { type: 'finish' }
   | ({ type: 'newpoll' } & Draft)
-  | { type: 'abortpoll' }
+  | { type: 'abortpoll'; poll?: number }
   | { type: 'kick'; user: number; canrejoin: boolean }
   | AssemblyCommand
 
@@ -137,6 +137,9 @@ export const leavingCode = 1000
 /** The page's own close code for a connection that it abandons. The server treats that connection as lost. */
 export const lostCode = 3001
 export const finishedCode = 4501
+/** The text of a disconnect after which a chair can let the member in. */
+export const waitingText =
+  'This meeting is already in progress. The chair can see that you are waiting, and can let you in.'
 export const elsewhereCode = 4504
 export const kickedCode = 4505
 const deletedCode = 4506

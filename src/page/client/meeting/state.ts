@@ -4,14 +4,14 @@ import type { DayOf } from '../kit/talk/log.ts'
 import * as commandQueue from '../kit/talk/command-queue.ts'
 import type { Moment } from '../kit/talk/command-queue.ts'
 import type { Reading } from '../kit/talk/reading.ts'
-import type { Assembly, Choice, Mandate, Officer, Papers, Seal, Votes } from './assembly/protocol.ts'
+import type { Assembly, Choice, Mandate, Officer, Papers, Seal, Votes, Waiting } from './assembly/protocol.ts'
 import { receiveOfAssembly } from './assembly/receive.ts'
 import type { Floor } from './floor/floor.ts'
 import type { Item } from './agenda/items.ts'
 import { takeEarlier, takeLines } from './lines.ts'
 import { enqueue, freshFor, givenBy, lateVotes } from './command-queue.ts'
 import type { Entry, CommandQueue } from './command-queue.ts'
-import { isFinal } from './protocol.ts'
+import { isFinal, waitingText } from './protocol.ts'
 import type {
   Absent,
   Command,
@@ -81,6 +81,8 @@ export type State = Reading &
     floor: Floor | null
     agenda: readonly Item[]
     offices: readonly Officer[]
+    /** The latecomers whom a chair has to let in. */
+    lobby: readonly Waiting[]
     limits: Limits
     rememberedMs: number
     /** An upper bound on how far the page's monotonic clock is ahead of the server's clock. */
@@ -131,6 +133,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     floor: null,
     agenda: [],
     offices: [],
+    lobby: [],
     limits: {
       message: 10_000,
       question: 500,
@@ -165,6 +168,7 @@ function welcome(state: State, data: Welcome, now: number): State {
     clock: sameZone ? state.clock : new WallClock(zoneOf(timezone, utcOffset)),
     joining: { poll: null, vote, mandates: [] },
     result,
+    lobby: [],
     limits,
     here: 0,
     rememberedMs: rememberedSeconds * 1000,
@@ -226,6 +230,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'floor':
     case 'agenda':
     case 'offices':
+    case 'lobby':
       return receiveOfAssembly(state, frame, now)
     default:
       // Frames from later protocol versions are ignored.
@@ -349,6 +354,9 @@ function withoutYou(state: State): State {
 export function command(state: State, id: string, command: Command, now: number): State {
   return { ...state, queue: enqueue(state.queue, id, command, momentAt(state, now)) }
 }
+
+/** Whether the user came late, and waits for a chair to let them in. */
+export const isInLobby = (phase: Phase): boolean => phase.type === 'ended' && phase.text === waitingText
 
 export const isChair = ({ you, meeting }: State): boolean =>
   you !== null && meeting !== null && meeting.admins.includes(you.id)

@@ -30,6 +30,7 @@ export function goneWords(code: number, { gone }: Texts): readonly [words: strin
     [kickedForGoodCode]: [gone.kicked, gone.kickedForGoodMore],
     4506: [gone.deleted, ''],
     4507: [gone.unreadable, ''],
+    4509: [gone.noProxy, gone.noProxyMore],
   }
   return told[code] ?? null
 }

@@ -5,24 +5,24 @@ import type { Ask } from '../desk-view.tsx'
 import { OwnNominations } from '../election/candidates.tsx'
 import { FloorBar } from '../floor/floor-bar.tsx'
 import type { State } from '../state.ts'
+import { LobbyView } from './lobby-view.tsx'
 import type { Assembly } from './protocol.ts'
 import { ProxiesView } from './proxies-view.tsx'
 import { Recounts } from './recount-view.tsx'
-import { useSpentSecrets } from './secret.ts'
 import { Strip } from './strip.tsx'
 
 // This file places the assembly's views on the page.
 
 /** Under the header, for everybody. */
 export function Strips({ state, assembly }: { state: State; assembly: Assembly }): JSX.Element {
-  useSpentSecrets(state)
   return (
     <div class="strips">
       <Strip assembly={assembly} />
       <OwnNominations state={state} />
       <AgendaStrip state={state} />
       <FloorBar state={state} />
-      <Recounts result={state.result} />
+      <Recounts state={state} />
+      <LobbyView state={state} />
     </div>
   )
 }

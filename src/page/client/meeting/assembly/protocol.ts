@@ -50,6 +50,8 @@ export type Papers = {
 export type Seal = SealData
 export type Answers = { answers: readonly string[] }
 
+export type Waiting = Extract<PartEvent, { type: 'lobby' }>['data'][number]
+
 export type Officer = Extract<PartEvent, { type: 'offices' }>['data'][number]
 
 /** A chair's or secretary's change to an item. Without `item` it creates one. */
@@ -86,10 +88,11 @@ export type AssemblyCommand =
   | { type: 'census' }
   | { type: 'delegate'; holder: number | null }
   | { type: 'mandate'; principal: number; holder: number | null; note: string }
-  | { type: 'extendpoll'; minutes: number }
-  | { type: 'endpoll' }
+  | { type: 'extendpoll'; poll: number; minutes: number }
+  | { type: 'endpoll'; poll: number; to: 'count' | 'giveup' }
+  | { type: 'admit'; user: number }
   | { type: 'paper'; poll: number; for: number; blinded: string; countersign?: readonly string[] }
-  | { type: 'openurn' }
+  | { type: 'openurn'; poll: number }
   | { type: 'sealurn'; poll: number; key: string; signs?: string }
   | { type: 'countersign'; poll: number; papers: { for: number; signed: string }[] }
   | { type: 'appoint'; user: number; role: Officer['role']; appointed: boolean }
@@ -124,6 +127,7 @@ export const technical: readonly string[] = [
   'Invalid or no for',
   'Invalid note',
   'Invalid by',
+  'Invalid to',
   'Invalid kind',
   'Invalid mode',
   'Invalid barred',

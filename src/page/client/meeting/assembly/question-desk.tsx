@@ -28,13 +28,14 @@ export function QuestionDesk({ state, onAsk }: DeskProps): JSX.Element | null {
   return (
     <>
       <p>{words.votedSoFar(cast, electors)}</p>
+      {poll.mode !== 'secret' && <p class="hint">{words.waitsForLost}</p>}
       <div class="row">
         {moreMinutes.map((minutes) => (
           <button
             key={minutes}
             type="button"
             aria-disabled={!canExtend}
-            onClick={() => canExtend && client.give({ type: 'extendpoll', minutes })}
+            onClick={() => canExtend && client.give({ type: 'extendpoll', poll: poll.id, minutes })}
           >
             {words.extend(minutes)}
           </button>
@@ -42,6 +43,7 @@ export function QuestionDesk({ state, onAsk }: DeskProps): JSX.Element | null {
         <EndButton
           state={state}
           onAsk={onAsk}
+          to="count"
           label={words.endIt}
           title={words.ask.end}
           more={words.ask.endMore(electors - cast)}
@@ -61,6 +63,7 @@ function ClosedDesk({ state, poll, onAsk }: DeskProps & { poll: Poll }): JSX.Ele
       <EndButton
         state={state}
         onAsk={onAsk}
+        to="giveup"
         label={seal.giveUp}
         title={seal.giveUpAsk}
         more={seal.giveUpMore}
@@ -70,13 +73,19 @@ function ClosedDesk({ state, poll, onAsk }: DeskProps & { poll: Poll }): JSX.Ele
   )
 }
 
-type EndButtonProps = DeskProps & { label: string; title: string; more: string; yes: string }
+type EndButtonProps = DeskProps & {
+  to: 'count' | 'giveup'
+  label: string
+  title: string
+  more: string
+  yes: string
+}
 
 /** Ends the current question after the chair confirms. */
-function EndButton({ state, onAsk, label, ...asked }: EndButtonProps): JSX.Element {
+function EndButton({ state, onAsk, to, label, ...asked }: EndButtonProps): JSX.Element {
   const { client } = useTools()
   const isConnected = state.phase.type === 'in'
-  const onYes = (): void => void client.give({ type: 'endpoll' })
+  const onYes = (): void => void client.give({ type: 'endpoll', poll: state.newestPoll, to })
   return (
     <button
       type="button"
@@ -117,7 +126,7 @@ function PapersDesk({ state, onAsk }: DeskProps): JSX.Element {
             title: secret.openAsk,
             more: secret.openMore,
             yes: secret.openYes,
-            onYes: () => client.give({ type: 'openurn' }),
+            onYes: () => client.give({ type: 'openurn', poll: state.newestPoll }),
           })
         }
       >

@@ -20,12 +20,17 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
     case 'paper':
       return {
         ...state,
-        papers: [...state.papers.filter(({ poll }) => poll === frame.data.poll), frame.data],
+        papers: [
+          ...state.papers.filter((one) => one.poll === frame.data.poll && one.for !== frame.data.for),
+          frame.data,
+        ],
       }
     case 'countersign':
       return { ...state, unsigned: [...(state.unsigned ?? []), frame.data] }
     case 'agenda':
       return { ...state, agenda: takeItems(state.agenda, frame.data) }
+    case 'lobby':
+      return { ...state, lobby: frame.data }
     case 'offices':
       return { ...state, offices: frame.data }
     case 'floor':

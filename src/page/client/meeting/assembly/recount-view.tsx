@@ -1,11 +1,15 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { Cross } from '../../kit/icons.tsx'
-import type { Ballots, Recount } from '../ballot/types.ts'
-import { useTools } from '../hooks.ts'
+import { loadPart } from '../../kit/part.ts'
+import type { Vault } from '../../kit/vault.ts'
+import { type KeptVote, keptVotes, type Recount, votePrefix } from '../ballot/types.ts'
+import * as hooks from '../hooks.ts'
+import type * as part from '../parts/ballot.ts'
 import type { Result } from '../protocol.ts'
+import type { State } from '../state.ts'
 import { Alarm } from './alarm.tsx'
-import { ballotsOf, listAddress, redrawSecretViews, useSecretChanges } from './secret.ts'
+import { lastEnded, listAddress, redrawSecretViews, useSecretChanges, useSpentSecrets } from './secret.ts'
 import { words } from './words.ts'
 
 const { secret } = words
@@ -14,51 +18,85 @@ const { secret } = words
 const maxWaitMs = 5000
 const maxAttempts = 3
 
-/** `found` is null while the count is under way. */
-type Count = { result: Result; found: Recount | 'unread' | null; isStray: boolean; isDismissed: boolean }
+/**
+ * `found` is null while the count is under way, and `unlisted` if there is no list for a vote whose result the page was
+ * not told. `isLate`: the page has no result card for it.
+ */
+type Count = {
+  vote: KeptVote
+  found: Recount | 'unread' | 'unlisted' | null
+  isLate: boolean
+  isDismissed: boolean
+}
 
 /** Recounts by poll id. They outlive the result card, which the next question removes. */
 const counts = new Map<number, Count>()
 /** The polls whose result is on the page. */
 const shown = new Set<number>()
 
-const isAlarming = ({ found, isStray }: Count): boolean =>
-  isStray || found === 'unread' || found?.isRight === false
+const isAlarming = ({ found }: Count): boolean =>
+  typeof found === 'string' || (found !== null && (!found.isRight || found.isStray || found.isUnsent))
 
-async function countAgain(result: Result, ballots: Ballots): Promise<void> {
-  const count: Count = { result, found: null, isStray: false, isDismissed: false }
-  counts.set(result.id, count)
-  let found: Recount | null = null
-  for (let attempt = 0; attempt < maxAttempts && !found; attempt++) {
-    await new Promise((resolve) => setTimeout(resolve, Math.random() * maxWaitMs))
-    found = await ballots.recount(listAddress(result.id), result.tally ?? []).catch(() => null)
-  }
-  count.found = found ?? 'unread'
-  count.isStray = found !== null && ballots.hasStrayPaper(found)
+/** Lets `useSpentSecrets` delete the vote's ballots. */
+function forget(vault: Vault, poll: number): void {
+  vault.write(`${votePrefix}${poll}`, null)
   redrawSecretViews()
 }
 
-/** Recounts each secret vote that ends, and shows problems with those whose result is no longer displayed. */
-export function Recounts({ result }: { result: Result | null }): JSX.Element {
-  const { texts } = useTools()
-  useSecretChanges()
+/** What shows a fault stays in the browser until the user has dismissed it. `result` is null if it is not known. */
+async function countAgain(vault: Vault, vote: KeptVote, result: Result | null): Promise<void> {
+  const count: Count = { vote, found: null, isLate: result === null, isDismissed: false }
+  counts.set(vote.poll, count)
+  const { recountKept } = await loadPart<typeof part>('ballot', hooks, () => undefined)
+  let found: Count['found'] = 'unread'
+  for (let attempt = 0; attempt < maxAttempts && found === 'unread'; attempt++) {
+    await new Promise((resolve) => setTimeout(resolve, Math.random() * maxWaitMs))
+    found = await recountKept(listAddress(vote.poll), vote, result && (result.tally ?? []), vault).then(
+      (recount) => recount ?? (result ? 'unread' : 'unlisted'),
+      () => 'unread' as const,
+    )
+  }
+  count.found = found
+  if (isAlarming(count)) redrawSecretViews()
+  else forget(vault, vote.poll)
+}
+
+/**
+ * Recounts each secret vote that this browser took part in, also one that ended while the page was closed. Shows the
+ * findings that no result card shows.
+ */
+export function Recounts({ state }: { state: State }): JSX.Element {
+  const { texts, vault } = hooks.useTools()
+  useSpentSecrets(state)
+  const changes = useSecretChanges()
+  const ended = lastEnded(state)
   useEffect(() => {
-    const ballots = result?.outcome && ballotsOf(result.id)
-    if (result && ballots && !counts.has(result.id)) void countAgain(result, ballots)
-  })
+    for (const poll of keptVotes(vault)) {
+      const vote = vault.read<KeptVote | null>(`${votePrefix}${poll}`, null)
+      if (!vote || poll > ended || counts.has(poll)) continue
+      const result = state.result?.id === poll ? state.result : null
+      if (result && !result.outcome) forget(vault, poll)
+      else void countAgain(vault, vote, result)
+    }
+  }, [ended, changes])
   const dismiss = (count: Count): void => {
     count.isDismissed = true
-    redrawSecretViews()
+    forget(vault, count.vote.poll)
   }
   return (
     <>
       {Array.from(counts.values())
-        .filter((count) => isAlarming(count) && !count.isDismissed && !shown.has(count.result.id))
+        .filter((count) => isAlarming(count) || (count.isLate && count.found !== null))
+        .filter((count) => !count.isDismissed && !shown.has(count.vote.poll))
         .map((count) => (
-          <section key={count.result.id} class="recount" aria-label={count.result.question}>
+          <section
+            key={count.vote.poll}
+            class={`recount${isAlarming(count) ? ' wrong' : ''}`}
+            aria-label={count.vote.question}
+          >
             <div role="alert">
-              <strong dir="auto">{count.result.question}</strong>
-              <Findings poll={count.result.id} />
+              <strong dir="auto">{count.vote.question}</strong>
+              <Findings poll={count.vote.poll} />
             </div>
             <button type="button" class="bare" aria-label={texts.closeResult} onClick={() => dismiss(count)}>
               <Cross />
@@ -92,22 +130,22 @@ export function RecountView({
 }
 
 function Findings({ poll }: { poll: number }): JSX.Element {
-  const { found = null, isStray = false } = counts.get(poll) ?? {}
+  const found = counts.get(poll)?.found ?? null
+  if (found === 'unlisted') return <p>{secret.unlisted}</p>
+  const recount = found === 'unread' ? null : found
   return (
     <>
-      {isStray && <Alarm text={secret.inYourName} />}
+      {recount?.isStray && <Alarm text={secret.inYourName} />}
+      {recount?.isUnsent && <Alarm text={secret.failures.closed} />}
       <p role="status">
-        {found !== null &&
-          (found === 'unread'
-            ? secret.unread
-            : found.isRight
-              ? secret.recounted(found.counted.length, found.ballots)
-              : secret.wrong)}{' '}
-        {found !== null && found !== 'unread' && found.proof !== null && (
+        {found === 'unread' && secret.unread}
+        {recount &&
+          (recount.isRight ? secret.recounted(recount.counted.length, recount.ballots) : secret.wrong)}{' '}
+        {recount?.proof && (
           <a
             class="link"
             download="ballots-missing.json"
-            href={`data:application/json,${encodeURIComponent(found.proof)}`}
+            href={`data:application/json,${encodeURIComponent(recount.proof)}`}
           >
             {secret.proof}
           </a>

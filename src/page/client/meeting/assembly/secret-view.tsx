@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { steadyNow } from '../../kit/clock.ts'
 import type { Ballots, Paper } from '../ballot/types.ts'
@@ -29,9 +29,18 @@ export function SecretView({ state, poll }: SecretProps): JSX.Element {
   const [mayDraw, allow] = useState(!storesNothing())
   const votes = state.votes?.poll === poll.id ? state.votes.votes : []
   const isDrawing = poll.phase === 'papers' && mayDraw
+  const open = votes.filter((vote) => vote.state === 'open').map((vote) => vote.for)
+  const wasOpen = useRef<readonly number[]>([])
+  // A vote comes back to a holder when its member leaves again, and the paper must then be asked for once more.
   useEffect(() => {
-    if (ballots && isDrawing) for (const vote of votes) if (vote.state === 'open') ballots.draw(vote.for)
-  }, [ballots, isDrawing, votes.length])
+    if (!ballots || !isDrawing || isWrongKey) return
+    for (const member of open) if (!wasOpen.current.includes(member)) ballots.draw(member)
+    wasOpen.current = open
+  }, [ballots, isDrawing, state.votes])
+  const isWithProxy = votes.some((vote) => vote.for === state.you?.id && vote.state === 'taken')
+  useEffect(() => {
+    if (isWithProxy) ballots?.leaveToProxy()
+  }, [ballots, isWithProxy])
   if (isWrongKey) return <p role="alert">{secret.wrongKey}</p>
   return (
     <>
@@ -45,6 +54,9 @@ export function SecretView({ state, poll }: SecretProps): JSX.Element {
         </ul>
       </details>
       {poll.tellers && <TellerView state={state} poll={poll} />}
+      {poll.phase === 'papers' && votes.some((vote) => vote.state !== 'taken') && (
+        <p class="hint">{secret.stay}</p>
+      )}
       {!mayDraw && (
         <div class="row">
           <p>{secret.storesNothing}</p>
@@ -167,22 +179,17 @@ type StateProps = { paper: Paper; vote: Vote; isOwn: boolean; poll: Poll }
 /** Shows the state of a paper that cannot be marked now. */
 function PaperState({ paper, vote, isOwn, poll }: StateProps): JSX.Element {
   const [isShown, show] = useState(false)
+  if (vote.state === 'taken')
+    return <p role="status">{(isOwn ? secret.withProxy : secret.withOther)(vote.by ?? '')}</p>
   switch (paper.state) {
     case 'none':
-      // A proxy holder need not be alarmed if their principal has drawn the paper.
-      if (vote.state === 'drawn' || (vote.state === 'taken' && isOwn))
-        return <Alarm text={secret.inYourName} />
+    case 'asked':
+      if (paper.state === 'none' && vote.state === 'drawn') return <Alarm text={secret.inYourName} />
       return (
         <p role="status">
-          {vote.state !== 'open'
-            ? secret.elsewhere
-            : poll.phase === 'papers'
-              ? secret.drawing
-              : secret.tooLate}
+          {vote.state === 'open' && poll.phase !== 'papers' ? secret.tooLate : secret.drawing}
         </p>
       )
-    case 'asked':
-      return <p role="status">{secret.drawing}</p>
     case 'ready':
       return <p role="status">{poll.phase === 'closed' ? secret.failures.closed : secret.ready}</p>
     case 'sealed':

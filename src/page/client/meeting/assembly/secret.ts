@@ -2,19 +2,16 @@ import { useEffect, useReducer, useState } from 'preact/hooks'
 import { steadyNow } from '../../kit/clock.ts'
 import { loadPart } from '../../kit/part.ts'
 import { pagePath } from '../addresses.ts'
-import { type Ballots, ballotsPrefix, type Seal, tellerKeys } from '../ballot/types.ts'
+import { type Ballots, ballotsPrefix, keptVotes, type Seal, tellerKeys } from '../ballot/types.ts'
 import * as hooks from '../hooks.ts'
 import type * as part from '../parts/ballot.ts'
-import type { Poll } from '../protocol.ts'
+import { finishedCode, type Poll } from '../protocol.ts'
 import { secondsLeft } from '../results.ts'
 import type { State } from '../state.ts'
 
-/** This browser's ballots by poll id. The recount needs them again. */
+/** This browser's ballots by poll id. They outlive the view, because a ballot may still be on its way. */
 const opened = new Map<number, Ballots>()
 const listeners = new Set<() => void>()
-
-/** The ballots of a secret vote that this page was open for. */
-export const ballotsOf = (poll: number): Ballots | undefined => opened.get(poll)
 
 export const redrawSecretViews = (): void => listeners.forEach((listener) => listener())
 
@@ -30,20 +27,29 @@ export function useSecretChanges(): number {
 }
 
 /**
- * Deletes ballots, codes and teller keys from the browser once their vote has ended. The absence of a poll is not
- * enough: the server briefly reports none whenever it reloads the meeting.
+ * The id up to which polls are known to have ended. The absence of a poll is not enough: the server briefly reports
+ * none whenever it reloads the meeting.
  */
-export function useSpentSecrets({ poll, result }: State): void {
+export function lastEnded({ poll, result, phase }: State): number {
+  if (phase.type === 'ended' && phase.code === finishedCode) return Number.MAX_SAFE_INTEGER
+  return poll ? poll.id - 1 : (result?.id ?? 0)
+}
+
+/** Deletes teller keys from the browser once their vote has ended, and ballots once it has been recounted too. */
+export function useSpentSecrets(state: State): void {
   const { vault } = hooks.useTools()
-  const lastEnded = poll ? poll.id - 1 : (result?.id ?? 0)
+  const ended = lastEnded(state)
   // The last ballot's stamp arrives after the vote has ended.
   const changes = useSecretChanges()
   useEffect(() => {
-    for (const name of vault.names())
-      if (name.startsWith(ballotsPrefix) && Number(name.slice(ballotsPrefix.length)) <= lastEnded)
+    const uncounted = keptVotes(vault)
+    for (const name of vault.names()) {
+      const poll = Number(name.slice(ballotsPrefix.length))
+      if (name.startsWith(ballotsPrefix) && poll <= ended && !uncounted.includes(poll))
         vault.write(name, null)
-    if (vault.read(tellerKeys, { poll: Infinity }).poll <= lastEnded) vault.write(tellerKeys, null)
-  }, [lastEnded, changes])
+    }
+    if (vault.read(tellerKeys, { poll: Infinity }).poll <= ended) vault.write(tellerKeys, null)
+  }, [ended, changes])
 }
 
 /** The address of the ballot list, which is published when the vote ends. */
@@ -63,9 +69,8 @@ export function storesNothing(): boolean {
   }
 }
 
-/** Returns the key that the record announces for signing a question's papers. */
-function announcedKey({ log }: State, number: number): string | null {
-  const line = `Question ${number} is a secret ballot; its papers are signed by key `
+/** Returns the key that the record names at the end of this line. */
+function announcedKey({ log }: State, line: string): string | null {
   // A member's name could imitate this line, but a name is always followed by more words.
   const isKey = (text: string): boolean =>
     text.startsWith(line) && /^[\da-f-]+$/.test(text.slice(line.length))
@@ -98,7 +103,17 @@ export function useBallots(state: State, poll: Poll): { ballots: Ballots | null;
   // A paper names all its signers' keys, so wait until every key and its record line have arrived.
   const isComplete =
     !signers || (tellers.length === signers.length && (seal?.announced.length ?? 0) >= signers.length)
-  const announced = isComplete ? announcedKey(state, number) : null
+  const announced = isComplete
+    ? announcedKey(state, `Question ${number} is a secret ballot; its papers are signed by key `)
+    : null
+  // A stamp proves something only if everybody knows its key.
+  const stamps = announcedKey(state, `Ballots of question ${number} are stamped by key `)
+  useEffect(() => {
+    if (stamps === null) return
+    void loadPart<typeof part>('ballot', hooks, () => undefined).then(async ({ isNamedKey }) => {
+      if (!(await isNamedKey(stampKey, stamps))) setWrongKey(true)
+    })
+  }, [stampKey, stamps])
   useEffect(() => {
     if (announced === null || opened.has(id)) return
     void loadPart<typeof part>('ballot', hooks, () => undefined).then(async ({ openBallots }) => {

@@ -2,8 +2,8 @@ import type { Choice } from '../../../../meeting/assembly/data.ts'
 import { type Checker, hexOf, isStamped, sha256 } from '../../../../meeting/ballot/check.ts'
 import { sealChoice } from '../../../../meeting/ballot/sealed.ts'
 import { type Ballot, codeOf, digestText, tellerText } from '../../../../meeting/ballot/texts.ts'
-import { ballotsPrefix } from './types.ts'
-import type { Announced, Ballots, Failure, Options, Paper, Recount, Seal } from './types.ts'
+import { ballotsPrefix, votePrefix } from './types.ts'
+import type { Ballots, Failure, KeptVote, Options, Paper, Seal } from './types.ts'
 import {
   type Blinded,
   blind,
@@ -13,8 +13,6 @@ import {
   type SignedPaper,
   unblind,
 } from '../../../../meeting/ballot/blind.ts'
-import { recount } from './recount.ts'
-import { signedFor } from './teller.ts'
 
 /** One vote as stored in the browser. The key, and its link to the requested paper, are deleted after use. */
 export type Kept =
@@ -22,7 +20,8 @@ export type Kept =
   | ({ step: 'ready'; key: OneTimeKey } & SignedPaper)
   | { step: 'sealed'; ballot: Ballot }
   | { step: 'cast'; ballot: Ballot; stamp: string; code: string }
-  | { step: 'failed'; reason: Failure }
+  | { step: 'failed'; reason: Failure; ballot?: Ballot }
+  | { step: 'withProxy' }
 
 /** Requests for papers are spread out to this rate. */
 const papersPerSecond = 50
@@ -38,7 +37,7 @@ export class OwnBallots implements Ballots {
   readonly #options: Options
   readonly #name: string
   #kept: Record<string, Kept>
-  /** The members whose papers are being prepared and are not stored yet. */
+  /** The members whose papers are being prepared and are not requested yet. */
   readonly #drawing = new Set<number>()
   readonly #timers = new Map<number, ReturnType<typeof setTimeout>>()
   /** The members whose ballots were already hurried. Every later tally would trigger that again. */
@@ -50,6 +49,10 @@ export class OwnBallots implements Ballots {
     this.#checker = checker
     this.#options = options
     this.#name = `${ballotsPrefix}${options.vote.poll}`
+    options.vault.write(`${votePrefix}${options.vote.poll}`, {
+      ...options.vote,
+      member: options.member,
+    } satisfies KeptVote)
     this.#kept = options.vault.read<Record<string, Kept>>(this.#name, {})
     for (const [member, { step }] of Object.entries(this.#kept)) {
       if (step === 'asked') this.#ask(Number(member))
@@ -64,16 +67,22 @@ export class OwnBallots implements Ballots {
 
   paper(member: number): Paper {
     const kept = this.#kept[member]
-    if (!kept) return { state: this.#drawing.has(member) ? 'asked' : 'none' }
+    if (!kept || kept.step === 'withProxy') return { state: this.#drawing.has(member) ? 'asked' : 'none' }
     if (kept.step === 'cast') return { state: 'cast', code: kept.code }
     if (kept.step === 'ready' && this.#isSealWrong) return { state: 'failed', reason: 'unsealed' }
     return kept.step === 'failed' ? { state: 'failed', reason: kept.reason } : { state: kept.step }
   }
 
   draw(member: number): void {
-    if (this.#kept[member] || this.#drawing.has(member)) return
+    if (this.#drawing.has(member)) return
+    if (this.#kept[member]) return this.#ask(member)
     this.#drawing.add(member)
     void this.#makePaper(member)
+  }
+
+  leaveToProxy(): void {
+    const { member } = this.#options
+    if ((this.#kept[member]?.step ?? 'asked') === 'asked') this.#keep(member, { step: 'withProxy' })
   }
 
   async #makePaper(member: number): Promise<void> {
@@ -81,9 +90,11 @@ export class OwnBallots implements Ballots {
     const blinded = await blind(this.#checker, pk)
     // Store it before requesting the paper, because the server issues only one.
     this.#keep(member, { step: 'asked', blinded, key })
-    this.#drawing.delete(member)
     const latest = Math.min(maxDrawMs, (this.#options.vote.electors / papersPerSecond) * 1000)
-    setTimeout(() => this.#ask(member), Math.random() * latest)
+    setTimeout(() => {
+      this.#drawing.delete(member)
+      this.#ask(member)
+    }, Math.random() * latest)
   }
 
   #ask(member: number): void {
@@ -101,6 +112,7 @@ export class OwnBallots implements Ballots {
     if (kept?.step !== 'asked') return
     const { blinded, key } = kept
     void unblind(this.#checker, blinded, signed).then((paper) => {
+      if (this.#kept[member] !== kept) return
       this.#keep(member, paper ? { step: 'ready', key, ...paper } : { step: 'failed', reason: 'unsigned' })
     })
   }
@@ -166,7 +178,7 @@ export class OwnBallots implements Ballots {
         if (answer.ok)
           return await this.#stamped(member, ballot, ((await answer.json()) as { stamp: string }).stamp)
         if (answer.status >= 500 || answer.status === 429) return again()
-        this.#keep(member, { step: 'failed', reason: answer.status === 409 ? 'closed' : 'refused' })
+        this.#keep(member, { step: 'failed', reason: answer.status === 409 ? 'closed' : 'refused', ballot })
       })
       .catch(again)
   }
@@ -178,18 +190,6 @@ export class OwnBallots implements Ballots {
       member,
       isWrong ? { step: 'failed', reason: 'unstamped' } : { step: 'cast', ballot, stamp, code },
     )
-  }
-
-  async recount(address: string, announced: Announced): Promise<Recount> {
-    const { vote, vault } = this.#options
-    return await recount(address, vote, announced, Object.values(this.#kept), signedFor(vault, vote.poll))
-  }
-
-  hasStrayPaper({ listed }: Recount): boolean {
-    const { member } = this.#options
-    const kept = this.#kept[member]
-    const hasNone = !kept || kept.step === 'asked' || (kept.step === 'failed' && kept.reason === 'unsigned')
-    return hasNone && listed.includes(member)
   }
 
   #keep(member: number, kept: Kept): void {

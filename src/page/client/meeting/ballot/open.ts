@@ -1,5 +1,5 @@
-import { openChecker } from '../../../../meeting/ballot/check.ts'
-import { digestText } from '../../../../meeting/ballot/texts.ts'
+import { hexOf, openChecker, sha256 } from '../../../../meeting/ballot/check.ts'
+import { digestText, fromBase64url } from '../../../../meeting/ballot/texts.ts'
 import { isAnnounced, OwnBallots } from './ballots.ts'
 import type { Ballots, Options } from './types.ts'
 
@@ -14,3 +14,7 @@ export async function openBallots(options: Options): Promise<Ballots> {
   if (digestText(checker.vote.keyHash) !== options.announced) throw new WrongKey(options.announced)
   return new OwnBallots(checker, options)
 }
+
+/** Whether `announced`, from the record, names this key. */
+export const isNamedKey = async (key: string, announced: string): Promise<boolean> =>
+  digestText(hexOf(await sha256(fromBase64url(key)))) === announced

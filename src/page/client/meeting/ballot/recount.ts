@@ -1,20 +1,36 @@
+import { sha256 } from '../../../../meeting/ballot/check.ts'
 import { checkBallots, signersOf } from '../../../../meeting/ballot/published.ts'
-import type { Announced, Recount, SecretVote } from './types.ts'
+import { type Ballot, codeOf } from '../../../../meeting/ballot/texts.ts'
+import { type Announced, ballotsPrefix, type KeptVote, type Recount, type Vault } from './types.ts'
 import type { Kept } from './ballots.ts'
-import type { Signed } from './teller.ts'
+import { signedFor } from './teller.ts'
+
+/** One of the user's ballots. It has no stamp if the page was closed before the urn answered, or the urn refused it. */
+type Own = { ballot: Ballot; code: string; stamp: string | null }
+
+const ownOf = async (kept: Kept): Promise<Own[]> =>
+  'ballot' in kept
+    ? [
+        {
+          ballot: kept.ballot,
+          code: codeOf(await sha256(kept.ballot.pk)),
+          stamp: 'stamp' in kept ? kept.stamp : null,
+        },
+      ]
+    : []
 
 /**
- * Verifies and counts the list at `address`, and looks for the user's ballots. `countersigned` holds the papers that
- * this browser signed as a teller, by member id.
+ * Verifies and counts the list at `address`, and looks in it for the ballots and countersigned papers that this browser
+ * keeps. Returns null if the server has no such list, and throws if it cannot be fetched.
  */
-export async function recount(
+export async function recountKept(
   address: string,
-  { poll, key, question, answers, election, signers = [] }: SecretVote,
+  { meeting, poll, key, stampKey, question, answers, election, signers = [], member }: KeptVote,
   announced: Announced,
-  own: readonly Kept[],
-  countersigned: Signed | null = null,
-): Promise<Recount> {
+  vault: Pick<Vault, 'read'>,
+): Promise<Recount | null> {
   const answer = await fetch(address, { cache: 'no-store' })
+  if (answer.status === 404) return null
   if (!answer.ok) throw new Error(`the list cannot be had: ${answer.status}`)
   const found = await checkBallots(await answer.text())
   const list = found?.list
@@ -22,15 +38,18 @@ export async function recount(
   const isThis =
     list?.poll === poll &&
     list.key === key &&
+    list.stampKey === stampKey &&
     list.question === question &&
     list.election?.method === election?.method &&
     list.election?.seats === election?.seats &&
     list.answers.join('\n') === answers.join('\n') &&
     signersOf(list).join() === signers.join()
   // A server could publish the true ballots, and announce different sums to the meeting.
-  const isAnnounced = list?.tally.every((sum, n) => announced[n] === null || announced[n] === sum) ?? false
-  const cast = own.flatMap((kept) => (kept.step === 'cast' ? [kept] : []))
-  const isThere = ({ code, ballot }: (typeof cast)[number]): boolean => {
+  const isAnnounced =
+    !announced || (list?.tally.every((sum, n) => announced[n] === null || announced[n] === sum) ?? false)
+  const kept = vault.read<Record<string, Kept>>(`${ballotsPrefix}${poll}`, {})
+  const own = (await Promise.all(Object.values(kept).map(ownOf))).flat()
+  const isThere = ({ code, ballot }: Own): boolean => {
     const there = found?.ballots.get(code)
     return (
       there?.signature === ballot.signature &&
@@ -40,26 +59,30 @@ export async function recount(
   }
   // A mismatch means that papers are missing from the list, or were issued under another name than the teller saw.
   const named = new Map(list?.papers.map(({ id, name }) => [`${id}`, name]))
-  const isNamed = Object.entries(countersigned ?? {}).every(
-    ([member, { name }]) => named.get(member) === name,
+  const isNamed = Object.entries(signedFor(vault, poll) ?? {}).every(
+    ([one, { name }]) => named.get(one) === name,
   )
-  const missing = cast.filter((one) => !isThere(one))
+  const missing = own.filter((one) => one.stamp !== null && !isThere(one))
   const checks = found?.checks ?? []
   return {
     isRight:
       isThis && isAnnounced && isNamed && missing.length === 0 && checks.every(({ ok }) => ok !== false),
     checks,
-    listed: list?.papers.map(({ id }) => id) ?? [],
+    isStray: named.has(`${member}`) && hasNoPaper(kept[member]),
+    isUnsent: own.some((one) => one.stamp === null && !isThere(one)),
     ballots: found?.ballots.size ?? 0,
-    counted: cast.filter(isThere).map(({ code }) => code),
+    counted: own.filter(isThere).map(({ code }) => code),
     missing: missing.map(({ code }) => code),
     proof:
       missing.length === 0
         ? null
         : JSON.stringify(
-            missing.map(({ ballot, stamp }) => ({ poll, key, ...ballot, stamp })),
+            missing.map(({ ballot, stamp }) => ({ meeting, poll, key, stampKey, ...ballot, stamp })),
             null,
             2,
           ),
   }
 }
+
+const hasNoPaper = (kept: Kept | undefined): boolean =>
+  !kept || kept.step === 'asked' || (kept.step === 'failed' && kept.reason === 'unsigned')

@@ -46,7 +46,7 @@ export type Signed = Readonly<Record<string, { name: string; hash: string }>>
 const signedPapers = (poll: number): string => `signed.${poll}`
 
 /** Returns the members whose papers this browser countersigned in this vote, or null if there are none. */
-export const signedFor = (vault: Vault, poll: number): Signed | null =>
+export const signedFor = (vault: Pick<Vault, 'read'>, poll: number): Signed | null =>
   vault.read<Signed | null>(signedPapers(poll), null)
 
 type CountersignerOptions = {

@@ -6,6 +6,17 @@ import type { Choice, CountersignData, Election, PaperData } from '../../../../m
 export const tellerKeys = 'seal'
 /** Papers and ballots are kept under this name, followed by the id of their poll. */
 export const ballotsPrefix = 'ballot.'
+/** A `KeptVote` is kept under this name, followed by the id of its poll, until the page has recounted it. */
+export const votePrefix = 'vote.'
+
+/** A secret vote as this browser saw it, and the member whose page it was. */
+export type KeptVote = SecretVote & { member: number }
+
+/** The ids of the secret votes that this browser has yet to recount. */
+export const keptVotes = (vault: { names: () => string[] }): number[] =>
+  vault
+    .names()
+    .flatMap((name) => (name.startsWith(votePrefix) ? [Number(name.slice(votePrefix.length))] : []))
 
 /** A secret vote's fields from the `poll` frame, plus the meeting id. */
 export interface SecretVote {
@@ -65,8 +76,10 @@ export interface Recount {
   missing: readonly string[]
   /** If a ballot is missing, this is the proof, as the text of a file to save. */
   proof: string | null
-  /** The members who were issued a paper, according to the list. */
-  listed: readonly number[]
+  /** Whether the user chose on a paper whose ballot never reached the urn. */
+  isUnsent: boolean
+  /** Whether the list has a paper for this page's member which neither the page nor a proxy got: it may be forged. */
+  isStray: boolean
 }
 
 export interface Options {
@@ -86,14 +99,16 @@ export interface Options {
   changed: () => void
 }
 
-/** The announced tally. Null is a count that the rules withhold. */
-export type Announced = readonly (number | null)[]
+/** The announced tally, or null if this page was not told. A count that the rules withhold is null. */
+export type Announced = readonly (number | null)[] | null
 
 export interface Ballots {
   /** The paper for this member's vote. */
   paper(member: number): Paper
-  /** Requests a paper after a random delay, unless there is one already. */
+  /** Requests a paper after a random delay, unless there is one already. A request that was refused is repeated. */
   draw(member: number): void
+  /** Notes that the member's proxy has drawn the paper. */
+  leaveToProxy(): void
   /** Handles the answer to `ask`: the data of the `paper` frame. */
   drawn(answer: Omit<PaperData, 'poll'>): void
   /**
@@ -103,11 +118,4 @@ export interface Ballots {
   cast(member: number, choice: Choice | null, secondsLeft: number, seal?: Seal): void
   /** Sends delayed ballots now if the vote is about to end. */
   hurry(secondsLeft: number): void
-  /**
-   * Verifies and counts the published list (`/meeting/…/ballots/`), and compares the tally. Throws if it cannot be
-   * fetched.
-   */
-  recount(address: string, announced: Announced): Promise<Recount>
-  /** Whether the list has a paper for this page's member which the page did not get: it may be a forged one. */
-  hasStrayPaper(found: Recount): boolean
 }

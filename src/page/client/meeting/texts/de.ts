@@ -16,6 +16,7 @@ const refusals: Refusals = {
   'There is no active poll': 'Es läuft keine Abstimmung (mehr).',
   'Vote for the wrong question received':
     'Inzwischen läuft eine andere Abstimmung: Bitte stimmen Sie dort ab.',
+  'Another poll is under way': 'Inzwischen läuft eine andere Abstimmung: An ihr wurde nichts geändert.',
   'Meeting is already open': 'Die Versammlung ist bereits eröffnet.',
   'Meeting is already finished': 'Die Versammlung ist bereits beendet.',
   'Meeting is not open': 'Die Versammlung ist nicht eröffnet: Sie muss erst eröffnet werden.',
@@ -74,6 +75,12 @@ export const de: Texts = {
     refusedMore:
       'Vielleicht ist die Adresse veraltet: Öffnen Sie die Versammlung neu von der Seite des Vereins aus.',
     over: 'Diese Versammlung ist beendet, ein Eintritt ist nicht mehr möglich',
+    waiting: 'Die Versammlungsleitung muss Sie einlassen',
+    waitingMore:
+      'Die Versammlung hat begonnen, und die Leitung sieht, dass Sie vor der Tür stehen. Lassen Sie diese Seite offen: Sie tritt von selbst ein.',
+    noProxy: 'Die Regeln dieser Versammlung lassen diese Vertretung nicht zu',
+    noProxyMore:
+      'Sie erlauben keine Vollmachten oder nicht so viele für eine Person. Das Mitglied kann die Vollmacht auf der Website des Vereins widerrufen und selbst teilnehmen.',
     underWay: 'Diese Versammlung läuft bereits, ein Eintritt ist nicht mehr möglich',
     early: 'Ein Eintritt in diese Versammlung ist noch nicht möglich',
     deleted: 'Diese Versammlung gibt es nicht mehr',
@@ -214,6 +221,8 @@ export const de: Texts = {
   },
   ask: {
     open: 'Versammlung eröffnen?',
+    openByRules:
+      'Von da an gehört alles, was gesagt wird, zum bleibenden Protokoll, und Regeln und Stimmberechtigte stehen fest. Stimmberechtigte können noch eintreten, wenn die Regeln Verspätete abstimmen lassen; alle anderen sehen Sie vor der Tür und können sie einlassen.',
     openMore:
       'Von da an gehört alles, was gesagt wird, zum bleibenden Protokoll, und wer bis dahin nicht in der Versammlung ist, kann nicht mehr eintreten.',
     openHere: (n) => plural(n, 'Ein Mitglied ist da.', '# Mitglieder sind da.'),

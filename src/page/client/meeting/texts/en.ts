@@ -14,6 +14,7 @@ const refusals = {
   'This meeting is closed': 'The meeting is closed: nothing more can be said or done.',
   'There is no active poll': 'No poll is under way (any more).',
   'Vote for the wrong question received': 'Another poll is under way by now: please vote in that one.',
+  'Another poll is under way': 'Another poll is under way by now: nothing was done to it.',
   'Meeting is already open': 'The meeting is open already.',
   'Meeting is already finished': 'The meeting is finished already.',
   'Meeting is not open': 'The meeting is not open: it has to be opened first.',
@@ -71,6 +72,12 @@ export const en = {
     refused: 'You are not allowed to enter this meeting',
     refusedMore: 'The address may be out of date: open the meeting from the association’s site once more.',
     over: 'This meeting is finished and can no longer be entered',
+    waiting: 'The chair has to let you in',
+    waitingMore:
+      'The meeting has begun, and the chair can see that you are at the door. Keep this page open: it enters by itself.',
+    noProxy: 'The rules of this meeting do not allow this proxy',
+    noProxyMore:
+      'They allow no proxies, or not so many for one person. The member can cancel the proxy on the association’s site, and attend in person.',
     underWay: 'This meeting is under way and can no longer be entered',
     early: 'This meeting cannot be entered yet',
     deleted: 'This meeting no longer exists',
@@ -210,6 +217,8 @@ export const en = {
   },
   ask: {
     open: 'Open the meeting?',
+    openByRules:
+      'From then on all that is said is part of the permanent record, and the rules and the roll are fixed. Members on the roll can still enter if the rules let latecomers vote; you see all others at the door, and can let them in.',
     openMore:
       'From then on all that is said is part of the permanent record, and who is not in the meeting by then can no longer enter.',
     openHere: (n: number) => plural(n, 'One member is here.', '# members are here.'),

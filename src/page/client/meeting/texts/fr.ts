@@ -15,6 +15,7 @@ const refusals: Refusals = {
   'This meeting is closed': 'La réunion est close : on ne peut plus rien y dire ni y faire.',
   'There is no active poll': 'Aucun vote n’est (ou n’est plus) en cours.',
   'Vote for the wrong question received': 'Un autre vote est en cours entre-temps : votez dans celui-là.',
+  'Another poll is under way': 'Un autre vote est en cours : rien n’y a été changé.',
   'Meeting is already open': 'La réunion est déjà ouverte.',
   'Meeting is already finished': 'La réunion est déjà terminée.',
   'Meeting is not open': 'La réunion n’est pas ouverte : il faut d’abord l’ouvrir.',
@@ -71,6 +72,12 @@ export const fr: Texts = {
     refusedMore:
       'L’adresse est peut-être périmée : ouvrez de nouveau la réunion depuis le site de l’association.',
     over: 'Cette réunion est terminée, on ne peut plus y entrer',
+    waiting: 'La présidence doit vous faire entrer',
+    waitingMore:
+      'La réunion a commencé, et la présidence voit que vous êtes à la porte. Laissez cette page ouverte : elle entrera d’elle-même.',
+    noProxy: 'Les règles de cette réunion n’admettent pas cette procuration',
+    noProxyMore:
+      'Elles n’admettent aucune procuration, ou pas autant pour une personne. Le membre peut la révoquer sur le site de l’association, et participer en personne.',
     underWay: 'Cette réunion est en cours, on ne peut plus y entrer',
     early: 'On ne peut pas encore entrer dans cette réunion',
     deleted: 'Cette réunion n’existe plus',
@@ -210,6 +217,8 @@ export const fr: Texts = {
   },
   ask: {
     open: 'Ouvrir la réunion ?',
+    openByRules:
+      'Dès lors, tout ce qui est dit fait partie du procès-verbal, et les règles et la liste des votants sont arrêtées. Les membres de la liste peuvent encore entrer si les règles laissent voter les retardataires ; vous voyez les autres à la porte, et pouvez les faire entrer.',
     openMore:
       'Dès lors, tout ce qui est dit fait partie du procès-verbal, et qui n’est pas dans la réunion à ce moment ne peut plus y entrer.',
     openHere: (n) => plural(n, 'Un membre est présent.', '# membres sont présents.'),

@@ -13,6 +13,7 @@ const refusals: Refusals = {
   'This meeting is closed': 'Mötet är stängt: inget mer kan sägas eller göras.',
   'There is no active poll': 'Ingen omröstning pågår (längre).',
   'Vote for the wrong question received': 'En annan omröstning pågår nu: rösta i den.',
+  'Another poll is under way': 'En annan omröstning pågår nu: inget har ändrats i den.',
   'Meeting is already open': 'Mötet är redan öppnat.',
   'Meeting is already finished': 'Mötet är redan avslutat.',
   'Meeting is not open': 'Mötet är inte öppet: det måste öppnas först.',
@@ -66,6 +67,12 @@ export const sv: Texts = {
     refused: 'Du får inte delta i det här mötet',
     refusedMore: 'Adressen kan vara gammal: öppna mötet på nytt från föreningens webbplats.',
     over: 'Mötet är avslutat och det går inte längre att gå in',
+    waiting: 'Ordföranden måste släppa in dig',
+    waitingMore:
+      'Mötet har börjat, och ordföranden ser att du står vid dörren. Låt sidan vara öppen: den går in av sig själv.',
+    noProxy: 'Mötets regler tillåter inte det här ombudet',
+    noProxyMore:
+      'De tillåter inga fullmakter, eller inte så många för en person. Medlemmen kan återkalla fullmakten på föreningens webbplats och delta själv.',
     underWay: 'Mötet pågår och det går inte längre att gå in',
     early: 'Det går inte att gå in i mötet än',
     deleted: 'Mötet finns inte längre',
@@ -200,6 +207,8 @@ export const sv: Texts = {
   },
   ask: {
     open: 'Öppna mötet?',
+    openByRules:
+      'Från och med då ingår allt som sägs i det bestående protokollet, och reglerna och röstlängden ligger fast. De som står i röstlängden kan fortfarande gå in om reglerna låter sena rösta; alla andra ser du vid dörren och kan släppa in.',
     openMore:
       'Från och med då ingår allt som sägs i det bestående protokollet, och den som inte är inne då kan inte längre gå in.',
     openHere: (n) => plural(n, 'En medlem är här.', '# medlemmar är här.'),

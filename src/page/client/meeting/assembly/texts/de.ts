@@ -74,6 +74,9 @@ const refusals: AssemblyRefusals = {
   'No teller has sealed the urn yet':
     'Noch keine Seite der Zählkommission hat einen Schlüssel gegeben. Bitten Sie jemanden aus ihr, die Sitzung auf dieser Seite zu öffnen.',
   'An urn is sealed by at most # tellers': 'Es gibt genug Schlüssel: Höchstens # versiegeln eine Urne.',
+  'The urn is not open yet': 'Die Urne ist noch nicht offen: Es gibt nichts zu zählen.',
+  'The urn is not waiting for a key': 'Die Urne wartet auf keinen Schlüssel: Es wurde nichts aufgegeben.',
+  'This member is not waiting': 'Dieses Mitglied wartet nicht mehr.',
   'The urn is open': 'Die Urne ist schon offen.',
   '# has not signed all ballot papers yet':
     '# hat noch nicht alle Stimmzettel unterschrieben. Kommt die Seite nicht zurück, beenden Sie die Abstimmung und stellen Sie die Frage noch einmal.',
@@ -145,6 +148,8 @@ export const de: AssemblyTexts = {
   changeVotes: (n) => plural(n, 'Stimme ändern', '# Stimmen ändern'),
   stored: (answers) =>
     `Gespeichert: ${list(answers.map((answer) => `„${answer}“`))}. Solange die Abstimmung läuft, können Sie das ändern.`,
+  waitsForLost:
+    'Die Abstimmung wartet auf Mitglieder, deren Verbindung abgerissen ist, bis die Zeit um ist oder Sie sie beenden.',
   votedSoFar: (n, all) => `${number(n)} von ${number(all)} haben abgestimmt.`,
 
   carried: 'Angenommen',
@@ -260,6 +265,13 @@ export const de: AssemblyTexts = {
   rollForecast: 'Es steht fest, sobald die Versammlung eröffnet ist. So wäre es jetzt.',
   rollFixed: (n) => plural(n, 'Ein Mitglied ist stimmberechtigt.', '# Mitglieder sind stimmberechtigt.'),
   hereAndFor: (present, represented) => `${number(present)} anwesend, ${number(represented)} vertreten.`,
+  lobby: {
+    title: 'Vor der Tür',
+    admit: 'Einlassen',
+    later: 'Später',
+    notOnRoll: '(nicht stimmberechtigt)',
+    more: (n) => plural(n, 'Noch eine Person steht vor der Tür', 'Noch # stehen vor der Tür'),
+  },
   whoIsMissing: 'Wer fehlt?',
   missing: (n) => plural(n, 'Es fehlt:', 'Es fehlen #:'),
   nobodyMissing: 'Niemand fehlt.',
@@ -327,13 +339,15 @@ export const de: AssemblyTexts = {
       closed: 'die Urne wird geöffnet',
     },
     what: 'Was „geheim“ hier heißt',
+    stay: 'Bleiben Sie bis zur Stimmabgabe bei diesem Gerät und Fenster: Ihr Stimmzettel liegt nur hier. Ein privates Fenster vergisst ihn beim Schließen.',
     storesNothing:
-      'Dieses Fenster merkt sich nichts, wie es private Fenster tun. Wenn Sie es schließen oder neu laden, ist Ihr Stimmzettel verloren, und einen zweiten gibt es nicht.',
+      'Dieses Fenster merkt sich nichts. Wenn Sie es schließen oder neu laden, ist Ihr Stimmzettel verloren, und einen zweiten gibt es nicht.',
     drawAnyway: 'Den Stimmzettel trotzdem hier holen',
     drawing: 'Ihr Stimmzettel wird vorbereitet …',
     ready: 'Ihr Stimmzettel ist bereit. Sie können abstimmen, sobald die Urne offen ist.',
-    elsewhere:
-      'Den Stimmzettel für diese Stimme hat eine andere Seite oder ein anderes Gerät. Einen zweiten gibt es nicht.',
+    withProxy: (name) =>
+      `${name} hat mit Ihrer Vollmacht Ihren Stimmzettel geholt und stimmt bei dieser Frage für Sie ab. Haben Sie keine Vollmacht gegeben, sagen Sie es sofort der Versammlungsleitung.`,
+    withOther: (name) => `Den Stimmzettel für diese Stimme hat ${name}.`,
     inYourName:
       'In Ihrem Namen wurde ein Stimmzettel ausgegeben, aber diese Seite hat ihn nicht bekommen. Wenn das weder Sie auf einer anderen Seite oder einem anderen Gerät waren noch Ihre Vertretung, sagen Sie es sofort der Leitung: Jemand anderes könnte damit abstimmen.',
     tooLate: 'Die Stimmzettel waren vorher ausgegeben worden.',
@@ -352,6 +366,8 @@ export const de: AssemblyTexts = {
       'Diese Seite hat einen anderen Schlüssel bekommen, als im Protokoll steht. Sie holt keinen Stimmzettel, denn er könnte sich von anderen unterscheiden. Bitte sagen Sie es der Leitung.',
     wrong:
       'Diese Seite hat einen Fehler in der Zählung gefunden. Bitte sagen Sie es der Leitung, und heben Sie die Liste auf.',
+    unlisted:
+      'Zu dieser Abstimmung gibt es keine Liste der Stimmzettel, sie endete also ohne Ergebnis. Wurde eines verkündet, sagen Sie es der Versammlungsleitung.',
     unread: 'Diese Seite konnte die Stimmzettel nicht lesen, um sie zu zählen.',
     list: 'Alle Stimmzettel',
     proof: 'Was es beweist',

@@ -71,6 +71,9 @@ const refusals = {
   'No teller has sealed the urn yet':
     'No teller’s page has given a key yet. Ask a teller to open this meeting on this page.',
   'An urn is sealed by at most # tellers': 'There are enough keys: at most # tellers seal an urn.',
+  'The urn is not open yet': 'The urn is not open yet: there is nothing to count.',
+  'The urn is not waiting for a key': 'The urn is not waiting for a key: nothing was given up.',
+  'This member is not waiting': 'This member is not waiting any more.',
   'The urn is open': 'The urn is open already.',
   '# has not signed all ballot papers yet':
     '# has not signed all ballot papers yet. If their page does not come back, end the poll and put the question once more.',
@@ -146,6 +149,8 @@ export const en = {
   changeVotes: (n: number) => plural(n, 'Change the vote', 'Change # votes'),
   stored: (answers: readonly string[]) =>
     `Stored: ${list(answers.map((answer) => `“${answer}”`))}. You can change it while the vote lasts.`,
+  waitsForLost:
+    'The vote waits for members who have lost their connection, until its time is up or you end it.',
   votedSoFar: (n: number, all: number) => `${number(n)} of ${number(all)} have voted.`,
 
   carried: 'Carried',
@@ -260,6 +265,13 @@ export const en = {
   rollFixed: (n: number) => plural(n, 'One member is entitled to vote.', '# members are entitled to vote.'),
   hereAndFor: (present: number, represented: number) =>
     `${number(present)} are here, ${number(represented)} are represented.`,
+  lobby: {
+    title: 'At the door',
+    admit: 'Let in',
+    later: 'Later',
+    notOnRoll: '(not on the roll: no vote)',
+    more: (n: number) => plural(n, 'One more is at the door', '# more are at the door'),
+  },
   whoIsMissing: 'Who is missing?',
   missing: (n: number) => plural(n, 'One is missing:', '# are missing:'),
   nobodyMissing: 'Nobody is missing.',
@@ -331,12 +343,15 @@ export const en = {
       closed: 'the urn is being opened',
     },
     what: 'What “secret” means here',
+    stay: 'Stay with this device and window until you have voted: your ballot paper is kept only here. A private window forgets it when closed.',
     storesNothing:
-      'This window keeps nothing, as private windows do. If you close it or load it again your ballot paper is lost, and there is no second one.',
+      'This window keeps nothing. If you close it or load it again your ballot paper is lost, and there is no second one.',
     drawAnyway: 'Get the paper here all the same',
     drawing: 'Your ballot paper is being made …',
     ready: 'Your ballot paper is ready. You can vote as soon as the urn is open.',
-    elsewhere: 'The ballot paper for this vote was given to another page or device. There is no second one.',
+    withProxy: (name: string) =>
+      `${name} has drawn your ballot paper as your proxy, and votes for you on this question. If you gave them no proxy, tell the chair at once.`,
+    withOther: (name: string) => `${name} has the ballot paper for this vote.`,
     inYourName:
       'A ballot paper was given out in your name, but this page did not get it. If that was not you on another page or device, nor your proxy, tell the chair at once: somebody else may vote with it.',
     tooLate: 'The ballot papers had been given out before.',
@@ -354,6 +369,8 @@ export const en = {
     wrongKey:
       'This page was given another key than the record names. It asks for no ballot paper, as that one could be told from others. Please tell the chair.',
     wrong: 'This page has found a mistake in the count. Please tell the chair, and keep the list.',
+    unlisted:
+      'This vote has no list of ballots, so it ended without a result. If a result was announced, tell the chair.',
     unread: 'This page could not read the ballots to count them.',
     list: 'All ballots',
     proof: 'What proves it',

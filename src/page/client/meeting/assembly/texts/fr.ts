@@ -74,6 +74,9 @@ const refusals: AssemblyRefusals = {
   'No teller has sealed the urn yet':
     'Aucune page de scrutateur n’a encore donné de clé. Demandez à un scrutateur d’ouvrir la réunion sur cette page.',
   'An urn is sealed by at most # tellers': 'Il y a assez de clés : au plus # scrutateurs scellent une urne.',
+  'The urn is not open yet': 'L’urne n’est pas encore ouverte : il n’y a rien à compter.',
+  'The urn is not waiting for a key': 'L’urne n’attend pas de clé : rien n’a été abandonné.',
+  'This member is not waiting': 'Ce membre n’attend plus.',
   'The urn is open': 'L’urne est déjà ouverte.',
   '# has not signed all ballot papers yet':
     '# n’a pas encore signé tous les bulletins. Si sa page ne revient pas, mettez fin au vote et posez de nouveau la question.',
@@ -148,6 +151,8 @@ export const fr: AssemblyTexts = {
   changeVotes: (n) => plural(n, 'Modifier la voix', 'Modifier # voix'),
   stored: (answers) =>
     `Enregistré : ${list(answers.map((answer) => `« ${answer} »`))}. Vous pouvez changer tant que le vote dure.`,
+  waitsForLost:
+    'Le vote attend les membres qui ont perdu leur connexion, jusqu’à la fin du temps ou jusqu’à ce que vous y mettiez fin.',
   votedSoFar: (n, all) => `${number(n)} sur ${number(all)} ont voté.`,
 
   carried: 'Adopté',
@@ -260,6 +265,13 @@ export const fr: AssemblyTexts = {
   rollFixed: (n) => plural(n, 'Un membre a le droit de vote.', '# membres ont le droit de vote.'),
   hereAndFor: (present, represented) =>
     `Présents : ${number(present)}, représentés : ${number(represented)}.`,
+  lobby: {
+    title: 'À la porte',
+    admit: 'Faire entrer',
+    later: 'Plus tard',
+    notOnRoll: '(sans droit de vote)',
+    more: (n) => plural(n, 'Une autre personne est à la porte', '# autres sont à la porte'),
+  },
   whoIsMissing: 'Qui manque ?',
   missing: (n) => plural(n, 'Il manque une personne :', 'Il manque # personnes :'),
   nobodyMissing: 'Personne ne manque.',
@@ -328,13 +340,15 @@ export const fr: AssemblyTexts = {
       closed: 'ouverture de l’urne',
     },
     what: 'Ce que « secret » veut dire ici',
+    stay: 'Gardez cet appareil et cette fenêtre jusqu’à votre vote : votre bulletin n’est conservé qu’ici. Une fenêtre privée l’oublie à sa fermeture.',
     storesNothing:
-      'Cette fenêtre ne garde rien, comme les fenêtres privées. Si vous la fermez ou la rechargez, votre bulletin est perdu, et il n’y en a pas de second.',
+      'Cette fenêtre ne garde rien. Si vous la fermez ou la rechargez, votre bulletin est perdu, et il n’y en a pas de second.',
     drawAnyway: 'Prendre le bulletin ici quand même',
     drawing: 'Votre bulletin est en préparation…',
     ready: 'Votre bulletin est prêt. Vous pourrez voter dès que l’urne sera ouverte.',
-    elsewhere:
-      'Le bulletin de cette voix a été remis à une autre page ou un autre appareil. Il n’y en a pas de second.',
+    withProxy: (name) =>
+      `${name} a retiré votre bulletin avec votre procuration, et vote pour vous sur cette question. Si vous ne lui avez pas donné procuration, prévenez aussitôt la présidence.`,
+    withOther: (name) => `${name} a le bulletin de cette voix.`,
     inYourName:
       'Un bulletin a été remis en votre nom, mais cette page ne l’a pas reçu. Si ce n’était ni vous, sur une autre page ou un autre appareil, ni votre mandataire, prévenez aussitôt la présidence : quelqu’un d’autre pourrait voter avec.',
     tooLate: 'Les bulletins avaient été distribués avant.',
@@ -352,6 +366,8 @@ export const fr: AssemblyTexts = {
     wrongKey:
       'Cette page a reçu une autre clé que celle du procès-verbal. Elle ne demande pas de bulletin, car il pourrait se distinguer des autres. Prévenez la présidence.',
     wrong: 'Cette page a trouvé une erreur dans le décompte. Prévenez la présidence, et gardez la liste.',
+    unlisted:
+      'Ce vote n’a pas de liste de bulletins : il s’est donc terminé sans résultat. Si un résultat a été annoncé, prévenez la présidence.',
     unread: 'Cette page n’a pas pu lire les bulletins pour les compter.',
     list: 'Tous les bulletins',
     proof: 'Ce qui le prouve',

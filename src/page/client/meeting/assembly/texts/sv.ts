@@ -68,6 +68,9 @@ const refusals: AssemblyRefusals = {
     'Ingen rösträknares sida har gett någon nyckel än. Be en rösträknare att öppna mötet på den här sidan.',
   'An urn is sealed by at most # tellers':
     'Det finns nog med nycklar: högst # rösträknare förseglar en urna.',
+  'The urn is not open yet': 'Urnan är inte öppen än: det finns inget att räkna.',
+  'The urn is not waiting for a key': 'Urnan väntar inte på någon nyckel: inget har getts upp.',
+  'This member is not waiting': 'Medlemmen väntar inte längre.',
   'The urn is open': 'Urnan är redan öppen.',
   '# has not signed all ballot papers yet':
     '# har inte skrivit under alla röstsedlar än. Om sidan inte kommer tillbaka, avsluta omröstningen och ställ frågan igen.',
@@ -139,6 +142,8 @@ export const sv: AssemblyTexts = {
   changeVotes: (n) => plural(n, 'Ändra rösten', 'Ändra # röster'),
   stored: (answers) =>
     `Sparat: ${list(answers.map((answer) => `”${answer}”`))}. Du kan ändra dig så länge omröstningen pågår.`,
+  waitsForLost:
+    'Omröstningen väntar på medlemmar som har tappat anslutningen, tills tiden är ute eller du avslutar den.',
   votedSoFar: (n, all) => `${number(n)} av ${number(all)} har röstat.`,
 
   carried: 'Bifallet',
@@ -248,6 +253,13 @@ export const sv: AssemblyTexts = {
   rollForecast: 'Röstlängden fastställs när mötet öppnas. Så här vore den nu.',
   rollFixed: (n) => plural(n, 'En medlem är röstberättigad.', '# medlemmar är röstberättigade.'),
   hereAndFor: (present, represented) => `${number(present)} är här, ${number(represented)} är företrädda.`,
+  lobby: {
+    title: 'Vid dörren',
+    admit: 'Släpp in',
+    later: 'Senare',
+    notOnRoll: '(inte i röstlängden)',
+    more: (n) => plural(n, 'En till står vid dörren', '# till står vid dörren'),
+  },
   whoIsMissing: 'Vem saknas?',
   missing: (n) => plural(n, 'En saknas:', '# saknas:'),
   nobodyMissing: 'Ingen saknas.',
@@ -311,13 +323,15 @@ export const sv: AssemblyTexts = {
   secret: {
     phases: { papers: 'röstsedlar delas ut', urn: 'urnan är öppen', closed: 'urnan öppnas' },
     what: 'Vad ”sluten” betyder här',
+    stay: 'Stanna vid den här enheten och det här fönstret tills du har röstat: din röstsedel finns bara här. Ett privat fönster glömmer den när det stängs.',
     storesNothing:
-      'Det här fönstret sparar ingenting, som privata fönster. Om du stänger det eller läser in det igen är din röstsedel borta, och det finns ingen andra.',
+      'Det här fönstret sparar ingenting. Om du stänger det eller läser in det igen är din röstsedel borta, och det finns ingen andra.',
     drawAnyway: 'Hämta röstsedeln här ändå',
     drawing: 'Din röstsedel görs i ordning …',
     ready: 'Din röstsedel är klar. Du kan rösta så snart urnan är öppen.',
-    elsewhere:
-      'Röstsedeln för den här rösten har getts till en annan sida eller enhet. Det finns ingen andra.',
+    withProxy: (name) =>
+      `${name} har hämtat din röstsedel som ditt ombud och röstar för dig i den här frågan. Har du inte gett någon fullmakt, säg genast till ordföranden.`,
+    withOther: (name) => `${name} har röstsedeln för den här rösten.`,
     inYourName:
       'En röstsedel har delats ut i ditt namn, men den här sidan har inte fått den. Om det inte var du på en annan sida eller enhet, och inte ditt ombud, säg genast till ordföranden: någon annan kan rösta med den.',
     tooLate: 'Röstsedlarna hade redan delats ut.',
@@ -335,6 +349,8 @@ export const sv: AssemblyTexts = {
     wrongKey:
       'Sidan har fått en annan nyckel än den som står i protokollet. Den hämtar ingen röstsedel, för den kunde skiljas från andras. Säg till ordföranden.',
     wrong: 'Sidan har hittat ett fel i räkningen. Säg till ordföranden, och spara listan.',
+    unlisted:
+      'Omröstningen har ingen lista över röstsedlar och slutade alltså utan resultat. Om ett resultat har meddelats, säg till ordföranden.',
     unread: 'Sidan kunde inte läsa röstsedlarna för att räkna dem.',
     list: 'Alla röstsedlar',
     proof: 'Det som bevisar det',

@@ -1,0 +1,33 @@
+import { disconnects } from '../disconnects.ts'
+import { depart, leftLine } from '../rules/attendance.ts'
+import { type Change, type LineDraft, systemLine } from '../rules/facts.ts'
+import type { Attendee, Meeting } from '../rules/view.ts'
+import { proxyIdOf } from './census.ts'
+import type { Assembly } from './state.ts'
+
+export const forbiddenProxyLine = ({ name, proxyName }: Attendee): LineDraft =>
+  systemLine(`The rules do not allow the proxy of ${name}: ${proxyName}`)
+
+/**
+ * Disconnects the attending proxies of the site that the rules do not allow; null if there are none.
+ * `isProxyForbidden` in store/credentials.ts applies the same limit to all keys of a meeting.
+ */
+export function expelProxies({ attendees }: Meeting, { rules, mandates }: Assembly): Change | null {
+  const { allowed, perHolder } = rules.mandates
+  const limit = allowed ? (perHolder ?? Infinity) : 0
+  const held = new Map<string, number>()
+  const count = (name: string): number => {
+    const votes = (held.get(proxyIdOf(name)) ?? 0) + 1
+    held.set(proxyIdOf(name), votes)
+    return votes
+  }
+  for (const { holderName } of mandates.values()) count(holderName)
+  const forbidden = Array.from(attendees.values())
+    .sort((one, other) => one.id - other.id)
+    .filter(({ proxyName }) => proxyName && count(proxyName) > limit)
+  if (forbidden.length === 0) return null
+  return depart(
+    forbidden.map((attendee) => ({ attendee, told: disconnects.proxyForbidden, lost: false })),
+    forbidden.flatMap((attendee) => [forbiddenProxyLine(attendee), leftLine(attendee)]),
+  )
+}

@@ -1,0 +1,34 @@
+import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { MemberId } from '../rules/member.ts'
+import type { Meeting } from '../rules/view.ts'
+import { peopleIn, standingOf } from './census.ts'
+import { tooManyProxies } from './mandate.ts'
+import { votesUsedBy } from './question.ts'
+
+const notHeld = reject('You do not hold the vote of this member')
+const mayNotVote = reject('You may not vote on this question')
+
+/** Why somebody may not cast the vote of `member` (their own or a principal's); null if they may. */
+export function voteRefusal(meeting: Meeting, by: MemberId, member: MemberId): Rejection | null {
+  const { assembly, attendees, poll, departed } = meeting
+  const question = poll?.assembly
+  const isOwn = by === member
+  if (!assembly || !question) return isOwn ? null : notHeld
+  const caster = question.casters.get(member)
+  // Nobody but the member who cast a vote may change it.
+  if (poll.votes.has(member) && (caster ?? member) !== by) {
+    const name = assembly.roll?.get(member)?.name
+    const who = caster === undefined ? name : (attendees.get(caster)?.name ?? departed.get(caster)?.name)
+    return isOwn || assembly.mandates.get(member)?.holder === by
+      ? reject(`The vote of ${name} was cast already by ${who}`, { reason: 'Vote cast already' })
+      : notHeld
+  }
+  if (!isOwn) {
+    if (standingOf(peopleIn(meeting, question), member) !== by)
+      return question.barred.includes(by) ? mayNotVote : notHeld
+    const { perHolder } = assembly.rules.mandates
+    if (perHolder !== null && votesUsedBy(question, by).filter((one) => one !== member).length >= perHolder)
+      return tooManyProxies(attendees.get(by)?.name ?? '')
+  }
+  return question.electors.has(member) ? null : mayNotVote
+}

@@ -1,0 +1,328 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { Checker } from '../../src/meeting/ballot/check.ts'
+import { checkBallots } from '../../src/meeting/ballot/published.ts'
+import type { Ballot } from '../../src/meeting/ballot/texts.ts'
+import { ask, enroll } from '../support/assembly.ts'
+import { isLong } from '../support/long-form.ts'
+import type { Member } from '../support/meeting-client.ts'
+import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
+import { Random } from '../support/random.ts'
+import { checkerOf, makePaper, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
+import { openServerFixture, type ServerFixture } from '../support/server-fixture.ts'
+import type { Plenum } from '../support/server.ts'
+import { until } from '../support/until.ts'
+
+// Members act only on what the server tells them, as pages do. The model knows nothing of the server's code: it follows
+// who is where, who holds whose proxy, and which votes were accepted.
+
+const seeds = Array.from({ length: isLong ? 40 : 2 }, (_, n) => n + 1)
+const stepsPerPhase = 16
+const everybody = [0, 1, 2, 3, 4, 5, 6, 7, 8]
+/** They are there when a question is put, and give no proxies. Member 0 is the chair. */
+const regulars = [0, 1, 2, 3, 4]
+/** They first come after the opening, if at all. */
+const latecomers = [5, 6, 7, 8]
+
+type Mode = 'named' | 'hidden' | 'secret'
+type Use = { by: number; answer: number; paper?: Awaited<ReturnType<typeof makePaper>>; ballot?: Ballot }
+
+class Assembly {
+  readonly #fixture: ServerFixture
+  readonly #server: { now: Plenum }
+  readonly #meeting: MeetingFixture
+  readonly #random: Random
+  /** How often each accident happened. */
+  readonly #seen: Map<string, number>
+  readonly #here = new Map<number, Member>()
+  readonly #lost = new Set<number>()
+  readonly #holders = new Map<number, number>()
+  #poll = { id: 0, question: '', checker: null as Checker | null, isUrnOpen: false, isOver: true }
+  /** The members who could vote at some moment of the question, and the votes cast or papers drawn. */
+  #electors = new Set<number>()
+  #used = new Map<number, Use>()
+
+  constructor(
+    fixture: ServerFixture,
+    server: { now: Plenum },
+    meeting: MeetingFixture,
+    random: Random,
+    seen: Map<string, number>,
+  ) {
+    this.#fixture = fixture
+    this.#server = server
+    this.#meeting = meeting
+    this.#random = random
+    this.#seen = seen
+  }
+
+  async play(): Promise<void> {
+    for (const one of regulars) await this.#come(one)
+    for (const command of [{ type: 'rules', rules: secretRules }, { type: 'open' }])
+      await this.#chair(command)
+    for (const mode of ['named', 'secret', 'hidden', 'secret'] as const) await this.#decide(mode)
+    for (const member of this.#here.values()) await member.close()
+  }
+
+  async #decide(mode: Mode): Promise<void> {
+    for (const one of regulars) await this.#come(one)
+    for (const _ of latecomers) await this.#changeProxy()
+    const question = `Question after ${this.#poll.id}?`
+    await this.#chair({
+      type: 'newpoll',
+      kind: 'choice',
+      answers: ['A', 'B', 'C'],
+      mode,
+      question,
+      minutes: 30,
+    })
+    const told = await secretPollOf(this.#page(0), question)
+    const checker = mode === 'secret' ? await checkerOf(this.#meeting.id, told) : null
+    this.#poll = { id: told.id, question, checker, isUrnOpen: false, isOver: false }
+    this.#electors = new Set()
+    this.#used = new Map()
+    await this.#settle()
+    await this.#playPhase()
+    if (checker) {
+      if (!this.#poll.isUrnOpen) await this.#chair({ type: 'openurn', poll: told.id })
+      await this.#settle()
+      await this.#playPhase()
+      assert.ok(
+        Array.from(this.#used.values()).every(({ ballot }) => ballot),
+        'every paper could be cast',
+      )
+    } else if (!this.#poll.isOver) await this.#chair({ type: 'endpoll', poll: told.id, to: 'count' })
+    await this.#checkResult()
+  }
+
+  /** Accidents happen while people vote. Then those who are cut off, or have something to do, come back and do it. */
+  async #playPhase(): Promise<void> {
+    const random = this.#random
+    const restartAt = random.below(stepsPerPhase * 5)
+    for (let step = 0; step < stepsPerPhase && !this.#poll.isOver; step++) {
+      const one = 1 + random.below(everybody.length - 1)
+      if (step === restartAt) await this.#restart()
+      else if (random.chance(0.2)) await this.#changeProxy()
+      else if (!this.#here.has(one)) await this.#come(one)
+      else if (random.chance(0.6)) await this.#act(one, random.chance(0.3))
+      else await this.#go(one, random.chance(0.7) ? 'lost' : 'left')
+      await this.#settle()
+    }
+    const withPapers = Array.from(this.#used.values()).flatMap(({ by, paper, ballot }) =>
+      paper && !ballot ? [by] : [],
+    )
+    // Those who are here vote first, so the question has to wait for the others.
+    for (const one of new Set([...this.#here.keys(), ...regulars, ...this.#lost, ...withPapers])) {
+      if (this.#poll.isOver) break
+      await this.#come(one)
+      await this.#settle()
+      await this.#act(one, false)
+      await this.#settle()
+    }
+  }
+
+  /** Who can cast this member's vote now. */
+  #voterOf(member: number): number | undefined {
+    return [member, this.#holders.get(member)].find((one) => one !== undefined && this.#here.has(one))
+  }
+
+  /** Waits until everybody has been told everything, and checks what they were told. */
+  async #settle(): Promise<void> {
+    const poll = this.#poll
+    await this.#chair({ type: 'census' })
+    const [row] = await this.#fixture.db.sql<{ isOver: boolean; isUrnOpen: boolean }[]>`
+      select ended_at is not null "isOver", urn_opened_at is not null "isUrnOpen" from plenum.poll where id = ${poll.id}`
+    Object.assign(poll, row)
+    if (!poll.isUrnOpen && !poll.isOver)
+      for (const one of everybody) if (this.#voterOf(one) !== undefined) this.#electors.add(one)
+    const open = Array.from(this.#electors).filter((one) => !this.#used.has(one))
+    if (poll.isOver) {
+      const mayStillVote = (one: number): boolean =>
+        this.#voterOf(one) !== undefined ||
+        this.#lost.has(one) ||
+        this.#lost.has(this.#holders.get(one) ?? -1)
+      if (!poll.checker) assert.deepEqual(open.filter(mayStillVote), [], 'the question waits for these')
+      return
+    }
+    for (const [one, page] of this.#here) {
+      await page.caughtUp()
+      const due = open.filter((member) => this.#voterOf(member) === one)
+      assert.deepEqual(this.#listed(one, 'open'), due.toSorted(byNumber), `the open votes of ${one}`)
+      const used = everybody.filter((member) => this.#used.get(member)?.by === one)
+      assert.deepEqual(
+        this.#listed(one, poll.checker ? 'drawn' : 'cast'),
+        used,
+        `the votes that ${one} has used`,
+      )
+      if (used.some((member) => this.#voterOf(member) !== one))
+        this.#count(poll.checker ? 'paper outlives proxy' : 'vote outlives proxy')
+    }
+  }
+
+  #listed(one: number, state: string): number[] {
+    const told = this.#page(one).frames.findLast((frame) => frame.type === 'votes')?.data
+    const votes = told?.poll === this.#poll.id ? told.votes : []
+    return everybody.filter((member) =>
+      votes.some((vote) => vote.for === this.#meeting.user(member) && vote.state === state),
+    )
+  }
+
+  /** A member does all that their page offers. If `isCut`, the connection fails as the first command is sent. */
+  async #act(one: number, isCut: boolean): Promise<void> {
+    const { id: poll, question, checker, isUrnOpen, isOver } = this.#poll
+    if (isOver) return
+    if (isUrnOpen) return await this.#castPapers(one)
+    for (const member of this.#listed(one, 'open')) {
+      const use: Use = {
+        by: one,
+        answer: this.#random.below(3),
+        ...(checker && { paper: await makePaper(checker) }),
+      }
+      const asked = use.paper
+        ? { type: 'paper', blinded: use.paper.blinded }
+        : { type: 'vote', question, vote: use.answer }
+      const command = { ...asked, poll, for: this.#meeting.user(member) }
+      this.#used.set(member, use)
+      if (!isCut) {
+        assert.equal(await ask(this.#page(one), command), 'done')
+        continue
+      }
+      this.#count('answer lost')
+      const named = { ...command, id: `cut-${poll}-${member}` }
+      await new Promise((sent) => this.#page(one).ws.send(JSON.stringify(named), sent))
+      await this.#go(one, 'lost')
+      await this.#settle()
+      await this.#come(one)
+      // A page resends a command that had no answer. A paper has to reach it without that.
+      if (checker) return
+      const page = this.#page(one)
+      page.send(named)
+      await page.next('ack', ({ data }) => data.id === named.id)
+      return
+    }
+  }
+
+  async #castPapers(one: number): Promise<void> {
+    const { id } = this.#poll
+    for (const member of this.#listed(one, 'drawn')) {
+      const use = this.#used.get(member)
+      assert.ok(use?.paper)
+      const told = this.#page(one).frames.filter((frame) => frame.type === 'paper')
+      const paper = told.find(({ data }) => data.poll === id && data.for === this.#meeting.user(member))
+      assert.ok(paper, `${one} was sent the paper of ${member}`)
+      if (use.ballot) continue
+      use.ballot = await (await use.paper.unblind(paper.data.signed))(use.answer)
+      await stampOf(this.#server.now, id, use.ballot)
+    }
+  }
+
+  async #checkResult(): Promise<void> {
+    const { sql } = this.#fixture.db
+    const { id, checker } = this.#poll
+    const uses = Array.from(this.#used).sort(([one], [other]) => one - other)
+    const { data } = await this.#page(0).next('pollend', ({ data }) => data.id === id)
+    assert.deepEqual(
+      data.tally,
+      [0, 1, 2].map((n) => uses.filter(([, { answer }]) => answer === n).length),
+    )
+    this.#poll.isOver = true
+    const user = (one: number): number => this.#meeting.user(one)
+    if (!checker) {
+      const stored = await sql`
+        select member_id::int member, coalesce(by_id, member_id)::int by, answer from plenum.vote
+        where poll_id = ${id} order by member_id`
+      const expected = uses.map(([member, { by, answer }]) => ({
+        member: user(member),
+        by: user(by),
+        answer,
+      }))
+      return assert.deepEqual([...stored], expected)
+    }
+    const { body } = await this.#server.now.get(
+      `/meeting/${this.#meeting.id}/${this.#meeting.key(0)}/ballots/${id}.json`,
+    )
+    const { list } = (await checkBallots(body)) ?? {}
+    assert.deepEqual(
+      list?.papers.map(({ id }) => id),
+      uses.map(([member]) => user(member)),
+    )
+    assert.deepEqual(
+      new Map(list.ballots.map(({ pk, choice }) => [pk, choice])),
+      new Map(uses.map(([, { ballot, answer }]) => [ballot?.pk, answer])),
+    )
+  }
+
+  async #changeProxy(): Promise<void> {
+    const principal = this.#random.pick(latecomers)
+    const holder = this.#holders.has(principal) && this.#random.chance(0.6) ? null : 1 + this.#random.below(3)
+    const letter = { principal: this.#meeting.user(principal), holder: holder && this.#meeting.user(holder) }
+    const answer = await ask(this.#page(0), { type: 'mandate', ...letter })
+    if (answer !== 'done') return assert.match(answer, / holds as many votes as the rules allow$/)
+    this.#count(holder === null ? 'proxy taken back' : 'proxy given')
+    if (holder === null) this.#holders.delete(principal)
+    else this.#holders.set(principal, holder)
+  }
+
+  async #come(one: number): Promise<void> {
+    if (this.#here.has(one)) return
+    this.#here.set(one, await this.#meeting.join(one, { protocols: ['plenum.v1'] }))
+    this.#lost.delete(one)
+  }
+
+  async #go(one: number, how: 'lost' | 'left'): Promise<void> {
+    const page = this.#page(one)
+    await (how === 'lost' ? page.reset() : page.close(1000))
+    this.#here.delete(one)
+    if (how === 'lost') this.#lost.add(one)
+    this.#count(how)
+    await this.#page(0).next('removeuser', ({ data }) => data.id === this.#meeting.user(one))
+  }
+
+  async #restart(): Promise<void> {
+    this.#count('restart')
+    await this.#server.now.kill()
+    for (const one of this.#here.keys()) this.#lost.add(one)
+    this.#here.clear()
+    this.#server.now = await this.#fixture.restart(this.#server.now)
+    await until('all are given up', async () => {
+      const stayed = await this.#fixture.db.sql`
+        select from plenum.attendance where meeting_id = ${this.#meeting.id} and left_at is null`
+      return stayed.length === 0
+    })
+    await this.#come(0)
+  }
+
+  async #chair(command: object): Promise<void> {
+    assert.equal(await ask(this.#page(0), command), 'done')
+  }
+
+  #page(one: number): Member {
+    return this.#here.get(one) ?? assert.fail(`${one} is not here`)
+  }
+
+  #count(accident: string): void {
+    this.#seen.set(accident, (this.#seen.get(accident) ?? 0) + 1)
+  }
+}
+
+const byNumber = (one: number, other: number): number => one - other
+
+test('whatever accidents happen, each member is offered their votes, and each vote that is cast counts once', async (t) => {
+  // Without a grace period, every lost connection is one that lasts too long.
+  const fixture = await openServerFixture(t, { grace: 0 })
+  const server = { now: await fixture.start() }
+  const target = { socketUrl: (path: string) => server.now.socketUrl(path) }
+  const seen = new Map<string, number>()
+  for (const seed of seeds) {
+    const meeting = await createMeetingFixture(fixture.db.sql, target, everybody.length)
+    await enroll(fixture.db.sql, meeting, everybody)
+    await new Assembly(fixture, server, meeting, new Random(seed), seen).play().catch((cause: unknown) => {
+      throw new Error(`the assembly of seed ${seed} went wrong`, { cause })
+    })
+  }
+  t.diagnostic(JSON.stringify(Object.fromEntries(seen)))
+  assert.deepEqual(Array.from(seen.keys()).sort(), [
+    ...['answer lost', 'left', 'lost', 'paper outlives proxy', 'proxy given', 'proxy taken back', 'restart'],
+    'vote outlives proxy',
+  ])
+})

@@ -13,13 +13,14 @@ WORKDIR /build
 COPY package.json package-lock.json ./
 # No install scripts: the build needs only our own, and the others only prepare things for tests.
 RUN ["npm", "ci", "--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund"]
-COPY build.js build-compress.js build-pages.js build-program.js check-patches.js tsconfig.json ./
+COPY tsconfig.json ./
+COPY build ./build
 COPY patches ./patches
 COPY src ./src
 RUN ["node", "node_modules/patch-package/index.js", "--error-on-fail", "--error-on-warn"]
 # For "plenum version": --build-arg PLENUM_COMMIT=$(git rev-parse HEAD)
 ARG PLENUM_COMMIT
-RUN ["node", "build.js"]
+RUN ["node", "build/build.js"]
 
 FROM ${DENO_IMAGE} AS deno
 LABEL org.opencontainers.image.title="Plenum" org.opencontainers.image.licenses="MIT"

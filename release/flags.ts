@@ -1,7 +1,7 @@
-import { commands } from '../src/config/commands.ts'
-import { flags } from '../src/config/flags.ts'
+import { commands } from '../src/server/settings/commands.ts'
+import { flags } from '../src/server/settings/flags.ts'
 
-/** Generates docs/reference/flags.md from the commands and flags in src/config/ and the doors. */
+/** Generates docs/reference/flags.md from the commands and flags in src/server/settings/ and the doors. */
 export function flagsDocument(): string {
   const entries = flags.map(({ name, env, value, default: normal, meaning, live }) => {
     const set = normal === null ? 'required' : normal === '' ? 'not set' : `default \`${normal}\``

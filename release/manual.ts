@@ -1,5 +1,5 @@
-import { type Command, commands, localCommands } from '../src/config/commands.ts'
-import { flags } from '../src/config/flags.ts'
+import { type Command, commands, localCommands } from '../src/server/settings/commands.ts'
+import { flags } from '../src/server/settings/flags.ts'
 import { databaseVariables } from '../src/db/conninfo.ts'
 
 const files: readonly (readonly [string, string])[] = [
@@ -68,7 +68,7 @@ const examples: readonly (readonly [string, string])[] = [
 const withoutFlags = new Set(['version', 'help', ...localCommands.map(({ name }) => name)])
 const maxLine = 78
 
-/** The manual page plenum(1), in the macros of man(7). Commands and flags are those of src/config/. */
+/** The manual page plenum(1), in the macros of man(7). Commands and flags are those of src/server/settings/. */
 export function manual({ version, date }: { version: string; date: Date }): string {
   return `${[
     `.TH PLENUM 1 ${date.toISOString().slice(0, 10)} "plenum ${version}" "User Commands"`,

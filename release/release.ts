@@ -56,6 +56,7 @@ await writeSums([
   'plenum.1',
   'plenum.cdx.json',
   'plenum.js',
+  'plenum.js.map',
   'plenum.licences.txt',
   deb,
   ...verifiers.map(({ name }) => name),
@@ -69,7 +70,7 @@ async function build(): Promise<{ bundle: Uint8Array; metafile: Contents }> {
   const scratch = await mkdtemp(join(tmpdir(), 'plenum-release-'))
   try {
     const [file, said] = [join(folder, 'plenum.js'), join(scratch, 'contents.json')]
-    await run(process.execPath, ['build.js', file, said], { cwd: root })
+    await run(process.execPath, ['build/build.js', file, said], { cwd: root })
     return { bundle: await readFile(file), metafile: JSON.parse(await readFile(said, 'utf8')) as Contents }
   } finally {
     await rm(scratch, { recursive: true, force: true })

@@ -18,8 +18,8 @@ import { isLiteralPath } from './edge/target.ts'
 import { createWebSockets, isUpgrade, type WebSocketOptions } from './edge/websocket.ts'
 import type { About, Door } from './hub/door.ts'
 import { serveModule, servePage, serveParts, statusPageRoutes } from './page/routes.ts'
-import type { ServedDoor } from './owned-doors.ts'
-import type { Serving } from './serving.ts'
+import type { ServedDoor } from './server/owned-doors.ts'
+import type { Serving } from './server/serving.ts'
 
 export type AppDeps = Omit<UpgradeDeps, 'callerOf' | 'upgradeWebSocket'> & {
   about: About

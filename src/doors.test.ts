@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
-import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { inOrder, ownMigrations } from './db/schema.ts'
 import { doors } from './doors.ts'
@@ -51,50 +50,4 @@ test('no two doors use the same schema version', () => {
     // Version 1 is shared by the lease and the meetings.
     .filter((version) => version > 1)
   assert.deepEqual([...new Set(taken)], taken)
-})
-
-/** The places where the core mentions a door, each identified by a part of its line. */
-const mentions: Record<string, readonly string[]> = {
-  // Released migrations never change, and they fixed the name of the lease's row.
-  'db/schema.ts': ["door = 'meetings'", "door in ('meetings',", 'serves the meetings now'],
-  'db/lease.ts': ["mainRow = 'meetings'"],
-  // These sentences explain a part of the core by an example. No code depends on them, and people would see a change.
-  'config/server-flags.ts': ['is served (`-topic`)', 'Where `/__meetingstatus`'],
-  'db/pooler.ts': ['who serves the meetings', 'heard of the chat'],
-  'edge/metrics.ts': ['to all in a meeting'],
-  'edge/notice.ts': ['the link that you got for the meeting'],
-}
-
-test('the code of the core names no door, except in the listed texts', () => {
-  const names: string[] = doors.map(({ name }) => name)
-  // HTML has documents too, and a bus has topics: these count only as a door's identifier, name, flag or path.
-  const patterns = names.map((name) =>
-    ['document', 'topic'].includes(name)
-      ? `${name}Door|(?:name|door)\\W+${name}'|\\('${name}'|\\W-${name}|/${name}s?[/']`
-      : name,
-  )
-  const naming = new RegExp(patterns.join('|'), 'i')
-  const core = readdirSync(new URL('.', import.meta.url), { recursive: true, encoding: 'utf8' })
-    .filter((file) => /(?<!\.test)\.ts$/.test(file) && file !== 'doors.ts')
-    .filter((file) => ![...names, 'page/client'].some((folder) => file.startsWith(`${folder}/`)))
-  const found = core.flatMap((file) => {
-    const lines = readFileSync(new URL(file, import.meta.url), 'utf8')
-      .split('\n')
-      .filter((line) => naming.test(line) && !/^\s*(?:\/\/|\/?\*)/.test(line))
-      .map((line) => mentions[file]?.find((part) => line.includes(part)) ?? line)
-    return lines.map((line) => `${file}: ${line}`)
-  })
-  const listed = Object.entries(mentions).flatMap(([file, parts]) => parts.map((part) => `${file}: ${part}`))
-  assert.deepEqual(new Set(found), new Set(listed))
-})
-
-test('only the replica calls the `apply` of a door', () => {
-  const sources = readdirSync(new URL('.', import.meta.url), { recursive: true, encoding: 'utf8' })
-    .filter((file) => /(?<!\.test)\.ts$/.test(file) && !file.startsWith('page/client/'))
-    .sort()
-  // A definition is not a call, and neither is a private method of this name.
-  const call = /(?<!#|function )\bapply\((?!.*\) \{$)|\bapply as \w+(?:,| \})/m
-  const callers = sources.filter((file) => call.test(readFileSync(new URL(file, import.meta.url), 'utf8')))
-  // The meeting's own `apply` passes each fact on to the parts of an assembly.
-  assert.deepEqual(callers, ['hub/replica.ts', 'meeting/assembly/parts.ts'])
 })

@@ -5,10 +5,7 @@ import { meetingDoor } from './meeting/door.ts'
 import { presenceDoor } from './presence/door.ts'
 import { topicDoor } from './topic/door.ts'
 
-/**
- * This server's doors. The core knows them only through this list; doors.test.ts lists the texts that mention
- * one.
- */
+/** This server's doors. The core knows them only through this list. */
 export const doors = [meetingDoor, chatDoor, documentDoor, topicDoor, presenceDoor] as const
 
 export const mainDoor: MainDoor & { readonly name: string } = meetingDoor

@@ -3,16 +3,16 @@ import { fstatSync } from 'node:fs'
 import { homedir, userInfo } from 'node:os'
 import process from 'node:process'
 import { isatty } from 'node:tty'
-import { runCheck, runHealth, runMigrate, withDatabase } from './commands.ts'
+import { runCheck, runHealth, runMigrate, withDatabase } from './server/commands.ts'
 import {
   type Config,
   type Invocation,
   type LocalInvocation,
   parseInvocation,
   usage,
-} from './config/config.ts'
+} from './server/settings/config.ts'
 import { UsageError } from './config/flag.ts'
-import type { Settings } from './config/settings.ts'
+import type { Settings } from './server/settings/settings.ts'
 import { cannotRead } from './db/place.ts'
 import { describeError } from './db/pool.ts'
 import { SetupError } from './db/schema.ts'
@@ -25,11 +25,11 @@ import { readBytes, readSetting as readFile, whyUnreadable } from './edge/read-f
 import { Supervisor, type SupervisorOptions } from './edge/supervisor.ts'
 import { leaveLostTerminals, terminals } from './edge/terminal.ts'
 import { type Certificate, CertificateError, readCertificate } from './edge/tls.ts'
-import { createReload } from './reload.ts'
+import { createReload } from './server/reload.ts'
 import type { Outcome } from './hub/door.ts'
-import { type RunningNode, startNode } from './node.ts'
-import { Signals } from './signals.ts'
-import { openStage } from './stage.ts'
+import { type RunningNode, startNode } from './server/node.ts'
+import { Signals } from './server/signals.ts'
+import { openStage } from './server/stage.ts'
 
 /** Set by the build. */
 declare const PLENUM_VERSION: string

@@ -12,7 +12,7 @@ const brand = new RegExp(
 )
 
 /**
- * A page names each script that it may load by 132 bits of the script's SHA-256 (build-pages.js), so the
+ * A page names each script that it may load by 132 bits of the script's SHA-256 (build/pages.js), so the
  * page's hash covers them.
  */
 const partName = /"([a-z]+-([\w-]{22})\.js)"/g

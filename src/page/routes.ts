@@ -8,7 +8,7 @@ import { type Brand, brandOf, brandStyle } from '../edge/brand.ts'
 import { documentHeaders, privateHeaders } from '../edge/document.ts'
 
 /**
- * The output of build-pages.js for each page in `client/`. `tag` is derived from the document's bytes, and `brotli`
+ * The output of build/pages.js for each page in `client/`. `tag` is derived from the document's bytes, and `brotli`
  * holds them Brotli-compressed, in Base64.
  */
 type BuiltPage = { policy: string; tag: string; brotli: string }

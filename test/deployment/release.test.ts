@@ -10,8 +10,8 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import type { Metafile } from 'esbuild'
 import { bundledPackages } from '../../release/packages.ts'
-import { commands } from '../../src/config/commands.ts'
-import { flags } from '../../src/config/flags.ts'
+import { commands } from '../../src/server/settings/commands.ts'
+import { flags } from '../../src/server/settings/flags.ts'
 import { DebianMachine, noDebianMachine } from '../support/debian-machine.ts'
 import { builtBundle, currentRuntime } from '../support/server.ts'
 
@@ -73,19 +73,30 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     printed = await release(dist)
     bom = readJson(join(dist, 'plenum.cdx.json')) as Bom
     const [bundle, contents] = [join(base, 'plenum.js'), join(base, 'contents.json')]
-    await run(process.execPath, ['build.js', bundle, contents], { cwd: root })
+    await run(process.execPath, ['build/build.js', bundle, contents], { cwd: root })
     metafile = readJson(contents) as Metafile
   })
   after(() => rm(base, { recursive: true, force: true }))
 
   test('all files are present, with checksums that sha256sum verifies', async () => {
-    const files = ['SHA256SUMS', 'plenum.1', 'plenum.cdx.json', 'plenum.js', 'plenum.licences.txt', deb]
+    const files = [
+      'SHA256SUMS',
+      'plenum.1',
+      'plenum.cdx.json',
+      'plenum.js',
+      'plenum.js.map',
+      'plenum.licences.txt',
+      deb,
+    ]
     files.push('verify-ballots.mjs', 'verify-minutes.mjs')
     assert.deepEqual((await readdir(dist)).sort(), files.sort())
     const { stdout } = await run('sha256sum', ['--check', '--strict', 'SHA256SUMS'], { cwd: dist })
     assert.deepEqual(
       stdout.trim().split('\n').sort(),
-      files.filter((file) => file !== 'SHA256SUMS').map((file) => `${file}: OK`),
+      files
+        .filter((file) => file !== 'SHA256SUMS')
+        .map((file) => `${file}: OK`)
+        .sort(),
     )
   })
 

@@ -22,16 +22,7 @@ const maxLines = 200
  * Copies the server's source to a separate folder, adds the door from docs/contributor/architecture.md, and builds it.
  */
 async function buildWithDoor(folder: string): Promise<string> {
-  for (const part of [
-    'src',
-    'build.js',
-    'build-compress.js',
-    'build-pages.js',
-    'build-program.js',
-    'check-patches.js',
-    'patches',
-    'package.json',
-  ])
+  for (const part of ['src', 'build', 'patches', 'package.json'])
     await cp(join(root, part), join(folder, part), { recursive: true })
   await symlink(join(root, 'node_modules'), join(folder, 'node_modules'))
   const guide = await readFile(join(root, 'docs/contributor/architecture.md'), 'utf8')
@@ -53,7 +44,7 @@ async function buildWithDoor(folder: string): Promise<string> {
     JSON.stringify({ ...options, include: ['src/main.ts', 'src/**/*.d.ts'] }),
   )
   await run(process.execPath, [join(root, 'node_modules/typescript/bin/tsc'), '-p', folder])
-  await run(process.execPath, ['build.js'], { cwd: folder })
+  await run(process.execPath, ['build/build.js'], { cwd: folder })
   return join(folder, 'dist/plenum.js')
 }
 

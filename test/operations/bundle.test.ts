@@ -37,7 +37,7 @@ suite('the bundle', { concurrency: 4 }, () => {
   test('two builds give the same bytes, which reveal nothing about the machine', async (t) => {
     const base = await folder(t)
     const files = [join(base, 'one.js'), join(base, 'other.js')]
-    for (const file of files) await run(process.execPath, ['build.js', file], { cwd: root })
+    for (const file of files) await run(process.execPath, ['build/build.js', file], { cwd: root })
     const [one, other] = await Promise.all(files.map((file) => readFile(file)))
     assert.ok(one && other && one.equals(other))
     assert.equal(one.includes(root.replace(/\/$/, '')), false)
@@ -53,13 +53,17 @@ suite('the bundle', { concurrency: 4 }, () => {
     const packages = (await readdir(join(root, 'patches'))).map((name) =>
       join('node_modules', ...name.split('+').slice(0, -1)),
     )
-    for (const path of ['check-patches.js', 'patches', ...packages])
+    for (const path of ['build/check-patches.js', 'patches', ...packages])
       await cp(join(root, path), join(base, path), { recursive: true })
     await writeFile(join(base, 'package.json'), JSON.stringify({ type: 'module' }))
     const check = async (): Promise<unknown> =>
-      await run(process.execPath, ['--eval', 'import("./check-patches.js").then((m) => m.checkPatches())'], {
-        cwd: base,
-      })
+      await run(
+        process.execPath,
+        ['--eval', 'import("./build/check-patches.js").then((m) => m.checkPatches())'],
+        {
+          cwd: base,
+        },
+      )
     await check()
     await appendFile(join(base, 'node_modules', 'postgres', 'src', 'index.js'), '\n')
     await assert.rejects(check(), /index\.js is not as patches\/postgres\+3\.4\.9\.patch leaves it/)

@@ -45,7 +45,7 @@ async function folder(t: TestContext): Promise<string> {
 
 suite('command line', { concurrency: 4 }, () => {
   // The parsing of flags, their values and their environment variables is tested next to
-  // src/config/config.ts.
+  // src/server/settings/config.ts.
   test('a flag takes precedence over the environment', async () => {
     const wanted = `127.0.0.1:${await freePort()}`
     assert.equal(await listenOf([], { PLENUM_LISTEN: wanted }), wanted)

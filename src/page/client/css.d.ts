@@ -1,2 +1,2 @@
-/** Styles imported by a part of a page (build-pages.js). */
+/** Styles imported by a part of a page (build/pages.js). */
 declare module '*.css'

@@ -2,7 +2,7 @@ import * as preact from 'preact'
 import * as preactHooks from 'preact/hooks'
 import * as jsx from 'preact/jsx-runtime'
 
-/** The files of the parts that this page may load, by their names (build-pages.js). */
+/** The files of the parts that this page may load, by their names (build/pages.js). */
 declare const PAGE_PARTS: Readonly<Record<string, string>>
 
 const waitMs = 2000

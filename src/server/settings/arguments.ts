@@ -1,5 +1,5 @@
-import { nearest } from '../edge/nearest.ts'
-import { type Flag, UsageError } from './flag.ts'
+import { nearest } from '../../edge/nearest.ts'
+import { type Flag, UsageError } from '../../config/flag.ts'
 import { flagsByName } from './flags.ts'
 
 type OwnFlags = Readonly<Record<string, Pick<Flag<unknown>, 'value' | 'takes'>>>

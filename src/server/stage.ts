@@ -1,11 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process'
-import type { Config } from './config/config.ts'
-import type { Settings } from './config/settings.ts'
-import type { Staged } from './config/staged.ts'
-import { type Env, toDatabase } from './db/conninfo.ts'
-import { SetupError } from './db/schema.ts'
-import { tether } from './edge/tether.ts'
-import type { Stage } from './hub/door.ts'
+import type { Config } from './settings/config.ts'
+import type { Settings } from './settings/settings.ts'
+import type { Staged } from './settings/staged.ts'
+import { type Env, toDatabase } from '../db/conninfo.ts'
+import { SetupError } from '../db/schema.ts'
+import { tether } from '../edge/tether.ts'
+import type { Stage } from '../hub/door.ts'
 import { maxDatabaseConnections } from './node.ts'
 
 /** Describes the running program, and how to start another instance. */

@@ -1,12 +1,12 @@
 import { type Cluster, type Membership, type NodeSelf, openCluster, type ServedDatabase } from './cluster.ts'
-import type { Config } from './config/config.ts'
-import { Lease, type LeaseHolder } from './db/lease.ts'
-import { mainDoor } from './doors.ts'
-import type { Log } from './edge/log.ts'
-import { allOrNone } from './hub/all-or-none.ts'
-import type { Door, DoorHub, Node } from './hub/door.ts'
-import { wire } from './hub/nodes/messages.ts'
-import type { Nodes } from './hub/nodes/nodes.ts'
+import type { Config } from './settings/config.ts'
+import { Lease, type LeaseHolder } from '../db/lease.ts'
+import { mainDoor } from '../doors.ts'
+import type { Log } from '../edge/log.ts'
+import { allOrNone } from '../hub/all-or-none.ts'
+import type { Door, DoorHub, Node } from '../hub/door.ts'
+import { wire } from '../hub/nodes/messages.ts'
+import type { Nodes } from '../hub/nodes/nodes.ts'
 
 /** An enabled door, with its config and the node's services. */
 export type ServedDoor = Readonly<{ door: Door; config: unknown; node: Node }>

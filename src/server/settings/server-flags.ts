@@ -1,9 +1,9 @@
-import { type DatabaseOptions, parseDatabaseUrl } from '../db/conninfo.ts'
-import { collide, type ListenAddress } from '../edge/address.ts'
-import { type LogLevel, logLevels } from '../edge/events.ts'
-import type { LogFormat } from '../edge/log.ts'
-import { type AllowedOrigins, noOrigins, parseOrigins } from '../edge/origin.ts'
-import type { CertificateFiles } from '../edge/tls.ts'
+import { type DatabaseOptions, parseDatabaseUrl } from '../../db/conninfo.ts'
+import { collide, type ListenAddress } from '../../edge/address.ts'
+import { type LogLevel, logLevels } from '../../edge/events.ts'
+import type { LogFormat } from '../../edge/log.ts'
+import { type AllowedOrigins, noOrigins, parseOrigins } from '../../edge/origin.ts'
+import type { CertificateFiles } from '../../edge/tls.ts'
 import { type BusConfig, busFlags, toBus } from './bus-flags.ts'
 import {
   file,
@@ -18,7 +18,7 @@ import {
   type Values,
   wholeNumber,
   withReason,
-} from './flag.ts'
+} from '../../config/flag.ts'
 
 /** The configuration that is independent of the doors. */
 export type ServerConfig = Readonly<{

@@ -1,9 +1,9 @@
 import type { Sql } from 'postgres'
-import { type Config, servedDoors } from './config/config.ts'
-import { checkRights } from './db/rights.ts'
-import { migrate } from './db/schema.ts'
-import { tryWrites } from './db/trial.ts'
-import { doors } from './doors.ts'
+import { type Config, servedDoors } from './settings/config.ts'
+import { checkRights } from '../db/rights.ts'
+import { migrate } from '../db/schema.ts'
+import { tryWrites } from '../db/trial.ts'
+import { doors } from '../doors.ts'
 
 /**
  * Brings schema plenum up to date, for all doors. Returns the number of steps applied. Throws `SetupError`.

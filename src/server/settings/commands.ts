@@ -1,6 +1,6 @@
-import { doors, mainDoor } from '../doors.ts'
-import type { Door, DoorCommand, LocalCommand, StagedCommand } from '../hub/door.ts'
-import { statusCommand } from '../hub/nodes/status-command.ts'
+import { doors, mainDoor } from '../../doors.ts'
+import type { Door, DoorCommand, LocalCommand, StagedCommand } from '../../hub/door.ts'
+import { statusCommand } from '../../hub/nodes/status-command.ts'
 
 /**
  * A command's documentation. `args` follows its name in the usage ('' for none); `flags` are its own flags.

@@ -1,9 +1,9 @@
-import { memoryInUse } from './edge/memory.ts'
-import type { ServerStats } from './edge/metrics.ts'
-import type { StatsSampler } from './edge/stats-sampler.ts'
-import type { RecentEntries } from './edge/recent.ts'
-import { doors } from './doors.ts'
-import type { About, Door } from './hub/door.ts'
+import { memoryInUse } from '../edge/memory.ts'
+import type { ServerStats } from '../edge/metrics.ts'
+import type { StatsSampler } from '../edge/stats-sampler.ts'
+import type { RecentEntries } from '../edge/recent.ts'
+import { doors } from '../doors.ts'
+import type { About, Door } from '../hub/door.ts'
 import type { Serving } from './serving.ts'
 
 export type ReportDeps = Readonly<{

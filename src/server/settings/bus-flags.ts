@@ -1,7 +1,7 @@
-import { mainDoor } from '../doors.ts'
-import { readSourceUrl, type SourceUrl } from '../edge/bus-url.ts'
-import type { NatsBusOptions } from '../hub/nats-bus.ts'
-import { contents, flag, type Values, withReason } from './flag.ts'
+import { mainDoor } from '../../doors.ts'
+import { readSourceUrl, type SourceUrl } from '../../edge/bus-url.ts'
+import type { NatsBusOptions } from '../../hub/nats-bus.ts'
+import { contents, flag, type Values, withReason } from '../../config/flag.ts'
 
 /** The transport between nodes: their database, or NATS servers. */
 export type BusConfig = 'postgres' | Omit<NatsBusOptions, 'prefix' | 'pingMs'>

@@ -1,15 +1,15 @@
 import { hostname } from 'node:os'
 import type { Sql } from 'postgres'
-import type { Config } from './config/config.ts'
-import { Claims, readCluster, registerNode } from './db/claims.ts'
-import type { DatabaseOptions } from './db/conninfo.ts'
-import { NotifyBus } from './db/notify-bus.ts'
-import { describeError } from './db/pool.ts'
-import { mainDoor } from './doors.ts'
-import type { Log } from './edge/log.ts'
-import { numberConnections } from './edge/socket.ts'
-import type { Bus } from './hub/bus.ts'
-import { type NodeClaims, Nodes, type NodesDeps } from './hub/nodes/nodes.ts'
+import type { Config } from './settings/config.ts'
+import { Claims, readCluster, registerNode } from '../db/claims.ts'
+import type { DatabaseOptions } from '../db/conninfo.ts'
+import { NotifyBus } from '../db/notify-bus.ts'
+import { describeError } from '../db/pool.ts'
+import { mainDoor } from '../doors.ts'
+import type { Log } from '../edge/log.ts'
+import { numberConnections } from '../edge/socket.ts'
+import type { Bus } from '../hub/bus.ts'
+import { type NodeClaims, Nodes, type NodesDeps } from '../hub/nodes/nodes.ts'
 
 const pingMs = 5000
 
@@ -71,7 +71,7 @@ async function openBus(
 ): Promise<ClosableBus> {
   if (bus !== null && bus !== 'postgres') {
     // Load the NATS library only when it is used.
-    const { NatsBus } = await import('./hub/nats-bus.ts')
+    const { NatsBus } = await import('../hub/nats-bus.ts')
     return new NatsBus({ ...bus, prefix: `plenum.${cluster}`, pingMs })
   }
   // Bus messages need not survive a crash, so commits do not wait for the disk.

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { constants } from 'node:zlib'
 import { build } from 'esbuild'
-import { compress } from './build-compress.js'
+import { compress } from './compress.js'
 
 const folder = 'src/page/client'
 

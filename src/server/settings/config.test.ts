@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { Env } from '../db/place.ts'
-import { anonymousDocuments } from '../document/flags.ts'
+import type { Env } from '../../db/place.ts'
+import { anonymousDocuments } from '../../document/flags.ts'
 import { type Config, type Invocation, parseInvocation, usage } from './config.ts'
-import { UsageError } from './flag.ts'
+import { UsageError } from '../../config/flag.ts'
 import { flags } from './flags.ts'
 import { compareSettings, type Settings } from './settings.ts'
 
@@ -231,7 +231,7 @@ test('unknown flags and surplus arguments are refused', () => {
   assert.match(refusal(['migrate', 'now']), /^migrate takes only flags/)
   assert.match(
     refusal(['start']),
-    /a command \(serve, migrate, check, health, status, meetings, kick, unban, admit, rules, mandate, agenda, rehearse, verify, keygen, version, help\)/,
+    /a command \(serve, migrate, check, health, status, meetings, kick, unban, admit, rules, mandate, agenda, rehearse, verify, count, keygen, version, help\)/,
   )
   assert.match(refusal(['']), /a command/)
 })

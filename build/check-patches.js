@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs'
  * Throws where a file in node_modules is not what the patches below `root` make of it (patch-package does, after each
  * `npm ci` that runs scripts). postgres.js without its patch does not look broken: its tests of a lost connection do.
  */
-export function checkPatches(root = new URL('./', import.meta.url)) {
+export function checkPatches(root = new URL('../', import.meta.url)) {
   const patches = new URL('patches/', root)
   for (const name of readdirSync(patches)) {
     const patch = readFileSync(new URL(name, patches), 'utf8')

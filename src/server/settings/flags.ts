@@ -1,5 +1,5 @@
-import { doors } from '../doors.ts'
-import { envTwin, type Flag } from './flag.ts'
+import { doors } from '../../doors.ts'
+import { envTwin, type Flag } from '../../config/flag.ts'
 import { lastFlags, serverFlags } from './server-flags.ts'
 
 /** All flags by their names, in the order in which they are shown. */

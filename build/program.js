@@ -1,0 +1,47 @@
+import { builtinModules } from 'node:module'
+import { build } from 'esbuild'
+
+/**
+ * The file has neither static imports nor top-level await, so it runs both as an ES module and as a plain script,
+ * wherever it is copied and whatever a nearby package.json says.
+ */
+const opening = (oldestNode) => `#!/usr/bin/env node
+(async () => {
+'use strict'
+const runtime = globalThis.Deno ? 'Deno ' + Deno.version.deno : 'Node ' + process.versions.node
+if (Number.parseInt(runtime.slice(5), 10) < (globalThis.Deno ? 2 : ${oldestNode})) {
+  console.error('plenum needs Node ${oldestNode} or newer, or Deno 2; this is ' + runtime)
+  globalThis.Deno ? Deno.exit(1) : process.exit(1)
+}
+const require = (await import('node:module')).createRequire('file:///')
+;(() => {`
+
+/** Builds the server into one script. `metafile` is esbuild's word on what is in it. */
+export async function buildProgram({ define, oldestNode }) {
+  const { outputFiles, metafile } = await build({
+    entryPoints: ['src/main.ts'],
+    outfile: 'dist/plenum.js',
+    write: false,
+    bundle: true,
+    platform: 'node',
+    format: 'cjs',
+    // Syntax that Node 14 can parse, so that an older runtime reaches the version check and reports what it
+    // needs instead of dying of a syntax error.
+    target: 'node14.18',
+    supported: { 'dynamic-import': false },
+    banner: { js: opening(oldestNode) },
+    footer: { js: '})()\n})()' },
+    define,
+    // Deno knows Node's modules by their full names only.
+    alias: Object.fromEntries(
+      builtinModules.filter((name) => !name.startsWith('node:')).map((name) => [name, `node:${name}`]),
+    ),
+    sourcemap: 'linked',
+    sourcesContent: false,
+    legalComments: 'none',
+    metafile: true,
+    logLevel: 'warning',
+  })
+  const textOf = (end) => outputFiles.find(({ path }) => path.endsWith(end)).text
+  return { script: textOf('.js'), sourceMap: textOf('.map'), metafile }
+}

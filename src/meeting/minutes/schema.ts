@@ -2,7 +2,7 @@
 export const minutesTables = `
   -- Who was here when the meeting was opened.
   alter table plenum.assembly add column opening jsonb;
-  -- What the record was like up to a line (docs/member/verify.md). changed_at: when it was found that this is not so any more.
+  -- What the record was like up to a line (docs/verify.md). changed_at: when it was found that this is not so any more.
   create table plenum.seal (
     meeting_id bigint not null,
     line_id bigint not null,

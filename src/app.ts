@@ -166,7 +166,10 @@ function routeHome(app: Hono, { home, log, clock }: AppDeps): void {
 function routeOperators(admin: Hono, deps: AppDeps): void {
   const { doors, serving, about } = deps
   const operators = new Hono()
-  operators.route('/', healthRoutes(deps.readiness))
+  operators.route(
+    '/',
+    healthRoutes(deps.readiness, () => (serving.nodes?.isIsolated ? serving.nodes.trouble : null)),
+  )
   operators.route('/', deps.registry.routes())
   for (const { door } of doors)
     if (door.operatorRoutes)

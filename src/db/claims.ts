@@ -1,10 +1,17 @@
 import type { Sql } from 'postgres'
+import { nodeLockSpace } from './schema.ts'
 
 /** No node has this number. */
 const nobody = 0
 
 /** The node that owns a room. `term` counts how often the room has been taken over. */
 export type Claim = Readonly<{ owner: number; term: number }>
+
+/** A node that has talked to the database `idleMs` ago. */
+export type AwakeNode = Readonly<{ node: number; idleMs: number }>
+
+/** A node renews its lease twice a second. Shorter than the silence after which it loses its rooms. */
+const awakeSeconds = 7
 
 /** The database's record of the nodes, and of which node owns which room. */
 export class Claims {
@@ -47,6 +54,18 @@ export class Claims {
     const rows = await sql<{ node: number }[]>`
       select node from unnest(${nodes as number[]}::integer[]) node where not plenum.node_lives(node)`
     return rows.map(({ node }) => node)
+  }
+
+  /** The other nodes that live and do not hang. PostgreSQL shows this only of nodes that have the same role. */
+  async awake(): Promise<AwakeNode[]> {
+    const sql = this.#sql
+    return await sql<AwakeNode[]>`
+      select l.objid::integer as node,
+        (extract(epoch from clock_timestamp() - a.state_change) * 1000)::integer as "idleMs"
+      from pg_locks l join pg_stat_activity a using (pid)
+      where l.locktype = 'advisory' and l.classid = ${nodeLockSpace} and l.objsubid = 2 and l.mode = 'ExclusiveLock'
+        and l.granted and l.objid <> ${this.#node} and a.datname = current_database()
+        and a.state_change > clock_timestamp() - make_interval(secs => ${awakeSeconds})`
   }
 
   /** The rooms that this node owns. */

@@ -26,6 +26,8 @@ export type LeaseEvents = {
   gained: (epoch: string) => Promise<void>
   /** Called when the lease is lost: another process may be serving. */
   lost: () => void
+  /** Whether what `gained` has started still suits the database, asked when the lock is back after an outage. */
+  isCurrent?: () => Promise<boolean>
   /** Called on every failed attempt to acquire the lease. */
   waits: (reason: string) => void
 }
@@ -128,11 +130,16 @@ export class Lease {
     if (holding.type === 'unsure') {
       const [lease] = await this.#sql<{ epoch: string }[]>`
         select epoch::text from plenum.lease where door = ${mainRow}`
-      if (lease?.epoch === holding.epoch && (await this.#isUnderstood())) {
+      const isCurrent = (await this.#on.isCurrent?.()) ?? true
+      if (isCurrent && lease?.epoch === holding.epoch && (await this.#isUnderstood())) {
         this.#holding = { type: 'held', pid, epoch: holding.epoch }
         return
       }
-      this.#lose(`another Plenum process has served ${this.#what} in between`)
+      this.#lose(
+        isCurrent
+          ? `another Plenum process has served ${this.#what} in between`
+          : 'the database has been replaced by a copy or upgraded',
+      )
     }
     if (!(await this.#isUnderstood()))
       throw new Error('nodes of another version serve them, and the last of these has to end before')

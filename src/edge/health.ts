@@ -7,10 +7,10 @@ export const healthPaths = ['/livez', '/readyz', '/healthz']
 export type Readiness = () => Promise<string | null>
 
 /**
- * `/livez`: the process responds. `/readyz`: it is serving, or reports what it is waiting for. `/healthz`: both
- * together.
+ * `/livez`: the process responds. `/readyz`: it is serving, or reports what it is waiting for. `/healthz`: it is
+ * ready, and `ailment` names nothing. An ailment that all nodes may have at once must not make a balancer drop them.
  */
-export function healthRoutes(readiness: Readiness): Hono {
+export function healthRoutes(readiness: Readiness, ailment: () => string | null): Hono {
   const app = new Hono()
   let asking: Promise<string | null> | null = null
   // Concurrent requests share one database query.
@@ -23,7 +23,7 @@ export function healthRoutes(readiness: Readiness): Hono {
   // The status is written out because the adapter fails to answer HEAD without it.
   app.get('/livez', (c) => c.text('ok\n', 200))
   app.on('GET', ['/readyz', '/healthz'], async (c) => {
-    const reason = await ask()
+    const reason = (await ask()) ?? (c.req.path === '/healthz' ? ailment() : null)
     if (reason === null) return c.text('ok\n', 200)
     // A reason can name the database's address.
     return c.text(isStranger(c) ? 'not ready\n' : `not ready: ${reason}\n`, 503)

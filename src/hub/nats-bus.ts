@@ -1,5 +1,5 @@
-import { setTimeout as wait } from 'node:timers/promises'
-import type { NatsConnection, Subscription } from '@nats-io/transport-node'
+import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises'
+import { errors, type NatsConnection, type Subscription } from '@nats-io/transport-node'
 import { describeError } from '../db/pool.ts'
 import { backoffMs } from '../edge/backoff.ts'
 import { dialNats, type NatsOptions } from '../edge/nats.ts'
@@ -19,10 +19,15 @@ const maxUnsentBytes = 8 * 1024 * 1024
 /** Messages are sent immediately. A confirmation costs as much as a message, so one covers several. */
 const confirmMs = 10
 
+/** Half of the server's default payload limit. */
+const largestBodyBytes = 512 * 1024
+/** Room in a payload for the message's number. */
+const numberBytes = 18
+
+type Violation = InstanceType<typeof errors.PermissionViolationError>
+
 /** A bus over core NATS (without JetStream). It has its own connection, and reconnects when that is lost. */
 export class NatsBus implements Bus {
-  /** Half of the server's default payload limit. */
-  readonly maxBodyBytes = 512 * 1024
   readonly #options: NatsBusOptions
   readonly #subscriptions = new Subscriptions()
   readonly #heard = new Map<string, Subscription>()
@@ -34,6 +39,8 @@ export class NatsBus implements Bus {
   #recentBytes = 0
   /** Why there is no connection; null before the first attempt has ended. */
   #reason: string | null = null
+  /** What the server has last forbidden, until it allows it. */
+  #violation: Violation | null = null
   readonly #begun: Promise<void>
   #timer: NodeJS.Timeout | null = null
   #closed = false
@@ -41,6 +48,15 @@ export class NatsBus implements Bus {
   constructor(options: NatsBusOptions) {
     this.#options = options
     this.#begun = this.#dial(0)
+  }
+
+  get maxBodyBytes(): number {
+    return Math.min(largestBodyBytes, (this.#connection?.info?.max_payload ?? Infinity) - numberBytes)
+  }
+
+  /** Whether the server is reached, but does not let this user use the bus's subjects. */
+  get isForbidden(): boolean {
+    return this.#violation !== null
   }
 
   async publish(topic: string, message: BusMessage): Promise<void> {
@@ -92,7 +108,7 @@ export class NatsBus implements Bus {
     const bytes = this.#recentBytes
     this.#recentBytes = 0
     this.#unsentBytes += bytes
-    await connection.flush()
+    await confirm(connection)
     this.#requireCurrent(connection)
     this.#unsentBytes -= bytes
   }
@@ -108,6 +124,8 @@ export class NatsBus implements Bus {
     if (!server) throw new Error('a bus by NATS without a server')
     try {
       const connection = await dialNats({ ...this.#options, ...server })
+      void this.#watch(connection)
+      await this.#retryForbidden(connection)
       if (this.#closed) return await connection.close()
       this.#connection = connection
       this.#reason = ''
@@ -115,7 +133,9 @@ export class NatsBus implements Bus {
       this.#recentBytes = 0
       void connection
         .closed()
-        .then((error) => this.#lose(error ? describeError(error) : 'the server has ended the connection'))
+        .then((error) =>
+          this.#lose(connection, error ? describeError(error) : 'the server has ended the connection'),
+        )
       this.#listen(connection)
     } catch (error) {
       this.#reason = describeError(error)
@@ -124,12 +144,34 @@ export class NatsBus implements Bus {
     }
   }
 
+  /** NATS reports a forbidden subject and keeps the connection, which would then lose messages in silence. */
+  async #watch(connection: NatsConnection): Promise<void> {
+    for await (const status of connection.status()) {
+      if (status.type !== 'error' || !(status.error instanceof errors.PermissionViolationError)) continue
+      this.#violation = status.error
+      this.#lose(connection, explain(status.error))
+      await connection.close()
+    }
+  }
+
+  /** Throws if the server still forbids what it forbade, so that the bus does not count as back in between. */
+  async #retryForbidden(connection: NatsConnection): Promise<void> {
+    const violation = this.#violation
+    if (!violation) return
+    // Subscribers ignore an empty message.
+    if (violation.operation === 'publish') connection.publish(violation.subject)
+    else connection.subscribe(violation.subject, { callback: () => undefined }).unsubscribe()
+    await confirm(connection)
+    if (this.#violation !== violation) throw new Error(explain(violation))
+    this.#violation = null
+  }
+
   #dialLater(failures: number): void {
     if (!this.#closed) this.#timer = setTimeout(() => void this.#dial(failures), backoffMs(failures))
   }
 
-  #lose(reason: string): void {
-    if (this.#closed) return
+  #lose(connection: NatsConnection, reason: string): void {
+    if (connection !== this.#connection) return
     this.#connection = null
     this.#flushing = null
     this.#heard.clear()
@@ -147,7 +189,7 @@ export class NatsBus implements Bus {
       }
       this.#heard.set(topic, connection.subscribe(this.#subjectOf(topic), { callback }))
     }
-    connection.flush().then(
+    confirm(connection).then(
       () => {
         if (connection !== this.#connection) return
         for (const topic of this.#heard.keys()) this.#subscriptions.back(topic)
@@ -163,3 +205,12 @@ export class NatsBus implements Bus {
     if (head) this.#subscriptions.heard(topic, { seq: Number(head), body: text.slice(head.length) })
   }
 }
+
+/** Resolves when the server has answered everything sent so far, and its complaints have been handled. */
+async function confirm(connection: NatsConnection): Promise<void> {
+  await connection.flush()
+  await nextTurn()
+}
+
+const explain = ({ operation, subject }: Violation): string =>
+  `the NATS server forbids this user to ${operation === 'publish' ? 'publish' : 'subscribe'} to ${subject}: allow it to publish and subscribe to "plenum.>"`

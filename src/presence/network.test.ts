@@ -19,6 +19,7 @@ function openNode(
       claim: async () => ({ owner: number, term: 1 }),
       release: async () => undefined,
       gone: async () => [],
+      awake: async () => [],
       owned: async () => new Set(),
     },
     onBus: () => undefined,

@@ -38,6 +38,7 @@ export class OwnedDoors {
     const events = {
       gained: (epoch: string) => this.#open(epoch),
       lost: () => this.#lost(),
+      isCurrent: async () => (await this.#cluster?.isCurrent()) ?? true,
       waits: (reason: string) => this.#waits(reason),
     }
     const { member, database } = deps

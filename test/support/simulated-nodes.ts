@@ -20,6 +20,8 @@ type View = { words: string[] }
 export class Database {
   readonly words: Word[] = []
   readonly living = new Set<number>()
+  /** The living nodes that are seen at work. The others seem to hang once they are silent. */
+  readonly awake = new Set<number>()
   owner = { owner: 0, term: 0 }
   generation = 0
 
@@ -80,6 +82,8 @@ export function openNode(database: Database, number: number, bus: Bus) {
         if (database.owner.owner === number) database.owner = { ...database.owner, owner: 0 }
       },
       gone: async (some) => some.filter((node) => !database.living.has(node)),
+      awake: async () =>
+        [...database.awake].filter((node) => node !== number).map((node) => ({ node, idleMs: 0 })),
       owned: async () => new Set(database.owner.owner === number ? ['room.1'] : []),
     },
     onBus: () => undefined,
@@ -194,6 +198,7 @@ export function openNode(database: Database, number: number, bus: Bus) {
   })
   return {
     number,
+    nodes,
     room,
     answered,
     reloads,

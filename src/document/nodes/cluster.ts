@@ -60,12 +60,13 @@ export class DocumentCluster {
     await this.nodes.publish(topic, notice).catch(() => undefined)
   }
 
-  /** Whether this node does the task now. It takes the task from a dead or silent node. Rejects on database errors. */
+  /** Whether this node does the task now. It takes the task from a node that is dead or hangs. Rejects on database errors. */
   async leads(task: Task): Promise<boolean> {
     const { nodes } = this
     const known = this.#leaders.get(task)
     const now = this.#deps.clock()
-    const silence = known ? Math.min(nodes.silence(known.node), now - known.since) : 0
+    const silence =
+      known && !nodes.isAwake(known.node) ? Math.min(nodes.silence(known.node), now - known.since) : 0
     const isForced = known?.node !== nodes.number && silence > forceAfterMs
     const { owner } = await nodes.claim(`documents.${task}`, isForced)
     if (owner !== known?.node) this.#leaders.set(task, { node: owner, since: now })

@@ -19,21 +19,21 @@ export type EncryptedBusOptions = Readonly<{
 export class EncryptedBus {
   readonly #bus: Bus
   readonly #options: EncryptedBusOptions
-  readonly #partBytes: number
 
   constructor(bus: Bus, options: EncryptedBusOptions) {
     this.#bus = bus
     this.#options = options
-    this.#partBytes = bus.maxBodyBytes - headerOf(options, maxParts, maxParts).length
   }
 
   /** Like `Bus.publish`. Subscribers never receive a partial message. */
   async publish(topic: string, { seq, body }: BusMessage): Promise<void> {
     const sealed = seal(this.#options.key, `${topic} ${seq}`, body)
-    const count = Math.ceil(sealed.length / this.#partBytes)
+    // The limit may change with each connection.
+    const partBytes = this.#bus.maxBodyBytes - headerOf(this.#options, maxParts, maxParts).length
+    const count = Math.ceil(sealed.length / partBytes)
     await Promise.all(
       Array.from({ length: count }, (_, n) => {
-        const part = sealed.slice(n * this.#partBytes, (n + 1) * this.#partBytes)
+        const part = sealed.slice(n * partBytes, (n + 1) * partBytes)
         return this.#bus.publish(topic, { seq, body: headerOf(this.#options, n + 1, count) + part })
       }),
     )

@@ -1,8 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Claim } from '../../db/claims.ts'
+import type { AwakeNode, Claim } from '../../db/claims.ts'
 import type { Metrics } from '../../edge/metrics.ts'
 import type { Bus } from '../bus.ts'
 import type { Millis } from '../telling.ts'
+import { AwakeNodes } from './awake.ts'
 import type { NodesCounter, NodesStats } from './figures.ts'
 import {
   type Heartbeat,
@@ -20,6 +21,7 @@ export type NodeClaims = {
   claim: (room: string, forced: boolean) => Promise<Claim>
   release: (room: string, term: number) => Promise<void>
   gone: (nodes: readonly number[]) => Promise<number[]>
+  awake: () => Promise<AwakeNode[]>
   owned: () => Promise<Set<string>>
 }
 
@@ -52,7 +54,7 @@ export type NodesDeps = {
   metrics: Pick<Metrics<NodesCounter>, 'counted'>
   claims: NodeClaims
   clock: () => Millis
-  /** Called with null when the bus connects, and with the reason when it is lost. */
+  /** Called with null when this node hears the others, and with the reason when it does not. */
   onBus: (lost: string | null) => void
   /** Called when the liveness and ownership check in the database fails. */
   onError: (error: unknown) => void
@@ -84,11 +86,14 @@ export class Nodes {
   readonly #openers = new Map<string, (room: string, from: number) => void>()
   /** The other nodes' last heartbeats, with their arrival times; null for one that has only sent a message so far. */
   readonly #heard = new Map<number, { at: Millis; beat: Heartbeat | null; isSilent: boolean }>()
+  readonly #awake = new AwakeNodes()
   readonly #ends: (() => void)[]
   readonly #timer: NodeJS.Timeout
   /** Room releases in progress. */
   readonly #releasing = new Set<Promise<void>>()
   #busSince: Millis | null = null
+  /** The last call of `onBus`; undefined before the first. */
+  #trouble: string | null | undefined
   #ticks = 0
   #tickedAt: Millis
   #seq = 0
@@ -111,12 +116,12 @@ export class Nodes {
         heard: ({ body }) => this.#receive(body),
         back: () => {
           this.#busSince = deps.clock()
-          deps.onBus(null)
+          this.#report(null)
           for (const room of this.#rooms.values()) room.missed()
         },
         lost: (reason) => {
           this.#busSince = null
-          deps.onBus(reason)
+          this.#report(reason)
         },
       }),
     ]
@@ -128,10 +133,26 @@ export class Nodes {
     return this.#busSince !== null
   }
 
+  /** Why this node does not hear all the others; null if it does. */
+  get trouble(): string | null {
+    return this.#trouble ?? null
+  }
+
+  /** Whether other nodes are at work, and this one hears none of them. */
+  get isIsolated(): boolean {
+    const { size, unheard } = this.#awake
+    return size > 0 && (!this.isConnected || unheard.length === size)
+  }
+
+  /** Whether the database shows the node at work. If it is silent then, the bus is to blame, and it keeps its rooms. */
+  isAwake(node: number): boolean {
+    return this.#awake.has(node)
+  }
+
   stats(): NodesStats {
     const owned = this.#owned
     return {
-      isConnected: this.isConnected,
+      isConnected: this.isConnected && this.trouble === null,
       nodes: this.list().filter(({ isHeard }) => isHeard).length,
       rooms: { owned, followed: this.#rooms.size - owned },
     }
@@ -322,9 +343,31 @@ export class Nodes {
     for (const room of Array.from(this.#rooms.values())) room.nodeLost(node, isGone)
   }
 
-  /** Checks in the database whether unresponsive nodes are dead, and whether we still own our rooms. */
+  #report(trouble: string | null): void {
+    if (trouble === this.#trouble) return
+    this.#trouble = trouble
+    this.#deps.onBus(trouble)
+  }
+
+  async #findUnheard(): Promise<void> {
+    const { claims, clock } = this.#deps
+    // The answer ages while it is under way, above all if this process is suspended.
+    const askedAt = clock()
+    const awake = (await claims.awake()).map(({ node, idleMs }) => ({
+      node,
+      idleMs: idleMs + clock() - askedAt,
+    }))
+    this.#awake.see(awake, clock(), (node) => this.silence(node))
+    if (!this.isConnected) return
+    const { unheard } = this.#awake
+    const reason = `the database shows node ${unheard.join(' and ')} at work, but the bus brings nothing from there: do all nodes have the same -bus, and does it connect them?`
+    this.#report(unheard.length === 0 ? null : reason)
+  }
+
+  /** Checks in the database whether unresponsive nodes are dead or cut off, and whether we still own our rooms. */
   async #look(): Promise<void> {
     const { claims } = this.#deps
+    await this.#findUnheard()
     const silent = Array.from(this.#heard).flatMap(([node, { isSilent }]) => (isSilent ? [node] : []))
     const gone = silent.length === 0 ? [] : await claims.gone(silent)
     for (const node of gone) {

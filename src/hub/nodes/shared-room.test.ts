@@ -161,6 +161,25 @@ test('a node that has lost its rooms disconnects its clients after hearing from 
   assert.ok((first.unreached[0] ?? 0) >= movedAt + 10_000)
 })
 
+test('an owner that is not heard keeps the room while the database shows it at work, and loses it when it hangs', async (t) => {
+  const { database, medium } = begin(t)
+  const bus = new MemoryBus(medium)
+  const [first, second] = [openNode(database, 1, bus), openNode(database, 2, new MemoryBus(medium))]
+  database.awake.add(1).add(2)
+  await pass(5000)
+  assert.equal(second.nodes.trouble, null)
+  bus.lose('unplugged')
+  await pass(30_000)
+  assert.deepEqual(database.owner, { owner: 1, term: 1 })
+  assert.match(second.nodes.trouble ?? '', /shows node 1 at work/)
+  assert.deepEqual([first.nodes.isIsolated, second.nodes.isIsolated], [true, true])
+  assert.deepEqual([first.unreached.length > 0, second.unreached.length > 0], [false, true])
+  database.awake.delete(1)
+  await pass(3000)
+  assert.equal(database.owner.owner, 2)
+  assert.equal(second.nodes.trouble, null)
+})
+
 test('nodes that were suspended neither take rooms from each other nor disconnect their clients when they wake', async (t) => {
   const { database, medium } = begin(t)
   const bus = new MemoryBus(medium)

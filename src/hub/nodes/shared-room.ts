@@ -184,9 +184,11 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     const isHeard = this.#hears(role)
     if (isHeard && role.seq !== null) this.#reachedAt = now
     this.#lonelyTicks = isHeard || this.#isFinding ? 0 : this.#lonelyTicks + 1
-    if (!nodes.isConnected && this.#lonelyTicks > timing.lonelyTicks) unreachable()
-    // Nodes that cannot reach each other must not keep taking the room from each other.
-    if (!isHeard) return void this.#find(Math.min(silence, now - role.since) > timing.forceAfterMs)
+    // The room is taken only from an owner that hangs: one that cannot be reached still serves its own members.
+    const isCutOff = !nodes.isConnected || nodes.isAwake(role.owner)
+    if (isCutOff && this.#lonelyTicks > timing.lonelyTicks) unreachable()
+    if (!isHeard)
+      return void this.#find(!isCutOff && Math.min(silence, now - role.since) > timing.forceAfterMs)
     const isWanted = this.#pending.size > 0 && silence > timing.worriedMs
     if (isWanted || (role.seq === null && now - role.askedAt > timing.timeoutMs)) void this.#find(false)
     if (role.seq !== null && this.#pending.isLate(now)) this.#attach(role)

@@ -8,7 +8,7 @@ export const timeoutMs = 2000
 export const worriedMs = 700
 /** After this long without an owner, clients are told to try again. */
 export const stalledMs = 5000
-/** After this long without its heartbeat a node loses its rooms. */
+/** After this long without its heartbeat a node loses its rooms, unless the database shows it at work. */
 export const forceAfterMs = 10_000
 /** The same duration as `forceAfterMs`, in ticks. */
 export const lonelyTicks = 20
@@ -18,5 +18,5 @@ export const elsewhereTicks = 4
 export const suspendedMs = 1000
 /** Followers have this many ticks, which are at least 2 s, to send their jobs again before a deadline is applied. */
 export const calmTicks = 5
-/** Deadlines wait for at most this many ticks. By then an owner that is cut off has lost its rooms. */
+/** Deadlines wait for at most this many ticks. By then a follower that is cut off has sent its members away. */
 export const maxCatchUpTicks = 30

@@ -3,7 +3,7 @@ import { fstatSync } from 'node:fs'
 import { homedir, userInfo } from 'node:os'
 import process from 'node:process'
 import { isatty } from 'node:tty'
-import { runCheck, runHealth, runMigrate, withDatabase } from './server/commands.ts'
+import { runCheck, runCommand, runHealth, runMigrate } from './server/commands.ts'
 import {
   type Config,
   type Invocation,
@@ -237,7 +237,7 @@ async function run(prepared: Prepared): Promise<void> {
       return await runStaged(invocation)
     default: {
       const { command, input, config } = invocation
-      return await finish(withDatabase(config, (sql) => command.run(sql, input)))
+      return await finish(runCommand(config, (sql) => command.run(sql, input)))
     }
   }
 }

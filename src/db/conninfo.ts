@@ -284,6 +284,11 @@ function readParameters(settings: Settings): Record<string, string> {
   const parameters: Record<string, string> = {}
   for (const [keyword, value] of settings) {
     const allowed = fixedKeywords[keyword]
+    // Ignoring it would drop the only proof of the server's identity that sslmode=require has.
+    if (keyword === 'channel_binding' && value === 'require')
+      throw new Error(
+        "channel_binding=require is not supported: leave it out and set sslmode=verify-full, which proves the server's identity by its certificate",
+      )
     if (allowed && !allowed.test(value)) throw new Error(`this value of ${keyword} is not supported`)
     if (allowed || ownKeywords.has(keyword) || ignoredKeywords.has(keyword)) continue
     const name = keyword === 'tz' ? 'TimeZone' : keyword

@@ -166,10 +166,7 @@ export async function migrate(sql: Sql, ofDoors: readonly Migrations[] = []): Pr
       const rows = await tx<{ version: number }[]>`select version from plenum.migration`
       const done = new Set(rows.map(({ version }) => version))
       const version = Math.max(0, ...done)
-      if (version > latest)
-        throw new SetupError(
-          `schema plenum is at version ${version}, newer than the ${latest} this Plenum knows; run the newer Plenum`,
-        )
+      if (version > latest) throw tooNew(version, latest)
       const missing = steps.filter(({ version }) => !done.has(version))
       for (const { version, statements } of missing) {
         for (const text of statements) await tx.unsafe(text)
@@ -183,6 +180,25 @@ export async function migrate(sql: Sql, ofDoors: readonly Migrations[] = []): Pr
       `the role ${who.role} may not write Plenum's schema; run "plenum migrate" as the role that owns it, and then as that role: ${grantsOnSchema(role)}`,
     )
   }
+}
+
+const tooNew = (version: number, latest: number): SetupError =>
+  new SetupError(
+    `schema plenum is at version ${version}, newer than the ${latest} this Plenum knows; run the newer Plenum`,
+  )
+
+/** Throws `SetupError` unless schema `plenum` has exactly the common and the doors' migrations. */
+export async function requireMigrated(sql: Sql, ofDoors: readonly Migrations[]): Promise<void> {
+  const steps = inOrder([ownMigrations, ...ofDoors])
+  const latest = steps.at(-1)?.version ?? 0
+  const advice = 'run "plenum migrate" with the same settings, or restart the server'
+  const [there] = await sql`select where to_regclass('plenum.migration') is not null`
+  if (!there) throw new SetupError(`this database has no tables of Plenum yet; ${advice}`)
+  const done = await sql<{ version: number }[]>`select version from plenum.migration`
+  const version = Math.max(0, ...done.map(({ version }) => version))
+  if (version > latest) throw tooNew(version, latest)
+  if (done.length < steps.length)
+    throw new SetupError(`schema plenum is at version ${version}, and this Plenum needs ${latest}; ${advice}`)
 }
 
 /** Groups migrations by ascending version. Within a version they keep the given order. */

@@ -4,6 +4,16 @@ import { quoteName, SetupError } from './schema.ts'
 
 class RolledBack extends Error {}
 
+const oldestServer = 14
+
+/** Throws `SetupError` if PostgreSQL is too old to parse Plenum's statements. */
+export async function checkServerVersion(sql: Sql): Promise<void> {
+  const [server] = await sql<{ major: number }[]>`
+    select current_setting('server_version_num')::integer / 10000 as major`
+  if (server && server.major < oldestServer)
+    throw new SetupError(`this is PostgreSQL ${server.major}, and Plenum needs ${oldestServer} or newer`)
+}
+
 /** Throws `SetupError` if nothing can be written: on a read replica, or if transactions are read-only. */
 export async function checkWritable(sql: Sql): Promise<void> {
   const [session] = await sql<{ role: string; replica: boolean; read_only: boolean }[]>`

@@ -33,6 +33,8 @@ export type DoorSchema<Config = unknown> = Readonly<{
   check?(sql: ISql, config: Config): Promise<string[]>
   /** A warning if the database's settings expose something that the operator may not intend. */
   exposure?(sql: ISql): Promise<string | null>
+  /** Warnings for `plenum check` about data or rights that let the server start, and make something fail later. */
+  pitfalls?(sql: ISql): Promise<string[]>
   /** Tries to write to the tables outside of schema plenum; it is rolled back. */
   trial?(tx: TransactionSql, attempt: Attempt, config: Config): Promise<void>
 }>

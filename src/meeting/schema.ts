@@ -1,5 +1,6 @@
 import { lockSpace, type Migrations, outdatedState } from '../db/schema.ts'
 import type { ForeignTables } from '../db/rights.ts'
+import { checkSite } from './site-check.ts'
 import { ballotExposure } from './store/ballot.ts'
 import type { Trial } from '../db/trial.ts'
 import type { DoorSchema } from '../hub/door.ts'
@@ -209,4 +210,10 @@ const trial: Trial = async (tx, attempt) => {
 }
 
 /** The tables of the meetings: our own, and those of the site. */
-export const meetingSchema: DoorSchema = { migrations, foreign: site, trial, exposure: ballotExposure }
+export const meetingSchema: DoorSchema = {
+  migrations,
+  foreign: site,
+  trial,
+  exposure: ballotExposure,
+  pitfalls: checkSite,
+}

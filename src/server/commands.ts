@@ -2,21 +2,31 @@ import { X509Certificate } from 'node:crypto'
 import { get } from 'node:http'
 import { get as getSecurely } from 'node:https'
 import type { Sql } from 'postgres'
+import { checkBus } from './cluster.ts'
 import { type Config, doorListeners, servedDoors } from './settings/config.ts'
 import { publicStatus, serverListeners } from './settings/server-flags.ts'
 import { withAdvice } from '../db/advice.ts'
 import { describeDatabase } from '../db/conninfo.ts'
-import { openPool } from '../db/pool.ts'
+import { codeOf, openPool } from '../db/pool.ts'
 import { refuseSharedSessions } from '../db/pooler.ts'
 import { SetupError } from '../db/schema.ts'
-import { checkWritable } from '../db/trial.ts'
+import { checkServerVersion, checkWritable } from '../db/trial.ts'
 import type { ListenAddress } from '../edge/address.ts'
 import { describeAddress, findListenProblem } from '../edge/listen.ts'
 import { type Brand, describeBrand } from '../edge/brand.ts'
 import { checkHome } from '../edge/home.ts'
 import type { Certificate } from '../edge/tls.ts'
 import type { Outcome } from '../hub/door.ts'
-import { checkDoors, checkTables, findExposures, makeTables, migrateDoors, tryDoors } from './setup.ts'
+import {
+  checkDoors,
+  checkTables,
+  findExposures,
+  findPitfalls,
+  makeTables,
+  migrateDoors,
+  requireDoorsMigrated,
+  tryDoors,
+} from './setup.ts'
 
 const healthTimeoutMs = 5000
 
@@ -29,6 +39,7 @@ export async function withDatabase<T>(
   const open = (): Sql => openPool(database, { timezone, max: 1 })
   const sql = open()
   try {
+    await checkServerVersion(sql)
     await refuseSharedSessions(sql, open)
     return await work(sql)
   } catch (error) {
@@ -36,6 +47,21 @@ export async function withDatabase<T>(
   } finally {
     await sql.end({ timeout: 1 })
   }
+}
+
+/**
+ * Runs a door's command. It is tried on any version of the schema, because most work between an upgrade and the restart.
+ * If it misses something there, the error says to migrate.
+ */
+export async function runCommand(config: Config, run: (sql: Sql) => Promise<Outcome>): Promise<Outcome> {
+  return await withDatabase(config, async (sql) => {
+    try {
+      return await run(sql)
+    } catch (error) {
+      if (/^(?:3F000|42(?!501)...)$/.test(codeOf(error) ?? '')) await requireDoorsMigrated(sql)
+      throw error
+    }
+  })
 }
 
 /** `plenum migrate`: brings schema plenum up to date, and creates the doors' requested tables if they are missing. */
@@ -96,7 +122,7 @@ const fine = ({ database }: Config): string =>
     ? `configuration and database are fine: ${describeDatabase(database)}`
     : 'the configuration is fine, without a database'
 
-/** Returns statements recommended for performance, and warnings about database settings that expose data. */
+/** Returns statements recommended for performance, and warnings. */
 async function checkDatabase(sql: Sql, config: Config): Promise<{ advice: string[]; exposures: string[] }> {
   await checkWritable(sql)
   await migrateDoors(sql)
@@ -104,7 +130,14 @@ async function checkDatabase(sql: Sql, config: Config): Promise<{ advice: string
   await makeTables(sql, config)
   const advice = await checkTables(sql, config)
   await tryDoors(sql, config)
-  return { advice, exposures: await findExposures(sql, config) }
+  return {
+    advice,
+    exposures: [
+      ...(await findExposures(sql, config)),
+      ...(await findPitfalls(sql, config)),
+      ...(await checkBus(sql, config)),
+    ],
+  }
 }
 
 /**

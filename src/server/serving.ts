@@ -4,6 +4,7 @@ import { withAdvice } from '../db/advice.ts'
 import { isUnavailable } from '../db/failure.ts'
 import { describeError } from '../db/pool.ts'
 import { refuseSharedSessions } from '../db/pooler.ts'
+import { checkServerVersion } from '../db/trial.ts'
 import type { Log } from '../edge/log.ts'
 import type { Door, DoorHub } from '../hub/door.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
@@ -88,7 +89,7 @@ export class Serving {
         ? `waiting: ${reason}`
         : (this.#troubleOf(first) ?? `serving ${first?.door.title ?? 'every room'}`)
     const others = this.#doors.filter((door) => door !== first).map((door) => this.#troubleOf(door))
-    return [words, ...others.filter((trouble) => trouble !== null)].join('; ')
+    return [words, ...others, this.nodes?.trouble ?? null].filter((part) => part !== null).join('; ')
   }
 
   /** Resolves once the database is fully set up and the doors are served as far as possible. Throws `SetupError`. */
@@ -145,6 +146,7 @@ export class Serving {
 
   async #setUp({ control, openOne }: ServedDatabase): Promise<void> {
     const { config, log } = this.#deps
+    await checkServerVersion(control)
     await refuseSharedSessions(control, openOne)
     const steps = await migrateDoors(control)
     if (steps > 0) log({ level: 'info', event: 'migrated', steps })

@@ -1,7 +1,8 @@
 import type { Sql } from 'postgres'
 import { type Config, servedDoors } from './settings/config.ts'
+import { findBrokenDumps } from '../db/dump-rights.ts'
 import { checkRights } from '../db/rights.ts'
-import { migrate } from '../db/schema.ts'
+import { migrate, requireMigrated } from '../db/schema.ts'
 import { tryWrites } from '../db/trial.ts'
 import { doors } from '../doors.ts'
 
@@ -10,6 +11,14 @@ import { doors } from '../doors.ts'
  */
 export async function migrateDoors(sql: Sql): Promise<number> {
   return await migrate(
+    sql,
+    doors.map(({ schema }) => schema.migrations),
+  )
+}
+
+/** Throws `SetupError` unless schema plenum is up to date, for all doors. */
+export async function requireDoorsMigrated(sql: Sql): Promise<void> {
+  await requireMigrated(
     sql,
     doors.map(({ schema }) => schema.migrations),
   )
@@ -43,6 +52,15 @@ export async function checkTables(sql: Sql, config: Config): Promise<string[]> {
 export async function findExposures(sql: Sql, config: Config): Promise<string[]> {
   const found = servedDoors(config).map(async ({ door }) => await door.schema.exposure?.(sql))
   return (await Promise.all(found)).filter((exposure) => typeof exposure === 'string')
+}
+
+/** Returns warnings about what would fail later: the site's backup, and whatever the doors find. */
+export async function findPitfalls(sql: Sql, config: Config): Promise<string[]> {
+  const schemas = servedDoors(config).map(({ door }) => door.schema)
+  const siteTables = schemas.flatMap(({ foreign }) => foreign?.needs.map(({ object }) => object) ?? [])
+  const found = await findBrokenDumps(sql, siteTables)
+  for (const schema of schemas) found.push(...((await schema.pitfalls?.(sql)) ?? []))
+  return found
 }
 
 /** Tries the doors' writes in a transaction that is rolled back. Throws `SetupError`. */

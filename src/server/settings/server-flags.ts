@@ -214,9 +214,9 @@ export const serverFlags = {
   timezone: flag({
     value: 'NAME',
     default: '',
-    help: "time zone of displayed times (default: the database session's)",
+    help: "the site's TIME_ZONE, for displayed times and the roll (default: the database session's)",
     meaning:
-      "Time zone of all times that members see, for example `Europe/Prague`. Defaults to the database session's time zone",
+      "The site's `TIME_ZONE`, for example `Europe/Prague`. Members see all times in it, and it decides on which day a meeting is, and so who is paid up and on the roll. Defaults to the database session's time zone",
     takes: 'the name of a time zone, for example Europe/Prague',
     parse: parseTimezone,
   }),

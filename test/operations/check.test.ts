@@ -1,0 +1,119 @@
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { test } from 'node:test'
+import { findBinaries } from '../../demo/postgres-binaries.ts'
+import { createAssociation, createDatabase, createMeeting, createRole } from '../support/database.ts'
+import { runPlenum } from '../support/server.ts'
+
+const pgDump = join(dirname((await findBinaries(undefined)).postgres), 'pg_dump')
+
+const check = (url: string, ...flags: string[]) =>
+  runPlenum(['check', '-origin', '*', '-dburl', url, ...flags])
+
+/** A site that has a role of its own, and another role for Plenum with the documented rights. */
+async function install(t) {
+  const db = await createDatabase({ isNew: true })
+  t.after(() => db.drop())
+  const [site, own] = [await createRole(db), await createRole(db)]
+  await db.sql.unsafe(`
+    alter database ${db.name} owner to ${site.role};
+    grant select on all tables in schema public to ${site.role};
+    grant select on all sequences in schema public to ${site.role};
+    grant create on database ${db.name} to ${own.role};
+    grant select on membership_meeting, membership_member, membership_meeting_meetingadmins,
+      membership_membermeetingkey, membership_meetingmessagelog to ${own.role};
+    grant update (state) on membership_meeting to ${own.role};
+    grant update (allowrejoin) on membership_membermeetingkey to ${own.role};
+    grant insert on membership_meetingmessagelog to ${own.role}`)
+  return { db, site, own }
+}
+
+test(
+  "check finds that the site's role cannot dump the database, and each choice that it prints works",
+  { skip: !existsSync(pgDump) && 'there is no pg_dump' },
+  async (t) => {
+    const { db, site, own } = await install(t)
+    const dumps = (...args: string[]) =>
+      spawnSync(pgDump, [...args, site.url], { stdio: 'ignore' }).status === 0
+    assert.ok(dumps())
+    const { code, stdout } = await check(own.url, '-chat')
+    assert.equal(code, 0)
+    assert.ok(!dumps())
+    assert.match(
+      stdout,
+      new RegExp(`^but pg_dump by the role ${site.role} fails .* schema chat and plenum;`, 'm'),
+    )
+    assert.ok(dumps(...stdout.match(/--exclude-schema=\w+/g)!))
+    await db.sql.unsafe(/GRANT USAGE .*/.exec(stdout)![0])
+    // As a later migration would.
+    await db.sql.unsafe(`set local role ${own.role}; create table plenum.later (id serial)`)
+    assert.ok(dumps())
+    assert.doesNotMatch((await check(own.url, '-chat')).stdout, /pg_dump/)
+  },
+)
+
+test('check finds a roll that cannot be read and a key that cannot be used, and what it prints mends them', async (t) => {
+  const { db, own } = await install(t)
+  const members = await createAssociation(db.sql, 2)
+  const [coming, closed] = [
+    await createMeeting(db.sql, { members }),
+    await createMeeting(db.sql, { members, state: 3 }),
+  ]
+  const found = /the roll of|cannot join/
+  assert.doesNotMatch((await check(own.url)).stdout, found)
+  await db.sql`update membership_meeting set allmembers = false`
+  await db.sql`update membership_membermeetingkey set key = '' where member_id = ${members[1]!.id}`
+  const { code, stdout } = await check(own.url)
+  assert.equal(code, 0)
+  assert.match(stdout, new RegExp(`^but the roll .*\\(meeting ${coming.id}\\);`, 'm'))
+  assert.ok(stdout.includes(`malformed: "${members[1]!.name}" (meeting ${coming.id});`), stdout)
+  for (const statement of stdout.match(/(?:GRANT SELECT ON membership|DELETE FROM).*/g)!)
+    await db.sql.unsafe(statement)
+  assert.doesNotMatch((await check(own.url)).stdout, found)
+  const left = await db.sql`select meeting_id from membership_membermeetingkey order by meeting_id`.values()
+  assert.deepEqual(left.flat(), [coming.id, closed.id, closed.id])
+})
+
+test('a server that says that it is PostgreSQL 13 is refused by name', async (t) => {
+  const db = await createDatabase({ isNew: true })
+  t.after(() => db.drop())
+  await db.sql.unsafe(`
+    create function current_setting(name text) returns text language sql as $$
+      select case name when 'server_version_num' then '130020' else pg_catalog.current_setting(name) end $$;
+    alter database ${db.name} set search_path = public, pg_catalog`)
+  for (const command of ['check', 'migrate', 'serve']) {
+    const { code, stderr } = await runPlenum([
+      command,
+      '-origin',
+      '*',
+      '-dburl',
+      db.url,
+      '-listen',
+      '127.0.0.1:0',
+    ])
+    assert.equal(code, 1)
+    assert.match(stderr, /^plenum: this is PostgreSQL 13, and Plenum needs 14 or newer$/m)
+  }
+})
+
+test('commands on a database without the schema say to migrate', async (t) => {
+  const db = await createDatabase({ isNew: true })
+  t.after(() => db.drop())
+  const members = await createAssociation(db.sql, 2)
+  const id = String((await createMeeting(db.sql, { members })).id)
+  const [first, second] = members.map((member) => String(member.id))
+  const commands = [['status'], ['meetings'], ['rules', id, 'fr'], ['mandate', id, first, second]]
+  for (const args of [...commands, ...['kick', 'unban', 'admit'].map((name) => [name, id, first])]) {
+    const { code, stderr } = await runPlenum([...args, '-dburl', db.url])
+    assert.equal(code, 1, args[0])
+    assert.match(stderr, /^plenum: this database has no tables of Plenum yet; run "plenum migrate"/, args[0])
+  }
+})
+
+test('a connection string that requires channel binding is refused with what to use instead', async () => {
+  const { code, stderr } = await check('postgres://localhost:1/site?sslmode=require&channel_binding=require')
+  assert.equal(code, 2)
+  assert.match(stderr, /leave it out and set sslmode=verify-full/)
+})

@@ -1,4 +1,10 @@
-import { connect, credsAuthenticator, errors, type NatsConnection } from '@nats-io/transport-node'
+import {
+  connect,
+  type ConnectionOptions,
+  credsAuthenticator,
+  errors,
+  type NatsConnection,
+} from '@nats-io/transport-node'
 
 /** A NATS server's address and credentials. */
 export type NatsOptions = Readonly<{
@@ -23,29 +29,41 @@ const dialMs = 10_000
  * @throws Error with a readable message, without the password
  */
 export async function dialNats(options: NatsOptions): Promise<NatsConnection> {
-  const { host, port, user, password, credentials, tls, pingMs } = options
-  try {
-    return await connect({
-      servers: host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`,
-      name: 'plenum',
-      reconnect: false,
-      ignoreClusterUpdates: true,
-      timeout: dialMs,
-      pingInterval: pingMs,
-      maxPingOut: 2,
-      ...(user !== null && { user, pass: password ?? '' }),
-      ...(credentials !== null && {
-        authenticator: credsAuthenticator(new TextEncoder().encode(credentials)),
-      }),
-      ...(tls !== null && { tls }),
-    })
-  } catch (error) {
-    if (!(error instanceof errors.AuthorizationError)) throw error
-    throw new Error(
-      `the message bus refuses ${credentials === null ? 'the user or the password' : 'the credentials'}`,
-      {
-        cause: error,
-      },
-    )
-  }
+  const { host, port, credentials, tls, pingMs } = options
+  const { logins, name } = loginsOf(options)
+  let refusal: unknown
+  for (const login of logins)
+    try {
+      return await connect({
+        servers: host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`,
+        name: 'plenum',
+        reconnect: false,
+        ignoreClusterUpdates: true,
+        timeout: dialMs,
+        pingInterval: pingMs,
+        maxPingOut: 2,
+        ...login,
+        ...(credentials !== null && {
+          authenticator: credsAuthenticator(new TextEncoder().encode(credentials)),
+        }),
+        ...(tls !== null && { tls }),
+      })
+    } catch (error) {
+      if (!(error instanceof errors.AuthorizationError)) throw error
+      refusal = error
+    }
+  throw new Error(`the message bus refuses ${credentials === null ? name : 'the credentials'}`, {
+    cause: refusal,
+  })
+}
+
+type Login = Pick<ConnectionOptions, 'user' | 'pass' | 'token'>
+
+/** The ways to sign in, in the order in which they are tried, and what to call them in an error. */
+function loginsOf({ user, password }: NatsOptions): { logins: Login[]; name: string } {
+  const name = 'the user or the password'
+  if (user !== null && password) return { logins: [{ user, pass: password }], name }
+  // A name alone is a token, as in NATS's own clients, or else a user who has no password.
+  if (user !== null) return { logins: [{ token: user }, { user, pass: '' }], name: 'the token or the user' }
+  return password ? { logins: [{ token: password }], name: 'the token' } : { logins: [{}], name }
 }

@@ -9,21 +9,23 @@ export const hasNats = hasProgram('nats-server')
  * cannot publish.
  */
 export function startNats(): Promise<Broker> {
+  return startNatsWith(`
+    jetstream { store_dir: "FOLDER" }
+    authorization {
+      users = [
+        { user: plenum, password: "secret word" }
+        { user: reader, password: "secret word", permissions: { publish: { deny: ">" } } }
+      ]
+    }`)
+}
+
+/** NATS with these settings, and no others but its address. `FOLDER` stands for its folder. */
+export function startNatsWith(settings: string): Promise<Broker> {
   return startBroker({
     command: 'nats-server',
     async prepare({ folder, port }) {
       const file = join(folder, 'nats.conf')
-      await writeFile(
-        file,
-        `listen: "127.0.0.1:${port}"
-        jetstream { store_dir: "${folder}" }
-        authorization {
-          users = [
-            { user: plenum, password: "secret word" }
-            { user: reader, password: "secret word", permissions: { publish: { deny: ">" } } }
-          ]
-        }`,
-      )
+      await writeFile(file, `listen: "127.0.0.1:${port}"\n${settings.replaceAll('FOLDER', folder)}`)
       return { args: ['-c', file] }
     },
   })

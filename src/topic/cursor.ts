@@ -3,18 +3,27 @@ export type Origin = Readonly<{ type: 'process' | 'stream'; tag: string }>
 
 /**
  * A reader's position. `at` and `key` are that message's arrival time and id, by which other processes find
- * it.
+ * it. A process that started later never had that message: `quietUntil`, if set, tells it that the bus had brought no
+ * other one by that time.
  */
-export type Cursor = Readonly<{ origin: Origin; position: number; at: number; key: string }>
+export type Cursor = Readonly<{
+  origin: Origin
+  position: number
+  at: number
+  key: string
+  quietUntil?: number
+}>
 
 /** Positions are below 2^53. Those from Redis are based on time and have 16 digits. */
 const ofStream = /^s\.([\w-]{1,64})\.(\d{1,16})$/
-const ofProcess = /^n\.([\w-]{1,64})\.(\d{1,16})-([\da-z]{1,10})\.([\w.-]{0,100})$/
+/** `quietUntil` follows the tag, where a node of an earlier release takes it for part of that. */
+const ofProcess = /^n\.([\w-]{1,64}?)(?:_([\da-z]{1,10}))?\.(\d{1,16})-([\da-z]{1,10})\.([\w.-]{0,100})$/
 
 /** Serializes a cursor to at most 200 characters of `A-Z a-z 0-9 . _ -`. */
-export function cursorText({ origin, position, at, key }: Cursor): string {
+export function cursorText({ origin, position, at, key, quietUntil }: Cursor): string {
   if (origin.type === 'stream') return `s.${origin.tag}.${position}`
-  return `n.${origin.tag}.${position}-${at.toString(36)}.${key}`
+  const quiet = quietUntil === undefined ? '' : `_${quietUntil.toString(36)}`
+  return `n.${origin.tag}${quiet}.${position}-${at.toString(36)}.${key}`
 }
 
 /** Returns null for a malformed cursor. */
@@ -22,9 +31,15 @@ export function parseCursor(text: string): Cursor | null {
   const [, stream, sequence] = ofStream.exec(text) ?? []
   if (stream !== undefined)
     return { origin: { type: 'stream', tag: stream }, position: Number(sequence), at: 0, key: '' }
-  const [, tag, position, at = '', key = ''] = ofProcess.exec(text) ?? []
+  const [, tag, quiet, position, at = '', key = ''] = ofProcess.exec(text) ?? []
   if (tag === undefined) return null
-  return { origin: { type: 'process', tag }, position: Number(position), at: Number.parseInt(at, 36), key }
+  return {
+    origin: { type: 'process', tag },
+    position: Number(position),
+    at: Number.parseInt(at, 36),
+    key,
+    ...(quiet !== undefined && { quietUntil: Number.parseInt(quiet, 36) }),
+  }
 }
 
 /** Whether positions from the two origins are comparable. */

@@ -167,7 +167,6 @@ test('a reader from another node gets the messages it lacks, and possibly the la
     for (let body = at + 2; body <= 5; body++) assert.ok(bodies.includes(body), `${body} of ${bodies.join()}`)
   }
   const unknown = new Client(other.hub)
-  assert.equal((await unknown.subscribe(['#'], 'n.gone.1-abc.x')).replay, 'gap')
   assert.equal((await unknown.subscribe(['#'], 'nonsense')).replay, 'gap')
   other.source.say('a', '6')
   await settled()
@@ -368,9 +367,10 @@ test('idle readers receive their cursor, each in its own format, and the state o
   const { hub, source } = open(null, { tickMs: { v1: 0, sse: 0 } })
   const clients = (['v1', 'sse', 'old'] as const).map((wire) => new Client(hub, wire))
   source.say('a', '1')
-  const { cursor } = hub
+  const joinedAt = clients[1].reader.writtenAt
   source.heard?.down('reset')
-  await new Promise((resolve) => setTimeout(resolve, 1500))
+  const { cursor } = hub
+  await until('they have a tick', () => clients[1].reader.writtenAt > joinedAt)
   const [v1, sse, old] = clients.map(({ socket }) => socket)
   assert.deepEqual(v1?.heard().slice(0, 2), [
     '{"type":"source","data":{"state":"down"}}',

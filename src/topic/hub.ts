@@ -122,6 +122,11 @@ export class TopicHub implements Topics {
     return this.#intake.downMs
   }
 
+  /** Why the source is down; null while it is up, or has not failed yet. */
+  get downReason(): string | null {
+    return this.#intake.downReason
+  }
+
   get awaitsBackfill(): boolean {
     return this.#intake.awaitsBackfill
   }
@@ -174,10 +179,12 @@ export class TopicHub implements Topics {
   }
 
   async publish(topic: string, body: string): Promise<void> {
-    const { source } = this.#deps
+    const { source, bodies } = this.#deps
+    // A text from the bus is delivered as a string, so a string goes to the bus as its text.
+    const isText = bodies.body === 'text' && body.startsWith('"')
     try {
       if (!source.publish) throw new NotPublished('Nothing can be published to this bus', false)
-      await source.publish(topic, Buffer.from(body))
+      await source.publish(topic, Buffer.from(isText ? (JSON.parse(body) as string) : body))
       this.#published.done++
     } catch (error) {
       this.#published.failed++
@@ -240,6 +247,7 @@ export class TopicHub implements Topics {
     const isPaused = waitingBytes > (this.#isPaused ? maxWaiting / 2 : maxWaiting)
     if (isPaused === this.#isPaused) return
     this.#isPaused = isPaused
+    this.#timeline.isPaused = isPaused
     if (isPaused) this.#deps.source.pause()
     else this.#deps.source.resume()
   }

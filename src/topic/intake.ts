@@ -31,6 +31,7 @@ export class Intake implements SourceHandlers {
   #lastGap = 0
   #change = 1
   #downSince: number | null
+  #downReason: string | null = null
   /** Null until the source is up for the first time. */
   #backfill: { end: number; movedAt: number; isRead: boolean } | null = null
 
@@ -62,6 +63,10 @@ export class Intake implements SourceHandlers {
   /** How long the source has been down, in milliseconds; 0 while it is up. */
   get downMs(): number {
     return this.#downSince === null ? 0 : this.#deps.clock() - this.#downSince
+  }
+
+  get downReason(): string | null {
+    return this.#downReason
   }
 
   /** The position after which messages count as new. It is ahead of the timeline during a backfill. */
@@ -101,7 +106,7 @@ export class Intake implements SourceHandlers {
   }
 
   up(stream: SourceStream | null): void {
-    this.#downSince = null
+    this.#downSince = this.#downReason = null
     this.#change++
     if (this.#deps.timeline.begin(stream, this.liveAfter)) this.#missing()
     if (!this.#backfill) this.#beginBackfill(stream?.end ?? 0)
@@ -110,6 +115,8 @@ export class Intake implements SourceHandlers {
 
   down(reason: string): void {
     this.#downSince ??= this.#deps.clock()
+    this.#downReason = reason
+    this.#deps.timeline.end()
     this.#change++
     this.#deps.log({ level: 'warn', event: 'topicSourceDown', reason })
   }
@@ -126,6 +133,7 @@ export class Intake implements SourceHandlers {
   }
 
   trouble(endpoint: string, reason: string): void {
+    if (this.#downSince !== null) this.#downReason = reason
     this.#deps.log({ level: 'warn', event: 'topicSourceTrouble', endpoint, reason })
   }
 

@@ -125,10 +125,12 @@ test('keys are stripped from an object, and nothing else in it changes', () => {
 })
 
 test('cursors are parsed as they were written, and a malformed cursor is parsed as null', () => {
-  const origin = { type: 'process', tag: 'k3-x_9' } as const
+  const origin = { type: 'process', tag: 'k3-x' } as const
   const cursor = { origin, position: 7, at: 1_700_000_000_000, key: '2014-f1c4.x' }
   assert.deepEqual(parseCursor(cursorText(cursor)), cursor)
-  assert.match(cursorText(cursor), /^n\.k3-x_9\.7-[\da-z]+\.2014-f1c4\.x$/)
+  assert.match(cursorText(cursor), /^n\.k3-x\.7-[\da-z]+\.2014-f1c4\.x$/)
+  const quiet = { ...cursor, quietUntil: 1_700_000_009_000 }
+  assert.deepEqual(parseCursor(cursorText(quiet)), quiet)
   const stream = { origin: { type: 'stream', tag: 'abc' }, position: 12, at: 0, key: '' } as const
   assert.equal(cursorText(stream), 's.abc.12')
   assert.deepEqual(parseCursor('s.abc.12'), stream)

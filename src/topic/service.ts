@@ -92,7 +92,14 @@ export class TopicService implements DoorHub<TopicStats> {
   }
 
   trouble(): string | null {
-    if (this.topics.downMs > 0) return 'the message bus does not answer'
+    const { downMs, downReason } = this.topics
+    // Only a refusal is quoted. The errors of the network and of libraries are in the log.
+    if (
+      downReason !== null &&
+      /^the message bus (?:refuses|has(?! closed)|keeps|does not let) /.test(downReason)
+    )
+      return downReason
+    if (downMs > 0) return 'the message bus does not answer'
     return this.topics.awaitsBackfill ? 'the messages that the bus retains are being read' : null
   }
 

@@ -92,3 +92,43 @@ test('a reader that switches nodes misses nothing without a reported gap, though
   if (isQuick) return
   assert.ok(counts.overlap > 100 && counts.gap > 50, JSON.stringify(counts))
 })
+
+test('a node that never had the message of a cursor delivers what it has, and says whether that is all', () => {
+  let now = 1_000_000
+  const start = (process) => {
+    const timeline = new Timeline({ ...bodies, keep: 10, maxBytes: 60_000, process, now: () => now })
+    timeline.begin(null)
+    return timeline
+  }
+  const hear = (body, ...nodes) => {
+    for (const node of nodes)
+      node.append('a', Buffer.from(body), { bytes: 0, kept: 0 }, { id: null, sequence: null })
+  }
+  const resume = (node, cursor) => {
+    const { from, replay } = runToEnd(node.place(cursor, () => true))
+    return [
+      replay,
+      ...node.ring.read(from ?? Infinity, () => true, all).messages.map(({ body }) => String(body)),
+    ]
+  }
+  const [old, cut] = [start('old'), start('cut')]
+  hear('1', old, cut)
+  const beforeYoung = old.cursor
+  cut.end()
+  now += 5000
+  const unused = start('unused')
+  now += 5000
+  const young = start('young')
+  now += 5000
+  const ticks = [old, unused, cut].map(({ cursor }) => cursor)
+  now += 5000
+  hear('2', old, young)
+  assert.deepEqual(resume(young, ticks[0]), ['overlap', '2'])
+  assert.deepEqual(resume(young, ticks[1]), ['overlap', '2'])
+  // An older node does not replay what came before the cursor's node had started.
+  assert.deepEqual(resume(old, ticks[1]), ['overlap', '2'])
+  // Nobody listened for a while, as far as these cursors show. The last is of an earlier release.
+  for (const cursor of [beforeYoung, ticks[2], 'n.other.0-0.'])
+    assert.deepEqual(resume(young, cursor), ['gap', '2'])
+  assert.deepEqual(resume(old, ticks[0]), ['exact', '2'])
+})

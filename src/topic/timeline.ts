@@ -32,6 +32,8 @@ const overhead = 300
 /** The bus's messages in order, and how far back they are complete. */
 export class Timeline {
   readonly ring: Ring
+  /** Whether the source is held back, so that silence does not show a quiet bus. */
+  isPaused = false
   readonly #options: TimelineOptions
   #origin: Origin
   #position = 0
@@ -41,12 +43,15 @@ export class Timeline {
   #gap: { position: number; at: number }
   /** A stream has a gap between the newest message and the next one to arrive. */
   #lacksNext = false
-  #cursor: { position: number; text: string } | null = null
+  #link: 'never up' | 'up' | 'down' = 'never up'
+  /** When the newest message arrived, or else when this process started. */
+  #heardAt: number
 
   constructor(options: TimelineOptions) {
     this.#options = options
     this.#origin = { type: 'process', tag: options.process }
-    this.#gap = { position: 0, at: options.now() }
+    this.#heardAt = options.now()
+    this.#gap = { position: 0, at: this.#heardAt }
     this.ring = new Ring(options.keep, options.maxBytes)
   }
 
@@ -60,6 +65,8 @@ export class Timeline {
     const origin: Origin = stream
       ? { type: 'stream', tag: stream.tag }
       : { type: 'process', tag: this.#options.process }
+    if (this.#link === 'never up' && !this.ring.newest) this.#gap.at = this.#options.now()
+    this.#link = 'up'
     if (isSameOrigin(origin, this.#origin)) return false
     const isOther = this.ring.newest !== null
     this.#origin = origin
@@ -71,9 +78,13 @@ export class Timeline {
     return isOther
   }
 
+  /** The source is down until the next `begin`. */
+  end(): void {
+    if (this.#link === 'up') this.#link = 'down'
+  }
+
   /** Messages may be missing up to here. */
   gap(): void {
-    this.#cursor = null
     // Only the broker assigns a stream's positions, so a gap cannot take one.
     if (this.#origin.type === 'stream') this.#lacksNext = true
     else this.#gap = { position: ++this.#position, at: this.#options.now() }
@@ -93,6 +104,7 @@ export class Timeline {
     if (this.#lacksNext) this.#gap = { position: position - 1, at }
     this.#lacksNext = false
     this.#position = position
+    this.#heardAt = at
     const key = id !== null && isKey(id) ? id : null
     const bytes = overhead + topic.length + body.length
     const message: Message = {
@@ -117,11 +129,11 @@ export class Timeline {
 
   /** The cursor of a reader that is up to date. */
   get cursor(): string {
-    if (this.#cursor?.position === this.#position) return this.#cursor.text
-    const { newest } = this.ring
-    const text = cursorText({ ...this.#cursorOf(newest), position: this.#position - this.#base })
-    this.#cursor = { position: this.#position, text }
-    return text
+    return cursorText({
+      ...this.#cursorOf(this.ring.newest),
+      position: this.#position - this.#base,
+      ...(this.#link === 'up' && !this.isPaused && { quietUntil: this.#options.now() }),
+    })
   }
 
   /**
@@ -135,16 +147,25 @@ export class Timeline {
       // A stream cursor may be ahead of this node, but a valid cursor of this process cannot be.
       if (cursor.origin.type === 'stream' || from <= this.#position)
         return { from, replay: (yield* this.#isComplete(from, wants)) ? 'exact' : 'gap' }
-    } else if (cursor?.origin.type === 'process' && this.#origin.type === 'process') {
-      const found = yield* this.#find(cursor)
-      if (found) {
-        const begin = (isDigest(cursor.key) ? Math.min(found.at, cursor.at) : found.at) - overlapMs
-        const from = this.ring.before(begin)
-        const isWhole = (yield* this.#isComplete(from, wants)) && begin >= this.#gap.at
-        return { from, replay: isWhole ? 'overlap' : 'gap' }
-      }
-    }
+    } else if (cursor?.origin.type === 'process' && this.#origin.type === 'process')
+      return yield* this.#placeForeign(cursor, wants)
     return { from: null, replay: 'gap' }
+  }
+
+  /** Places another process's cursor by its message, or by its time if this process does not have that message. */
+  *#placeForeign(cursor: Cursor, wants: TopicFilter): Generator<undefined, StartPosition> {
+    const found = cursor.key === '' ? null : yield* this.#find(cursor)
+    const at = found && !isDigest(cursor.key) ? found.at : Math.min(found?.at ?? Infinity, cursor.at)
+    const begin = at - overlapMs
+    const from = this.ring.before(begin)
+    const isLacking = yield* this.ring.isLacking(from, wants)
+    const isUp = this.#link === 'up'
+    const isWhole =
+      begin >= this.#gap.at
+        ? found !== null || (cursor.key === '' && isUp)
+        : // This process did not listen then, but the other one did, and heard nothing more until this one had begun.
+          isUp && (cursor.quietUntil ?? 0) - overlapMs >= this.#gap.at
+    return { from, replay: isWhole && !isLacking ? 'overlap' : 'gap' }
   }
 
   *#isComplete(position: number, wants: TopicFilter): Generator<undefined, boolean> {
@@ -178,7 +199,7 @@ export class Timeline {
       origin,
       // Messages from an earlier origin map to position 0.
       position: Math.max(0, (message?.position ?? 0) - this.#base),
-      at: message?.at ?? 0,
+      at: message?.at ?? this.#heardAt,
       key: isNamed ? keyOf(message) : '',
     }
   }

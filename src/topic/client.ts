@@ -26,6 +26,8 @@ export type TopicClientDeps = {
   access: Access
   /** Whether Moksha clients' patterns match whole topics instead of prefixes. */
   strict: boolean
+  /** The scheme of the bus's URL. */
+  scheme: string
   version: string
   node: string
   pingMs: number
@@ -72,7 +74,7 @@ export class TopicClient implements SocketHandlers {
   }
 
   frame(data: Buffer, isBinary: boolean): void {
-    const { ratePerSecond, clock, strict } = this.#deps
+    const { ratePerSecond, clock, strict, scheme } = this.#deps
     this.#rate ??= new RateLimit(burst, ratePerSecond)
     const isInTime = this.#rate.pass(clock())
     const text = textOf(data, isBinary)
@@ -81,7 +83,7 @@ export class TopicClient implements SocketHandlers {
       if (command) this.#do(command, null)
       return
     }
-    const { id, command } = text === null ? { id: null, command: notText } : parseRequest(text)
+    const { id, command } = text === null ? { id: null, command: notText } : parseRequest(text, scheme)
     if (!isInTime) this.#refuse(tooFast, id)
     else if (isRejection(command)) this.#refuse(command, id)
     else this.#do(command, id)

@@ -6,7 +6,7 @@ import { isAllowedOrigin } from '../edge/origin.ts'
 import { isRejection } from '../hub/rejection.ts'
 import type { Rights } from './access.ts'
 import { maxPatterns } from './grants.ts'
-import { narrow, parsePattern, parsePrefix, type Pattern } from './pattern.ts'
+import { narrow, parsePattern, parsePatternFor, parsePrefix, type Pattern } from './pattern.ts'
 import { inForce, sourceFrame } from './protocol.ts'
 import { Reader } from './reader.ts'
 import { answer, countRefusal, tokenOf, type TopicRouteDeps } from './requests.ts'
@@ -46,7 +46,7 @@ export function eventRoutes(deps: TopicRouteDeps): Hono {
       countRefusal(deps, 'token')
       return answer(c, 401, 'the token is not good, or no longer')
     }
-    const patterns = readPatterns(c)
+    const patterns = readPatterns(c, deps.config.source.scheme)
     if (typeof patterns === 'string') return answer(c, 400, patterns)
     const { read } = rights
     if (read && patterns.every((pattern) => narrow(pattern, read).length === 0)) {
@@ -95,15 +95,19 @@ function begin(
 }
 
 /** Returns the requested patterns, or an error message. */
-function readPatterns(c: Context): Pattern[] | string {
+function readPatterns(c: Context, scheme: string): Pattern[] | string {
   const topics = c.req.queries('topic') ?? []
   const prefixes = c.req.queries('prefix') ?? []
   const count = topics.length + prefixes.length
   if (count === 0) return 'ask for topics, as by ?topic=org.example.# or ?prefix=org.'
   if (count > maxPatterns) return `too many patterns, at most ${maxPatterns}`
-  const patterns = [...topics.map(parsePattern), ...prefixes.map(parsePrefix)]
-  const wrong = patterns.find(isRejection)
-  return wrong ? wrong.text : (patterns as Pattern[])
+  const beginnings = prefixes.map(parsePrefix)
+  const wrong = [...topics.map(parsePattern), ...beginnings].find(isRejection)
+  if (wrong) return wrong.text
+  // A pattern that cannot match on this bus does not cost a page its other ones.
+  const found = [...topics.map((topic) => parsePatternFor(scheme, topic)), ...beginnings]
+  const patterns = found.filter((pattern): pattern is Pattern => !isRejection(pattern))
+  return patterns.length > 0 ? patterns : (found.find(isRejection)?.text ?? '')
 }
 
 const preflight = {
@@ -112,11 +116,14 @@ const preflight = {
   'access-control-max-age': '86400',
 }
 
-/** The CORS headers for allowed origins. Cookies and other browser credentials are not used. */
+/**
+ * The CORS headers for allowed origins.
+ * Plenum uses no cookies, but a proxy before it may: so only the pages of a listed origin may send them.
+ */
 function allowOrigin(c: Context, { config: { origins } }: TopicRouteDeps): Record<string, string> {
   if (origins.type === 'any') return { 'access-control-allow-origin': '*' }
   const origin = c.req.header('origin')
   return origin !== undefined && isAllowedOrigin(origins, origin)
-    ? { 'access-control-allow-origin': origin, vary: 'origin' }
+    ? { 'access-control-allow-origin': origin, 'access-control-allow-credentials': 'true', vary: 'origin' }
     : { vary: 'origin' }
 }

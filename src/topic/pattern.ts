@@ -1,4 +1,4 @@
-import { reject, type Rejection } from '../hub/rejection.ts'
+import { isRejection, reject, type Rejection } from '../hub/rejection.ts'
 
 /**
  * A set of topics to subscribe to or allow. A topic is dot-separated words. In `text`, `*` occurs only as a
@@ -27,6 +27,15 @@ export function parsePattern(text: string): Pattern | Rejection {
       return reject(`Invalid pattern ${quoted(text)}: * is a whole word; a beginning goes into prefixes`)
   }
   return { text: words.join('.'), end }
+}
+
+/** Parses a pattern for a bus with this URL scheme. On MQTT, a filter in its own syntax would never match. */
+export function parsePatternFor(scheme: string, text: string): Pattern | Rejection {
+  const pattern = parsePattern(text)
+  if (isRejection(pattern) || !scheme.startsWith('mqtt') || !/[+#]/.test(pattern.text)) return pattern
+  return reject(
+    `Invalid pattern ${quoted(text)}: MQTT's wildcards do not work here; a beginning goes into prefixes`,
+  )
 }
 
 /** Parses a literal topic prefix. */

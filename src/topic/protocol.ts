@@ -1,10 +1,11 @@
 import * as v from 'valibot'
 import { textFrame } from '../edge/frame.ts'
 import { parseObject } from '../hub/json.ts'
+import { memberText } from '../hub/json-text.ts'
 import { isRejection, reject, type Rejection } from '../hub/rejection.ts'
 import { maxPatterns } from './grants.ts'
 import { readTopic } from './message.ts'
-import { parseOldPattern, parsePattern, parsePrefix, type Pattern, patternText } from './pattern.ts'
+import { parseOldPattern, parsePatternFor, parsePrefix, type Pattern, patternText } from './pattern.ts'
 import type { SourceState, Subscribed, Wire } from './reader.ts'
 
 /** The subprotocol of the v1 format (docs/clients/topic.md). */
@@ -13,7 +14,7 @@ export const subprotocol = 'plenum.v1'
 /** Close codes of the v1 format. After 4520 a client needs a new token; after the others it reconnects. */
 export const closeCodes = { stopping: 1012, expired: 4003, token: 4520 } as const
 
-/** A message to publish; `body` is JSON. */
+/** A message to publish; `body` is JSON, as the client wrote it. */
 export type Publication = Readonly<{ topic: string; body: string }>
 
 /** `refused` has a rejection for each invalid pattern. */
@@ -47,16 +48,20 @@ const Subscription = v.object({
 
 const Id = v.optional(v.nullable(v.pipe(v.string(), v.regex(/^[\w-]{1,64}$/))), null)
 
-/** Parses one text frame from a `plenum.v1` client. */
-export function parseRequest(text: string): Request {
+/** Parses one text frame from a `plenum.v1` client. `scheme` is that of the bus's URL. */
+export function parseRequest(text: string, scheme: string): Request {
   const json = parseObject(text)
   if (isRejection(json)) return { id: null, command: json }
   const id = v.safeParse(Id, json['id'])
   if (!id.success) return { id: null, command: reject('Invalid id') }
-  return { id: id.output, command: parseCommand(json) }
+  return { id: id.output, command: parseCommand(json, text, scheme) }
 }
 
-function parseCommand(json: Readonly<Record<string, unknown>>): Command | Rejection {
+function parseCommand(
+  json: Readonly<Record<string, unknown>>,
+  text: string,
+  scheme: string,
+): Command | Rejection {
   const { type, token } = json
   switch (type) {
     case 'subscribe':
@@ -64,13 +69,13 @@ function parseCommand(json: Readonly<Record<string, unknown>>): Command | Reject
       const parsed = v.safeParse(Subscription, json, { abortEarly: true })
       if (!parsed.success) return reject(parsed.issues[0].message)
       const { topics, prefixes, after } = parsed.output
-      const found = [...topics.map(parsePattern), ...prefixes.map(parsePrefix)]
+      const found = [...topics.map((topic) => parsePatternFor(scheme, topic)), ...prefixes.map(parsePrefix)]
       const patterns = found.filter((pattern): pattern is Pattern => !isRejection(pattern))
       const refused = found.filter(isRejection)
       return type === 'subscribe' ? { type, patterns, refused, after } : { type, patterns, refused }
     }
     case 'publish': {
-      const publication = parsePublication(json)
+      const publication = parsePublication(json, text)
       return isRejection(publication) ? publication : { type, ...publication }
     }
     case 'token':
@@ -80,13 +85,18 @@ function parseCommand(json: Readonly<Record<string, unknown>>): Command | Reject
   }
 }
 
-/** Parses a publication: a `topic` without wildcards, and any JSON as `body`. */
-export function parsePublication(json: Readonly<Record<string, unknown>>): Publication | Rejection {
-  const { topic, body } = json
-  if (typeof topic !== 'string' || readTopic(topic) === null) return reject('Invalid or no topic')
+/** Parses a publication: a `topic` without wildcards, and any JSON as `body`. `json` is the parsed `text`. */
+export function parsePublication(
+  json: Readonly<Record<string, unknown>>,
+  text: string,
+): Publication | Rejection {
+  const { topic } = json
+  if (typeof topic !== 'string' || readTopic(topic) === null || !topic.isWellFormed())
+    return reject('Invalid or no topic')
   if (/[*#>]/.test(topic))
     return reject('Nothing can be published to a pattern: *, # and > are not for topics')
-  return body === undefined ? reject('No body') : { topic, body: JSON.stringify(body) }
+  const body = memberText(text, 'body')
+  return body === undefined ? reject('No body') : { topic, body }
 }
 
 /** Parses a Moksha client's frame; null if it is invalid. See `parseOldPattern` for its patterns. */
@@ -98,7 +108,7 @@ export function parseOldRequest(text: string, strict: boolean): Command | null {
     const pattern = typeof json['body'] === 'string' ? parseOldPattern(json['body'], strict) : null
     return pattern && { type, patterns: [pattern], refused: [], after: null }
   }
-  const publication = parsePublication(json)
+  const publication = parsePublication(json, text)
   return isRejection(publication) ? null : { type: 'publish', ...publication }
 }
 

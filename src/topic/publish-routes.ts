@@ -44,8 +44,9 @@ export function publishRoutes({ service }: TopicRouteDeps): Hono<Known> {
     bodyLimit({ maxSize: maxBytes, onError: (c) => answer(c, 413, `at most ${maxBytes} bytes`) }),
     async function publish(c) {
       const { topics, access } = c.get('serving')
-      const json = parseObject(await c.req.text())
-      const publication = isRejection(json) ? json : parsePublication(json)
+      const text = await c.req.text()
+      const json = parseObject(text)
+      const publication = isRejection(json) ? json : parsePublication(json, text)
       if (isRejection(publication)) return answer(c, 400, publication.text)
       if (!access.mayPublish(c.get('rights'), publication.topic))
         return answer(c, 403, 'this token, or the server, does not allow this topic')

@@ -90,7 +90,7 @@ function sharedDeps(deps: TopicRouteDeps): (serving: TopicService) => TopicClien
   return (serving) => {
     const { topics, access, process: node } = serving
     const shared = known.get(serving) ?? {
-      ...{ topics, access, node, strict: config.strict },
+      ...{ topics, access, node, strict: config.strict, scheme: config.source.scheme },
       ...{ version, pingMs, ratePerSecond, clock, metrics },
     }
     known.set(serving, shared)

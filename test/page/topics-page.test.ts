@@ -21,6 +21,7 @@ import { hasNats, startNats } from '../support/nats-server.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
+import { TopicClient } from '../support/topic-client.ts'
 import { TopicReader } from '../support/topic-reader.ts'
 import { until } from '../support/until.ts'
 
@@ -83,6 +84,20 @@ suite('the topics page', { skip }, async () => {
     await publish('org.example.list', 'a text\nof two lines')
     await shows(other, 'a text of two lines')
     await shows(page, 'page: Home', 'a text of two lines')
+  })
+
+  test('a link can name a prefix, and numbers are shown and found as they were written', async (t) => {
+    const page = await visit(t, '#prefix=exact/')
+    await page.getByText('Connected. The message bus answers').waitFor()
+    assert.equal(await page.getByLabel('Topics').inputValue(), 'prefix:exact/')
+    const client = await TopicClient.v1(plenum)
+    client.ws.send('{"type":"publish","topic":"exact/a","body":{"id":1161380288898609914,"e":[1e400,"7.0"]}}')
+    await shows(page, 'id: 1161380288898609914, e: [1e400, 7.0]')
+    await page.getByLabel('Search in what is shown').fill('609914')
+    await page.getByRole('button', { name: 'exact/a' }).click()
+    await page.getByText('"id": 1161380288898609914,').waitFor()
+    await picture(page, 'topics-exact')
+    client.leave()
   })
 
   test('an invalid pattern is reported, and the others still apply', async (t) => {

@@ -1,42 +1,67 @@
 import { randomUUID } from 'node:crypto'
 import type { ChannelModel, ConfirmChannel } from 'amqplib'
 import { NotPublished } from '../source.ts'
+import { PublishingConnection, PublishingQueue } from './publishing.ts'
 
-/** Publishes on a dedicated confirm channel, opened on first use. */
+/** Why the broker closes a channel for a publication, by its reply code. */
+const refusals: Readonly<Record<number, string>> = {
+  403: 'the message bus does not let us publish there',
+  404: 'the message bus has no such exchange',
+  406: 'the message is too large for the message bus',
+}
+
+/** `refusal` says why the broker has closed the channel. Publish callbacks are not given the reason. */
+type Outlet = { channel: ConfirmChannel; refusal: string | undefined; close: () => void }
+
+/** Publishes on a confirm channel. */
 export class AmqpPublisher {
-  readonly #connection: ChannelModel
   readonly #exchange: string
-  #channel: Promise<ConfirmChannel> | null = null
-  /** Why the broker last closed the channel. Publish callbacks are not given the reason. */
-  #refusal: string | null = null
+  readonly #connection: PublishingConnection<ChannelModel>
+  readonly #outlet: PublishingConnection<Outlet>
+  readonly #queue: PublishingQueue
 
-  constructor(connection: ChannelModel, exchange: string) {
-    this.#connection = connection
+  constructor(open: () => Promise<ChannelModel>, exchange: string, confirmMs: number) {
     this.#exchange = exchange
+    this.#queue = new PublishingQueue(confirmMs)
+    this.#connection = new PublishingConnection(async (ended) =>
+      (await open()).on('error', () => undefined).on('close', ended),
+    )
+    this.#outlet = new PublishingConnection(async (ended) => {
+      const channel = await (await this.#connection.get()).createConfirmChannel()
+      const outlet: Outlet = { channel, refusal: undefined, close: () => this.#connection.close() }
+      channel.on('error', ({ code = 0 }: Error & { code?: number }) => (outlet.refusal = refusals[code]))
+      channel.on('close', ended)
+      return outlet
+    })
   }
 
   /** Resolves when the broker has accepted the message. */
   async publish(topic: string, body: Buffer): Promise<void> {
     if (Buffer.byteLength(topic) > 255)
       throw new NotPublished('the topic is too long: AMQP takes 255 bytes', false)
-    const channel = await (this.#channel ??= this.#open())
-    const properties = { contentType: 'application/json', messageId: randomUUID(), persistent: true }
-    await new Promise<void>((resolve, reject) =>
-      channel.publish(this.#exchange, topic, body, properties, (error: unknown) => {
-        if (!error) resolve()
-        else reject(this.#refusal === null ? error : new NotPublished(this.#refusal, false))
-      }),
-    )
+    const properties = { contentType: contentTypeOf(body), messageId: randomUUID(), persistent: true }
+    await this.#queue.add(topic, body.length, async (isAlone) => {
+      const outlet = await this.#outlet.get()
+      await new Promise<void>((resolve, reject) =>
+        outlet.channel.publish(this.#exchange, topic, body, properties, (error: unknown) => {
+          if (!error) resolve()
+          else reject(isAlone && outlet.refusal ? new NotPublished(outlet.refusal, false) : error)
+        }),
+      )
+    })
   }
 
-  async #open(): Promise<ConfirmChannel> {
-    this.#refusal = null
-    const channel = await this.#connection.createConfirmChannel()
-    channel.on('error', ({ code }: Error & { code?: number }) => {
-      if (code === 403) this.#refusal = 'the message bus does not let us publish there'
-      if (code === 404) this.#refusal = 'the message bus has no such exchange'
-    })
-    channel.on('close', () => (this.#channel = null))
-    return channel
+  close(): void {
+    this.#connection.close()
+  }
+}
+
+/** With `-topic-body text`, a body need not be JSON. */
+function contentTypeOf(body: Buffer): string {
+  try {
+    JSON.parse(body.toString())
+    return 'application/json'
+  } catch {
+    return 'text/plain'
   }
 }

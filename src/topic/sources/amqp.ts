@@ -26,13 +26,17 @@ export function openAmqp(url: SourceUrl, options: SourceOptions): Source {
   const stream = url.parameters.get('stream')
   const reader = stream === undefined ? null : new StreamReader(stream, url.path ?? '/', options.retained)
   const toMessage = messageMaker()
-  const read = async (connection: ChannelModel, handlers: LinkHandlers): Promise<Link> => {
+  const read = async (
+    endpoint: Endpoint,
+    connection: ChannelModel,
+    handlers: LinkHandlers,
+  ): Promise<Link> => {
     const channel = await connection.createChannel()
     channel.on('error', ({ message }) => handlers.lost(message))
     // The connection is useless without this channel.
     channel.on('close', () => void connection.close().catch(() => undefined))
     await channel.prefetch(prefetch)
-    const publisher = new AmqpPublisher(connection, exchange)
+    const publisher = new AmqpPublisher(() => open(endpoint, url, options), exchange, options.confirmMs)
     const acknowledger = new Acknowledger(channel)
     const take: Take = (message, sequence) => {
       acknowledger.received(message)
@@ -44,7 +48,10 @@ export function openAmqp(url: SourceUrl, options: SourceOptions): Source {
         : await readQueue(channel, url, handlers, take)),
       taken: () => acknowledger.taken(),
       publish: (topic, body) => publisher.publish(topic, body),
-      close: () => connection.close(),
+      close() {
+        publisher.close()
+        return connection.close()
+      },
     }
   }
   return new ReconnectingSource(url, options, async (endpoint, handlers) => {
@@ -53,7 +60,7 @@ export function openAmqp(url: SourceUrl, options: SourceOptions): Source {
     connection.on('error', ({ message }) => handlers.lost(message))
     connection.on('close', () => handlers.lost('the connection has ended'))
     try {
-      return await read(connection, handlers)
+      return await read(endpoint, connection, handlers)
     } catch (error) {
       void connection.close().catch(() => undefined)
       throw new Error(reasonOf(error, 'us'), { cause: error })
@@ -111,5 +118,7 @@ function reasonOf(error: unknown, credentials: string): string {
   if (/ACCESS.REFUSED/.test(text)) return `the message bus refuses ${credentials}`
   // This is the broker's response to an unknown or forbidden virtual host.
   if (text.includes('ConnectionClose')) return 'the message bus has no such virtual host, or not for us'
+  const missing = /NOT_FOUND - (no [^"]*)/.exec(text)?.[1]
+  if (missing !== undefined) return `the message bus has ${missing}`
   return /with message "(.*)"/.exec(text)?.[1] ?? text
 }

@@ -30,7 +30,7 @@ test('unparsable data ends the connection with the reason, and has no other effe
     }).catch(reject)
   })
   assert.equal(reason, 'too long')
-  const url = readSourceUrl('redis://localhost', { redis: { defaultPort: 1, parameters: [] } })
+  const url = readSourceUrl('redis://:word@localhost', { redis: { defaultPort: 1, parameters: [] } })
   const handlers = { message: () => undefined, ended: () => undefined }
   await assert.rejects(RedisClient.open(endpoint, url, options, handlers), /Protocol error/)
 })

@@ -113,6 +113,28 @@ export function questionOf({ kind: of, body }: Packet): number {
   return of === kind.connectAck || !body || body.length < 2 ? 0 : body.readUInt16BE(0)
 }
 
+/** The sizes of the properties that an MQTT 5 CONNACK can have. All others are prefixed with their length. */
+const propertyBytes: Readonly<Record<number, number>> = {
+  ...{ 0x11: 4, 0x13: 2, 0x21: 2, 0x22: 2, 0x27: 4 },
+  ...{ 0x24: 1, 0x25: 1, 0x28: 1, 0x29: 1, 0x2a: 1 },
+}
+const receiveMaximum = 0x21
+const userProperty = 0x26
+
+/** How many unconfirmed publications an MQTT 5 CONNACK allows (section 3.2.2.3). */
+export function receiveMaximumOf(body: Buffer): number {
+  let at = 2
+  // Skip the length of the properties: they fill the rest.
+  while ((body[at] ?? 0) > 0x7f) at++
+  for (at++; at < body.length;) {
+    const name = body.readUInt8(at++)
+    if (name === receiveMaximum) return Math.max(1, body.readUInt16BE(at))
+    if (name === userProperty) at += 2 + body.readUInt16BE(at)
+    at += propertyBytes[name] ?? 2 + body.readUInt16BE(at)
+  }
+  return 0xffff
+}
+
 function text(of: string): Buffer {
   const bytes = Buffer.from(of)
   return Buffer.concat([twoBytes(bytes.length), bytes])

@@ -1,18 +1,20 @@
-import { createHash, randomUUID } from 'node:crypto'
+import { createHash } from 'node:crypto'
 import {
   jetstream,
-  type JetStreamClient,
+  JetStreamApiCodes,
+  JetStreamApiError,
   jetstreamManager,
   type JetStreamManager,
+  type JetStreamOptions,
   type JsMsg,
   type StreamInfo,
 } from '@nats-io/jetstream'
-import { errors, type NatsConnection } from '@nats-io/transport-node'
+import type { NatsConnection } from '@nats-io/transport-node'
 import { describeError } from '../../db/pool.ts'
-import { NotPublished, type SourceStream } from '../source.ts'
+import type { SourceStream } from '../source.ts'
 import { JumpCheck } from './jump-check.ts'
 import type { LinkHandlers } from './reconnecting-source.ts'
-import { type Reading, refuseOwn, toMessage } from './nats-subject.ts'
+import { type Reading, toMessage } from './nats-subject.ts'
 
 /** The prefetch count. While paused, these messages are buffered here, whatever their size. */
 const ahead = 250
@@ -21,44 +23,41 @@ const maxDeleted = 10_000
 /** After a silence this long, the reader has been waiting for messages and not lagging. */
 const laggingMs = 5000
 
-async function publish(client: JetStreamClient, topic: string, body: Buffer): Promise<void> {
-  refuseOwn(topic)
-  try {
-    await client.publish(topic, body, { msgID: randomUUID() })
-  } catch (error) {
-    if (error instanceof errors.InvalidSubjectError) throw new NotPublished('NATS has no such topics', false)
-    const cause = error instanceof Error ? error.cause : null
-    if (cause instanceof errors.RequestError && cause.isNoResponders())
-      throw new NotPublished('no stream of the message bus takes this topic', false)
-    throw error
-  }
-}
-
 /** Reads a JetStream stream, resuming at the last sequence number after each reconnect. */
 export class StreamReader {
   readonly #name: string
   readonly #subject: string | undefined
   readonly #retained: number
+  readonly #options: JetStreamOptions
   #stream: SourceStream | null = null
   /** The last sequence number that was read or deliberately skipped. */
   #last = 0
 
-  constructor(name: string, subject: string | undefined, retained: number) {
+  constructor(name: string, subject: string | undefined, retained: number, options: JetStreamOptions = {}) {
+    this.#options = options
     this.#name = name
     this.#subject = subject
     this.#retained = retained
   }
 
   async read(connection: NatsConnection, handlers: LinkHandlers): Promise<Reading> {
-    const manager = await jetstreamManager(connection)
-    const info = await manager.streams.info(this.#name)
+    const manager = await jetstreamManager(connection, this.#options)
+    const info = await manager.streams.info(this.#name).catch((error: unknown) => {
+      if (!(error instanceof JetStreamApiError) || error.code !== JetStreamApiCodes.StreamNotFound)
+        throw error
+      throw new Error('the message bus has no such stream')
+    })
+    if (info.config.retention === 'workqueue')
+      throw new Error(
+        'the message bus keeps this stream as a work queue, which only its workers can read: use subject= without stream=',
+      )
     const tag = createHash('sha256').update(`${this.#name}\n${info.created}`).digest('hex').slice(0, 12)
     const known = tag === this.#stream?.tag ? this.#stream : null
     const continues = known !== null && !(await this.#isLacking(manager, info))
     // An abandoned attempt must not overwrite the state of its successor.
     handlers.over.throwIfAborted()
     this.#stream = known ?? this.#beginAt(tag, info)
-    const client = jetstream(connection)
+    const client = jetstream(connection, this.#options)
     /** A generation counter, used to ignore late messages from a stopped consumer. */
     let turn = 0
     let stop = (): void => undefined
@@ -95,7 +94,6 @@ export class StreamReader {
         stop()
       },
       resume: () => void begin(true).catch((error: unknown) => handlers.lost(describeError(error))),
-      publish: (topic, body) => publish(client, topic, body),
     }
   }
 

@@ -12,7 +12,7 @@ const amqp = {
 
 const nats = {
   defaultPort: 4222,
-  parameters: ['subject', 'stream'],
+  parameters: ['subject', 'stream', 'domain'],
   load: async (): Promise<Opener> => (await import('./nats.ts')).openNats,
 }
 
@@ -23,7 +23,7 @@ const mqtt = {
 
 const redis = {
   defaultPort: 6379,
-  parameters: ['channel', 'stream'],
+  parameters: ['channel', 'stream', 'maxlen'],
   load: async (): Promise<Opener> => (await import('./redis.ts')).openRedis,
 }
 
@@ -54,7 +54,28 @@ export type SourceUrl = AnySourceUrl<keyof typeof buses>
 
 /** @throws Error whose message contains no value of the URL, neither its password nor another part */
 export function parseSourceUrl(text: string): SourceUrl {
-  return readSourceUrl(text, buses)
+  const url = readSourceUrl(text, buses)
+  const fault = faultOf(url)
+  if (fault !== null) throw new Error(fault)
+  return url
+}
+
+/** Finds parameters with which nothing would ever arrive, and for which no broker gives a useful error. */
+function faultOf({ parameters }: SourceUrl): string | null {
+  for (const name of ['filter', 'subject', 'bind'])
+    if (/[#>*+],|,[#>*+]/.test(parameters.get(name) ?? ''))
+      return `the parameter "${name}" takes one pattern, not a list`
+  const levels = parameters.get('filter')?.split('/') ?? []
+  const isMisplaced = (level: string, at: number): boolean =>
+    /[+#]/.test(level) && level !== '+' && (level !== '#' || at < levels.length - 1)
+  if (parameters.get('filter') === '' || levels.some(isMisplaced))
+    return 'the parameter "filter" takes one filter of MQTT: + is a whole level, and # is the last one'
+  const maxLength = parameters.get('maxlen')
+  if (maxLength !== undefined && !/^[1-9]\d{0,14}$/.test(maxLength))
+    return 'the parameter "maxlen" takes a number of entries, 1 or more'
+  for (const name of ['maxlen', 'domain'])
+    if (parameters.has(name) && !parameters.has('stream')) return `the parameter "${name}" goes with "stream"`
+  return null
 }
 
 /** Creates the source for a URL. The caller must start it. */

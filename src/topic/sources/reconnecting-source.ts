@@ -192,6 +192,8 @@ export class ReconnectingSource implements Source {
     let link: Link
     try {
       link = await inTime(dialled, dialMs)
+      // A link that was lost while dialing was never up.
+      signal.throwIfAborted()
     } catch (error) {
       over.abort()
       this.#isDialling = false
@@ -257,9 +259,13 @@ export class ReconnectingSource implements Source {
 
   /** No library is trusted to keep a password out of its errors. */
   #worded(reason: string): string {
-    const { password } = this.#url
-    const isSafe =
-      !password || ![password, encodeURIComponent(password)].some((secret) => reason.includes(secret))
+    // A name without a password is a token for NATS, and the password for Redis.
+    const { scheme, user } = this.#url
+    const password = this.#url.password || (/^(?:nats|tls|redis)/.test(scheme) ? user : null)
+    if (!password) return reason
+    // Our own wording quotes only names. Hiding a short password in it would garble it, and reveal the password.
+    if (reason.startsWith('the message bus ') && !reason.includes(':')) return reason
+    const isSafe = ![password, encodeURIComponent(password)].some((secret) => reason.includes(secret))
     return isSafe ? reason : 'the connection failed'
   }
 }

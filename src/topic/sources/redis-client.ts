@@ -12,6 +12,18 @@ export type RedisHandlers = Readonly<{
   ended(reason: string): void
 }>
 
+/** An error that Redis has answered with. */
+export class RedisError extends Error {}
+
+/** Whether a channel is reserved for keyspace notifications or Sentinel. */
+export const isOwn = (channel: string): boolean => /^__(?:key|sentinel__:)/.test(channel)
+
+function errorOf({ message }: Error): Error {
+  return /^(?:WRONGPASS|NOAUTH|ERR invalid password)/.test(message)
+    ? new Error('the message bus refuses the user or the password')
+    : new RedisError(message)
+}
+
 /** One authenticated connection to Redis or Valkey. */
 export class RedisClient {
   readonly #questions: { resolve: (reply: Reply) => void; reject: (error: Error) => void }[] = []
@@ -30,7 +42,7 @@ export class RedisClient {
     const parser = new RedisParser({
       returnBuffers: true,
       returnReply: (reply) => client.#take(reply as Reply, handlers),
-      returnError: (error) => client.#questions.shift()?.reject(error),
+      returnError: (error) => client.#questions.shift()?.reject(errorOf(error)),
       returnFatalError: (error) => {
         throw error
       },
@@ -51,9 +63,7 @@ export class RedisClient {
       await client.#signIn(url)
     } catch (error) {
       client.close()
-      if (!(error instanceof Error) || !/^(?:WRONGPASS|NOAUTH|ERR invalid password)/.test(error.message))
-        throw error
-      throw new Error('the message bus refuses the user or the password', { cause: error })
+      throw error
     }
     return client
   }
@@ -76,9 +86,15 @@ export class RedisClient {
     this.#destroy()
   }
 
-  async #signIn({ user, password, path }: SourceUrl): Promise<void> {
+  async #signIn({ user, password, path, parameters }: SourceUrl): Promise<void> {
     if (password !== null) await this.ask('AUTH', ...(user === null ? [] : [user]), password)
-    await this.ask('SELECT', path ?? '0')
+    // A name alone is the password, as for redis-cli. A server that wants none answers with an error, and lets us in.
+    else if (user !== null)
+      await this.ask('AUTH', user).catch((error: unknown) => {
+        if (!(error instanceof RedisError)) throw error
+      })
+    // Channels belong to no database, and a user who has only them may not select one.
+    if (parameters.has('stream') && path !== null && path !== '0') await this.ask('SELECT', path)
   }
 
   #take(reply: Reply, handlers: RedisHandlers): void {

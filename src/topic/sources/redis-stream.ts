@@ -39,6 +39,8 @@ export class StreamReader {
   }
 
   async read(client: RedisClient, handlers: LinkHandlers): Promise<Omit<Link, 'publish' | 'close'>> {
+    // The link must not count as up before this command has been allowed.
+    await client.ask('XREAD', 'COUNT', '1', 'STREAMS', this.#key, '$')
     const continues = this.#last !== null && (await this.#isThere(client, this.#last))
     const { last, end } =
       this.#last === null ? await this.#findBackfill(client) : { last: this.#last, end: this.#end }

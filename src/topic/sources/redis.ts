@@ -1,11 +1,9 @@
-import { NotPublished, type Source, type SourceOptions } from '../source.ts'
+import type { Source, SourceOptions } from '../source.ts'
 import { ReconnectingSource, type Link, type LinkHandlers } from './reconnecting-source.ts'
-import { RedisClient } from './redis-client.ts'
+import { isOwn, RedisClient, RedisError } from './redis-client.ts'
+import { RedisPublisher } from './redis-publisher.ts'
 import { StreamReader } from './redis-stream.ts'
 import type { SourceUrl } from '../../edge/bus-url.ts'
-
-/** Whether a channel is reserved for keyspace notifications or Sentinel. */
-const isOwn = (channel: string): boolean => /^__(?:key|sentinel__:)/.test(channel)
 
 /** `redis:` and `rediss:`, which Valkey speaks as well: reads channels by a pattern, or a stream. */
 export function openRedis(url: SourceUrl, options: SourceOptions): Source {
@@ -19,42 +17,29 @@ export function openRedis(url: SourceUrl, options: SourceOptions): Source {
       },
       ended: handlers.lost,
     })
-    // Publishing needs its own connection: one that is reading accepts no other commands.
-    let publishing: Promise<RedisClient> | null = null
-    const forget = (): void => void (publishing = null)
-    const publish: Link['publish'] = async (topic, body) => {
-      if (key === undefined && isOwn(topic))
-        throw new NotPublished('the message bus has such topics for itself', false)
-      publishing ??= RedisClient.open(endpoint, url, options, { message: () => undefined, ended: forget })
-      const publisher = await publishing.catch((error: unknown) => {
-        forget()
-        throw error
-      })
-      const command =
-        key === undefined ? ['PUBLISH', topic, body] : ['XADD', key, '*', 'topic', topic, 'body', body]
-      await publisher.ask(...command).catch((error: Error) => {
-        if (!error.message.startsWith('NOPERM')) throw error
-        throw new NotPublished('the message bus does not let us publish there', false)
-      })
-    }
+    const publisher = new RedisPublisher(endpoint, url, options)
     try {
       const reading = reader
         ? await reader.read(client, handlers)
         : await readChannels(client, pattern, handlers)
       return {
         ...reading,
-        publish,
+        publish: (topic, body) => publisher.publish(topic, body),
         async close() {
           client.close()
-          publishing?.then(
-            (publisher) => publisher.close(),
-            () => undefined,
-          )
+          publisher.close()
         },
       }
     } catch (error) {
       client.close()
-      throw error
+      if (!(error instanceof RedisError)) throw error
+      const moved = /^MOVED \d+ (\S+)/.exec(error.message)?.[1]
+      throw new Error(
+        moved === undefined
+          ? `the message bus does not let us read there: ${error.message}`
+          : `the message bus has the stream at ${moved}: the URL has to list every node of a cluster`,
+        { cause: error },
+      )
     }
   })
 }

@@ -182,9 +182,9 @@ export class FeedClient {
     this.#worked.add(this.state.way)
     this.#heartbeat.joined()
     if (replay === 'gap') this.#tellGap()
-    if (replay === 'overlap') {
+    if (replay === 'overlap' || replay === 'gap') {
       this.#take()
-      this.#feed.expectRepeats(wallNow())
+      this.#feed.expectRepeats()
     }
     this.#update({ phase: 'in' })
   }

@@ -1,4 +1,6 @@
+import { parseExactly } from './exact-json.ts'
 import type { Message } from './feed.ts'
+import { parametersOf, prefixMark, splitPatterns } from './filter.ts'
 
 /** The completeness of the replay after a cursor (docs/clients/topic.md). */
 export type Replay = 'live' | 'exact' | 'overlap' | 'gap'
@@ -73,12 +75,12 @@ const sourceOf = (state: string | undefined, hasGap = false): Arrival => ({
 
 const servedBy = ({ topics = [], prefixes = [] }: Served): Arrival => ({
   type: 'served',
-  patterns: [...topics, ...prefixes.map((prefix) => `${prefix}…`)],
+  patterns: [...topics, ...prefixes.map((prefix) => prefixMark + prefix)],
 })
 
 /** Parses a `plenum.v1` frame. */
 export function readFrame(text: string): Arrival[] {
-  const { type, cursor = '', topic = '', body, msg = '', id, data = {} } = JSON.parse(text) as Frame
+  const { type, cursor = '', topic = '', body, msg = '', id, data = {} } = parseExactly(text) as Frame
   switch (type) {
     case 'message':
       return [{ type, message: { cursor, topic, body, size: text.length } }]
@@ -113,7 +115,12 @@ export const connectByWebSocket: Connect = ({ page, patterns, after, token }, he
   const say = (command: object): void => socket.send(JSON.stringify(command))
   socket.addEventListener('open', () => {
     if (token !== null) say({ type: 'token', token })
-    say({ type: 'subscribe', id: subscription, topics: patterns, ...(after === null ? {} : { after }) })
+    say({
+      type: 'subscribe',
+      id: subscription,
+      ...splitPatterns(patterns),
+      ...(after === null ? {} : { after }),
+    })
   })
   socket.addEventListener('message', ({ data }) => {
     if (!isClosed) for (const arrival of readFrame(String(data))) heard(arrival)
@@ -137,7 +144,7 @@ export const connectByWebSocket: Connect = ({ page, patterns, after, token }, he
 export function readEvent(name: string, id: string, data: string): Arrival[] {
   switch (name) {
     case 'message': {
-      const { topic, body } = JSON.parse(data) as { topic: string; body: unknown }
+      const { topic, body } = parseExactly(data) as { topic: string; body: unknown }
       return [{ type: 'message', message: { cursor: id, topic, body, size: data.length } }]
     }
     case 'tick':
@@ -163,7 +170,7 @@ export const connectByEvents: Connect = ({ page, patterns, after, token }, heard
   const address = new URL('topics/events', page)
   address.hash = ''
   address.search = new URLSearchParams([
-    ...patterns.map((pattern) => ['topic', pattern]),
+    ...parametersOf(patterns),
     ...(after === null ? [] : [['after', after]]),
     ...(token === null ? [] : [['token', token]]),
   ]).toString()

@@ -6,6 +6,7 @@ import { useKept } from '../kit/kept.ts'
 import { memo } from '../kit/memo.ts'
 import type { Vault } from '../kit/vault.ts'
 import { Announcer } from './announcer.tsx'
+import { writeExactly } from './exact-json.ts'
 import { createSearch, type Row } from './feed.ts'
 import { madeAt, summaryOf } from './summary.ts'
 import { tag, texts } from './words.ts'
@@ -205,7 +206,7 @@ const RowView = memo(({ row, isOpen, isStop, onToggle, onReach, onFilter }: RowP
       {isOpen && (
         <tr class="opened">
           <td colSpan={3}>
-            <pre>{JSON.stringify(body, null, 2)}</pre>
+            <pre>{writeExactly(body, 2)}</pre>
             <button type="button" onClick={() => onFilter(topic)}>
               {texts.onlyThis}
             </button>

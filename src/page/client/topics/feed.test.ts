@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
-import { createSearch, Feed, keyOf, type Message, Meter } from './feed.ts'
+import { createSearch, Feed, type Message, Meter } from './feed.ts'
 
 const message = (cursor: string, body: unknown = cursor, size = 100): Message => ({
   cursor,
@@ -12,35 +12,37 @@ const shown = (feed: Feed): unknown[] =>
   feed.rows.map((row) => (row.type === 'gap' ? 'gap' : row.message.body))
 
 suite('the feed', () => {
-  test('a message is identified by its key on every node, or by its position in the broker’s stream', () => {
-    assert.equal(keyOf('n.k3.17.2014-f1c4.x'), '2014-f1c4.x')
-    assert.equal(keyOf('s.k3.17'), 's.k3.17')
-  })
+  const heard = (node: string, at: number, body: string): Message =>
+    message(`n.${node}.1-${at.toString(36)}.${body.padEnd(12, '_')}`, body)
 
   test('a message that another node repeats is shown once; one that was published twice is shown twice', () => {
     const feed = new Feed()
-    feed.add([message('n.a.1.old', 'old')], 0)
     feed.add(
-      [message('n.a.2.x', 'first'), message('n.a.3.same', 'beat'), message('n.a.4.same', 'beat')],
-      9000,
+      [heard('a', 0, 'old'), heard('a', 9000, 'first'), heard('a', 9000, 'beat'), heard('a', 9100, 'beat')],
+      0,
     )
-    feed.expectRepeats(9400)
-    feed.add(
-      [message('n.b.7.x', 'first'), message('n.b.8.same', 'beat'), message('n.b.9.same', 'beat')],
-      9500,
-    )
+    feed.expectRepeats()
+    feed.add([heard('b', 9200, 'first'), heard('b', 9200, 'beat'), heard('b', 9300, 'beat')], 0)
     assert.deepEqual(shown(feed), ['old', 'first', 'beat', 'beat'])
-    feed.add([message('n.b.10.same', 'beat'), message('n.b.11.old', 'old')], 9900)
+    feed.add([heard('b', 9900, 'beat'), heard('b', 9900, 'old')], 0)
     assert.deepEqual(shown(feed), ['old', 'first', 'beat', 'beat', 'beat', 'old'])
     assert.equal(feed.count, 6)
   })
 
-  test('a message published again long after a reconnect is new, even if it was not replayed then', () => {
+  test('a message like an earlier one that was not replayed is new, even right after a reconnect', () => {
     const feed = new Feed()
-    feed.add([message('n.a.1.same', 21.5)], 0)
-    feed.expectRepeats(1000)
-    feed.add([message('n.b.2.same', 21.5)], 60_000)
-    assert.deepEqual(shown(feed), [21.5, 21.5])
+    feed.add([heard('a', 0, 'open'), heard('a', 3000, 'shut')], 0)
+    feed.expectRepeats()
+    feed.add([heard('b', 3000, 'shut'), heard('b', 3500, 'open')], 0)
+    assert.deepEqual(shown(feed), ['open', 'shut', 'open'])
+  })
+
+  test("a publisher's id marks a repeat whatever the nodes' clocks say", () => {
+    const feed = new Feed()
+    feed.add([message('n.a.1-0.2014-f1c4.x', 1)], 0)
+    feed.expectRepeats()
+    feed.add([message('n.b.7-zzzz.2014-f1c4.x', 1), message('s.k3.17', 2)], 0)
+    assert.deepEqual(shown(feed), [1, 2])
   })
 
   test('a gap is shown once between messages, and never at the start', () => {

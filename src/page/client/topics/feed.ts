@@ -1,9 +1,11 @@
+import { writeExactly } from './exact-json.ts'
+
 /** A message of the bus, as the server has sent it. */
 export type Message = {
   /** The cursor for resuming after this message. */
   cursor: string
   topic: string
-  /** Any JSON. */
+  /** Any JSON, from `parseExactly`. */
   body: unknown
   /** The frame's length in characters, as an estimate of its memory use. */
   size: number
@@ -14,16 +16,19 @@ export type Row = { number: number; at: number } & ({ type: 'message'; message: 
 
 const maxRows = 500
 const maxCharacters = 16_000_000
-/** Messages from this long before a disconnect may repeat, because another node may resume 2 s early. */
-const repeatedMs = 5000
-/** Duplicates arrive first. An identical message after this time is new, such as a sensor's next reading. */
-const repeatingMs = 5000
+/** Two nodes receive the same message within this time. */
+const apartMs = 2000
+/** A name of this length may be a hash of the content, which a later message can have too. */
+const hashLength = 12
 
-/**
- * Returns a message's key, which is the same on every node (docs/clients/topic.md): the end of its cursor, or the whole cursor
- * if the broker numbers its messages.
- */
-export const keyOf = (cursor: string): string => /^n\.[^.]*\.[^.]*\.(.+)$/.exec(cursor)?.[1] ?? cursor
+/** What identifies a message on every node: its name, and when its node received it. */
+type Identity = { name: string; at: number }
+
+/** Returns null if the broker numbers its messages: those are never repeated. */
+function identityOf(cursor: string): Identity | null {
+  const [, at, name] = /^n\.[^.]*\.\d+-([\da-z]+)\.(.+)$/.exec(cursor) ?? []
+  return at === undefined || name === undefined ? null : { name, at: Number.parseInt(at, 36) }
+}
 
 /** The newest messages, each once. Times are in milliseconds since 1970. */
 export class Feed {
@@ -33,25 +38,18 @@ export class Feed {
   count = 0
   #number = 0
   #size = 0
-  /** The keys of possible duplicates, with their counts. */
-  readonly #repeats = new Map<string, number>()
-  #repeatsEnd = 0
+  /** The messages that may be repeated, each once. */
+  #repeats: Identity[] = []
 
-  /** Starts deduplicating at `at`, because messages from just before the disconnect may arrive again. */
-  expectRepeats(at: number): void {
-    this.#repeats.clear()
-    this.#repeatsEnd = at + repeatingMs
-    const since = (this.rows.at(-1)?.at ?? 0) - repeatedMs
-    for (const row of this.rows) {
-      if (row.type !== 'message' || row.at < since) continue
-      const key = keyOf(row.message.cursor)
-      this.#repeats.set(key, (this.#repeats.get(key) ?? 0) + 1)
-    }
+  /** Starts deduplicating, because messages from just before the disconnect may arrive again. */
+  expectRepeats(): void {
+    this.#repeats = this.rows.flatMap(
+      (row) => (row.type === 'message' && identityOf(row.message.cursor)) || [],
+    )
   }
 
   add(messages: readonly Message[], at: number): void {
-    if (at > this.#repeatsEnd) this.#repeats.clear()
-    const news = messages.filter(({ cursor }) => !this.#isRepeat(keyOf(cursor)))
+    const news = messages.filter(({ cursor }) => !this.#isRepeat(cursor))
     if (news.length === 0) return
     this.count += news.length
     this.#append(news.map((message) => ({ type: 'message', message, at, number: ++this.#number })))
@@ -67,14 +65,19 @@ export class Feed {
     this.rows = []
     this.count = 0
     this.#size = 0
-    this.#repeats.clear()
+    this.#repeats = []
   }
 
-  #isRepeat(key: string): boolean {
-    const expected = this.#repeats.get(key) ?? 0
-    if (expected > 1) this.#repeats.set(key, expected - 1)
-    else this.#repeats.delete(key)
-    return expected > 0
+  #isRepeat(cursor: string): boolean {
+    const identity = this.#repeats.length > 0 ? identityOf(cursor) : null
+    if (!identity) return false
+    const distance = ({ at }: Identity): number => Math.abs(at - identity.at)
+    const [twin] = this.#repeats
+      .filter(({ name }) => name === identity.name)
+      .sort((one, other) => distance(one) - distance(other))
+    if (!twin || (twin.name.length === hashLength && distance(twin) >= apartMs)) return false
+    this.#repeats.splice(this.#repeats.indexOf(twin), 1)
+    return true
   }
 
   #append(rows: readonly Row[]): void {
@@ -95,7 +98,7 @@ export function createSearch(): (rows: readonly Row[], wanted: string) => readon
   const textOf = (message: Message): string => {
     const known = texts.get(message)
     if (known !== undefined) return known
-    const text = `${message.topic}\n${JSON.stringify(message.body)}`.toLowerCase()
+    const text = `${message.topic}\n${writeExactly(message.body)}`.toLowerCase()
     texts.set(message, text)
     return text
   }

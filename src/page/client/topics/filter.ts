@@ -12,15 +12,33 @@ export const patternsOf = (text: string): string[] =>
 export const askedOf = (patterns: readonly string[]): readonly string[] =>
   patterns.length > 0 ? patterns : [everything]
 
+/** A prefix is written as in tokens and flags. */
+export const prefixMark = 'prefix:'
+
+/** Separates the prefixes from the other patterns. */
+export const splitPatterns = (patterns: readonly string[]): { topics: string[]; prefixes: string[] } => ({
+  topics: patterns.filter((pattern) => !pattern.startsWith(prefixMark)),
+  prefixes: patterns
+    .filter((pattern) => pattern.startsWith(prefixMark))
+    .map((text) => text.slice(prefixMark.length)),
+})
+
+/** The patterns as the parameters of an address. */
+export const parametersOf = (patterns: readonly string[]): string[][] =>
+  patterns.map((text) =>
+    text.startsWith(prefixMark) ? ['prefix', text.slice(prefixMark.length)] : ['topic', text],
+  )
+
 /** `hash` may include its leading #. */
 export function readFragment(hash: string): Fragment {
   const said = new URLSearchParams(hash.replace(/^#/, ''))
-  return { patterns: patternsOf(said.getAll('topic').join(' ')), token: said.get('token') }
+  const prefixes = said.getAll('prefix').map((prefix) => prefixMark + prefix)
+  return { patterns: patternsOf([...said.getAll('topic'), ...prefixes].join(' ')), token: said.get('token') }
 }
 
 /** Returns a shareable fragment without the token, or '' if there is no filter. */
 export function writeFragment(patterns: readonly string[]): string {
-  const said = new URLSearchParams(patterns.map((pattern) => ['topic', pattern]))
+  const said = new URLSearchParams(parametersOf(patterns))
   return patterns.length > 0 ? `#${said.toString()}` : ''
 }
 

@@ -1,3 +1,5 @@
+import { digitsOf } from './exact-json.ts'
+
 const maxLength = 300
 
 /** The envelope of Fedora's messages. `msg` is the payload, and `timestamp` is in Unix seconds. */
@@ -11,7 +13,8 @@ export function summaryOf(body: unknown): string {
   let text = ''
   const isFull = (): boolean => text.length > maxLength
   const write = (value: unknown, isWhole: boolean): void => {
-    if (typeof value === 'string') text += value.slice(0, maxLength + 1).replaceAll(/\s+/g, ' ')
+    if (typeof value === 'string')
+      text += (digitsOf(value) ?? value).slice(0, maxLength + 1).replaceAll(/\s+/g, ' ')
     else if (typeof value !== 'object' || value === null) text += String(value)
     else {
       const isList = Array.isArray(value)
@@ -34,6 +37,6 @@ export function summaryOf(body: unknown): string {
 
 /** Returns a message's own timestamp in Unix milliseconds, if it has one. */
 export function madeAt(body: unknown): number | null {
-  const seconds = isEnvelope(body) ? body.timestamp : null
-  return typeof seconds === 'number' && Math.abs(seconds) < 1e11 ? seconds * 1000 : null
+  const seconds = Number(digitsOf(isEnvelope(body) ? body.timestamp : null) ?? Number.NaN)
+  return Math.abs(seconds) < 1e11 ? seconds * 1000 : null
 }

@@ -12,6 +12,9 @@ const refusals = {
   'Invalid pattern …: # is for its end': '…: # goes at the end only.',
   'Invalid pattern …: > is for its end': '…: > goes at the end only.',
   'Invalid pattern …: * is a whole word; a beginning goes into prefixes': '…: * stands for a whole word.',
+  'Invalid prefix …: it is plain text, without *': '…: a prefix is plain text, without *.',
+  "Invalid pattern …: MQTT's wildcards do not work here; a beginning goes into prefixes":
+    '…: the wildcards of MQTT do not work here. Write how the topics begin, as in prefix:home/',
   'Invalid pattern …: it has more than # bytes': '…: this pattern is too long.',
   'Invalid pattern …: it has more than # words': '…: this pattern has too many words, at most #.',
   'You may not read …': 'You may not read …',
@@ -101,6 +104,9 @@ const de: Texts = {
     'Invalid pattern …: # is for its end': '…: # steht nur am Ende.',
     'Invalid pattern …: > is for its end': '…: > steht nur am Ende.',
     'Invalid pattern …: * is a whole word; a beginning goes into prefixes': '…: * steht für ein ganzes Wort.',
+    'Invalid prefix …: it is plain text, without *': '…: Ein Anfang ist reiner Text, ohne *.',
+    "Invalid pattern …: MQTT's wildcards do not work here; a beginning goes into prefixes":
+      '…: Die Platzhalter von MQTT gelten hier nicht. Schreiben Sie den Anfang der Themen, etwa prefix:home/',
     'Invalid pattern …: it has more than # bytes': '…: Dieses Muster ist zu lang.',
     'Invalid pattern …: it has more than # words': '…: Dieses Muster hat zu viele Wörter, höchstens #.',
     'You may not read …': 'Sie dürfen das nicht lesen: …',
@@ -155,6 +161,9 @@ const fr: Texts = {
     'Invalid pattern …: # is for its end': '… : # ne va qu’à la fin.',
     'Invalid pattern …: > is for its end': '… : > ne va qu’à la fin.',
     'Invalid pattern …: * is a whole word; a beginning goes into prefixes': '… : * remplace un mot entier.',
+    'Invalid prefix …: it is plain text, without *': '… : un préfixe est du texte simple, sans *.',
+    "Invalid pattern …: MQTT's wildcards do not work here; a beginning goes into prefixes":
+      '… : les jokers de MQTT ne fonctionnent pas ici. Écrivez le début des sujets, par exemple prefix:home/',
     'Invalid pattern …: it has more than # bytes': '… : ce motif est trop long.',
     'Invalid pattern …: it has more than # words': '… : ce motif a trop de mots, # au plus.',
     'You may not read …': 'Vous ne pouvez pas lire …',
@@ -210,6 +219,9 @@ const sv: Texts = {
     'Invalid pattern …: # is for its end': '…: # står bara i slutet.',
     'Invalid pattern …: > is for its end': '…: > står bara i slutet.',
     'Invalid pattern …: * is a whole word; a beginning goes into prefixes': '…: * står för ett helt ord.',
+    'Invalid prefix …: it is plain text, without *': '…: ett prefix är vanlig text, utan *.',
+    "Invalid pattern …: MQTT's wildcards do not work here; a beginning goes into prefixes":
+      '…: jokertecknen i MQTT fungerar inte här. Skriv hur ämnena börjar, till exempel prefix:home/',
     'Invalid pattern …: it has more than # bytes': '…: mönstret är för långt.',
     'Invalid pattern …: it has more than # words': '…: mönstret har för många ord, högst #.',
     'You may not read …': 'Du får inte läsa …',

@@ -170,6 +170,10 @@ suite('topics behind haproxy', { skip }, async () => {
         const answer = await ask(haproxy, '/topics/events')
         return answer.statusCode === 200 && (await text(answer)) === 'retry: 300\n\n'
       })
+      const origin = 'https://www.example.org'
+      const { headers } = (await ask(haproxy, '/topics/events', { headers: { origin } })).resume()
+      assert.equal(headers['access-control-allow-origin'], origin)
+      assert.equal(headers['access-control-allow-credentials'], 'true')
       assert.equal((await ask(haproxy, '/topics')).statusCode, 503)
       const again = await startNode(t, node.listen)
       const publisher = await new TopicReader(again.socketUrl('/'), ['none']).joined()
@@ -187,7 +191,7 @@ suite('topics behind haproxy', { skip }, async () => {
 async function ask(
   { port, certificate }: Pick<Haproxy, 'port' | 'certificate'>,
   path: string,
-  options: { localAddress?: string } = {},
+  options: { localAddress?: string; headers?: Record<string, string> } = {},
 ): Promise<IncomingMessage> {
   const request = get({
     ...{ host: '127.0.0.1', servername: 'localhost', port, path, ca: certificate, agent: false },

@@ -6,8 +6,8 @@ import { hasProgram, type SecureBroker, startSecureBroker } from './broker.ts'
 
 export const hasMosquitto = hasProgram('mosquitto') && hasProgram('mosquitto_passwd')
 
-/** Mosquitto with a user `plenum` whose password is `secret word`. */
-export function startMosquitto(): Promise<SecureBroker> {
+/** Mosquitto with a user `plenum` whose password is `secret word`. `acl` restricts its topics. */
+export function startMosquitto({ settings = [] as string[], acl = '' } = {}): Promise<SecureBroker> {
   return startSecureBroker('mosquitto', async ({ folder, port, tlsPort, cert, key }) => {
     const [file, passwords] = [join(folder, 'mosquitto.conf'), join(folder, 'passwords')]
     execFileSync('mosquitto_passwd', ['-b', '-c', passwords, 'plenum', 'secret word'], { stdio: 'pipe' })
@@ -19,7 +19,10 @@ export function startMosquitto(): Promise<SecureBroker> {
       'allow_anonymous false',
       `password_file ${passwords}`,
       `user ${userInfo().username}`,
+      ...settings,
+      ...(acl === '' ? [] : [`acl_file ${join(folder, 'acl')}`]),
     ]
+    await writeFile(join(folder, 'acl'), `user plenum\n${acl}\n`)
     await writeFile(file, lines.join('\n'))
     return { args: ['-c', file] }
   })

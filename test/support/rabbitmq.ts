@@ -105,10 +105,19 @@ const definitions = {
     { name: 'plenum', password_hash: hashOf('secret word'), tags: [] },
     { name: 'fedora', password_hash: '', tags: [] },
   ],
-  vhosts: [{ name: '/' }, { name: '/public' }],
+  vhosts: [{ name: '/' }, { name: '/public' }, { name: '/public_pubsub' }],
   permissions: ['plenum', 'fedora'].flatMap((user) =>
-    ['/', '/public'].map((vhost) => ({ user, vhost, configure: '.*', write: '.*', read: '.*' })),
+    ['/', '/public', '/public_pubsub'].map((vhost) => ({
+      user,
+      vhost,
+      configure: '.*',
+      write: '.*',
+      read: '.*',
+    })),
   ),
+  topic_permissions: [
+    { user: 'plenum', vhost: '/public', exchange: 'amq.topic', write: '^(?!denied)', read: '.*' },
+  ],
   queues: [
     { name: 'log', vhost: '/', durable: true, auto_delete: false, arguments: { 'x-queue-type': 'stream' } },
   ],

@@ -3,7 +3,7 @@ import { hasProgram, type SecureBroker, startSecureBroker } from './broker.ts'
 export const hasRedis = hasProgram('redis-server')
 
 /** Redis with the password `secret word`. Every acknowledged write is on disk. */
-export function startRedis(): Promise<SecureBroker> {
+export function startRedis(more: Record<string, string> = {}): Promise<SecureBroker> {
   return startSecureBroker('redis-server', async ({ folder, port, tlsPort, cert, key }) => {
     const settings = {
       bind: '127.0.0.1',
@@ -17,6 +17,7 @@ export function startRedis(): Promise<SecureBroker> {
       appendonly: 'yes',
       appendfsync: 'always',
       save: '',
+      ...more,
     }
     return { args: Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]) }
   })

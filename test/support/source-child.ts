@@ -26,14 +26,13 @@ async function grant(request: SourceRequest): Promise<void> {
       const answers = request.messages.map(async ([topic, body]) =>
         source?.publish?.(topic, Buffer.from(body)),
       )
-      const [failed] = (await Promise.allSettled(answers)).filter((answer) => answer.status === 'rejected')
-      const error: unknown = failed?.reason
-      if (error !== undefined && !(error instanceof NotPublished)) throw error
-      return say({
-        source: n,
-        type: 'published',
-        error: error ? { text: error.message, again: error.again } : null,
+      const errors = (await Promise.allSettled(answers)).map((answer) => {
+        if (answer.status === 'fulfilled') return null
+        const error: unknown = answer.reason
+        if (!(error instanceof NotPublished)) throw error
+        return { text: error.message, again: error.again }
       })
+      return say({ source: n, type: 'published', errors })
     }
     case 'stop':
       await source?.stop()

@@ -84,13 +84,21 @@ async function begins(source: RemoteSource): Promise<void> {
 export const hears = (source: RemoteSource, topic: string, last: string): Promise<void> =>
   until(`"${last.slice(0, 50)}" is heard on ${topic}`, () => source.bodies(topic).includes(last), 20_000)
 
+/** Returns why a source cannot read. It must never have counted as up. */
+export async function refusalOf(source: RemoteSource): Promise<string> {
+  await until('it is down', () => source.of('down').length > 0, 20_000)
+  await source.stop()
+  assert.deepEqual(source.of('up'), [])
+  return source.of('down')[0]?.reason ?? ''
+}
+
 /** Options for sources that should detect a dead broker quickly, scaled for a busy machine. */
 const impatient = () => ({ pingMs: scaledTimeout(350) })
 
 const numbers = (length: number): string[] => Array.from({ length }, (_, n) => String(n))
 
 /** Returns a source's connection events and its messages on one topic, in order. */
-const story = ({ told }: RemoteSource, topic: string): string[] =>
+export const story = ({ told }: RemoteSource, topic: string): string[] =>
   told.flatMap((one) => {
     if (one.type === 'message') return one.topic === topic ? [one.body] : []
     return ['up', 'down', 'gap'].includes(one.type) ? [one.type] : []

@@ -30,7 +30,7 @@ export type Told = { source: number } & (
   | { type: 'down'; reason: string; connections: Connections }
   | { type: 'trouble'; endpoint: string; reason: string }
   | { type: 'gap' | 'caughtUp' | 'stopped' }
-  | { type: 'published'; error: { text: string; again: boolean } | null }
+  | { type: 'published'; errors: ({ text: string; again: boolean } | null)[] }
 )
 
 /** A source of `src/topic/sources/` in another process. */
@@ -56,10 +56,17 @@ export class RemoteSource {
   async publish(
     ...messages: [topic: string, body: string][]
   ): Promise<{ text: string; again: boolean } | null> {
+    return (await this.publishEach(...messages)).find((error) => error !== null) ?? null
+  }
+
+  /** Publishes the messages at the same time, and resolves to the error of each, or null. */
+  async publishEach(
+    ...messages: [topic: string, body: string][]
+  ): Promise<({ text: string; again: boolean } | null)[]> {
     const before = this.of('published').length
     this.#request({ source: this.#n, type: 'publish', messages })
     await until('it is published', () => this.of('published').length > before, 20_000)
-    return this.of('published').at(before)?.error ?? null
+    return this.of('published').at(before)?.errors ?? []
   }
 
   async stop(): Promise<void> {

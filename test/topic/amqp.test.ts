@@ -6,7 +6,10 @@ import { test, type TestContext } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { connect } from 'amqplib'
 import { hasRabbit, startRabbit } from '../support/rabbitmq.ts'
-import { type ShortStream, sourceContract } from '../support/source-contract.ts'
+import { startPlenum } from '../support/server.ts'
+import { hears, type ShortStream, sourceContract, story } from '../support/source-contract.ts'
+import { TopicClient } from '../support/topic-client.ts'
+import { printed, runPrinted } from '../support/topic-examples.ts'
 import { until } from '../support/until.ts'
 
 const url = (port: number, password = 'secret word'): string =>
@@ -92,7 +95,7 @@ sourceContract(
   'AMQP',
   {
     skip: !hasRabbit && 'no RabbitMQ here',
-    start: startRabbit,
+    start: () => startRabbit({ settings: 'max_message_size = 20000' }),
     kinds: [
       {
         name: 'a queue',
@@ -116,7 +119,7 @@ sourceContract(
       const { ca, cert, key } = broker.certificates
       const own = { certificate: read(cert), key: read(key) }
       const address = `amqps://fedora:@localhost:${broker.tlsPort}/%2Fpublic?queue=uuid`
-      const source = await place().open(address, { ca: read(ca), ...own })
+      const source = await place().open(`${address}&bind=org.a`, { ca: read(ca), ...own })
       const connection = await connect(`${url(broker.port)}/%2Fpublic`)
       const channel = await connection.createConfirmChannel()
       const headers = { fedora_messaging_schema: 'base.message', 'sent-at': '2026-01-02T03:04:05+00:00' }
@@ -139,6 +142,57 @@ sourceContract(
       await until('it is refused', () => doubtful.of('down').length > 0, 20_000)
       assert.match(doubtful.of('down')[0]?.reason ?? '', /self.signed/i)
       await doubtful.stop()
+    })
+
+    test("the manual's command for Fedora's broker delivers messages in fedmsg's envelope", async (t) => {
+      const { tlsPort, port, certificates } = place().broker
+      const { door } = await runPrinted(t, printed.fedora, {
+        'rabbitmq.fedoraproject.org': `localhost:${tlsPort}`,
+        '/etc/fedora-messaging/cacert.pem': certificates.ca,
+        '/etc/fedora-messaging/fedora-cert.pem': certificates.cert,
+        '/etc/fedora-messaging/fedora-key.pem': certificates.key,
+      })
+      const client = await TopicClient.old(door, '*')
+      const connection = await connect(`${url(port)}/%2Fpublic_pubsub`)
+      t.after(() => connection.close())
+      const headers = { fedora_messaging_schema: 'base.message' }
+      const channel = await connection.createChannel()
+      channel.publish('amq.topic', 'org.a', Buffer.from('{"x":1}'), { headers })
+      await until('it is heard', () => client.bodies.length > 0)
+      assert.deepEqual(client.bodies[0].msg, { x: 1 })
+    })
+
+    test('a publication that the broker refuses is refused for good, and harms no other', async () => {
+      const source = await place().open(`${url(place().broker.port)}/%2Fpublic?bind=mixed`)
+      const errors = await source.publishEach(
+        ['mixed', '1'],
+        ['denied', '1'],
+        ['mixed', '2'],
+        ['mixed', 'x'.repeat(30_000)],
+        ['mixed', '3'],
+      )
+      assert.deepEqual(errors, [
+        null,
+        { text: 'the message bus does not let us publish there', again: false },
+        null,
+        { text: 'the message is too large for the message bus', again: false },
+        null,
+      ])
+      await hears(source, 'mixed', '3')
+      assert.deepEqual(story(source, 'mixed'), ['up', '1', '2', '3'])
+    })
+
+    test('/readyz says that a deleted stream is missing', async (t) => {
+      const { port } = place().broker
+      const connection = await connect(url(port))
+      t.after(() => connection.close())
+      const channel = await connection.createChannel()
+      await channel.assertQueue('doomed', { durable: true, arguments: { 'x-queue-type': 'stream' } })
+      const plenum = await startPlenum({ database: 'none', flags: ['-topic', `${url(port)}?stream=doomed`] })
+      t.after(() => plenum.kill())
+      await channel.deleteQueue('doomed')
+      const reason = "the message bus has no queue 'doomed'"
+      await until(reason, async () => (await plenum.get('/readyz')).body.includes(reason), 20_000)
     })
 
     test('a stream that is deleted and recreated is read as a new stream', async (t) => {
@@ -199,8 +253,8 @@ sourceContract(
       const { sources, broker } = place()
       const wrong = {
         '/none': 'the message bus has no such virtual host, or not for us',
-        '?exchange=none': "NOT_FOUND - no exchange 'none' in vhost '/'",
-        '?stream=none': "NOT_FOUND - no queue 'none' in vhost '/'",
+        '?exchange=none': "the message bus has no exchange 'none' in vhost '/'",
+        '?stream=none': "the message bus has no queue 'none' in vhost '/'",
       }
       for (const [rest, reason] of Object.entries(wrong)) {
         const source = sources.open(url(broker.port) + rest)

@@ -107,3 +107,26 @@ test("another site's page can ask whether it may read", async () => {
   assert.equal(answer.headers.get('access-control-allow-origin'), site)
   assert.match(answer.headers.get('access-control-allow-headers') ?? '', /last-event-id/)
 })
+
+test('a page of a listed origin may send its cookies', async () => {
+  for (const method of ['OPTIONS', 'HEAD']) {
+    const { headers } = await fetch(plenum.url('/topics/events?topic=a'), {
+      method,
+      headers: { origin: site },
+    })
+    assert.equal(headers.get('access-control-allow-credentials'), 'true')
+  }
+})
+
+test('a published body reaches the readers as it was written', async () => {
+  const reader = read('topic=exact')
+  await reader.tells('replay')
+  const body = '{"id": 9007199254740993,"e":1e400,"price":1.10}'
+  const current = await TopicClient.v1(plenum)
+  publisher.ws.send(`{"body":${body},"topic":"exact"}`)
+  current.ws.send(`{"type":"publish","topic":"exact","body":${body}}`)
+  await until('both have come', () => reader.bodies.length === 2)
+  for (const { event, data } of reader.events)
+    if (event === '') assert.equal(data, `{"topic":"exact","body":${body}}`)
+  reader.close()
+})

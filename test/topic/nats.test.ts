@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { jetstreamManager } from '@nats-io/jetstream'
+import { jetstream, jetstreamManager } from '@nats-io/jetstream'
 import { connect } from '@nats-io/transport-node'
 import { dialNats } from '../../src/edge/nats.ts'
 import { StreamReader } from '../../src/topic/sources/nats-stream.ts'
-import { hasNats, startNats } from '../support/nats-server.ts'
-import { sourceContract } from '../support/source-contract.ts'
+import { hasNats, startNats, startNatsWith } from '../support/nats-server.ts'
+import { hears, refusalOf, sourceContract, story } from '../support/source-contract.ts'
+import { startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
 const url = (port: number, password = 'secret word', user = 'plenum'): string =>
@@ -65,6 +66,104 @@ sourceContract(
       })
     })
 
+    /** Starts a server of its own, with a stream of all of `news.>`. Returns a function that makes URLs. */
+    async function serverWith(t, settings, login, stream = {}) {
+      const broker = await startNatsWith(`jetstream { store_dir: "FOLDER", domain: hub }\n${settings}`)
+      t.after(() => broker.stop())
+      const connection = await connect({ port: broker.port, ...login })
+      await (
+        await jetstreamManager(connection)
+      ).streams.add({ name: 'news', subjects: ['news.>'], ...stream })
+      await connection.close()
+      return (who, query = '') => `nats://${who}127.0.0.1:${broker.port}?${query}`
+    }
+
+    const users = (permissions) =>
+      `authorization { users = [{ user: admin }, { user: limited, password: news, permissions: ${permissions} }] }`
+
+    test('each of several publications to a denied subject is refused, and no other', async (t) => {
+      const at = await serverWith(t, users('{ publish: { deny: "news.denied.>" } }'), { user: 'admin' })
+      const refusal = { text: 'the message bus does not let us publish there', again: false }
+      for (const query of ['subject=news.a', 'stream=news']) {
+        const source = await place().open(at('limited:news@', query))
+        const denied = ['a', 'a', 'a', '"q"\\\u200b'].map((word) => [`news.denied.${word}`, '1'])
+        const errors = await source.publishEach(['news.a', '1'], ...denied, ['news.a', '2'])
+        assert.deepEqual(errors, [null, ...denied.map(() => refusal), null], query)
+        await hears(source, 'news.a', '2')
+        assert.deepEqual(story(source, 'news.a'), ['up', '1', '2'])
+        await source.stop()
+      }
+    })
+
+    test('what the server cannot take is refused, and does not cut off the readers', async (t) => {
+      const at = await serverWith(t, 'max_payload: 5000\nmax_control_line: 400', {}, { max_msg_size: 1000 })
+      const tooLarge = { text: 'the message is too large for the message bus', again: false }
+      const [plain, stream] = [
+        await place().open(at('', 'subject=news.a')),
+        await place().open(at('', 'stream=news')),
+      ]
+      assert.deepEqual(await plain.publish(['news.a', 'x'.repeat(6000)]), tooLarge)
+      assert.deepEqual(await stream.publish(['news.b', 'x'.repeat(2000)]), tooLarge)
+      assert.deepEqual(await plain.publish(['news..a', '1']), {
+        text: 'NATS has no such topics',
+        again: false,
+      })
+      assert.doesNotMatch((await plain.publish([`news.${'x'.repeat(500)}`, '1'])).text, /no answer within/)
+      assert.equal(await plain.publish(['news.a', 'after']), null)
+      await hears(plain, 'news.a', 'after')
+      assert.deepEqual(story(plain, 'news.a'), ['up', 'after'])
+      await Promise.all([plain.stop(), stream.stop()])
+    })
+
+    test('a source that may not read is down, with the refusal as its reason', async (t) => {
+      const permissions = '{ subscribe: ["news.>", "_INBOX.>"], publish: { deny: "$JS.API.CONSUMER.MSG.>" } }'
+      const at = await serverWith(t, users(permissions), { user: 'admin' })
+      const reason = 'the message bus does not let us subscribe to ">"'
+      assert.equal(await refusalOf(place().sources.open(at('limited:news@'))), reason)
+      assert.match(
+        await refusalOf(place().sources.open(at('limited:news@', 'stream=news'))),
+        /^the message bus does not let us publish to "\$JS.API.CONSUMER.MSG.NEXT/,
+      )
+      const plenum = await startPlenum({
+        database: 'none',
+        flags: ['-topic', at('limited:news@')],
+        ready: false,
+      })
+      t.after(() => plenum.kill())
+      await plenum.logged((line) => line.event === 'topicSourceDown' && line.reason === reason, 20_000)
+      const readiness = () => plenum.get('/readyz').catch(() => ({ body: '' }))
+      await until('/readyz gives the reason', async () => (await readiness()).body.includes(reason))
+      assert.equal((await plenum.get('/topics/health')).status, 503)
+      // A user without a password is not mistaken for a token.
+      await (await place().open(at('admin@'))).stop()
+    })
+
+    test('a token in the URL signs in', async (t) => {
+      const at = await serverWith(t, 'authorization { token: "s3cret" }', { token: 's3cret' })
+      for (const who of ['s3cret@', ':s3cret@', 's3cret:@']) {
+        const source = await place().open(at(who))
+        assert.equal(await source.publish(['news.a', '1']), null)
+        await source.stop()
+      }
+      assert.equal(
+        await refusalOf(place().sources.open(at('wrong@'))),
+        'the message bus refuses the token or the user',
+      )
+    })
+
+    test('a stream is read in its domain; a work queue or a missing stream is refused with the reason', async (t) => {
+      const at = await serverWith(t, '', {})
+      const source = await place().open(at('', 'stream=news&domain=hub'))
+      assert.equal(await source.publish(['news.a', '1']), null)
+      await hears(source, 'news.a', '1')
+      await source.stop()
+      const { sources } = place()
+      assert.notEqual(await refusalOf(sources.open(at('', 'stream=news&domain=other'))), '')
+      assert.equal(await refusalOf(sources.open(at('', 'stream=none'))), 'the message bus has no such stream')
+      const queue = await serverWith(t, '', {}, { retention: 'workqueue' })
+      assert.match(await refusalOf(sources.open(queue('', 'stream=news'))), /as a work queue/)
+    })
+
     test('messages that a filter skips are not reported as a gap', async () => {
       const { broker } = place()
       const source = await place().open(`${url(broker.port)}?stream=log&subject=plenum.odd`)
@@ -119,10 +218,11 @@ sourceContract(
         over: new AbortController().signal,
       }
       const reader = new StreamReader('log', 'plenum.late', 0)
-      const { publish } = await reader.read(await dial(), handlers)
+      const active = await dial()
+      await reader.read(active, handlers)
       const over = AbortSignal.abort(new Error('too late'))
       await assert.rejects(reader.read(await dial(), { ...handlers, over }), /too late/)
-      await publish('plenum.late', Buffer.from('1'))
+      await jetstream(active).publish('plenum.late', Buffer.from('1'))
       await until('it is heard', () => heard.length > 0)
     })
   },

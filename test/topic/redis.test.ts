@@ -1,18 +1,19 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { freePort } from '../../demo/port.ts'
 import { readSourceUrl } from '../../src/edge/bus-url.ts'
 import { RedisClient } from '../../src/topic/sources/redis-client.ts'
 import { hasRedis, startRedis } from '../support/redis-server.ts'
 import { startPlenum } from '../support/server.ts'
-import { plainOptions, playTls, sourceContract } from '../support/source-contract.ts'
+import { hears, plainOptions, playTls, refusalOf, sourceContract } from '../support/source-contract.ts'
 import { TopicClient } from '../support/topic-client.ts'
 import { until } from '../support/until.ts'
 
 const url = (port: number, rest: string, password = 'secret word'): string =>
   `redis://:${encodeURIComponent(password)}@127.0.0.1:${port}?${rest}`
 
-/** Runs Redis commands in order. */
-async function order(port: number, commands: readonly string[][]): Promise<void> {
+/** Runs Redis commands in order, and returns the replies. */
+async function order(port: number, commands: readonly string[][]) {
   const form = { defaultPort: 6379, parameters: ['stream'] }
   const client = await RedisClient.open(
     { host: '127.0.0.1', port },
@@ -20,8 +21,9 @@ async function order(port: number, commands: readonly string[][]): Promise<void>
     plainOptions,
     { message: () => undefined, ended: () => undefined },
   )
-  await Promise.all(commands.map((command) => client.ask(...command)))
+  const replies = await Promise.all(commands.map((command) => client.ask(...command)))
   client.close()
+  return replies
 }
 
 sourceContract(
@@ -92,6 +94,90 @@ sourceContract(
         else assert.ok(places.length > 100 && places.length < 200, `${places.length}`)
         for (const [n, place] of places.entries()) assert.ok(n === 0 || place > (places[n - 1] ?? 0))
       }
+    })
+
+    test('a user needs only the rights that are used, and a name alone is the password', async () => {
+      const { port } = place().broker
+      await order(port, [['ACL', 'SETUSER', 'channels', 'on', '>pw', '&*', '+@pubsub', '+ping']])
+      for (const who of ['channels:pw', 'secret%20word']) {
+        const source = await place().open(`redis://${who}@127.0.0.1:${port}/0?channel=rights`)
+        assert.equal(await source.publish(['rights', who]), null)
+        await hears(source, 'rights', who)
+      }
+      for (const who of ['', 'wrong@'])
+        assert.equal(
+          await refusalOf(place().sources.open(`redis://${who}127.0.0.1:${port}`)),
+          'the message bus refuses the user or the password',
+        )
+    })
+
+    test('a source that may not read its stream is down, with the refusal as its reason', async () => {
+      const { port } = place().broker
+      await order(port, [['ACL', 'SETUSER', 'partial', 'on', '>pw', '~*', '+@all', '-xread']])
+      const source = place().sources.open(`redis://partial:pw@127.0.0.1:${port}?stream=log`)
+      assert.match(await refusalOf(source), /^the message bus does not let us read there: NOPERM .*xread/)
+    })
+
+    test('after a failover, publications go to the new primary, or are refused if the URL lacks it', async (t) => {
+      const settings = { masterauth: 'secret word', 'repl-diskless-sync-delay': '0' }
+      const [old, next] = await Promise.all([startRedis(settings), startRedis(settings)])
+      t.after(() => Promise.all([old.stop(), next.stop()]))
+      const says = (broker, text) =>
+        until(
+          text,
+          async () => String(await order(broker.port, [['INFO', 'replication']])).includes(text),
+          20_000,
+        )
+      await order(next.port, [['REPLICAOF', '127.0.0.1', String(old.port)]])
+      await says(old, 'state=online')
+      const both = await place().open(url(old.port, 'channel=a').replace('?', `,127.0.0.1:${next.port}?`))
+      const [one, there] = [
+        await place().open(url(old.port, 'channel=a')),
+        await place().open(url(next.port, 'channel=a')),
+      ]
+      for (const source of [both, one]) assert.equal(await source.publish(['a', 'before']), null)
+      await order(old.port, [['FAILOVER']])
+      await says(old, 'master_link_status:up')
+      assert.equal(await both.publish(['a', '1'], ['a', '2'], ['a', '3']), null)
+      assert.deepEqual(await one.publish(['a', 'lost']), {
+        text: 'the message bus has no primary at the addresses in its URL',
+        again: true,
+      })
+      for (const source of [there, both]) {
+        await hears(source, 'a', '3')
+        assert.deepEqual(source.bodies(), ['before', 'before', '1', '2', '3'])
+      }
+      await Promise.all([both, one, there].map((source) => source.stop()))
+    })
+
+    test('a stream on another node of a cluster is found if the URL lists that node, and else the reason says so', async (t) => {
+      const start = async () => {
+        const gossip = String(await freePort())
+        return { gossip, ...(await startRedis({ 'cluster-enabled': 'yes', 'cluster-port': gossip })) }
+      }
+      const [empty, full] = await Promise.all([start(), start()])
+      t.after(() => Promise.all([empty.stop(), full.stop()]))
+      await order(full.port, [['CLUSTER', 'ADDSLOTSRANGE', '0', '16383']])
+      await order(empty.port, [['CLUSTER', 'MEET', '127.0.0.1', String(full.port), full.gossip]])
+      for (const { port } of [empty, full])
+        await until(
+          'the cluster stands',
+          async () => /state:ok/.test(await order(port, [['CLUSTER', 'INFO']])),
+          20_000,
+        )
+      const address = url(empty.port, 'stream=far')
+      assert.match(await refusalOf(place().sources.open(address)), /the URL has to list every node/)
+      const source = await place().open(address.replace('?', `,127.0.0.1:${full.port}?`))
+      assert.equal(await source.publish(['a', '1']), null)
+      await hears(source, 'a', '1')
+      await source.stop()
+    })
+
+    test('with maxlen, publishing trims the stream', async () => {
+      const { port } = place().broker
+      const source = await place().open(url(port, 'stream=trimmed&maxlen=100'))
+      assert.equal(await source.publish(...Array.from({ length: 300 }, () => ['a', '1'])), null)
+      assert.deepEqual(await order(port, [['XLEN', 'trimmed']]), [100])
     })
 
     test('rediss connects over TLS to a trusted broker', () =>

@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { type AddressInfo, createServer, type Server } from 'node:net'
+import { type AddressInfo, connect, createServer, type Server } from 'node:net'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, suite, test } from 'node:test'
-import { setTimeout as wait } from 'node:timers/promises'
 import { freePort } from '../../demo/port.ts'
 import type { SourceOptions } from '../../src/topic/source.ts'
 import { openSource, parseSourceUrl } from '../../src/topic/sources/open.ts'
@@ -174,12 +173,21 @@ suite('a ZeroMQ subscriber', { skip: hasZmq ? false : 'python3-zmq is not instal
   })
 
   test('a publisher that disconnects silent subscribers keeps this one', async () => {
-    const limit = scaledTimeout(200)
+    const limit = scaledTimeout(5000)
     const port = await publisher('pings', { HEARTBEAT_IVL: 40, HEARTBEAT_TIMEOUT: limit })
-    const { told, hears, isUp } = await subscribe(`127.0.0.1:${port}`)
+    let sent = ''
+    const tap = createServer((near) => {
+      const far = connect(port, '127.0.0.1')
+      for (const side of [near, far]) side.on('error', () => {})
+      near.on('data', (bytes) => (sent += bytes.toString('latin1')))
+      near.pipe(far).pipe(near)
+    }).listen(0, '127.0.0.1')
+    ends.push(() => tap.close())
+    await once(tap, 'listening')
+    const { told, hears, isUp } = await subscribe(`127.0.0.1:${tap.address().port}`)
     await isUp()
     await peer.receive('pings')
-    await wait(limit * 1.5)
+    await until('it has answered three pings', () => sent.split('PONG').length > 3)
     await peer.send('pings', 'a', '1')
     await hears('a 1')
     assert.deepEqual(told, ['up'])

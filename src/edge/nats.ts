@@ -49,7 +49,8 @@ export async function dialNats(options: NatsOptions): Promise<NatsConnection> {
         ...(tls !== null && { tls }),
       })
     } catch (error) {
-      if (!(error instanceof errors.AuthorizationError)) throw error
+      // The library has one error for a wrong login and for one that came too late.
+      if (!(error instanceof errors.AuthorizationError) || /timeout/i.test(error.message)) throw error
       refusal = error
     }
   throw new Error(`the message bus refuses ${credentials === null ? name : 'the credentials'}`, {

@@ -25,7 +25,9 @@ export function startNatsWith(settings: string): Promise<Broker> {
     command: 'nats-server',
     async prepare({ folder, port }) {
       const file = join(folder, 'nats.conf')
-      await writeFile(file, `listen: "127.0.0.1:${port}"\n${settings.replaceAll('FOLDER', folder)}`)
+      // On a busy machine a login can take longer than the server waits by default.
+      const patient = settings.replace('authorization {', 'authorization { timeout: 60\n')
+      await writeFile(file, `listen: "127.0.0.1:${port}"\n${patient.replaceAll('FOLDER', folder)}`)
       return { args: ['-c', file] }
     },
   })

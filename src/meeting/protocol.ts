@@ -18,31 +18,17 @@ import { questionData, shownTally } from './assembly/frames.ts'
 import { whereToVote } from './ballot/state.ts'
 import { maxNames } from './election/marks.ts'
 import { atMost, idField, textField } from './fields.ts'
+import { maxAnswer, maxAnswers, maxMinutes, maxQuestion, PollFields } from './poll-fields.ts'
 import type { Command, V1Command } from './rules/commands.ts'
 import type { MessageData } from './rules/facts.ts'
 import { isReserved } from './rules/marks.ts'
-import {
-  choicesIn,
-  foldText,
-  type Poll,
-  type PollDraft,
-  type PollResult,
-  shownResult,
-  tally,
-} from './rules/poll.ts'
+import { choicesIn, type Poll, type PollResult, shownResult, tally } from './rules/poll.ts'
 import { type Meeting, type Person, rememberedMs } from './rules/view.ts'
 
 /** The subprotocol of the v1 format (docs/clients/plenum-v1.md, plenum.v1). */
 export const subprotocol = 'plenum.v1'
 
 const maxMessage = 10_000
-const maxQuestion = 500
-const minAnswers = 2
-const maxAnswers = 5
-const maxAnswer = 200
-const maxMinutes = 120
-
-const folded = (invalid: string) => v.pipe(textField(invalid), v.transform(foldText))
 
 const Message = v.object({
   message: v.pipe(
@@ -80,38 +66,6 @@ const VoteInPoll = v.object({
 const CommandId = v.object({
   id: v.optional(v.nullable(v.pipe(v.string('Invalid id'), v.regex(/^[\w-]{1,64}$/, 'Invalid id'))), null),
 })
-
-const pollFields = (minAnswers: number, maxAnswers: number) =>
-  v.object({
-    question: v.pipe(
-      folded('Invalid or no question'),
-      v.nonEmpty('Invalid or no question'),
-      atMost(maxQuestion, `Question too long, at most ${maxQuestion} characters`),
-    ),
-    answers: v.pipe(
-      // Check the length first, to avoid validating thousands of answers.
-      v.array(v.unknown(), 'Invalid or no answers'),
-      v.maxLength(maxAnswers, `Too many answers, at most ${maxAnswers}`),
-      v.array(
-        v.pipe(
-          folded('Invalid or unparsable answer'),
-          v.nonEmpty('Invalid or unparsable answer'),
-          atMost(maxAnswer, `Answer too long, at most ${maxAnswer} characters`),
-        ),
-      ),
-      v.minLength(minAnswers, `Too few answers, at least ${minAnswers}`),
-      v.check((answers) => new Set(answers).size === answers.length, 'The answers must be different'),
-    ),
-    minutes: v.pipe(
-      v.number('Invalid or no minutes'),
-      v.integer('Invalid or no minutes'),
-      v.minValue(1, `Invalid or no minutes, from 1 to ${maxMinutes}`),
-      v.maxValue(maxMinutes, `Invalid or no minutes, from 1 to ${maxMinutes}`),
-    ),
-  }) satisfies v.GenericSchema<unknown, PollDraft>
-
-const PollFields = pollFields(minAnswers, maxAnswers)
-const ElectionFields = pollFields(1, maxNames)
 
 const KickFields = v.pipe(
   v.object({
@@ -194,7 +148,7 @@ function parseCommand(
     case 'finish':
       return { type: 'finish' }
     case 'newpoll':
-      return { type: 'newPoll', draft: isV1 ? parseDraft(json, parsePoll) : parsePoll(json) }
+      return { type: 'newPoll', draft: isV1 ? parseDraft(json) : readFields(PollFields, json) }
     case 'abortpoll':
       return isV1 ? ofPoll(json, { type: 'abortPoll' } as const) : { type: 'abortPoll' }
     case 'kick':
@@ -217,9 +171,6 @@ function parseCommand(
       return (isV1 ? parseV1(type, json) : null) ?? unknown
   }
 }
-
-const parsePoll = (json: object, isElection = false): PollDraft | Rejection =>
-  readFields(isElection ? ElectionFields : PollFields, json)
 
 /** Encodes one event for clients. */
 export const eventFrame = (type: string, data: unknown): Buffer => textFrame(JSON.stringify({ type, data }))

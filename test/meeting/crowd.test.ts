@@ -84,6 +84,13 @@ test("in a crowd, only admins are notified of members' arrivals, departures and 
     (await sixth.next('present')).data.people.map(({ id }) => id),
     [meeting.user(3)],
   )
+  await fixture.db
+    .sql`update membership_member set fullname = 'Søren Strauß' where user_id = ${meeting.user(3)}`
+  sixth.send({ type: 'present', search: 'soren strauss' })
+  assert.deepEqual(
+    (await sixth.next('present')).data.people.map(({ id }) => id),
+    [meeting.user(3)],
+  )
   sixth.send({ type: 'earlier', before: 2 ** 40 })
   const earlier = (await sixth.next('earlier')).data.lines.map(({ message }) => message)
   assert.deepEqual([earlier.filter(isPersonal), earlier.includes('I say so')], [[], true])

@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core'
 import { ask, enroll } from '../support/assembly.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { createDatabase } from '../support/database.ts'
+import { putBallotAside } from '../support/in-sight.ts'
 import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
 import { checkerOf, draw, secretMotion, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
@@ -104,6 +105,7 @@ suite('accidents of an assembly in the browser', { skip }, async () => {
       'done',
     )
     await holder.goto(addresses[0])
+    await putBallotAside(holder)
     await holder.getByText(/^Your ballots are among the 6 that are counted/).waitFor()
     await picture(holder, 'recount-late')
     const keeps = (page: Page): Promise<boolean> =>

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import { assertAccessible, noChromium, phone, picture, servePages, visit } from '../support/browser.ts'
+import { putBallotAside } from '../support/in-sight.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime } from '../support/server.ts'
 
@@ -72,8 +73,10 @@ suite('the agenda in the browser', { skip }, async () => {
     // This part uses only the keyboard.
     await chair.getByRole('button', { name: 'Begin “Shall the fee be 15?”' }).press('Enter')
     await chair.getByRole('button', { name: 'Put it to the vote: “Shall the fee be 15?”' }).press('Enter')
+    await chair.getByRole('dialog').getByRole('button', { name: 'Start', disabled: false }).press('Enter')
     await picture(chair, 'agenda-desk')
     await chair.getByRole('button', { name: /^End and count/ }).waitFor()
+    await putBallotAside(chair)
     await chair.getByRole('log').getByText('Item 1 is closed').waitFor()
     const looks = (title: string) =>
       chair.getByRole('button', { name: `Begin “${title}”` }).getAttribute('class')

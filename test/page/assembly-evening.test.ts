@@ -14,6 +14,7 @@ import {
   type Visit,
 } from '../support/browser.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
+import { checkerOf, draw, secretPollOf, stampOf } from '../support/secret-vote.ts'
 import { currentRuntime } from '../support/server.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { openSitePage } from '../support/site-page.ts'
@@ -183,7 +184,7 @@ test(
     await chair.getByText('Please end the question first: then the meeting can be finished.').waitFor()
     const finish = chair.getByRole('button', { name: 'Finish the meeting …' })
     assert.equal(await finish.getAttribute('aria-disabled'), 'true')
-    assert.ok(!(await keys.locator('.log').innerText()).includes(`${name(1)} voted No`))
+    assert.ok(!(await keys.locator('.log').textContent())?.includes(`${name(1)} voted No`))
     await chair.getByRole('tab', { name: /^Present/ }).click()
     await clickAndConfirm(chair, `Remove ${name(4)} …`, `Remove ${name(4)}`)
     await removed.next('disconnect')
@@ -213,17 +214,26 @@ test(
       .getByText(`Carried. ${name(0)} decided the tie: Yes.`)
       .waitFor()
 
-    // The last vote is secret, and the server is killed with three ballots in the urn.
+    // The last vote is secret, and the server is killed with five ballots in the urn.
+    // Two more members come, because it takes five people with papers.
+    const more = await Promise.all([7, 8].map((index) => meeting.join(index, { protocols: ['plenum.v1'] })))
     await modes.selectOption('secret')
     await ask('Shall the board be discharged?')
     await late.getByRole('button', { name: 'Where do I vote?' }).click()
     await late.getByText('This is a secret ballot: open this meeting on the page of Plenum').waitFor()
-    await chair.getByText('5 of 6 have a ballot paper.').waitFor()
+    const papers = await Promise.all(
+      more.map(async (member, n) => {
+        const checker = await checkerOf(meeting.id, await secretPollOf(member))
+        return { poll: checker.vote.poll, write: await draw(member, checker, meeting.user(7 + n)) }
+      }),
+    )
+    await chair.getByText('7 of 8 have a ballot paper.').waitFor()
     await enter(keys.getByText('What “secret” means here'))
     await keys.getByText(/could also add ballots, or count before the end/).waitFor()
     await picture(keys, 'assembly-secret-limits')
     await clickAndConfirm(chair, 'Open the urn …', 'Open the urn')
     await late.getByText(`Question 4: no paper: ${name(3)}`).waitFor()
+    for (const { poll, write } of papers) await stampOf(plenum, poll, await write(0))
     for (const [n, answer] of ['Yes', 'Yes', 'No'].entries())
       await holder.getByRole('radio', { name: answer }).nth(n).check()
     await picture(holder, 'assembly-secret-phone')
@@ -236,13 +246,13 @@ test(
     await enter(keys.getByRole('button', { name: 'Into the urn', disabled: false }))
     await keys.getByRole('status').getByText('It is in the urn.').waitFor()
     assert.equal(await keys.locator('.poll :focus').count(), 1, 'the focus stays with the question')
-    await chair.getByText('4 of 6 have voted.').waitFor()
+    await chair.getByText('6 of 8 have voted.').waitFor()
     await picture(secretary, 'assembly-secretary')
     await chair.getByRole('radio', { name: 'Yes' }).check()
     await clickAndConfirm(chair, 'Review your vote …', 'Into the urn')
-    await keys.getByRole('status').getByText('Your ballot is one of the 5 that are counted').waitFor()
-    await holder.getByText('Your ballots are among the 5 that are counted').waitFor()
-    await late.getByText('Carried: 4 of 5 ').waitFor()
+    await keys.getByRole('status').getByText('Your ballot is one of the 7 that are counted').waitFor()
+    await holder.getByText('Your ballots are among the 7 that are counted').waitFor()
+    await late.getByText('Carried: 6 of 7 ').waitFor()
     await picture(holder, 'assembly-secret-counted')
 
     // The record contains it too, as text and as data.

@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core'
 import { ask, enroll } from '../support/assembly.ts'
 import {
   assertAccessible,
+  clickAndConfirm,
   desktop,
   noChromium,
   openPage,
@@ -204,13 +205,14 @@ suite('an election in the browser', { skip }, async () => {
     await hall.getByText('Ada Lovelace').waitFor()
     await picture(hall, 'candidates-hall')
 
-    await chair.getByRole('button', { name: 'Put it to the vote: “The board”' }).click()
+    await clickAndConfirm(chair, 'Put it to the vote: “The board”', 'Start all the same')
     const paper = keys.getByRole('group', { name: 'Your vote' })
     await paper.getByRole('checkbox', { name: 'Ada Lovelace' }).waitFor()
-    const last = (one: string): string => one.split(' ').at(-1) ?? ''
-    const standing = [meeting.name(1), meeting.name(2), 'Ada Lovelace', 'Cy Young']
     assert.deepEqual(await paper.locator('.answer-text').allTextContents(), [
-      ...standing.toSorted((a, b) => last(a).localeCompare(last(b)) || a.localeCompare(b)),
+      'Ada Lovelace',
+      meeting.name(1),
+      meeting.name(2),
+      'Cy Young',
       'Blank: none of these',
     ])
   })

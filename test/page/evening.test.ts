@@ -182,7 +182,8 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await plenum.kill()
   plenum = await fixture.restart(plenum)
   // Reconnecting must not use up the time that ballots get after the chair ends the vote.
-  for (const page of [unseen, chair, secretary]) await page.getByText('Connected', { exact: true }).waitFor()
+  for (const page of [unseen, chair, secretary])
+    await page.getByText('Connected', { exact: true }).waitFor({ state: 'attached' })
   await typist.choose('Yes')
   await typist.use('button', 'Review your vote …')
   await typist.use('button', 'Into the urn')
@@ -205,7 +206,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
     ['15 euros', 'Yes', /Carried: 6 of 6/],
   ] as const) {
     await begin(text)
-    await chair.getByRole('button', { name: `Put it to the vote: “${text}”` }).click()
+    await clickAndConfirm(chair, `Put it to the vote: “${text}”`, 'Start')
     await voteByKeys(typist, `${text}?`, answer)
     for (const page of [chair, secretary, treasurer, board, mover]) await vote(page, answer)
     await endAfter(6)
@@ -214,7 +215,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await begin('The fee')
   await chair.locator('#item-text-4').fill('The fee is 15 euros.')
   await chair.getByRole('button', { name: 'Confirm the text' }).click()
-  await chair.getByRole('button', { name: 'Put it to the vote: “The fee”' }).click()
+  await clickAndConfirm(chair, 'Put it to the vote: “The fee”', 'Start')
   await stock.until(({ poll }) => poll?.question === 'Shall the fee be as it says?')
   stock.vote(0)
   await voteByKeys(typist, 'Shall the fee be as it says?', 'Yes')
@@ -231,7 +232,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await mover.locator('.agenda > summary').click()
   await chair.getByLabel('Seats').fill('3')
   await chair.locator('#item-5-mode').selectOption('hidden')
-  await chair.getByRole('button', { name: 'Put it to the vote: “Election of the board”' }).click()
+  await clickAndConfirm(chair, 'Put it to the vote: “Election of the board”', 'Start')
   const favourites = ['Ada Lovelace', 'Ben Adler', name(5)]
   await typist.isAlerted('Election of the board')
   for (const favourite of favourites) await typist.use('checkbox', favourite)

@@ -7,6 +7,7 @@ import { ask, enroll } from '../support/assembly.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, phone, picture } from '../support/browser.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Member } from '../support/meeting-client.ts'
+import { putBallotAside } from '../support/in-sight.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { checkerOf, draw, secretMotion, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
@@ -158,6 +159,7 @@ suite('a secret vote in the browser', { skip }, async () => {
     await chair.getByLabel('Who sees the votes').selectOption('named')
     await chair.getByRole('button', { name: 'Start', exact: true }).click()
     await robbed.getByRole('heading', { name: 'Tea?' }).waitFor()
+    await putBallotAside(robbed)
     const kept = robbed.getByRole('region', { name: question })
     await kept.getByText(/in your name/).waitFor()
     await picture(robbed, 'secret-alarm-kept')

@@ -135,7 +135,7 @@ test('amendments are put to the vote before their motion, whose text is confirme
   assert.deepEqual(ask({ type: 'item', item: 1, notes: 'Discussed at length' }), [])
 })
 
-test('a question belongs to the current item by default, unless that item is a motion', () => {
+test('a question belongs to the current item by default, unless that waits for an amendment', () => {
   const { meeting, ask } = agendaOf('pending')
   ask(add('Accounts', { kind: 'report' }))
   ask(add('Fees', { kind: 'motion' }))
@@ -145,6 +145,8 @@ test('a question belongs to the current item by default, unless that item is a m
   ask({ type: 'goto', item: 1 })
   assert.equal(usual(), 1)
   ask({ type: 'goto', item: 2 })
+  assert.equal(usual(), 2)
+  ask(add('Higher fees', { kind: 'amendment', parent: 2 }))
   assert.equal(usual(), null)
 })
 
@@ -276,6 +278,38 @@ test('chairs and secretaries nominate non-members, and record what others have d
   ask({ type: 'stand', item: 1, user: bob.id })
   meeting.attendees.set(7, { ...eve, id: 7, name: 'Bob' })
   assert.equal(ask({ type: 'nominate', item: 1, user: 7 }), 'Another candidate has this name')
+})
+
+test('a list of speakers that was closed is open again on the next item', () => {
+  const { meeting, ask } = agendaOf('open')
+  for (const title of ['Fees', 'Travel']) ask(add(title))
+  ask({ type: 'goto', item: 1 })
+  meeting.assembly.parts.floor.isOpen = false
+  ask({ type: 'goto', item: 2 })
+  assert.deepEqual(
+    [meeting.assembly.parts.floor.isOpen, listed(meeting)],
+    [true, ['1 Fees done', '2 Travel now']],
+  )
+})
+
+test('a name that two members share is the candidacy of neither', () => {
+  const { meeting, ask } = agendaOf('open')
+  meeting.attendees.set(ada.id, { ...ada, name: eve.name })
+  ask(add('The board', { kind: 'election' }))
+  ask({ type: 'nominate', item: 1, name: eve.name })
+  assert.equal(ask({ type: 'stand', item: 1 }, eve), 'Another candidate has this name')
+  ask({ type: 'stand', item: 1, accept: false }, eve)
+  assert.deepEqual(meeting.assembly.parts.agenda[0]?.candidates, [
+    { user: null, name: eve.name, stands: false },
+  ])
+})
+
+test('a name that is too long for the paper is shortened', () => {
+  const { meeting, ask } = agendaOf('open')
+  meeting.attendees.set(eve.id, { ...eve, name: 'é'.repeat(489) })
+  ask(add('The board', { kind: 'election' }))
+  ask({ type: 'stand', item: 1 }, eve)
+  assert.equal(meeting.assembly.parts.agenda[0]?.candidates[0]?.name, `${'é'.repeat(199)}…`)
 })
 
 test('many nominations keep nobody from standing, and each is announced separately', () => {

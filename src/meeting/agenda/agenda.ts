@@ -4,7 +4,7 @@ import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import { changeIn, type InAssembly, type Part, type PartTelling } from '../assembly/part.ts'
 import { hasOffice } from '../office/data.ts'
 import type { AgendaData } from './data.ts'
-import type { Change, Fact } from '../rules/facts.ts'
+import { both, type Change, type Fact } from '../rules/facts.ts'
 import type { MemberId } from '../rules/member.ts'
 import type { Attendee } from '../rules/view.ts'
 import { type CandidateCommand, changeCandidates } from './candidates.ts'
@@ -92,10 +92,13 @@ function go({ assembly, state, poll }: InAssembly, id: number | null): Change | 
   if (isRejection(after)) return after
   const next = itemNow(after)
   const isClosed = now && itemOf(after, now.id)?.state === 'done'
-  return become(before, after, [
+  const gone = become(before, after, [
     ...(isClosed ? [`Item ${now.label} is closed`] : []),
     ...(next ? [`Item ${next.label}: ${next.title}`, ...standingLine(next)] : []),
   ])
+  if (isRejection(gone) || !next || assembly.parts.floor.isOpen) return gone
+  // The list of speakers was closed for the debate on another item.
+  return both(gone, changeIn('floor', [], { isOpen: true }, { type: 'listSet', isOpen: true }))
 }
 
 /** Closes the current item when the meeting is finished. */

@@ -1,6 +1,7 @@
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import type { InAssembly } from '../assembly/part.ts'
 import { maxNames } from '../election/marks.ts'
+import { maxAnswer } from '../poll-fields.ts'
 import { notPermitted } from '../rejections.ts'
 import type { MemberId } from '../rules/member.ts'
 import { foldText } from '../rules/poll.ts'
@@ -16,16 +17,22 @@ export type CandidateCommand = { item: number; user: MemberId | null; name: stri
 )
 
 type Candidates = readonly Candidate[]
-type Person = Pick<Candidate, 'user' | 'name'>
+/** `hasNamesake`: another member has the same name. */
+type Person = Pick<Candidate, 'user' | 'name'> & { hasNamesake: boolean }
 
 const noElection = reject('There is no election to come on this item')
 const noMember = reject('There is no such member')
 const sameName = reject('Another candidate has this name')
 const tooMany = reject(`Too many candidates, at most ${maxNames}`)
 
-/** Compares ids if both have one, else names: a person who was typed in by name may join later. */
-const isSame = (one: Person, other: Person): boolean =>
-  one.user === null || other.user === null ? one.name === other.name : one.user === other.user
+/**
+ * Compares ids if both have one, else names: a person who was typed in by name may join later. A name that several
+ * members share stands for none of them.
+ */
+const isSame = (one: Candidate, person: Person): boolean =>
+  one.user === person.user
+    ? one.user !== null || one.name === person.name
+    : (one.user === null || person.user === null) && one.name === person.name && !person.hasNamesake
 
 /** Adds a nominee or standing candidate. Returns the same list if nothing changes. */
 function withCandidate(candidates: Candidates, person: Person, stands: boolean): Candidates | Rejection {
@@ -37,6 +44,12 @@ function withCandidate(candidates: Candidates, person: Person, stands: boolean):
   if (candidates.filter((one) => one.stands === stands).length >= maxNames) return tooMany
   const candidate = { user: person.user ?? known?.user ?? null, name: known?.name ?? person.name, stands }
   return known ? candidates.map((one) => (one === known ? candidate : one)) : [...candidates, candidate]
+}
+
+/** A member's name as it fits on a ballot paper. */
+function paperName(name: string): string {
+  const letters = Array.from(foldText(name))
+  return (letters.length > maxAnswer ? [...letters.slice(0, maxAnswer - 1), '…'] : letters).join('')
 }
 
 /** Returns the item if its candidates can be changed now, otherwise a rejection. */
@@ -55,11 +68,19 @@ function personIn(
   { user, name }: CandidateCommand,
   { atDesk, candidates }: { atDesk: boolean; candidates: Candidates },
 ): Person | Rejection {
-  if (user === null && name !== null) return atDesk ? { user, name } : notPermitted
+  const personOf = (user: MemberId | null, name: string): Person => {
+    // Going through a large roll is slow, and only matters if somebody with this name is listed otherwise.
+    if (!candidates.some((one) => one.name === name && one.user !== user))
+      return { user, name, hasNamesake: false }
+    const members = new Map<MemberId, { name: string }>([...(assembly.roll ?? []), ...attendees])
+    const namesakes = Array.from(members.values()).filter((one) => paperName(one.name) === name)
+    return { user, name, hasNamesake: namesakes.length > 1 }
+  }
+  if (user === null && name !== null) return atDesk ? personOf(user, name) : notPermitted
   const id = user ?? by.id
   const known = candidates.find((one) => one.user === id)
   const found = known ?? attendees.get(id) ?? (atDesk ? assembly.roll?.get(id) : undefined)
-  return found ? { user: id, name: foldText(found.name) } : noMember
+  return found ? personOf(id, paperName(found.name)) : noMember
 }
 
 const without = (candidates: Candidates, person: Person): Candidates =>

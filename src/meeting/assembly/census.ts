@@ -1,7 +1,8 @@
 import type { Census, Mandate } from './data.ts'
 import type { MemberId } from '../rules/member.ts'
 import type { Attendee, Meeting } from '../rules/view.ts'
-import { neededOf, type Rules } from './rules.ts'
+import { quorumOf } from './needed.ts'
+import type { Rules } from './rules.ts'
 
 /** `mandates`: the valid ones. `barred`: the members who may not vote on this question. */
 export type People = Readonly<{
@@ -37,7 +38,7 @@ export function censusOf(
   reached: boolean,
 ): Census {
   const counted = { ...sums, ...(quorum?.represented === false && { presentAlone: true as const }) }
-  const needed = quorum && call === 1 ? neededOf(sums.entitled, quorum) : 0
+  const needed = quorumOf({ quorum, call }, sums.entitled)
   return { ...counted, needed, quorate: reached || countedIn(counted) >= needed, call }
 }
 

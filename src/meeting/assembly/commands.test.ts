@@ -152,7 +152,7 @@ test('a plain poll accepts no proxy votes', () => {
 test('an election needs as many names as it has seats', () => {
   const answerTo = (seats: number): string => {
     const json = { kind: 'election', election: { method: 'limited', seats } }
-    const draft = parseDraft(json, () => ({ question: 'Board', answers: ['Ada', 'Bob'], minutes: 3 }))
+    const draft = parseDraft({ ...json, question: 'Board', answers: ['Ada', 'Bob'], minutes: 3 })
     return isRejection(draft) ? draft.text : 'read'
   }
   assert.deepEqual([2, 3].map(answerTo), ['read', 'There are fewer names than seats'])

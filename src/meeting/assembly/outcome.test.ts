@@ -3,7 +3,8 @@ import { test } from 'node:test'
 import { outcomeLines } from './lines.ts'
 import { breakTie, decideMotion, outcomeOf } from './outcome.ts'
 import type { Question } from './question.ts'
-import { type Majority, neededOf } from './rules.ts'
+import { neededOf } from './needed.ts'
+import type { Majority } from './rules.ts'
 
 const bases = ['decided', 'cast', 'present', 'entitled'] as const
 

@@ -1,6 +1,7 @@
 import type { Outcome, Tiebreak } from './data.ts'
 import type { Question } from './question.ts'
-import { type Majority, neededOf } from './rules.ts'
+import { neededOf } from './needed.ts'
+import type { Majority } from './rules.ts'
 
 type Counted = Pick<Outcome, 'yes' | 'no' | 'abstain' | 'blank'>
 

@@ -1,10 +1,9 @@
 import * as v from 'valibot'
-import type { Role } from './data.ts'
 import type { MemberId } from '../rules/member.ts'
 import { readFields } from '../../hub/json.ts'
-import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
-import { methods } from '../election/marks.ts'
+import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { atMost, idField, textField } from '../fields.ts'
+import { PollFields } from '../poll-fields.ts'
 import type { OfPoll, V1Command } from '../rules/commands.ts'
 import type { PollDraft } from '../rules/poll.ts'
 import type { AssemblyCommand } from './commands.ts'
@@ -12,11 +11,10 @@ import { bytes } from '../ballot/fields.ts'
 import { maxSigned, maxTellers } from '../ballot/sealed.ts'
 import { isPaperKey, isPoint } from '../ballot/sign.ts'
 import { parseForPart } from './parts.ts'
-import type { QuestionDraft } from './question.ts'
-import { MajorityChoice, parseRules } from './rules.ts'
+import { parseRules } from './rules.ts'
+import { hasTerms, readTerms } from './terms.ts'
 
 const maxReason = 500
-const maxBarred = 100
 const maxExtension = 30
 
 const note = (invalid: string) => v.pipe(textField(invalid), v.trim(), atMost(maxReason))
@@ -145,83 +143,18 @@ export function parseV1(type: string, json: object): V1Command | Rejection | nul
   }
 }
 
-const badRoles = 'The answers need one yes and one no'
-const badElection = 'Invalid election'
+/** Whether to put a question without a quorum. It is no term: the chair decides it anew each time. */
+const AnywayFields = v.object({ anyway: v.optional(v.boolean('Invalid anyway'), false) })
 
-const QuestionFields = v.pipe(
-  v.object({
-    kind: v.picklist(['motion', 'choice', 'election'], 'Invalid kind'),
-    mode: v.optional(v.picklist(['named', 'hidden', 'secret'], 'Invalid mode'), 'named'),
-    roles: v.optional(v.nullable(v.array(v.picklist(['yes', 'no', 'abstain'], badRoles), badRoles)), null),
-    majority: v.optional(v.nullable(MajorityChoice), null),
-    barred: v.optional(
-      v.pipe(v.array(idField('Invalid barred'), 'Invalid barred'), v.maxLength(maxBarred, 'Invalid barred')),
-      [],
-    ),
-    repeats: v.optional(v.nullable(idField('Invalid repeats')), null),
-    anyway: v.optional(v.boolean('Invalid anyway'), false),
-    item: v.exactOptional(v.nullable(idField('Invalid item'))),
-    seal: v.exactOptional(v.picklist(['tellers'], 'Invalid seal')),
-    signers: v.exactOptional(v.boolean('Invalid signers')),
-    election: v.exactOptional(
-      v.object(
-        {
-          method: v.picklist(methods, badElection),
-          seats: v.pipe(v.number(badElection), v.integer(badElection), v.minValue(1, badElection)),
-        },
-        badElection,
-      ),
-    ),
-  }),
-  v.check(
-    ({ kind, election }) =>
-      (kind === 'election') === (election !== undefined) &&
-      (election?.method !== 'single' || election.seats === 1),
-    badElection,
-  ),
-  v.check(({ mode, seal }) => seal === undefined || mode === 'secret', 'Invalid seal'),
-  v.check(({ signers, seal }) => !signers || seal !== undefined, 'Invalid signers'),
-  v.check(({ kind, roles }) => {
-    const count = (role: Role): number => roles?.filter((one) => one === role).length ?? 0
-    return kind === 'motion' ? count('yes') === 1 && count('no') === 1 : roles === null
-  }, badRoles),
-) satisfies v.GenericSchema<unknown, QuestionDraft>
-
-/** Any of these fields makes a poll a question decided by rules. */
-const ofQuestions = [
-  'kind',
-  'mode',
-  'roles',
-  'majority',
-  'barred',
-  'repeats',
-  'anyway',
-  'item',
-  'election',
-  'seal',
-  'signers',
-]
-const defaults = { answers: ['Yes', 'No', 'Abstain'], roles: ['yes', 'no', 'abstain'] }
-
-/**
- * Parses `newpoll` from a client that may request a question decided by rules. `parsePoll` parses the fields
- * common to all polls.
- */
-export function parseDraft(
-  json: Readonly<Record<string, unknown>>,
-  parsePoll: (json: object, isElection?: boolean) => PollDraft | Rejection,
-): PollDraft | Rejection {
+/** Parses `newpoll` from a client that may request a question decided by rules. */
+export function parseDraft(json: Readonly<Record<string, unknown>>): PollDraft | Rejection {
   // Without these fields it is a plain poll. With any of them, a mistake must not turn it into one.
-  if (!ofQuestions.some((field) => field in json)) return parsePoll(json)
-  const asked = json['kind'] === 'motion' && json['answers'] === undefined ? { ...json, ...defaults } : json
-  const draft = parsePoll(asked, json['kind'] === 'election')
-  const assembly = readFields(QuestionFields, asked)
-  if (isRejection(draft)) return draft
-  if (isRejection(assembly)) return assembly
-  if (assembly.roles && assembly.roles.length !== draft.answers.length) return reject(badRoles)
-  if (assembly.election && assembly.election.seats > draft.answers.length)
-    return reject('There are fewer names than seats')
-  return { ...draft, assembly }
+  if (!hasTerms(json) && !('anyway' in json)) return readFields(PollFields, json)
+  const [terms, anyway] = [readTerms(json), readFields(AnywayFields, json)]
+  if (isRejection(terms)) return terms
+  if (isRejection(anyway)) return anyway
+  const { question, answers, minutes, ...decision } = terms
+  return { question, answers, minutes, assembly: { ...decision, ...anyway } }
 }
 
 const VoteForFields = v.object({ for: v.optional(v.nullable(idField('Invalid or no for')), null) })

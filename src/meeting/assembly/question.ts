@@ -1,31 +1,11 @@
-import type { Election, Kind, Mode, QuestionTerms, Role } from './data.ts'
+import type { QuestionTerms } from './data.ts'
 import type { MemberId } from '../rules/member.ts'
 import type { Millis } from '../../hub/telling.ts'
 import { type PackedSecret, packSecret, type SecretVote, unpackSecret } from '../ballot/state.ts'
-import type { MajorityChoice } from './rules.ts'
+import type { Terms } from './terms.ts'
 
-/** The chair's options beyond question, answers and minutes. */
-export type QuestionDraft = {
-  kind: Kind
-  mode: Mode
-  /** The role of each answer of a motion. */
-  roles: Role[] | null
-  /** Set only for an election. */
-  election?: Election
-  /** Null means the ordinary majority for a motion and plurality for a choice. For elections see `majorityFor`. */
-  majority: MajorityChoice | null
-  barred: MemberId[]
-  /** The poll that this vote repeats. */
-  repeats: number | null
-  /** Whether to put the question even without a quorum. */
-  anyway: boolean
-  /** The agenda item that the question belongs to. */
-  item?: number | null
-  /** Set for a secret vote whose ballots the tellers must open. */
-  seal?: 'tellers'
-  /** Whether the tellers countersign the papers of a sealed vote. */
-  signers?: boolean
-}
+/** The terms beyond those of a plain poll. `anyway`: whether to put the question even without a quorum. */
+export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & { anyway: boolean }
 
 /** A poll that is decided by rules. */
 export type Question = QuestionTerms & {

@@ -16,18 +16,16 @@ import { noRules } from './commands.ts'
 import { electorsBut } from './electors.ts'
 import type { Elector } from './facts.ts'
 import { censusLine, disclosureLines, heldVotes, listLines } from './lines.ts'
+import { majorityFor, quorumFor } from './needed.ts'
 import { outcomeOf, withUnread } from './outcome.ts'
 import type { Question, QuestionDraft } from './question.ts'
-import { type Majority, neededOf, type Rules } from './rules.ts'
 import { isEntitled } from './roll.ts'
 import type { Assembly } from './state.ts'
 
 const noQuorum = { reason: 'There is no quorum' }
-/** More than half of the papers that name somebody. */
-const moreThanHalf: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' }
 
-function quorumRefusal(census: Census, needed: number): Rejection {
-  const { entitled, presentAlone } = census
+function quorumRefusal(census: Census): Rejection {
+  const { entitled, needed, presentAlone } = census
   const here = countedIn(census)
   return presentAlone
     ? reject(`There is no quorum: ${here} of ${entitled} are present, ${needed} are needed`, noQuorum)
@@ -40,32 +38,15 @@ function quorumRefusal(census: Census, needed: number): Rejection {
 /** A question as it is put. */
 export type Put = { terms: QuestionTerms; electors: Elector[] }
 
-/** The majority that decides a question; null for a plurality, undefined if the rules have no majority of that name. */
-function majorityFor(
-  { majorities }: Rules,
-  { kind, majority, election }: QuestionDraft,
-): Majority | null | undefined {
-  if (majority === null) {
-    if (election?.method === 'single') return moreThanHalf
-    // A vote on each name is treated like a motion.
-    return kind === 'motion' || election?.method === 'each' ? majorities['ordinary'] : null
-  }
-  // The name could be an inherited property, such as `constructor`.
-  return typeof majority === 'string'
-    ? Object.hasOwn(majorities, majority)
-      ? majorities[majority]
-      : undefined
-    : majority
-}
-
 /** Lists how many proxy votes each member holds in a question, because the site's page cannot cast them. */
 function heldByOthers(electors: readonly Elector[], mandates: Assembly['valid']): string[] {
-  const held = new Map<string, number>()
-  for (const { member } of electors.filter(({ holder }) => holder !== null)) {
-    const name = mandates.get(member)?.holderName ?? ''
-    held.set(name, (held.get(name) ?? 0) + 1)
+  const held = new Map<MemberId, { name: string; votes: number }>()
+  for (const { member, holder } of electors) {
+    if (holder === null) continue
+    const votes = (held.get(holder)?.votes ?? 0) + 1
+    held.set(holder, { name: mandates.get(member)?.holderName ?? '', votes })
   }
-  return Array.from(held, ([name, votes]) => `${name} ${votes}`)
+  return Array.from(held.values(), ({ name, votes }) => `${name} ${votes}`)
 }
 
 /** Puts a question that rules will decide, or returns why it cannot be put. */
@@ -89,18 +70,16 @@ export function putQuestion(
   if (majority === undefined) return reject('Invalid majority')
   const repeated = repeats === null ? null : questions.get(repeats)
   if (repeated === undefined) return reject('Invalid repeats')
-  const stricter = majority?.quorum ? neededOf(census.entitled, { need: majority.quorum, atLeast: true }) : 0
-  const needed = Math.max(stricter, census.quorate ? 0 : census.needed)
-  const isQuorate = countedIn(census) >= needed && census.quorate
-  if (!isQuorate && !anyway) return quorumRefusal(census, needed)
+  const asked = { ...census, ...quorumFor(majority, census, countedIn(census)) }
+  if (!asked.quorate && !anyway) return quorumRefusal(asked)
   const excluded = new Set(draft.barred.filter((member) => isEntitled(roll, member)))
   const barred = Array.from(excluded)
   const electors = electorsBut(roll, peopleIn(meeting, { barred }), (member) => excluded.has(member))
   if (electors.length === 0) return reject('Nobody here may vote on this question')
-  const ofSecret = putSecretly(meeting, draft, { electors: electors.length, minutes })
+  const people = new Set(electors.map(({ member, holder }) => holder ?? member))
+  const ofSecret = putSecretly(meeting, draft, { people: people.size, minutes })
   if (isRejection(ofSecret)) return ofSecret
   const number = questions.size + 1
-  const asked = { ...census, needed: Math.max(stricter, census.needed), quorate: isQuorate }
   const terms = {
     ...{ number, kind, mode, roles, majority, repeats, barred, census: asked },
     ...(item !== null && { item }),
@@ -110,7 +89,7 @@ export function putQuestion(
   const question = { ...terms, electors: new Set(electors.map(({ member }) => member)), casters: new Map() }
   const lines = [
     censusLine(asked),
-    ...(isQuorate ? [] : [`${by.name} put this question without a quorum`]),
+    ...(asked.quorate ? [] : [`${by.name} put this question without a quorum`]),
     ...rulesOf(question, answers.length),
     ...(mode === 'secret' ? signingLines(terms) : []),
     ...(repeated === null ? [] : [`Question ${number} is a new vote on question ${repeated}`]),

@@ -18,6 +18,12 @@ test('a chair’s search finds people on the roll, struck off it, or only in the
   assert.deepEqual(findMembers(null, guests, 'example'), { count: 0, people: [] })
 })
 
+test('a search finds letters that have no accent to take off', () => {
+  const roll: Roll = new Map([[1, { name: 'Søren O’Łukasiewicz-Strauß', struck: false }]])
+  for (const search of ['soren', 'SØREN', 'lukas', 'strauss', 'STRAUẞ', "o'luk", 'wicz strau'])
+    assert.equal(findMembers(roll, [], search).count, 1, search)
+})
+
 test('if many people match, the first ones are listed and all are counted', () => {
   const roll: Roll = new Map(
     Array.from({ length: 250 }, (_, n) => [n, { name: `Member ${1249 - n}`, struck: false }] as const),

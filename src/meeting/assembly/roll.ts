@@ -1,4 +1,5 @@
 import type { MemberId } from '../rules/member.ts'
+import { plain } from '../search-text.ts'
 
 /** Somebody on the roll; once struck off they may no longer vote. */
 export type Enrolled = { name: string; struck: boolean }
@@ -24,9 +25,6 @@ export function* entitledBy(roll: Roll): Generator<MemberId> {
 
 /** Maximum number of search results; a longer search text finds the others. */
 const maxFound = 100
-
-/** Strips accents and capitals, so that "muller" finds Müller. */
-const plain = (name: string): string => name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase()
 
 /**
  * Searches the members whom a chair can name: those on the roll, and present or former attendees. `count` is

@@ -22,10 +22,38 @@ const ThresholdFields = v.pipe(
   v.check((one) => isPossible(one)),
 )
 
+/** A number of members. */
+const persons = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1_000_000))
+const Persons = v.strictObject({ persons })
+
+/** A majority's own quorum: at least this share of the entitled members, or so many of them. */
+const OwnQuorum = v.lazy((input) => (Array.isArray(input) ? Fraction : Persons))
+
+/** The meeting's quorum: a share of the entitled members, a number of them, or both. */
+const Quorum = v.pipe(
+  v.strictObject({
+    at: v.picklist(['opening', 'vote']),
+    need: v.exactOptional(Fraction),
+    atLeast: v.exactOptional(v.boolean()),
+    persons: v.exactOptional(persons),
+    represented: v.boolean(),
+  }),
+  v.forward(
+    v.check(({ need, persons }) => need !== undefined || persons !== undefined),
+    ['need'],
+  ),
+  v.forward(
+    v.check(({ need, atLeast }) => need === undefined || atLeast !== undefined),
+    ['atLeast'],
+  ),
+  v.check(({ need, atLeast = true }) => !need || isPossible({ need, atLeast })),
+)
+
 /**
  * The majority that carries a question. `base` names the total of which a share is needed: `decided` counts yes and no,
  * `cast` adds abstentions, `present` counts all electors, and `entitled` adds absent members. `minimum` is a share of
- * all entitled members who must also vote yes. `quorum` is stricter than the meeting's.
+ * all entitled members who must also vote yes. `quorum` is stricter than the meeting's. A second call waives it, and
+ * needs `quorumAtSecondCall` if there is one.
  */
 const MajorityFields = v.pipe(
   v.strictObject({
@@ -33,13 +61,15 @@ const MajorityFields = v.pipe(
     ...Threshold,
     tie: v.picklist(['chair', 'lot', 'fails']),
     minimum: v.optional(ThresholdFields),
-    quorum: v.optional(Fraction),
+    quorum: v.optional(OwnQuorum),
+    quorumAtSecondCall: v.optional(OwnQuorum),
   }),
   v.check((one) => isPossible(one)),
 )
 
 const shortText = v.pipe(v.string(), v.maxLength(1000))
-const name = v.pipe(v.string(), v.regex(/^[\w -]{1,50}$/))
+/** Chairs read these names, in any script. Some scripts need joiners; other invisible characters are refused. */
+const name = v.pipe(v.string(), v.regex(/^(?:[^\p{C}\p{Zl}\p{Zp}]|\p{Join_Control}){1,50}$/u))
 const days = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1000))
 
 const RulesFields = v.strictObject({
@@ -51,12 +81,7 @@ const RulesFields = v.strictObject({
   association: v.optional(shortText),
   participation: v.optional(shortText),
   /** Null if the meeting needs no quorum. */
-  quorum: v.nullable(
-    v.pipe(
-      v.strictObject({ at: v.picklist(['opening', 'vote']), ...Threshold, represented: v.boolean() }),
-      v.check((one) => isPossible(one)),
-    ),
-  ),
+  quorum: v.nullable(Quorum),
   /** A second call needs no quorum; `firstCall` is the meeting that lacked one. */
   call: v.optional(v.picklist([1, 2]), 1),
   firstCall: v.optional(v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(1))), null),
@@ -117,9 +142,3 @@ export function parseRules(input: unknown): Rules | Rejection {
 /** A named or custom majority. It is validated once the rules are known. */
 export const MajorityChoice = v.union([name, MajorityFields], 'Invalid majority')
 export type MajorityChoice = v.InferOutput<typeof MajorityChoice>
-
-/** The smallest number that reaches this share of `of`. */
-export function neededOf(of: number, { need: [numerator, denominator], atLeast }: Threshold): number {
-  const share = numerator * of
-  return atLeast ? Math.ceil(share / denominator) : Math.floor(share / denominator) + 1
-}

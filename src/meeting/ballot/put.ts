@@ -17,14 +17,17 @@ const tellersIn = ({ attendees, assembly }: Meeting): Signer[] =>
     return attendee ? [{ member: user, name: attendee.name }] : []
   })
 
-/** Returns the extra fields of a secret question, or why it cannot be put. `electors` is the number of voters. */
+/**
+ * Returns the extra fields of a secret question, or why it cannot be put. `people` is the number of those who cast
+ * votes: somebody who holds several hides among no more people for that.
+ */
 export function putSecretly(
   meeting: Meeting,
   { mode, seal, signers }: QuestionDraft,
-  { electors, minutes }: { electors: number; minutes: number },
+  { people, minutes }: { people: number; minutes: number },
 ): SecretTerms | Rejection {
   if (mode !== 'secret') return {}
-  if (electors < minVoters) return tooFew
+  if (people < minVoters) return tooFew
   const tellers = tellersIn(meeting)
   if (seal && tellers.length === 0) return reject('A sealed urn needs a teller who is here')
   if (signers && tellers.length > maxTellers) return tooManyTellers

@@ -47,8 +47,32 @@ function secretVote(terms: Pick<QuestionTerms, 'seal' | 'signers'> = {}): Meetin
   return meeting
 }
 
+/** Adds two electors who have their papers, because no urn opens for fewer than five people. */
+function withFive(meeting: Meeting): Meeting {
+  for (const member of [4, 5]) {
+    meeting.poll?.assembly?.electors.add(member)
+    meeting.poll?.assembly?.secret?.papers.set(member, { member, by: member, blinded: '', signed: '' })
+  }
+  return meeting
+}
+
+test('the urn does not open for five papers in the hands of four people', () => {
+  const meeting = withFive(secretVote())
+  for (const [member, by] of [
+    [1, 1],
+    [2, 2],
+    [3, 2],
+  ] as const) {
+    const paper = { member, by, blinded: '', signed: '' }
+    apply(meeting, { type: 'assembly', fact: { type: 'paperDrawn', paper } }, 0)
+  }
+  const made = decide(meeting, ada, { type: 'ballot', command: { type: 'openUrn' } }, 0)
+  assert.equal('text' in made && made.text, 'A secret ballot needs at least 5 voters')
+  assert.equal(urnDueAt(meeting.poll?.assembly), null)
+})
+
 test('the urn opens automatically ten seconds after everybody has a paper, and only once', () => {
-  const meeting = secretVote()
+  const meeting = withFive(secretVote())
   const question = meeting.poll?.assembly
   const draw = (member: number, now: number): void => {
     const paper = { member, by: member, blinded: '', signed: '' }
@@ -182,13 +206,13 @@ test('a secret question needs five voters, two minutes and, if it is sealed, one
     [[2, ...tenOthers], 5, 2, tooManyTellers],
   ] as const) {
     const meeting = meetingOf({ assembly, attendees: here.map((id) => attendeeOf(id)) })
-    const made = putSecretly(meeting, draft, { electors, minutes })
+    const made = putSecretly(meeting, draft, { people: electors, minutes })
     assert.equal('text' in made ? made.text : 'put', text)
   }
 })
 
 test('the urn does not open automatically before the tellers have signed all the papers they must sign', () => {
-  const meeting = secretVote({ seal: 'tellers', signers: [{ member: 2, name: 'Bob' }] })
+  const meeting = withFive(secretVote({ seal: 'tellers', signers: [{ member: 2, name: 'Bob' }] }))
   const { secret } = meeting.poll?.assembly ?? {}
   assert.ok(secret)
   secret.tellers = [{ member: 2, name: 'Bob', key: 'B', signs: 'M' }]
@@ -288,7 +312,7 @@ test('a voter whose ballot is in transit when a chair ends the vote gets a momen
 })
 
 test('a sealed urn accepts ballots once a teller has a key, and is counted once somebody reveals one', () => {
-  const meeting = secretVote({ seal: 'tellers' })
+  const meeting = withFive(secretVote({ seal: 'tellers' }))
   const make = ({ facts }: { facts: readonly Fact[] }, now: number): void => {
     for (const fact of facts) apply(meeting, fact, now)
   }
@@ -327,7 +351,7 @@ test('a sealed urn accepts ballots once a teller has a key, and is counted once 
   assert.deepEqual(counted.write.ballot, { poll: 5, opened: { member: 2, opens: 'A' } })
   make(counted, 500_000)
   assert.deepEqual([meeting.result?.ending, meeting.result?.tally], ['time', [1, 0]])
-  assert.deepEqual([meeting.result?.outcome?.unread, meeting.result?.outcome?.notVoted], [1, 1])
+  assert.deepEqual([meeting.result?.outcome?.unread, meeting.result?.outcome?.notVoted], [1, 3])
 })
 
 test('a secret vote that a chair cuts short counts as ended by the chair, unless they extend it again', () => {

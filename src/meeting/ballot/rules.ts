@@ -14,7 +14,7 @@ import { maxTellers, type Read, type SealKey } from './sealed.ts'
 import { modulusOf } from './sign.ts'
 import {
   closingOf,
-  minVoters,
+  hasEnoughVoters,
   type InUrn,
   isFull,
   isWhole,
@@ -62,7 +62,7 @@ export function decideBallot(meeting: Meeting, by: Attendee, command: BallotComm
     if (secret.tellers?.length === 0) return reject('No teller has sealed the urn yet')
     const { name } = secret.tellers?.[unsignedIn(secret).findIndex((count) => count > 0)] ?? {}
     if (name !== undefined) return reject(`${name} has not signed all ballot papers yet`, notAllSigned)
-    return secret.papers.size < minVoters ? tooFew : openUrn(meeting, poll, secret)
+    return hasEnoughVoters(secret) ? openUrn(meeting, poll, secret) : tooFew
   }
   if (command.type === 'sealUrn') {
     const { seal } = command
@@ -207,7 +207,7 @@ export function urnDueAt(
   const { secret, electors, completeAt } = question ?? {}
   if (secret?.phase !== 'papers' || !electors || secret.papers.size < electors.size) return null
   if (secret.tellers?.length === 0 || !Array.from(secret.papers.values()).every(isWhole)) return null
-  return (completeAt ?? 0) + restMs
+  return hasEnoughVoters(secret) ? (completeAt ?? 0) + restMs : null
 }
 
 /** The urn stays open this long after a chair ends a secret vote. */

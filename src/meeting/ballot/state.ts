@@ -120,6 +120,9 @@ export const isFull = ({ phase, urn, papers }: SecretVote): boolean =>
 
 /** With fewer voters, everybody could tell how each voted. */
 export const minVoters = 5
+/** Whether enough different people have papers to hide how each of them votes. */
+export const hasEnoughVoters = ({ papers }: SecretVote): boolean =>
+  new Set(Array.from(papers.values(), ({ by }) => by)).size >= minVoters
 export const tooFew = reject(`A secret ballot needs at least ${minVoters} voters`)
 
 export const tooManyTellers = reject(`An urn is sealed by at most ${maxTellers} tellers`)

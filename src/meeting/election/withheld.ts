@@ -1,5 +1,6 @@
 import type { Outcome } from '../assembly/data.ts'
-import { neededOf, type Rules } from '../assembly/rules.ts'
+import { neededOf } from '../assembly/needed.ts'
+import type { Rules } from '../assembly/rules.ts'
 
 /**
  * Marks the candidates whose counts the rules withhold. The numbers are removed only on output, because a sealed urn's

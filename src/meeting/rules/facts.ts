@@ -134,6 +134,11 @@ export const change = (write: Write, ...facts: Fact[]): Change => ({ write, fact
 
 /** Merges two changes into one commit. Their writes must not overlap, except in `lines`. */
 export const both = (one: Change, other: Change): Change => ({
-  write: { ...one.write, ...other.write, lines: [...one.write.lines, ...other.write.lines] },
+  write: {
+    ...one.write,
+    ...other.write,
+    lines: [...one.write.lines, ...other.write.lines],
+    ...(one.write.parts && { parts: { ...one.write.parts, ...other.write.parts } }),
+  },
   facts: [...one.facts, ...other.facts],
 })

@@ -1,6 +1,7 @@
 import type { ISql } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Absent, Present } from '../protocol.ts'
+import { plain } from '../search-text.ts'
 
 /** Maximum number of names per answer. */
 const max = 100
@@ -21,6 +22,15 @@ export async function readAbsent(sql: ISql, meeting: number): Promise<Absent> {
   }
 }
 
+/** The attendees whose name contains `wanted` once it is made plain, which SQL cannot do in every encoding. */
+async function foundIfPlain(sql: ISql, meeting: number, wanted: string): Promise<number[]> {
+  const rows = await sql<{ id: number; name: string }[]>`
+    select a.member_id id, p.fullname as name
+    from plenum.attendance a join membership_member p on p.user_id = a.member_id
+    where a.meeting_id = ${meeting} and a.left_at is null and p.fullname ~ '[^A-Za-z0-9 ]'`
+  return rows.filter(({ name }) => plain(name).includes(wanted)).map(({ id }) => id)
+}
+
 /** Reads the attendees whose name contains `search`, ordered by name, from offset `skip`. */
 export async function readPresent(
   sql: ISql,
@@ -29,12 +39,15 @@ export async function readPresent(
   skip: number,
 ): Promise<Present> {
   type Row = { id: number; name: string; color: string; proxy: string | null }
+  const wanted = plain(search)
+  const others = wanted === '' ? [] : await foundIfPlain(sql, meeting, wanted)
   const [row] = await sql<{ count: number; people: Row[] }[]>`
     with found as materialized (
       select a.member_id id, p.fullname as name, coalesce(k.id, a.member_id) % 10 || '' color, k.proxyname proxy
       from plenum.attendance a join membership_member p on p.user_id = a.member_id
         left join membership_membermeetingkey k on k.meeting_id = a.meeting_id and k.member_id = a.member_id
-      where a.meeting_id = ${meeting} and a.left_at is null and position(lower(${search}) in lower(p.fullname)) > 0)
+      where a.meeting_id = ${meeting} and a.left_at is null
+        and (position(${wanted} in lower(p.fullname)) > 0 or a.member_id = any(${others}::bigint[])))
     select (select count(*)::int from found) as count,
       (select coalesce(json_agg(page), '[]') from (
         select * from found order by name, id limit ${max} offset ${skip}) page) people`

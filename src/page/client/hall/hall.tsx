@@ -9,6 +9,7 @@ import { useNow, useTools } from '../meeting/hooks.ts'
 import { elsewhereCode, kickedForGoodCode } from '../meeting/protocol.ts'
 import type { Meeting, Poll, Result } from '../meeting/protocol.ts'
 import { clockText, cutPart, secondsLeft, sharesOf, sumOf } from '../meeting/results.ts'
+import { currentResult } from '../meeting/state.ts'
 import type { Phase } from '../meeting/state.ts'
 import { goneWords } from '../meeting/words.ts'
 import { candidatesTitle, Decided, numbered, QuorumFigure, Rule, spokenResult } from './assembly.tsx'
@@ -23,7 +24,8 @@ export function Hall({ words }: { words: HallTexts }): JSX.Element {
     client.watch(set)
     set(client.state)
   }, [])
-  const { phase, meeting, poll, pollEndsAt, result, here, assembly } = state
+  const { phase, meeting, poll, pollEndsAt, here, assembly } = state
+  const result = currentResult(state)
   const item = nowAndNext(state.agenda).now
   const floor = meeting?.state === 'open' ? state.floor : null
   const speaker = floor?.speaker ?? null
@@ -33,7 +35,7 @@ export function Hall({ words }: { words: HallTexts }): JSX.Element {
   const stage = useRef<HTMLElement>(null)
   useFit(stage, [phase.type, meeting, poll?.id, result?.id, floor, isSpeakerShown, candidates.length])
   const isOver = phase.type === 'ended'
-  // The last result stays visible until the next question.
+  // The last result stays visible until the next question or item.
   const last = poll || floor?.hands || isSpeakerShown || isItemShown ? null : result
   const tally = poll?.tally ?? last?.tally
   // An election paper may have several marks, and not all of them are shown.

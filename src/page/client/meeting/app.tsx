@@ -18,7 +18,7 @@ import { lastSaid } from '../kit/talk/log.ts'
 import { elsewhereCode, finishedCode, isForGood, kickedCode } from './protocol.ts'
 import type { Draft, Person } from './protocol.ts'
 import { isStuck } from '../kit/talk/command-queue.ts'
-import { answerOf, isChair, isInLobby, ownVote, pendingVote } from './state.ts'
+import { answerOf, currentResult, isChair, isInLobby, ownVote, pendingVote } from './state.ts'
 import type { Phase, State } from './state.ts'
 import { TalkView } from './talk-view.tsx'
 import type { Texts } from './texts/texts.ts'
@@ -49,7 +49,8 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const [hasBallots] = useState(() => keptVotes(vault).length > 0)
   const { part, isMissing } = useAssembly(state.assembly !== null || wantsRules || hasBallots)
 
-  const { meeting, you, phase, poll, result, people } = state
+  const { meeting, you, phase, poll, people } = state
+  const result = currentResult(state)
   const chair = isChair(state)
   const isGone = phase.type === 'ended' || phase.type === 'left'
   const canWrite = state.wasIn && !isGone && meeting?.state !== 'closed'
@@ -194,6 +195,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
             showsSums={chair}
             isConnected={phase.type === 'in'}
             isStuck={isVoteStuck}
+            takesScreen={state.assembly !== null}
           />
         )}
         {!isGone && part && poll && poll.number !== undefined && (

@@ -85,6 +85,8 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
           <p>{words.removeMore}</p>
         </AskDialog>
       )
+    case 'own':
+      return ask.dialog(state, onClose)
     case 'act':
       return (
         <AskDialog

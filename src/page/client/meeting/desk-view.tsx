@@ -3,10 +3,10 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { Bin, Down, Pen, Up } from '../kit/icons.tsx'
 import { hallAddress } from './addresses.ts'
 import type { AssemblyPart } from './assembly/load.ts'
-import { useFocusAfter, useKept, useTools } from './hooks.ts'
+import { useFocusAfter, useKept, useStart, useTools } from './hooks.ts'
 import { MissingView } from './missing-view.tsx'
 import { PollForm } from './poll-form.tsx'
-import { holdOf, isSame, keep, move, remove } from './prepared.ts'
+import { draftOf, holdOf, isSame, keep, move, remove } from './prepared.ts'
 import type { Prepared, PreparedPolls } from './prepared.ts'
 import type { Draft } from './protocol.ts'
 import { randomId } from '../kit/id.ts'
@@ -21,6 +21,8 @@ export type Ask =
   | { type: 'leave' }
   | { type: 'kick'; user: number; name: string }
   | { type: 'remove'; question: string; onYes: () => void }
+  /** A dialog that the caller draws. */
+  | { type: 'own'; dialog: (state: State, onClose: () => void) => JSX.Element }
   /** A confirmation whose texts the caller supplies. */
   | { type: 'act'; title: string; more: string; yes: string; isHarmless?: boolean; onYes: () => void }
 
@@ -136,21 +138,8 @@ function PollUnderWay({
   )
 }
 
-/** Reduces a draft to the fields that are sent. */
-function draftOf({ question, answers, minutes, kind, ...more }: Draft): Draft {
-  if (!kind || kind === 'plain') return { question, answers, minutes }
-  const { election, seal, signers } = more
-  const { mode = 'named', roles = null, majority = null, barred = [], repeats = null, anyway = false } = more
-  return {
-    ...{ question, answers, minutes, kind, mode, roles, majority, barred, repeats, anyway },
-    ...(election && { election }),
-    ...(seal && { seal }),
-    ...(signers && { signers }),
-  }
-}
-
 function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.Element {
-  const { texts, client } = useTools()
+  const { texts } = useTools()
   const [polls, keepPolls] = useKept<PreparedPolls>('prepared', [])
   const [edited, setEdited] = useState<Prepared | null>(null)
   /** Each poll has its own form: opening or finishing one moves the focus to the first field. */
@@ -176,15 +165,15 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
     state.meeting?.state === 'open' &&
     !state.poll &&
     !isUnderWay(state, 'newpoll')
+  const give = useStart()
   const start = (draft: Draft): void => {
-    const give = (ready: Draft): void => void client.give({ type: 'newpoll', ...draftOf(ready) })
     if (assembly) assembly.startQuestion(state, draft, { onAsk, start: give })
     else give(draft)
   }
   return (
     <>
       {assembly && (
-        <assembly.TieDesk
+        <assembly.ResultDesk
           state={state}
           onAsk={onAsk}
           onPrepare={(draft) => {
@@ -208,6 +197,7 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
               <p class="hint">
                 {texts.list(poll.answers)} · {texts.minutes(poll.minutes)}
               </p>
+              {assembly && <assembly.TermsView state={state} draft={poll} />}
               <div class="row">
                 <button
                   type="button"
@@ -284,7 +274,7 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
         }}
         onStart={(draft) => {
           // Keep the draft: the form is cleared by then, and the chair may decline to confirm.
-          if (assembly?.lacksQuorum(state, draft))
+          if (assembly?.needsReview(state, draft))
             keepPolls(keep(polls, { ...draft, id: randomId(), held: false }))
           start(draft)
         }}

@@ -5,6 +5,8 @@ import { steadyNow } from '../kit/clock.ts'
 import { useKept as useKeptIn } from '../kit/kept.ts'
 import type { Vault } from '../kit/vault.ts'
 import type { MeetingClient } from './client.ts'
+import { draftOf } from './prepared.ts'
+import type { Draft } from './protocol.ts'
 import type { Texts } from './texts/texts.ts'
 
 /** The context shared by all components of the page. */
@@ -75,3 +77,12 @@ export function useKey(key: string, pressed: () => void): void {
 /** A value that the browser keeps for the meeting. */
 export const useKept = <Value>(name: string, first: Value): [Value, (value: Value) => void] =>
   useKeptIn(useTools().vault, name, first)
+
+/** Returns the function that starts a poll. It keeps the poll's minutes for a repeat, as no result states them. */
+export function useStart(): (draft: Draft) => void {
+  const { client, vault } = useTools()
+  return (draft) => {
+    vault.write('lastMinutes', draft.minutes)
+    client.give({ type: 'newpoll', ...draftOf(draft) })
+  }
+}

@@ -5,7 +5,8 @@ import { memo } from '../kit/memo.ts'
 import { colorClass } from '../kit/talk/log-view.tsx'
 import { useFocusAfter, useSearch, useTools } from './hooks.ts'
 import type { Person, Present } from './protocol.ts'
-import { nameOf, plain } from './words.ts'
+import { plain } from '../../../meeting/search-text.ts'
+import { nameOf } from './words.ts'
 
 type PeopleProps = {
   people: ReadonlyMap<number, Person>

@@ -187,7 +187,12 @@ function AnswerFields({ draft, limits, fault, onChange }: AnswerFieldsProps): JS
                 (_, at) => answers[at] ?? '',
               )
               setAdded(shown - Math.max(firstFields, all.length))
-              onChange({ ...draft, answers: all.with(index, currentTarget.value) })
+              // The roles of a repeated motion belong to its answers as they were.
+              onChange({
+                ...draft,
+                answers: all.with(index, currentTarget.value),
+                ...(draft.roles && { roles: null }),
+              })
             }}
           />
           <FieldFault

@@ -1,6 +1,7 @@
 import type { ComponentChildren, ComponentType, JSX, RefObject } from 'preact'
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Cross, Down, Up } from '../kit/icons.tsx'
+import { MoreBelow, useFront } from './front.tsx'
 import { useFocusAfter, useKey, useNow, useTools } from './hooks.ts'
 import type { Poll, Result } from './protocol.ts'
 import { clockText, cutPart, secondsLeft, sharesOf, sumOf } from './results.ts'
@@ -17,6 +18,7 @@ type PollViewProps = {
   isConnected: boolean
   /** Whether several attempts to send the vote have failed. */
   isStuck: boolean
+  takesScreen: boolean
 }
 
 /** Answers are stacked if they are longer or more numerous than this. */
@@ -53,6 +55,7 @@ export function PollView(props: PollViewProps): JSX.Element {
       endsAt={endsAt}
       isOpen={own === null}
       isDone={own !== null && pending === null}
+      takesScreen={props.takesScreen}
       status={status}
       onVote={() => {
         if (canVote) client.give({ type: 'vote', poll: poll.id, question: poll.question, vote: choice })
@@ -95,6 +98,10 @@ type BallotCardProps = {
   isOpen: boolean
   /** Whether all of the user's votes are stored. */
   isDone: boolean
+  /** Whether the ballot has the whole screen while it is unfolded. */
+  takesScreen: boolean
+  /** A ballot that was folded unfolds when this changes. */
+  stage?: string | undefined
   /** The status of the user's vote. */
   status: string
   onVote: () => void
@@ -104,10 +111,16 @@ type BallotCardProps = {
 
 /** Shows a question with its ballot. */
 export function BallotCard(props: BallotCardProps): JSX.Element {
-  const { question, eyebrow, endsAt, isOpen, isDone, status, onVote, button, children } = props
+  const { question, eyebrow, endsAt, isOpen, isDone, takesScreen, stage, status, onVote, button, children } =
+    props
   const { texts } = useTools()
   const section = useRef<HTMLElement>(null)
   const { isSmall, setSmall } = useFolding(section, isDone)
+  const isFront = takesScreen && !isSmall
+  useFront(section, isFront)
+  useLayoutEffect(() => {
+    if (takesScreen && !isDone) setSmall(false)
+  }, [takesScreen, stage])
   useFocusAfter(section, () => document.getElementById('result-question'))
   useKey(ballotKey, () => {
     setSmall(false)
@@ -119,13 +132,13 @@ export function BallotCard(props: BallotCardProps): JSX.Element {
     )
   })
   const heading = (
-    <h2 class={questionClass(question)} dir="auto">
+    <h2 class={questionClass(question)} dir="auto" tabIndex={-1}>
       {question}
     </h2>
   )
   return (
     <section
-      class={`poll${isOpen ? ' asks' : ''}${isSmall ? ' small' : ''}`}
+      class={`poll${isOpen ? ' asks' : ''}${isSmall ? ' small' : ''}${isFront ? ' front' : ''}`}
       aria-labelledby="poll-eyebrow"
       ref={section}
     >
@@ -134,21 +147,28 @@ export function BallotCard(props: BallotCardProps): JSX.Element {
           {eyebrow}
         </p>
         {endsAt !== null && <Countdown endsAt={endsAt} />}
-        <FoldButton isSmall={isSmall} names={[texts.smaller, texts.larger]} onFold={setSmall} />
+        <FoldButton
+          isSmall={isSmall}
+          names={[texts.smaller, texts.larger]}
+          onFold={setSmall}
+          text={isFront ? texts.aside : null}
+        />
       </div>
-      {isSmall ? (
-        heading
-      ) : (
+      {isSmall && heading}
+      {/* A ballot that is put aside keeps its marks, and a teller's page goes on signing. */}
+      {(!isSmall || takesScreen) && (
         <form
+          hidden={isSmall}
           onSubmit={(event) => {
             event.preventDefault()
             onVote()
           }}
         >
           <div class="ballot">
-            {heading}
+            {!isSmall && heading}
             {children}
           </div>
+          {isFront && <MoreBelow within={section} />}
           {button && <div class="row">{button}</div>}
         </form>
       )}
@@ -218,19 +238,21 @@ type FoldProps = {
   isSmall: boolean
   /** The button's labels when expanded and when collapsed. */
   names: readonly [fold: string, unfold: string]
+  /** Words in place of the icon, where the button is the only way to the rest of the page. */
+  text?: string | null
   onFold: (isSmall: boolean) => void
 }
 
-function FoldButton({ isSmall, names: [fold, unfold], onFold }: FoldProps): JSX.Element {
+function FoldButton({ isSmall, names: [fold, unfold], text = null, onFold }: FoldProps): JSX.Element {
   return (
     <button
       type="button"
-      class="bare fold"
+      class={text ? 'fold' : 'bare fold'}
       aria-expanded={!isSmall}
-      aria-label={isSmall ? unfold : fold}
+      aria-label={text ?? (isSmall ? unfold : fold)}
       onClick={() => onFold(!isSmall)}
     >
-      {isSmall ? <Down /> : <Up />}
+      {text ?? (isSmall ? <Down /> : <Up />)}
     </button>
   )
 }

@@ -36,9 +36,14 @@ export const isSame = (
   other: Pick<Draft, 'question' | 'answers'>,
 ): boolean => one.question === other.question && one.answers.join('\n') === other.answers.join('\n')
 
-/** Marks the polls that match `held` as held. */
-export const holdOf = (polls: PreparedPolls, held: Pick<Draft, 'question' | 'answers'>): PreparedPolls =>
-  polls.map((poll) => (isSame(poll, held) ? { ...poll, held: true } : poll))
+/** Marks the polls that match `held` as held. Its repeat is still to come. */
+export const holdOf = (
+  polls: PreparedPolls,
+  held: Pick<Draft, 'question' | 'answers'> & { id?: number },
+): PreparedPolls =>
+  polls.map((poll) =>
+    isSame(poll, held) && (!poll.repeats || poll.repeats !== held.id) ? { ...poll, held: true } : poll,
+  )
 
 /**
  * Returns the number of characters over the limit, counted as the server does: code points, with white space folded.
@@ -75,4 +80,11 @@ export function faultOf(
     return { type: 'long' }
   if (!Number.isInteger(minutes) || minutes < 1 || minutes > limits.minutes) return { type: 'minutes' }
   return null
+}
+
+/** A draft without what the list of prepared polls or a command adds to it. A plain poll has no terms. */
+export function draftOf(given: Draft & { id?: string; held?: boolean; type?: string }): Draft {
+  const { id: _id, held: _held, type: _type, ...draft } = given
+  const { question, answers, minutes, kind = 'plain' } = draft
+  return kind === 'plain' ? { question, answers, minutes } : draft
 }

@@ -69,6 +69,8 @@ export type State = Reading &
     /** The highest poll id seen, so that a repeated poll is not taken for a new one. */
     newestPoll: number
     result: Result | null
+    /** The last poll whose end the page saw, and the item that was under way then. */
+    endedDuring: { poll: number; item: number | null } | null
     /** Null in a meeting without rules. */
     assembly: Assembly | null
     /** The mandates that the user gave or holds. Admins get all of them. */
@@ -125,6 +127,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     vote: null,
     newestPoll: 0,
     result: null,
+    endedDuring: null,
     assembly: null,
     mandates: [],
     votes: null,
@@ -204,7 +207,8 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
       return takePoll(state, frame.data, now)
     case 'pollend': {
       const present = state.here || state.people.size
-      return dropLateVotes({ ...state, result: { ...frame.data, present } }, null)
+      const endedDuring = { poll: frame.data.id, item: itemUnderWay(state) }
+      return dropLateVotes({ ...state, result: { ...frame.data, present }, endedDuring }, null)
     }
     case 'message':
       return takeLines(state, [frame.data], dayOf)
@@ -265,8 +269,19 @@ function takePoll(state: State, poll: Poll | null, now: number): State {
   return timed.joining ? { ...timed, joining: { ...timed.joining, poll } } : showPoll(timed, poll)
 }
 
+/** Whether a question was refused before `poll` began, and its wording is not lost with the refusal. */
+function isOvertaken({ command }: Refusal, { agenda }: State, poll: Poll): boolean {
+  if (command?.type !== 'newpoll') return false
+  const item = agenda.find(({ id }) => id === command.item)
+  return [poll.question, item?.draft?.['question'] ?? item?.title].includes(command.question)
+}
+
 function showPoll(state: State, poll: Poll): State {
-  const shown = { ...state, poll, newestPoll: Math.max(state.newestPoll, poll.id) }
+  const refusals =
+    poll.id > state.newestPoll
+      ? state.refusals.filter((one) => !isOvertaken(one, state, poll))
+      : state.refusals
+  const shown = { ...state, poll, refusals, newestPoll: Math.max(state.newestPoll, poll.id) }
   return dropLateVotes(shown, poll.id)
 }
 
@@ -357,6 +372,20 @@ export function command(state: State, id: string, command: Command, now: number)
 
 /** Whether the user came late, and waits for a chair to let them in. */
 export const isInLobby = (phase: Phase): boolean => phase.type === 'ended' && phase.text === waitingText
+
+const itemUnderWay = ({ agenda }: State): number | null =>
+  agenda.find(({ state }) => state === 'now')?.id ?? null
+
+/** The last result, unless the assembly has gone on: under another item's title it would seem to be that item's. */
+export function currentResult(state: State): Result | null {
+  const { result, endedDuring, assembly, meeting } = state
+  if (!result || !assembly) return result
+  const now = itemUnderWay(state)
+  const isOfNow =
+    now === result.item ||
+    now === (endedDuring?.poll === result.id ? endedDuring.item : (result.item ?? null))
+  return isOfNow && meeting?.state === 'open' ? result : null
+}
 
 export const isChair = ({ you, meeting }: State): boolean =>
   you !== null && meeting !== null && meeting.admins.includes(you.id)

@@ -38,6 +38,3 @@ export function goneWords(code: number, { gone }: Texts): readonly [words: strin
 /** A person's display name; a proxy is named before the member they represent. */
 export const nameOf = ({ name, proxy }: { name: string; proxy?: string }, texts: Texts): string =>
   proxy === undefined ? name : texts.proxyFor(proxy, name)
-
-/** Normalizes a name for searching, so that "muller" finds Müller. */
-export const plain = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase()

@@ -91,7 +91,7 @@ export function Upload({ state, polls, onKeep }: UploadProps): JSX.Element | nul
         aria-disabled={!canSend}
         onClick={() => {
           if (!canSend) return
-          for (const { id: _, held: __, ...draft } of waiting) {
+          for (const { id: _, held: __, item: ___, ...draft } of waiting) {
             const title = Array.from(draft.question).slice(0, maxTitle).join('')
             client.give({
               type: 'item',

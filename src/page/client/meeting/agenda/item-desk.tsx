@@ -1,13 +1,15 @@
 import type { JSX } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Down, Up } from '../../kit/icons.tsx'
 import { minutesAddress } from '../addresses.ts'
 import type { ItemPatch } from '../assembly/protocol.ts'
-import { DecisionFields, startQuestion, withKind } from '../assembly/question-fields.tsx'
+import { DecisionFields, withKind } from '../assembly/question-fields.tsx'
+import { reviewOf } from '../assembly/review.tsx'
+import { Select } from '../assembly/select.tsx'
+import { words as ofAssembly } from '../assembly/words.ts'
 import { CandidatesDesk } from '../election/candidates-desk.tsx'
 import { isToCome } from '../election/candidates.tsx'
-import { paperOf } from '../election/names.ts'
-import { useTools } from '../hooks.ts'
+import { useStart, useTools } from '../hooks.ts'
 import type { Draft } from '../protocol.ts'
 import { isChair, isUnderWay } from '../state.ts'
 import type { State } from '../state.ts'
@@ -33,6 +35,13 @@ export function ItemDesk({ item, state, onAsk }: ItemProps): JSX.Element {
   const { draft, onPrepare } = useDraft(item, state)
   const isConnected = state.phase.type === 'in'
   const isNow = item.state === 'now'
+  const fields = useRef<HTMLDetailsElement>(null)
+  const isDue = isNow || item.amended
+  // Fields in use stay open, because somebody else may begin the next item.
+  useLayoutEffect(() => {
+    const { current } = fields
+    if (current && (isDue || !current.querySelector(':is(input, textarea):focus'))) current.open = isDue
+  }, [isDue])
   const canGo = isConnected && state.meeting?.state === 'open' && !state.poll && !isUnderWay(state, 'goto')
   const change = (patch: ItemPatch): void => {
     if (isConnected) client.give({ type: 'item', item: id, ...patch })
@@ -54,7 +63,7 @@ export function ItemDesk({ item, state, onAsk }: ItemProps): JSX.Element {
             {isNow ? words.close : words.begin}
           </button>
         )}
-        {isChair(state) && (item.draft ?? item.kind === 'election') && (
+        {isChair(state) && draft.question !== '' && !proposed && item.state !== 'withdrawn' && (
           <PutIt item={item} draft={draft} state={state} onAsk={onAsk} />
         )}
         {proposed && item.state === 'planned' && (
@@ -66,7 +75,7 @@ export function ItemDesk({ item, state, onAsk }: ItemProps): JSX.Element {
       </div>
       {hasAmendmentsToOrder(item, state) && <p class="hint">{words.amendmentOrder}</p>}
       {isToCome(item, state) && <CandidatesDesk item={item} state={state} />}
-      <details open={isNow || item.amended}>
+      <details ref={fields}>
         <summary>{words.more}</summary>
         <ItemFields item={item} state={state} onChange={change} draft={draft} onPrepare={onPrepare} />
       </details>
@@ -94,9 +103,11 @@ function useDraft(item: Item, state: State): DraftProps {
 
 /** Puts an item's prepared question according to the rules. An election uses the standing candidates. */
 function PutIt({ item, draft, state, onAsk }: ItemProps & Pick<DraftProps, 'draft'>): JSX.Element {
-  const { client } = useTools()
+  const start = useStart()
   const hasNames =
-    item.candidates.length === 0 ? draft.answers.length > 0 : item.candidates.some(({ stands }) => stands)
+    !draft.election || item.candidates.length === 0
+      ? draft.answers.length > 0
+      : item.candidates.some(({ stands }) => stands)
   const canPut =
     state.phase.type === 'in' &&
     state.meeting?.state === 'open' &&
@@ -108,34 +119,32 @@ function PutIt({ item, draft, state, onAsk }: ItemProps & Pick<DraftProps, 'draf
       type="button"
       aria-disabled={!canPut}
       aria-label={words.putItOf(item.title)}
-      onClick={() => {
-        if (!canPut) return
-        const answers = item.candidates.length === 0 ? draft.answers : paperOf(item, state.assembly?.rules)
-        startQuestion(
-          state,
-          { ...draft, answers },
-          {
-            onAsk,
-            start: (ready) => void client.give({ type: 'newpoll', ...ready, item: item.id }),
-          },
-        )
-      }}
+      onClick={() => canPut && onAsk(reviewOf({ ...draft, item: item.id }, start, true))}
     >
       {words.putIt}
     </button>
   )
 }
 
+/** The title of an item that is there to be voted on is its question, until somebody words another. */
+const usualQuestion = ({ kind, title }: Item): string => (kind === 'other' || kind === 'report' ? '' : title)
+
 /** Returns an item's draft question. `answers` are the defaults for a new one. */
-function draftIn({ draft, kind, title }: Item, { assembly }: State, answers: readonly string[]): Draft {
-  const isElection = kind === 'election'
+function draftIn(item: Item, { assembly }: State, answers: readonly string[]): Draft {
   const known: Draft = {
-    ...{ question: isElection ? title : '', answers: [...answers], minutes: 5, kind: 'motion' },
-    // Only chairs can have written the draft, and the server validates it when the question is put.
-    ...(draft as Partial<Draft> | null),
+    question: usualQuestion(item),
+    answers: [...answers],
+    minutes: 5,
+    kind: 'motion',
+    // Only the desk can have written the draft, and the server validates it when the question is put.
+    ...(item.draft as Partial<Draft> | null),
   }
-  const isOther = isElection && known.kind !== 'election'
-  return isOther && assembly ? withKind(known, 'election', assembly.rules, answers) : known
+  // The item's kind may have changed since the draft was written.
+  const isElection = item.kind === 'election'
+  const fits = usualQuestion(item) === '' || isElection === (known.kind === 'election')
+  return fits || !assembly
+    ? known
+    : withKind(known, isElection ? 'election' : 'motion', assembly.rules, answers)
 }
 
 /** Moves an item among its siblings. A motion takes its amendments along. */
@@ -175,8 +184,8 @@ type FieldsProps = { item: Item; state: State; onChange: (patch: ItemPatch) => v
 function ItemFields({ item, state, onChange, draft, onPrepare }: FieldsProps & DraftProps): JSX.Element {
   const { id, kind, voted } = item
   const isOver = item.state === 'withdrawn' || item.state === 'postponed'
-  // The chair should see the number of seats before putting an election.
-  const isPutFirst = kind === 'election' && isChair(state)
+  // The chair should see a question's terms before putting it.
+  const isPutFirst = usualQuestion(item) !== '' && isChair(state)
   const question = <QuestionToPut item={item} state={state} draft={draft} onPrepare={onPrepare} />
   return (
     <div class="person-form">
@@ -218,13 +227,18 @@ function ItemFields({ item, state, onChange, draft, onPrepare }: FieldsProps & D
   )
 }
 
-/** Edits the question prepared for an item, including an election's method. */
+const usualMinutes = [1, 2, 3, 5, 10, 15, 30, 60]
+
+/** Edits the question prepared for an item, with all its terms. */
 function QuestionToPut({
-  item: { id, kind, title },
+  item,
   state,
   draft,
   onPrepare,
 }: Omit<FieldsProps, 'onChange'> & DraftProps): JSX.Element {
+  const { texts } = useTools()
+  const { id } = item
+  const times = Array.from(new Set([...usualMinutes, draft.minutes])).sort((a, b) => a - b)
   return (
     <>
       <TypedField
@@ -233,12 +247,21 @@ function QuestionToPut({
         stored={draft.question}
         limit={state.limits.question}
         onSave={(question) => {
-          if (question.trim() !== '') onPrepare({ ...draft, question })
-          else onPrepare(kind === 'election' ? { ...draft, question: title } : null)
+          const asked = question.trim() || usualQuestion(item)
+          onPrepare(asked === '' ? null : { ...draft, question: asked })
         }}
       />
-      {kind === 'election' && (
-        <DecisionFields id={`item-${id}`} state={state} draft={draft} onChange={onPrepare} />
+      {draft.question !== '' && draft.kind !== 'plain' && (
+        <>
+          <DecisionFields id={`item-${id}`} state={state} draft={draft} onChange={onPrepare} />
+          <Select
+            id={`item-${id}-minutes`}
+            label={ofAssembly.review.time}
+            chosen={String(draft.minutes)}
+            options={times.map((minutes) => [String(minutes), texts.minutes(minutes)])}
+            onChoose={(minutes) => onPrepare({ ...draft, minutes: Number(minutes) })}
+          />
+        </>
       )}
     </>
   )

@@ -22,7 +22,7 @@ export function TypedField({ stored, onSave, ...field }: TypedFieldProps): JSX.E
   const isUnsaved = typed !== null && typed.trim() !== stored
   useEffect(() => {
     if (!isUnsaved) return
-    const timer = setTimeout(() => onSave(typed), pauseMs)
+    const timer = setTimeout(() => latest.current.onSave(typed), pauseMs)
     return () => clearTimeout(timer)
   }, [typed])
   // Save the typed text even if the item is closed first.
@@ -36,7 +36,7 @@ export function TypedField({ stored, onSave, ...field }: TypedFieldProps): JSX.E
   const storedNow = useRef(stored)
   storedNow.current = stored
   return (
-    <div onFocusOut={() => !isUnsaved && type(null)}>
+    <div onFocusOut={() => (isUnsaved ? onSave(typed) : type(null))}>
       <TextField {...field} value={typed ?? stored} onWrite={type} />
       {/* The line keeps its height; otherwise a click that blurs the field would miss its target below. */}
       <p class="hint">{typed === null ? '\u00a0' : isUnsaved ? words.saving : words.saved}</p>

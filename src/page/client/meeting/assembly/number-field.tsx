@@ -5,12 +5,22 @@ type NumberFieldProps = {
   label: string
   more: string
   value: number
+  /** The browser refuses a lower value when the form is sent. */
+  min?: number
   max: number
   onChange: (value: number) => void
 }
 
 /** A field for a non-negative integer. */
-export function NumberField({ id, label, more, value, max, onChange }: NumberFieldProps): JSX.Element {
+export function NumberField({
+  id,
+  label,
+  more,
+  value,
+  min = 0,
+  max,
+  onChange,
+}: NumberFieldProps): JSX.Element {
   return (
     <div class="field">
       <label for={id}>
@@ -20,7 +30,7 @@ export function NumberField({ id, label, more, value, max, onChange }: NumberFie
         id={id}
         class="short"
         type="number"
-        min={0}
+        min={min}
         max={max}
         value={value}
         onInput={({ currentTarget }) =>

@@ -2,7 +2,9 @@ import type { JSX } from 'preact'
 import { OwnFloor } from '../floor/own-floor.tsx'
 import { NumberField } from './number-field.tsx'
 import type { Majority, Rules } from './protocol.ts'
-import { shareOf } from './sentences.ts'
+import { OwnQuorum } from './own-quorum.tsx'
+import { Select } from './select.tsx'
+import { canTie, shareOf } from './sentences.ts'
 import { words } from './words.ts'
 
 type OwnProps = { rules: Rules; onChange: (rules: Rules) => void }
@@ -21,46 +23,29 @@ const majorities: readonly Pick<Majority, 'base' | 'need' | 'atLeast'>[] = [
 
 /** Edits an association's custom rules, as far as the form covers them. */
 export function OwnRules({ rules, onChange }: OwnProps): JSX.Element {
-  const { quorum, mandates, latecomersVote } = rules
-  const percent = quorum ? (quorum.need[0] * 100) / quorum.need[1] : 0
+  const { mandates, latecomersVote } = rules
+  const { ordinary } = rules.majorities
   const held = mandates.allowed ? (mandates.perHolder ?? max) : 0
   return (
     <>
-      <NumberField
-        id="own-quorum"
-        label={words.own.quorum}
-        more={words.own.quorumMore}
-        value={percent}
-        max={100}
-        onChange={(need) =>
-          onChange({
-            ...rules,
-            quorum:
-              need === 0
-                ? null
-                : { at: 'opening', atLeast: true, represented: true, ...quorum, need: [need, 100] },
-          })
-        }
-      />
-      {quorum && (
-        <fieldset class="row">
-          <legend>{words.own.at}</legend>
-          {(['opening', 'vote'] as const).map((at) => (
-            <label key={at} class="choice">
-              <input
-                type="radio"
-                name="own-at"
-                checked={quorum.at === at}
-                onChange={() => onChange({ ...rules, quorum: { ...quorum, at } })}
-              />
-              {words.own[at]}
-            </label>
-          ))}
-        </fieldset>
-      )}
-      {(['ordinary', 'statutes'] as const).map((name) => (
+      <OwnQuorum quorum={rules.quorum} onChange={(quorum) => onChange({ ...rules, quorum })} />
+      {Array.from(new Set(['ordinary', 'statutes', ...Object.keys(rules.majorities)]), (name) => (
         <MajorityField key={name} name={name} rules={rules} onChange={onChange} />
       ))}
+      {ordinary && canTie(ordinary) && (
+        <Select
+          id="own-tie"
+          label={words.own.tie}
+          chosen={ordinary.tie}
+          options={Object.entries(words.own.ties)}
+          onChoose={(tie) =>
+            onChange({
+              ...rules,
+              majorities: { ...rules.majorities, ordinary: { ...ordinary, tie: tie as Majority['tie'] } },
+            })
+          }
+        />
+      )}
       <NumberField
         id="own-proxies"
         label={words.own.perHolder}
@@ -90,14 +75,18 @@ export function OwnRules({ rules, onChange }: OwnProps): JSX.Element {
 /** The highest limit that can be set for proxies per member. */
 const max = 1000
 
-function MajorityField({ name, rules, onChange }: OwnProps & { name: 'ordinary' | 'statutes' }): JSX.Element {
+function MajorityField({ name, rules, onChange }: OwnProps & { name: string }): JSX.Element {
   const known = rules.majorities[name]
   const isKnown = ({ base, need, atLeast }: (typeof majorities)[number]): boolean =>
     known?.base === base && known.need.join() === need.join() && known.atLeast === atLeast
   const offered = known && !majorities.some(isKnown) ? [known, ...majorities] : majorities
   return (
     <div class="field">
-      <label for={`own-${name}`}>{words.own[name]}</label>
+      <label for={`own-${name}`}>
+        {name === 'ordinary' || name === 'statutes'
+          ? words.own[name]
+          : words.own.named(words.majorityNames[name] ?? name)}
+      </label>
       <select
         id={`own-${name}`}
         value={offered.findIndex(isKnown)}

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { useSearch, useTools } from '../hooks.ts'
 import type { State } from '../state.ts'
-import { plain } from '../words.ts'
+import { plain } from '../../../../meeting/search-text.ts'
 import { words } from './words.ts'
 
 type Named = Readonly<{ id: number; name: string }>
@@ -22,6 +22,13 @@ type PersonFieldProps = {
 /** Longer lists are unreadable and slow to render, so the user first types part of a name. */
 const maxOptions = 100
 
+/** Returns how to name each of these people: with their member number if somebody else has the same name. */
+export function labelsOf(all: Iterable<Named>): (person: Named) => string {
+  const counts = new Map<string, number>()
+  for (const { name } of all) counts.set(name, (counts.get(name) ?? 0) + 1)
+  return ({ id, name }) => ((counts.get(name) ?? 0) > 1 ? `${name} (#${id})` : name)
+}
+
 /** A field for choosing a person by name. */
 export function PersonField(props: PersonFieldProps): JSX.Element {
   const { id, label, people, but = [], chosen, onChoose, onSearch = null } = props
@@ -39,6 +46,7 @@ export function PersonField(props: PersonFieldProps): JSX.Element {
       .filter(({ name }) => !isLong || plain(name).includes(wanted))
       .sort((a, b) => collator.compare(a.name, b.name) || a.id - b.id)
   }, [people, language, isLong, wanted])
+  const labelOf = useMemo(() => labelsOf(found), [found])
   const options = found.filter((one) => !but.includes(one.id)).slice(0, maxOptions)
   if (last?.id === chosen && !options.some((one) => one.id === chosen)) options.unshift(last)
   return (
@@ -72,7 +80,7 @@ export function PersonField(props: PersonFieldProps): JSX.Element {
           <option value="">{words.choosePerson}</option>
           {options.map((person) => (
             <option key={person.id} value={person.id}>
-              {person.name}
+              {labelOf(person)}
             </option>
           ))}
         </select>
@@ -101,5 +109,8 @@ export function MemberField({ state: { people, members }, ...field }: MemberFiel
 }
 
 /** Returns the name of a member whom a chair has chosen. */
-export const nameIn = ({ people, members }: State, id: number): string =>
-  (people.get(id) ?? members.people.get(id))?.name ?? String(id)
+export function nameIn(state: State, id: number): string {
+  const all = everyone(state)
+  const person = all.get(id)
+  return person ? labelsOf(all.values())(person) : String(id)
+}

@@ -3,7 +3,6 @@
 import type {
   AssemblyData,
   CountersignData,
-  Election,
   Majority,
   MandatesData,
   PartEvent,
@@ -15,6 +14,7 @@ import type {
   VotesData,
 } from '../../../../meeting/assembly/data.ts'
 
+import type { Terms } from '../../../../meeting/assembly/repeat.ts'
 import type { FloorCommand, FloorData } from '../floor/floor.ts'
 import type { Item } from '../agenda/items.ts'
 
@@ -64,22 +64,9 @@ export type ItemPatch = Partial<
 }
 
 /** The chair's options for deciding a question. `plain` is an ordinary poll, for which no rule is sent. */
-export type QuestionDraft = {
-  kind: QuestionRules['kind'] | 'plain'
-  mode: QuestionRules['mode']
-  roles: QuestionRules['roles']
-  majority: string | null
-  barred: number[]
-  repeats: number | null
+export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes' | 'kind'> & {
+  kind: Terms['kind'] | 'plain'
   anyway: boolean
-  /** Set for an election, whose answers are names. */
-  election?: Election
-  /** The agenda item that it belongs to. */
-  item?: number
-  /** Set for a secret vote whose urn the tellers must open. */
-  seal?: QuestionRules['seal']
-  /** Whether the tellers countersign the papers of a sealed vote. */
-  signers?: boolean
 }
 
 export type AssemblyCommand =

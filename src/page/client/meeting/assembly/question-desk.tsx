@@ -1,12 +1,10 @@
 import type { JSX } from 'preact'
 import type { Ask } from '../desk-view.tsx'
-import { ElectionDesk } from '../election/desk.tsx'
 import { useTools } from '../hooks.ts'
-import type { Draft, Poll, Result } from '../protocol.ts'
+import type { Poll } from '../protocol.ts'
 import { MissingView } from '../missing-view.tsx'
 import { isUnderWay } from '../state.ts'
 import type { State } from '../state.ts'
-import { sealing } from './question-fields.tsx'
 import { AwaitedView, tellersOf } from './teller-view.tsx'
 import { words } from './words.ts'
 
@@ -133,95 +131,5 @@ function PapersDesk({ state, onAsk }: DeskProps): JSX.Element {
         {secret.open}
       </button>
     </>
-  )
-}
-
-/** Lets the chair repeat a sealed vote that had no result. */
-function VoidDesk({ result, onPrepare }: Pick<AfterProps, 'onPrepare'> & { result: Result }): JSX.Element {
-  const { id, question, answers, kind = 'motion', election, seal, signers } = result
-  return (
-    <button
-      type="button"
-      onClick={() =>
-        onPrepare({
-          ...{ question, answers: [...answers], minutes: 5, kind, mode: 'secret' },
-          ...sealing({ seal, signers: signers !== undefined }),
-          ...{ roles: null, majority: null, repeats: id },
-          ...(election && { election }),
-        })
-      }
-    >
-      {words.secret.seal.again}
-    </button>
-  )
-}
-
-type AfterProps = DeskProps & { onPrepare: (draft: Draft) => void }
-
-/** Lets the chair resolve the last question if it was tied or had no winner. */
-export function TieDesk({ state, onAsk, onPrepare }: AfterProps): JSX.Element | null {
-  const { client } = useTools()
-  const { result, poll } = state
-  const { outcome, kind, majority, roles, answers = [] } = result ?? {}
-  if (result?.seal && !poll && !outcome) return <VoidDesk result={result} onPrepare={onPrepare} />
-  if (!result || poll || !outcome) return null
-  if (result.election) return <ElectionDesk result={result} onAsk={onAsk} onPrepare={onPrepare} />
-  const isTie = outcome.carried === null
-  const isOpenChoice = kind === 'choice' && outcome.carried === false && answers.length > 2
-  if (!isTie && !isOpenChoice) return null
-  const by = majority?.tie === 'lot' ? 'lot' : 'chair'
-  const best = answers
-    .map((answer, index) => ({ answer, votes: outcome.tally[index] ?? 0 }))
-    .sort((a, b) => b.votes - a.votes)
-    .slice(0, 2)
-  return (
-    <section aria-labelledby="desk-tie">
-      <h3 id="desk-tie">{isTie ? words.tied : words.noWinner}</h3>
-      {isTie && (
-        <>
-          <p>{by === 'lot' ? words.typeLot : words.decideTie}</p>
-          <div class="row">
-            {answers.map((answer, index) =>
-              roles && roles[index] === 'abstain' ? null : (
-                <button
-                  key={index}
-                  type="button"
-                  onClick={() =>
-                    onAsk({
-                      type: 'act',
-                      title: words.ask.tie(answer),
-                      more: words.ask.tieMore,
-                      yes: words.ask.tieYes,
-                      onYes: () => client.give({ type: 'tiebreak', poll: result.id, answer: index, by }),
-                    })
-                  }
-                >
-                  <bdi>{answer}</bdi>
-                </button>
-              ),
-            )}
-          </div>
-        </>
-      )}
-      {isOpenChoice && (
-        <button
-          type="button"
-          onClick={() =>
-            onPrepare({
-              question: words.runOffOf(result.question),
-              answers: best.map(({ answer }) => answer),
-              minutes: 5,
-              kind: 'choice',
-              mode: result.mode ?? 'named',
-              roles: null,
-              majority: null,
-              repeats: result.id,
-            })
-          }
-        >
-          {words.runOff}
-        </button>
-      )}
-    </section>
   )
 }

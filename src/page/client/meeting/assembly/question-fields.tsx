@@ -1,14 +1,14 @@
 import type { JSX } from 'preact'
-import type { Ask } from '../desk-view.tsx'
+import { nameOf, nowAndNext } from '../agenda/strip.tsx'
 import type { Draft } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { Cross } from '../../kit/icons.tsx'
 import { ElectionFields } from '../election/fields.tsx'
 import { useTools } from '../hooks.ts'
+import { MajorityField } from './majority-field.tsx'
 import { MemberField, nameIn } from './person-field.tsx'
-import type { Mode, QuestionDraft, Role, Rules } from './protocol.ts'
+import type { Mode, QuestionDraft, Rules } from './protocol.ts'
 import { Select } from './select.tsx'
-import { hereOf, shareOf } from './sentences.ts'
 import { words } from './words.ts'
 
 /** The defaults for a new question. */
@@ -45,7 +45,25 @@ export function QuestionFields({ state, draft, onChange }: FieldsProps): JSX.Ele
       />
       <p class="hint">{words.kindsMore[kind]}</p>
       {kind !== 'plain' && <DecisionFields id="question" state={state} draft={draft} onChange={onChange} />}
+      {kind !== 'plain' && <ItemField state={state} draft={draft} onChange={onChange} />}
     </>
+  )
+}
+
+/** A question belongs to the item under way, unless the chair says that it is a side question. */
+function ItemField({ state: { agenda }, draft, onChange }: FieldsProps): JSX.Element | null {
+  const { item: id, ...rest } = draft
+  const item = agenda.find((one) => one.id === id) ?? nowAndNext(agenda).now
+  if (!item) return null
+  return (
+    <label class="choice">
+      <input
+        type="checkbox"
+        checked={id !== null}
+        onChange={({ currentTarget }) => onChange(currentTarget.checked ? rest : { ...rest, item: null })}
+      />
+      {words.review.belongsTo(nameOf(item))}
+    </label>
   )
 }
 
@@ -58,26 +76,11 @@ export function DecisionFields({
 }: FieldsProps & { id: string }): JSX.Element | null {
   const rules = state.assembly?.rules
   if (!rules) return null
-  const { kind, mode = 'named', majority = null, barred = [] } = draft
+  const { kind, mode = 'named', barred = [] } = draft
   return (
     <>
-      {kind === 'election' ? (
-        <ElectionFields id={id} rules={rules} draft={draft} onChange={onChange} />
-      ) : (
-        <Select
-          id={`${id}-majority`}
-          label={words.majority}
-          chosen={majority ?? (kind === 'choice' ? '' : 'ordinary')}
-          options={[
-            ...(kind === 'choice' ? ([['', words.most]] as const) : []),
-            ...Object.entries(rules.majorities).map(
-              ([name, one]) =>
-                [name, `${shareOf(one, words)} (${words.majorityNames[name] ?? name})`] as const,
-            ),
-          ]}
-          onChoose={(name) => onChange({ ...draft, majority: name || null })}
-        />
-      )}
+      {kind === 'election' && <ElectionFields id={id} draft={draft} onChange={onChange} />}
+      <MajorityField id={`${id}-majority`} rules={rules} draft={draft} onChange={onChange} />
       <Select
         id={`${id}-mode`}
         label={words.mode}
@@ -103,7 +106,7 @@ function withMode({ seal, signers, ...draft }: Draft, mode: Mode): Draft {
 }
 
 /** Returns a draft's sealing options. Countersigning requires a sealed urn. */
-export const sealing = ({
+const sealing = ({
   seal,
   signers,
 }: { [Name in 'seal' | 'signers']?: Draft[Name] | undefined }): Pick<Draft, 'seal' | 'signers'> =>
@@ -145,17 +148,12 @@ function SealField({ draft, onChange }: Pick<FieldsProps, 'draft' | 'onChange'>)
 
 /** Converts a draft to another kind. Candidates' names do not carry over as answers, nor the reverse. */
 export function withKind(draft: Draft, kind: string, rules: Rules, defaults: readonly string[]): Draft {
-  const { question, minutes, mode = 'named', barred = [], repeats = null } = draft
+  const { election: _, ...terms } = draft
   const isElection = kind === 'election'
   const answers = isElection ? [] : draft.kind === 'election' ? [...defaults] : draft.answers
-  if (kind !== 'motion' && kind !== 'choice' && !isElection)
-    return { question, answers, minutes, kind: 'plain' }
+  if (kind !== 'motion' && kind !== 'choice' && !isElection) return { ...terms, answers, kind: 'plain' }
   const election = { method: rules.elections?.method ?? 'limited', seats: 1 } as const
-  return {
-    ...{ question, answers, minutes, ...firstQuestion, kind, mode, barred, repeats },
-    ...(isElection && { election }),
-    ...sealing(draft),
-  }
+  return { ...firstQuestion, ...terms, answers, kind, roles: null, ...(isElection && { election }) }
 }
 
 type BarredProps = {
@@ -198,32 +196,4 @@ function Barred({ id: field, state, barred, onChange }: BarredProps): JSX.Elemen
       />
     </details>
   )
-}
-
-/** A motion's first answer is yes, and its second is no. */
-const rolesOf = (answers: readonly string[]): Role[] =>
-  answers.map((_, index) => (['yes', 'no'] as const)[index] ?? 'abstain')
-
-/** Whether rules decide this question, and there is no quorum for it. */
-export const lacksQuorum = ({ assembly }: State, { kind }: Draft): boolean =>
-  kind !== undefined && kind !== 'plain' && assembly !== null && !assembly.quorate
-
-/** Starts a question according to its rules. Without a quorum the chair must confirm. */
-export function startQuestion(
-  state: State,
-  draft: Draft,
-  { onAsk, start }: { onAsk: (ask: Ask) => void; start: (draft: Draft) => void },
-): void {
-  const { kind } = draft
-  const { assembly } = state
-  if (!kind || kind === 'plain' || !assembly) return start(draft)
-  const ready = { ...draft, roles: kind === 'motion' ? rolesOf(draft.answers) : null }
-  if (!lacksQuorum(state, draft)) return start({ ...ready, anyway: false })
-  onAsk({
-    type: 'act',
-    title: words.ask.anyway,
-    more: words.ask.anywayMore(hereOf(assembly, assembly.rules), assembly.needed),
-    yes: words.ask.anywayYes,
-    onYes: () => start({ ...ready, anyway: true }),
-  })
 }

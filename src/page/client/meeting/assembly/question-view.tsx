@@ -6,7 +6,7 @@ import type { Poll } from '../protocol.ts'
 import { ElectionVotes, isRight, ReviewPapers } from '../election/votes.tsx'
 import { ruleOf } from '../election/rule.ts'
 import { words as ofElections } from '../election/words.ts'
-import { answerOf, pendingVote } from '../state.ts'
+import { answerOf, isChair, pendingVote } from '../state.ts'
 import type { State } from '../state.ts'
 import type { Choice, Vote } from './protocol.ts'
 import { SecretView } from './secret-view.tsx'
@@ -42,6 +42,14 @@ export function QuestionView({ state, poll, showsSums, isStuck }: QuestionProps)
         : isOpen
           ? words.asked
           : words.done
+  // While papers are given out the chair is needed at the desk, and has nothing to mark.
+  const isAtDesk = poll.phase === 'papers' && isChair(state)
+  const takesScreen = rows.length > 0 && poll.phase !== 'closed' && !isAtDesk
+  // Refusals are listed in the talk, which the ballot hides.
+  const refused =
+    isOpen &&
+    !isPending &&
+    state.refusals.findLast(({ command }) => command && 'poll' in command && command.poll === poll.id)
   const status = isPending
     ? state.phase.type !== 'in'
       ? texts.voteWaits
@@ -52,7 +60,9 @@ export function QuestionView({ state, poll, showsSums, isStuck }: QuestionProps)
       ? election
         ? ofElections.stored
         : words.stored(rows.map(({ current }) => poll.answers[answerOf(current) ?? -1] ?? ''))
-      : ''
+      : takesScreen && state.phase.type !== 'in'
+        ? texts.lost
+        : ''
   return (
     <BallotCard
       question={poll.question}
@@ -60,7 +70,9 @@ export function QuestionView({ state, poll, showsSums, isStuck }: QuestionProps)
       endsAt={poll.phase === 'papers' || poll.phase === 'closed' ? null : state.pollEndsAt}
       isOpen={isOpen}
       isDone={rows.length > 0 && !isOpen && !isPending}
-      status={status}
+      takesScreen={takesScreen}
+      stage={`${poll.phase} ${rows.length}`}
+      status={refused ? (words.refusal(refused.text) ?? texts.refusal(refused.text)) : status}
       onVote={election ? () => review(changed.length > 0) : cast}
       button={rows.length > 0 && !isSecret ? <CastButton poll={poll} rows={rows} changed={changed} /> : null}
     >

@@ -6,9 +6,10 @@ import { useTools } from '../hooks.ts'
 import { isUnderWay } from '../state.ts'
 import type { State } from '../state.ts'
 import { explainFloor } from '../floor/own-floor.tsx'
+import { asOwn, isAlike, ownFrom } from './own.ts'
 import { OwnRules } from './own-rules.tsx'
 import type { Rules } from './protocol.ts'
-import { optionsOf, RuleOptions } from './rule-options.tsx'
+import { type Options, optionsOf, RuleOptions } from './rule-options.tsx'
 import { SecondCallWarning } from './second-call.tsx'
 import { explain } from './sentences.ts'
 import { words } from './words.ts'
@@ -55,19 +56,25 @@ const Explained = ({ rules }: { rules: Rules }): JSX.Element => (
   </>
 )
 
+/** Presets do not say whose counts are withheld, and choosing one must not publish them. */
+const withOptions = (rules: Rules, options: Options, known: Rules | undefined): Rules => ({
+  ...rules,
+  ...options,
+  ...(known?.elections?.showAll !== undefined && { elections: { ...known.elections, ...rules.elections } }),
+})
+
 /** Lets the chair choose rules, and explains them before they apply. */
 function NewRules({ state, onAsk, onChosen }: RulesProps & { onChosen: () => void }): JSX.Element {
   const { client } = useTools()
   const known = state.assembly?.rules
-  const [choice, choose] = useState<Choice>(
-    choices.find((name) => name === known?.preset) ?? (known ? 'own' : 'pgeu'),
-  )
-  const [own, setOwn] = useState<Rules>(known ?? presets.pgeu)
+  const inForce =
+    known && names.find((name) => isAlike(known, withOptions(presets[name], optionsOf(known), known)))
+  const [choice, choose] = useState<Choice>(known ? (inForce ?? 'own') : 'pgeu')
+  // A look at a preset leaves these as they were typed.
+  const [own, setOwn] = useState<Rules | null>(known && !inForce ? asOwn(known) : null)
   const canSend = state.phase.type === 'in' && !isUnderWay(state, 'rules')
-  const [options, setOptions] = useState(optionsOf(own))
-  const rules: Rules = { ...(choice === 'own' ? own : presets[choice]), ...options }
-  // Presets do not say whose counts are withheld, and choosing one must not publish them.
-  if (known?.elections?.showAll !== undefined) rules.elections = { ...known.elections, ...rules.elections }
+  const [options, setOptions] = useState(optionsOf(known ?? presets.pgeu))
+  const rules = withOptions(choice === 'own' ? (own ?? presets.pgeu) : presets[choice], options, known)
   return (
     <form
       class="rules-form"
@@ -97,7 +104,7 @@ function NewRules({ state, onAsk, onChosen }: RulesProps & { onChosen: () => voi
               name="rules"
               checked={name === choice}
               onChange={() => {
-                if (name === 'own') setOwn({ ...rules, preset: null })
+                if (name === 'own' && !own) setOwn(ownFrom(known ?? rules))
                 choose(name)
               }}
             />
@@ -105,7 +112,7 @@ function NewRules({ state, onAsk, onChosen }: RulesProps & { onChosen: () => voi
           </label>
         ))}
       </fieldset>
-      {choice === 'own' && <OwnRules rules={own} onChange={setOwn} />}
+      {choice === 'own' && own && <OwnRules rules={own} onChange={setOwn} />}
       <RuleOptions rules={rules} onChange={setOptions} />
       <Explained rules={rules} />
       <button class="main" aria-disabled={!canSend}>

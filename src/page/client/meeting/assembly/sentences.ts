@@ -21,7 +21,7 @@ export const hereOf = (
 ): number => (quorum?.represented === false ? present : present + represented)
 
 /** Only a majority of more than half of the votes cast can end in a tie. */
-const canTie = ({ need, atLeast, base }: Majority): boolean =>
+export const canTie = ({ need, atLeast, base }: Majority): boolean =>
   need[0] * 2 === need[1] && !atLeast && (base === 'decided' || base === 'cast')
 
 /** Explains a question's decision rule to voters. */
@@ -84,12 +84,15 @@ export function explain(
 ): string[] {
   const words = texts.explain
   const { ordinary } = majorities
+  const { need, atLeast = true, persons } = quorum ?? {}
+  const shares = [...(need ? [texts.share(need, atLeast)] : []), ...(persons ? [words.atLeast(persons)] : [])]
+  const keepsQuorum = Object.values(majorities).some(({ quorumAtSecondCall }) => quorumAtSecondCall)
   return [
-    call === 2
-      ? words.secondCall
+    ...(call === 2
+      ? [words.secondCall, ...(keepsQuorum ? [words.butSomeQuorum] : [])]
       : quorum
-        ? words.quorum(texts.share(quorum.need, quorum.atLeast), quorum.at === 'opening')
-        : words.noQuorum,
+        ? shares.map((share) => words.quorum(share, quorum.at === 'opening'))
+        : [words.noQuorum]),
     ...(ordinary ? [words.ordinary(shareOf(ordinary, texts))] : []),
     mandates.allowed ? words.proxies(mandates.perHolder) : words.noProxies,
     latecomersVote ? words.latecomers : words.noLatecomers,

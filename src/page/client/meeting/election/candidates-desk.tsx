@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import { Cross } from '../../kit/icons.tsx'
 import type { Item } from '../agenda/items.ts'
-import { everyone } from '../assembly/person-field.tsx'
+import { everyone, labelsOf } from '../assembly/person-field.tsx'
 import type { AssemblyCommand } from '../assembly/protocol.ts'
 import { useFocusAfter, useTools } from '../hooks.ts'
 import type { State } from '../state.ts'
@@ -28,12 +28,14 @@ export function CandidatesDesk({ item, state }: { item: Item; state: State }): J
   }
   const people = Array.from(everyone(state).values())
   const name = typed.trim()
-  const [known, other] = people.filter((one) => one.name === name)
+  const labelOf = labelsOf(people)
+  const options = people.map((one) => ({ id: one.id, label: labelOf(one) }))
+  const known = options.find(({ label }) => label === name)
   const canAdd = isConnected && name !== ''
   const add = (type: 'nominate' | 'stand'): void => {
     if (!canAdd) return
-    // A name that several members share is sent as plain text.
-    say(type, known && !other ? { user: known.id } : { name })
+    // A name that several members share is sent as plain text, unless the member's number follows it.
+    say(type, known ? { user: known.id } : { name })
     write('')
   }
   return (
@@ -62,8 +64,8 @@ export function CandidatesDesk({ item, state }: { item: Item; state: State }): J
             onInput={({ currentTarget }) => write(currentTarget.value)}
           />
           <datalist id={`${fieldOf(item)}-known`}>
-            {people.map((one) => (
-              <option key={one.id}>{one.name}</option>
+            {options.map((one) => (
+              <option key={one.id}>{one.label}</option>
             ))}
           </datalist>
         </div>

@@ -1,14 +1,12 @@
 import type { JSX } from 'preact'
 import { maxNames } from '../../../../meeting/election/marks.ts'
 import { Select } from '../assembly/select.tsx'
-import type { Method, Rules } from '../assembly/protocol.ts'
-import { words as shared } from '../assembly/words.ts'
+import type { Method } from '../assembly/protocol.ts'
 import { excess } from '../prepared.ts'
 import type { Fault } from '../prepared.ts'
 import type { Draft } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { byLastName, isDrawn, shuffled } from './names.ts'
-import { electionShare } from './sentences.ts'
 import { words } from './words.ts'
 
 type NamesProps = { state: State; draft: Draft; fault: Fault | null; onChange: (draft: Draft) => void }
@@ -47,14 +45,13 @@ export function NamesField({ state, draft, fault, onChange }: NamesProps): JSX.E
   )
 }
 
-type FieldsProps = { id: string; rules: Rules; draft: Draft; onChange: (draft: Draft) => void }
+type FieldsProps = { id: string; draft: Draft; onChange: (draft: Draft) => void }
 
-/** The fields for an election's seats, method and majority. `id` is the prefix of their ids. */
-export function ElectionFields({ id, rules, draft, onChange }: FieldsProps): JSX.Element | null {
-  const { election, majority = null, mode } = draft
+/** The fields for an election's seats and method. `id` is the prefix of their ids. */
+export function ElectionFields({ id, draft, onChange }: FieldsProps): JSX.Element | null {
+  const { election, mode } = draft
   if (!election) return null
   const { method, seats } = election
-  const defaultLabel = method === 'single' ? words.half : shared.most
   return (
     <>
       <div class="field">
@@ -79,25 +76,7 @@ export function ElectionFields({ id, rules, draft, onChange }: FieldsProps): JSX
         label={words.method}
         chosen={method}
         options={Object.entries(words.methods).filter(([one]) => one !== 'single' || seats === 1)}
-        onChoose={(chosen) =>
-          onChange({ ...draft, majority: null, election: { method: chosen as Method, seats } })
-        }
-      />
-      <Select
-        id={`${id}-majority`}
-        label={shared.majority}
-        chosen={majority ?? (method === 'each' ? 'ordinary' : '')}
-        options={[
-          ...(method === 'each' ? [] : [['', defaultLabel] as const]),
-          ...Object.entries(rules.majorities).map(
-            ([name, one]) =>
-              [
-                name,
-                `${electionShare(election, one, words, shared)} (${shared.majorityNames[name] ?? name})`,
-              ] as const,
-          ),
-        ]}
-        onChoose={(name) => onChange({ ...draft, majority: name || null })}
+        onChoose={(chosen) => onChange({ ...draft, election: { method: chosen as Method, seats } })}
       />
       {mode === 'secret' && method !== 'single' && <p class="hint">{words.pattern}</p>}
     </>

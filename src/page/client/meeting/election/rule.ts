@@ -5,7 +5,13 @@ import { electedSentence, electionRule } from './sentences.ts'
 import { words } from './words.ts'
 
 /** Explains a question's decision rule to voters, and for an election how to mark the paper. */
-export function ruleOf({ kind = 'motion', roles = null, majority = null, answers, election }: Poll): string {
+export function ruleOf({
+  kind = 'motion',
+  roles = null,
+  majority = null,
+  answers,
+  election,
+}: Pick<Poll, 'kind' | 'roles' | 'majority' | 'answers' | 'election'>): string {
   return election
     ? electionRule(election, majority, words, shared)
     : ruleSentence({ kind, roles, majority, answers }, shared)

@@ -141,6 +141,8 @@ export const de: Texts = {
   voteSending: 'Ihre Stimme wird gesendet …',
   voteStuck: 'Ihre Stimme konnte noch nicht gespeichert werden. Es wird weiter versucht.',
   voteWaits: 'Ihre Stimme wird gesendet, sobald die Verbindung wieder steht.',
+  aside: 'Beiseite',
+  moreBelow: 'Unten geht es weiter',
   smaller: 'Abstimmung verkleinern',
   larger: 'Ganze Abstimmung zeigen',
   result: 'Ergebnis',

@@ -137,6 +137,8 @@ export const en = {
   voteSending: 'Your vote is being sent …',
   voteStuck: 'Your vote could not be stored yet. It is being tried again.',
   voteWaits: 'Your vote will be sent when the connection is back.',
+  aside: 'Put aside',
+  moreBelow: 'The ballot goes on below',
   smaller: 'Make the poll smaller',
   larger: 'Show the whole poll',
   result: 'Result',

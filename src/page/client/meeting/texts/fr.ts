@@ -137,6 +137,8 @@ export const fr: Texts = {
   voteSending: 'Votre vote est en cours d’envoi…',
   voteStuck: 'Votre vote n’a pas encore pu être enregistré. Un nouvel essai est en cours.',
   voteWaits: 'Votre vote sera envoyé au retour de la connexion.',
+  aside: 'De côté',
+  moreBelow: 'Le bulletin continue plus bas',
   smaller: 'Réduire le vote',
   larger: 'Afficher tout le vote',
   result: 'Résultat',

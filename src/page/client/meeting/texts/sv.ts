@@ -128,6 +128,8 @@ export const sv: Texts = {
   voteSending: 'Din röst skickas …',
   voteStuck: 'Din röst kunde inte sparas ännu. Det försöks igen.',
   voteWaits: 'Din röst skickas när anslutningen är tillbaka.',
+  aside: 'Lägg undan',
+  moreBelow: 'Fortsätter längre ned',
   smaller: 'Gör omröstningen mindre',
   larger: 'Visa hela omröstningen',
   result: 'Resultat',

@@ -225,6 +225,8 @@ export const de: AssemblyTexts = {
     own: 'Eigene',
   },
   explain: {
+    atLeast: (n) => `mindestens ${number(n)}`,
+    butSomeQuorum: 'Für manche Fragen ist dennoch eine Mindestanwesenheit nötig.',
     quorum: (share, opening) =>
       `${share} der Mitglieder müssen ${opening ? 'bei der Eröffnung' : 'bei jeder Abstimmung'} anwesend oder vertreten sein.`,
     noQuorum: 'Wer kommt, kann beschließen.',
@@ -244,6 +246,14 @@ export const de: AssemblyTexts = {
     secretVotes: 'Über eine Frage kann geheim abgestimmt werden.',
   },
   own: {
+    asFraction: 'Als Bruch, etwa ein Drittel',
+    part: 'Nötige Anwesenheit: so viele Mitglieder',
+    whole: 'von je',
+    wholeMore: 'ein Drittel ist 1 von 3',
+    persons: 'Nötige Anwesenheit, als Zahl der Mitglieder',
+    named: (name) => `„${name}“ braucht`,
+    tie: 'Bei Gleichstand',
+    ties: { fails: 'ist der Antrag abgelehnt', chair: 'entscheidet die Leitung', lot: 'entscheidet das Los' },
     secretVotes: 'Geheime Abstimmungen zulassen',
     quorum: 'Nötige Anwesenheit, in Prozent der Mitglieder',
     quorumMore: '0: keine',
@@ -324,8 +334,24 @@ export const de: AssemblyTexts = {
   endIt: 'Beenden und zählen …',
   decideTie: 'Nach Ihren Regeln entscheidet die Leitung:',
   typeLot: 'Losen Sie vor aller Augen, und sagen Sie hier, was gezogen wurde:',
-  runOff: 'Stichwahl der besten zwei vorbereiten',
   runOffOf: (question) => `Stichwahl: ${question}`,
+  review: {
+    title: 'So zur Abstimmung stellen?',
+    belongsTo: (item) => `Zum Punkt „${item}“`,
+    time: 'Zeit zum Abstimmen',
+    modes: {
+      named: 'Offene Abstimmung, sofort sichtbar.',
+      hidden: 'Offene Abstimmung, nach dem Ende sichtbar.',
+      secret: 'Geheime Abstimmung.',
+    },
+    sealed: 'Die Zählkommission versiegelt die Urne.',
+    signed: 'Die Zählkommission versiegelt die Urne und signiert die Stimmzettel.',
+    barred: (names) => `Ohne Stimmrecht: ${list(names)}.`,
+    silent: (n) =>
+      `${plural(n, 'Eine vorgeschlagene Person hat nicht geantwortet und stünde', '# Vorgeschlagene haben nicht geantwortet und stünden')} nicht auf dem Stimmzettel. Warten Sie, vermerken Sie die Zusage, oder fahren Sie ohne sie fort.`,
+    unopposed:
+      'Zu jedem Namen nach Ja oder Nein fragen. Es gibt nicht mehr Namen als Plätze: Sonst kann niemand Nein sagen.',
+  },
 
   seal: {
     title: 'Prüfsumme des Protokolls:',
@@ -375,7 +401,7 @@ export const de: AssemblyTexts = {
     openAsk: 'Urne öffnen?',
     openMore: 'Dann gibt es keine Stimmzettel mehr. Wer keinen hat, stimmt nicht mit ab.',
     openYes: 'Urne öffnen',
-    fit: 'Nicht für Wahlen, die ein Gesetz regelt, und nicht, wo Menschen unter Aufsicht abstimmen müssten. Es braucht mindestens 5 Stimmberechtigte und 2 Minuten. Kandidiert, wer den Server betreibt oder dieser Person vorgesetzt ist, und fehlt das Vertrauen, sollte auf anderem Weg abgestimmt werden.',
+    fit: 'Nicht für Wahlen, die ein Gesetz regelt, und nicht, wo Menschen unter Aufsicht abstimmen müssten. Es braucht mindestens 5 Personen und 2 Minuten. Kandidiert, wer den Server betreibt oder dieser Person vorgesetzt ist, und fehlt das Vertrauen, sollte auf anderem Weg abgestimmt werden.',
     limits: [
       'Keine Liste sagt, wer wie gestimmt hat: weder das Protokoll noch die Datenbank, wer auch immer später hineinsieht.',
       'Wer den Server betreibt, könnte es während der Abstimmung trotzdem herausfinden: indem er den Server oder diese Seite ändert oder beobachtet, wer wann sendet.',

@@ -78,7 +78,7 @@ const refusals = {
   '# has not signed all ballot papers yet':
     '# has not signed all ballot papers yet. If their page does not come back, end the poll and put the question once more.',
   'A secret ballot needs at least # voters':
-    'A secret vote takes at least # voters: with fewer everybody would know.',
+    'A secret vote takes at least # people, however many proxies they hold: with fewer everybody would know.',
   'A secret ballot lasts at least # minutes': 'A secret vote lasts at least # minutes.',
   'Invalid or no minutes, from # to #': 'The time is # to # minutes.',
 }
@@ -228,6 +228,8 @@ export const en = {
     own: 'Our own',
   },
   explain: {
+    atLeast: (n: number) => `at least ${number(n)}`,
+    butSomeQuorum: 'Some questions have a quorum of their own all the same.',
     quorum: (share: string, opening: boolean) =>
       `${share} of the members must be here or represented ${opening ? 'at the opening' : 'at each vote'}.`,
     noQuorum: 'Whoever comes can decide.',
@@ -243,6 +245,14 @@ export const en = {
     secretVotes: 'A question may be put to a secret vote.',
   },
   own: {
+    asFraction: 'As a fraction, such as a third',
+    part: 'Quorum: this many members',
+    whole: 'out of every',
+    wholeMore: 'a third is 1 out of 3',
+    persons: 'Quorum, as a number of members',
+    named: (name: string) => `“${name}” needs`,
+    tie: 'In a tie',
+    ties: { fails: 'the motion fails', chair: 'the chair decides', lot: 'lots are drawn' },
     secretVotes: 'Allow secret votes',
     quorum: 'Quorum, in percent of the members',
     quorumMore: '0: none is needed',
@@ -328,8 +338,24 @@ export const en = {
   endIt: 'End and count …',
   decideTie: 'Your rules leave it to the chair:',
   typeLot: 'Draw lots in sight of all, and say here what was drawn:',
-  runOff: 'Prepare a run-off of the best two',
   runOffOf: (question: string) => `Run-off: ${question}`,
+  review: {
+    title: 'Put this to the vote?',
+    belongsTo: (item: string) => `On the item “${item}”`,
+    time: 'Time to vote',
+    modes: {
+      named: 'Open vote, shown at once.',
+      hidden: 'Open vote, shown after the end.',
+      secret: 'Secret vote.',
+    },
+    sealed: 'The tellers seal the urn.',
+    signed: 'The tellers seal the urn, and sign the papers.',
+    barred: (names: readonly string[]) => `May not vote: ${list(names)}.`,
+    silent: (n: number) =>
+      `${plural(n, 'One nominee has', '# nominees have')} not answered, and would not be on the paper. Wait, record that they accept, or go on without them.`,
+    unopposed:
+      'Ask yes or no for each name. There are no more names than seats, so otherwise nobody can say no.',
+  },
 
   seal: {
     title: 'Digest of the record:',
@@ -378,7 +404,7 @@ export const en = {
     openAsk: 'Open the urn?',
     openMore: 'No more ballot papers are given out. Whoever has none does not vote.',
     openYes: 'Open the urn',
-    fit: 'Not for elections that a law has rules for, nor where people can be made to vote under watch. It takes at least 5 voters and 2 minutes. If whoever runs the server, or their superior, is a candidate and is not trusted, the vote should be held another way.',
+    fit: 'Not for elections that a law has rules for, nor where people can be made to vote under watch. It takes at least 5 people and 2 minutes. If whoever runs the server, or their superior, is a candidate and is not trusted, the vote should be held another way.',
     limits: [
       'No list says who voted what: neither the record nor the database, whoever looks at them later.',
       'Whoever runs the server could still find out during the vote, by changing the server or this page, or by watching who sends when.',

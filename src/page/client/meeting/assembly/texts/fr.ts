@@ -228,6 +228,8 @@ export const fr: AssemblyTexts = {
     own: 'Les nôtres',
   },
   explain: {
+    atLeast: (n) => `au moins ${number(n)}`,
+    butSomeQuorum: 'Certaines questions ont tout de même leur propre quorum.',
     quorum: (share, opening) =>
       `${share} des membres doivent être présents ou représentés ${opening ? 'à l’ouverture' : 'à chaque vote'}.`,
     noQuorum: 'Les membres venus peuvent décider.',
@@ -243,6 +245,14 @@ export const fr: AssemblyTexts = {
     secretVotes: 'Une question peut être soumise à un vote secret.',
   },
   own: {
+    asFraction: 'En fraction, un tiers par exemple',
+    part: 'Quorum : tant de membres',
+    whole: 'sur',
+    wholeMore: 'un tiers, c’est 1 sur 3',
+    persons: 'Quorum, en nombre de membres',
+    named: (name) => `« ${name} » demande`,
+    tie: 'En cas d’égalité',
+    ties: { fails: 'la motion est rejetée', chair: 'la présidence décide', lot: 'on tire au sort' },
     secretVotes: 'Autoriser les votes secrets',
     quorum: 'Quorum, en pour cent des membres',
     quorumMore: '0 : aucun',
@@ -325,8 +335,24 @@ export const fr: AssemblyTexts = {
   endIt: 'Clore et compter…',
   decideTie: 'Selon vos règles, la présidence décide :',
   typeLot: 'Tirez au sort à la vue de tous, et dites ici ce qui est sorti :',
-  runOff: 'Préparer un second tour entre les deux premières',
   runOffOf: (question) => `Second tour : ${question}`,
+  review: {
+    title: 'Mettre ceci aux voix ?',
+    belongsTo: (item) => `Sur le point « ${item} »`,
+    time: 'Durée du vote',
+    modes: {
+      named: 'Vote public, visible tout de suite.',
+      hidden: 'Vote public, visible après la fin.',
+      secret: 'Vote secret.',
+    },
+    sealed: 'Les scrutateurs scellent l’urne.',
+    signed: 'Les scrutateurs scellent l’urne et signent les bulletins.',
+    barred: (names) => `Sans droit de vote : ${list(names)}.`,
+    silent: (n) =>
+      `${plural(n, 'Une personne proposée n’a pas répondu et ne serait', '# personnes proposées n’ont pas répondu et ne seraient')} pas sur le bulletin. Attendez, notez l’accord donné, ou continuez ainsi.`,
+    unopposed:
+      'Demander oui ou non pour chaque nom. Il n’y a pas plus de noms que de sièges : sinon, personne ne peut dire non.',
+  },
 
   seal: {
     title: 'Empreinte du procès-verbal :',

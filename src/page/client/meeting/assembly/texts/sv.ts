@@ -217,6 +217,8 @@ export const sv: AssemblyTexts = {
     own: 'Våra egna',
   },
   explain: {
+    atLeast: (n) => `minst ${number(n)}`,
+    butSomeQuorum: 'Vissa frågor har ändå ett eget krav på närvaro.',
     quorum: (share, opening) =>
       `${share} av medlemmarna måste vara närvarande eller företrädda ${opening ? 'när mötet öppnas' : 'vid varje omröstning'}.`,
     noQuorum: 'De som kommer kan besluta.',
@@ -232,6 +234,14 @@ export const sv: AssemblyTexts = {
     secretVotes: 'En fråga kan avgöras med sluten omröstning.',
   },
   own: {
+    asFraction: 'Som bråk, till exempel en tredjedel',
+    part: 'Närvaro som krävs: så många medlemmar',
+    whole: 'av',
+    wholeMore: 'en tredjedel är 1 av 3',
+    persons: 'Närvaro som krävs, i antal medlemmar',
+    named: (name) => `”${name}” kräver`,
+    tie: 'Vid lika röstetal',
+    ties: { fails: 'faller förslaget', chair: 'avgör ordföranden', lot: 'avgör lotten' },
     secretVotes: 'Tillåt slutna omröstningar',
     quorum: 'Närvaro som krävs, i procent av medlemmarna',
     quorumMore: '0: ingen',
@@ -312,8 +322,24 @@ export const sv: AssemblyTexts = {
   endIt: 'Avsluta och räkna …',
   decideTie: 'Enligt era regler avgör ordföranden:',
   typeLot: 'Dra lott inför alla, och säg här vad som drogs:',
-  runOff: 'Förbered en omröstning mellan de två främsta',
   runOffOf: (question) => `Omval: ${question}`,
+  review: {
+    title: 'Gå till omröstning om detta?',
+    belongsTo: (item) => `Under punkten ”${item}”`,
+    time: 'Tid för att rösta',
+    modes: {
+      named: 'Öppen omröstning, syns genast.',
+      hidden: 'Öppen omröstning, syns efter slutet.',
+      secret: 'Sluten omröstning.',
+    },
+    sealed: 'Rösträknarna förseglar urnan.',
+    signed: 'Rösträknarna förseglar urnan och signerar röstsedlarna.',
+    barred: (names) => `Får inte rösta: ${list(names)}.`,
+    silent: (n) =>
+      `${plural(n, 'En nominerad', '# nominerade')} har inte svarat och kommer inte med på röstsedeln. Vänta, anteckna att de tackar ja, eller fortsätt utan dem.`,
+    unopposed:
+      'Fråga ja eller nej för varje namn. Det finns inte fler namn än platser: annars kan ingen säga nej.',
+  },
 
   seal: {
     title: 'Protokollets kontrollsumma:',

@@ -1,0 +1,53 @@
+// What a question needs: its majority and its quorum. The desk imports this file to judge as the server does, so it
+// must import nothing server-only.
+
+import type { Census } from './data.ts'
+import type { Majority, Rules, Threshold } from './rules.ts'
+import type { Terms } from './terms.ts'
+
+/** The smallest number that reaches this share of `of`. */
+export function neededOf(of: number, { need: [numerator, denominator], atLeast }: Threshold): number {
+  const share = numerator * of
+  return atLeast ? Math.ceil(share / denominator) : Math.floor(share / denominator) + 1
+}
+
+/** More than half of the papers that name somebody. */
+const moreThanHalf: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' }
+
+/** The majority that decides a question; null for a plurality, undefined if the rules have no majority of that name. */
+export function majorityFor(
+  { majorities }: Rules,
+  { kind, majority, election }: Pick<Terms, 'kind' | 'majority' | 'election'>,
+): Majority | null | undefined {
+  if (majority === null) {
+    if (election?.method === 'single') return moreThanHalf
+    // A vote on each name is treated like a motion.
+    return kind === 'motion' || election?.method === 'each' ? majorities['ordinary'] : null
+  }
+  // The name could be an inherited property, such as `constructor`.
+  return typeof majority === 'string'
+    ? Object.hasOwn(majorities, majority)
+      ? majorities[majority]
+      : undefined
+    : majority
+}
+
+/** The number of members that the meeting's quorum asks for. */
+export function quorumOf({ quorum, call }: Pick<Rules, 'quorum' | 'call'>, entitled: number): number {
+  if (!quorum || call === 2) return 0
+  const { need, atLeast = true, persons = 0 } = quorum
+  return Math.max(persons, need ? neededOf(entitled, { need, atLeast }) : 0)
+}
+
+/** The quorum for a question with this majority. `here` is the number of members who count towards it. */
+export function quorumFor(
+  majority: Majority | null,
+  { entitled, call, needed, quorate }: Census,
+  here: number,
+): Pick<Census, 'needed' | 'quorate'> {
+  const own = (call === 2 ? majority?.quorumAtSecondCall : majority?.quorum) ?? { persons: 0 }
+  const stricter = 'persons' in own ? own.persons : neededOf(entitled, { need: own, atLeast: true })
+  const isShort = here < stricter
+  // The meeting's quorum may hold since the opening, with fewer here than it asked for.
+  return { needed: isShort && quorate ? stricter : Math.max(stricter, needed), quorate: quorate && !isShort }
+}

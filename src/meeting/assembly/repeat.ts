@@ -1,0 +1,49 @@
+// Pages import this file, so it must import nothing server-only.
+
+import type { Outcome, QuestionResult, QuestionTerms } from './data.ts'
+import type { Terms } from './terms.ts'
+
+export type { Terms }
+
+/** A question that has ended. `tally` and `ending` are there because every poll's result has them. */
+type Ended = QuestionTerms &
+  Pick<Terms, 'question' | 'answers'> &
+  Partial<Pick<QuestionResult, 'outcome'>> & {
+    id: number
+    tally?: unknown
+    ending?: unknown
+    present?: unknown
+  }
+
+/**
+ * The terms on which a question was put: its result, less what came of it. The majority is spelled out, so that no
+ * default can replace it. A result does not say for how many `minutes` it was put.
+ */
+export function termsPut(result: Ended, minutes: number): Terms {
+  const { id: _id, number: _number, census: _census, outcome: _outcome, ...rest } = result
+  const { tally: _tally, ending: _ending, present: _present, item = null, signers, ...terms } = rest
+  return { ...terms, minutes, item, ...(signers && { signers: true }) }
+}
+
+/** The terms for voting once more on what `poll` asked. */
+export const repeatOf = (terms: Terms, poll: number): Terms => ({ ...terms, repeats: poll })
+
+/** The terms for a run-off after `poll`, for the seats that are left. Null if its outcome calls for none. */
+export function runOffOf(terms: Terms, poll: number, outcome: Outcome): Terms | null {
+  const { kind, answers, election } = terms
+  const { runOff = [], elected = [] } = outcome.election ?? {}
+  const left = kind === 'choice' && !outcome.carried ? leadersIn(outcome.tally) : runOff
+  if (left.length === 0) return null
+  return {
+    ...repeatOf(terms, poll),
+    answers: answers.filter((_, index) => left.includes(index)),
+    ...(election && { election: { ...election, seats: election.seats - elected.length } }),
+  }
+}
+
+/** The two answers with the most votes, and all that are level with the second. */
+function leadersIn(tally: Outcome['tally']): number[] {
+  const votes = tally.map((count) => count ?? 0)
+  const [first = 0, second = 0] = votes.toSorted((a, b) => b - a)
+  return first === 0 ? [] : votes.flatMap((count, answer) => (count >= second ? [answer] : []))
+}

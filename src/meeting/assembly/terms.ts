@@ -1,0 +1,88 @@
+// Pages take the type `Terms` from here, so their compiler reads the checks too, though no page runs them.
+/// <reference lib="es2024.string" />
+
+import * as v from 'valibot'
+import { readFields } from '../../hub/json.ts'
+import type { Rejection } from '../../hub/rejection.ts'
+import { methods } from '../election/marks.ts'
+import { idField } from '../fields.ts'
+import { ElectionFields, PollFields } from '../poll-fields.ts'
+import { MajorityChoice } from './rules.ts'
+
+const maxBarred = 100
+const badRoles = 'The answers need one yes and one no'
+const badElection = 'Invalid election'
+
+/** What a question has beyond a plain poll. */
+export const decisionFields = {
+  kind: v.picklist(['motion', 'choice', 'election'], 'Invalid kind'),
+  mode: v.optional(v.picklist(['named', 'hidden', 'secret'], 'Invalid mode'), 'named'),
+  /** The role of each answer of a motion. */
+  roles: v.optional(v.nullable(v.array(v.picklist(['yes', 'no', 'abstain'], badRoles), badRoles)), null),
+  /** Null leaves it to the kind of question: see `majorityFor`. */
+  majority: v.optional(v.nullable(MajorityChoice), null),
+  barred: v.optional(
+    v.pipe(v.array(idField('Invalid barred'), 'Invalid barred'), v.maxLength(maxBarred, 'Invalid barred')),
+    [],
+  ),
+  /** The poll that this vote repeats. */
+  repeats: v.optional(v.nullable(idField('Invalid repeats')), null),
+  /** The agenda item. Null means none; if it is left out, the question belongs to the item under way. */
+  item: v.exactOptional(v.nullable(idField('Invalid item'))),
+  /** Set for a secret vote whose ballots the tellers must open. */
+  seal: v.exactOptional(v.picklist(['tellers'], 'Invalid seal')),
+  /** Whether the tellers countersign the papers of a sealed vote. */
+  signers: v.exactOptional(v.boolean('Invalid signers')),
+  election: v.exactOptional(
+    v.object(
+      {
+        method: v.picklist(methods, badElection),
+        seats: v.pipe(v.number(badElection), v.integer(badElection), v.minValue(1, badElection)),
+      },
+      badElection,
+    ),
+  ),
+}
+
+const termsWith = ({ entries }: typeof PollFields) =>
+  v.pipe(
+    v.object({ ...entries, ...decisionFields }),
+    v.check(
+      ({ kind, election }) =>
+        (kind === 'election') === (election !== undefined) &&
+        (election?.method !== 'single' || election.seats === 1),
+      badElection,
+    ),
+    v.check(({ mode, seal }) => seal === undefined || mode === 'secret', 'Invalid seal'),
+    v.check(({ signers, seal }) => !signers || seal !== undefined, 'Invalid signers'),
+    v.check(({ kind, roles, answers }) => {
+      const hasOne = (role: string): boolean => roles?.filter((one) => one === role).length === 1
+      return kind === 'motion'
+        ? hasOne('yes') && hasOne('no') && roles?.length === answers.length
+        : roles === null
+    }, badRoles),
+    v.check(
+      ({ election, answers }) => !election || election.seats <= answers.length,
+      'There are fewer names than seats',
+    ),
+  )
+
+const [withAnswers, withNames] = [termsWith(PollFields), termsWith(ElectionFields)]
+const OfElection = v.object({ kind: v.literal('election') })
+
+/**
+ * The terms of a question: what is asked, who votes and how, and what decides. An item stores them, the desk's form
+ * edits them, and `newpoll` carries them.
+ */
+const Terms = v.lazy((input) => (v.is(OfElection, input) ? withNames : withAnswers))
+export type Terms = v.InferOutput<typeof Terms>
+
+/** Whether a poll asks to be decided by rules. */
+export const hasTerms = (json: object): boolean => Object.keys(decisionFields).some((field) => field in json)
+
+const usualMotion = { answers: ['Yes', 'No', 'Abstain'], roles: ['yes', 'no', 'abstain'] }
+
+export function readTerms(json: Readonly<Record<string, unknown>>): Terms | Rejection {
+  const isUsual = json['kind'] === 'motion' && json['answers'] === undefined
+  return readFields(Terms, isUsual ? { ...json, ...usualMotion } : json)
+}

@@ -245,7 +245,7 @@ test('a meeting with rules: no quorum, then a quorum; motions carried, not carri
   const events = examples.filter((example) => 'data' in example)
   assert.deepEqual(
     events.map(({ type }) => type),
-    ['assembly', 'mandates', 'members', 'votes', 'seal', 'pollend', 'floor'],
+    ['assembly', 'mandates', 'lobby', 'members', 'votes', 'seal', 'pollend', 'floor'],
   )
   for (const event of events) assert.ok(told.has(fieldsOf(event)), `nothing was like ${fieldsOf(event)}`)
   const [rules] = examples

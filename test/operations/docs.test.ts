@@ -196,7 +196,7 @@ function errorTexts(): RegExp[] {
         ]),
       )
       const literal = /(['"`])([A-Z$](?:(?!\1)[^\n])* (?:(?!\1)[^\n])*)\1/
-      const found = /\/(protocol|fields)\.ts$/.test(file)
+      const found = /\/(protocol|fields|poll-fields|terms)\.ts$/.test(file)
         ? source.matchAll(new RegExp(literal, 'g'))
         : source.matchAll(new RegExp(`\\breject\\(\\s*${literal.source}`, 'g'))
       return Array.from(found, ([, , text = '']) => {

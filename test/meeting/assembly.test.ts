@@ -49,8 +49,8 @@ test('a meeting with rules: no quorum, then a quorum; motions carried, not carri
   const fixture = await openServerFixture(t, { grace: 30 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
-  // Ten may vote; the last one is a guest.
-  const meeting = await createMeetingFixture(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 11, {
+  // Ten may vote; the last two are guests.
+  const meeting = await createMeetingFixture(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 12, {
     allowrejoin: true,
   })
   await enroll(sql, meeting, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9])
@@ -230,6 +230,11 @@ test('a meeting with rules: no quorum, then a quorum; motions carried, not carri
   assert.deepEqual(stored, { number: 4, outcome: hidden })
 
   assert.equal(await ask(again, { type: 'members', search: '' }), 'done')
+
+  // A guest who comes late waits at the door.
+  await sql`update membership_membermeetingkey set allowrejoin = false where id = ${meeting.keyId(11)}`
+  await meeting.connect(11, v1)
+  await again.next('lobby', ({ data }) => data.length === 1)
 
   // The frames received match the documented examples.
   const pages = ['assembly', 'agenda', 'secret'].map((name) =>

@@ -97,6 +97,8 @@ suite('the topics page', { skip }, async () => {
     await page.getByRole('button', { name: 'exact/a' }).click()
     await page.getByText('"id": 1161380288898609914,').waitFor()
     await picture(page, 'topics-exact')
+    await page.setViewportSize({ width: 360, height: 660 })
+    await picture(page, 'topics-exact-phone')
     client.leave()
   })
 

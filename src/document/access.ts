@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { type JwtKey, verifyJwt, wasIssuedBefore } from '../edge/jwt.ts'
+import { isJwt, type JwtKey, type Refused, verifyJwt, wasIssuedBefore } from '../edge/jwt.ts'
 import { hashOf } from '../edge/secret.ts'
 import type { Permissions } from './draft.ts'
 import { type Fault, fault, faults } from './protocol.ts'
@@ -18,8 +18,8 @@ export type Access = Readonly<{
   changedAt?: number
 }>
 
-/** The id is neither a stored token nor a valid JWT. */
-export type Unknown = Readonly<{ type: 'unknown' }>
+/** The id is neither a stored token nor a valid JWT. `reason` is the check that a JWT has failed. */
+export type Unknown = Readonly<{ type: 'unknown'; reason?: string }>
 
 type Claims = { document: string; user: string; letters: string; leftMs: number; issuedAt: number | null }
 
@@ -50,7 +50,7 @@ export async function resolveAccess(
 ): Promise<(Access | Fault | Unknown)[]> {
   const hashes = ids.map(hashOf)
   const claims = await Promise.all(ids.map((id) => readJwt(id.toString(), jwtKey)))
-  const users = claims.flatMap((claim) => claim?.user ?? [])
+  const users = claims.flatMap((claim) => (claim && 'user' in claim ? claim.user : []))
   const [tokens, changed] = await Promise.all([
     findTokens(sql, hashes),
     users.length === 0 ? new Map<string, never>() : findUsers(sql, users),
@@ -59,6 +59,7 @@ export async function resolveAccess(
     const token = tokens.get(hashes[index] ?? '')
     if (token) return accessOf(token.document, token.user, token.permissions, token.leftMs, token.changedAt)
     const claim = claims[index]
+    if (claim && 'refused' in claim) return { type: 'unknown', reason: claim.refused }
     if (claim) {
       const change = changed.get(claim.user) as { permissions: string; changedAt: number } | undefined
       // A permission change overrides JWTs issued before it, and those without `iat`.
@@ -90,14 +91,16 @@ function accessOf(
   return { type: 'access', document, user, permissions, leftMs, ...(changedAt !== null && { changedAt }) }
 }
 
-/** Returns the claims of a valid JWT, or null. */
-async function readJwt(text: string, key: JwtKey | null): Promise<Claims | null> {
-  const verified = key && (await verifyJwt(text, key))
-  if (!verified) return null
+/** Returns null without a key, or if the text is no JWT. */
+async function readJwt(text: string, key: JwtKey | null): Promise<Claims | Refused | null> {
+  if (!key || !isJwt(text)) return null
+  const verified = await verifyJwt(text, key)
+  if ('refused' in verified) return verified
   const { sub, u, p, iat } = verified.claims
   const document = typeof sub === 'string' ? documentId(Buffer.from(sub)) : null
   const user = typeof u === 'string' ? u : ''
-  if (document === null || user.includes('\0')) return null
+  if (document === null) return { refused: 'the sub of the token is not the id of a document' }
+  if (user.includes('\0')) return { refused: 'the u of the token has a NUL' }
   return {
     document,
     user,

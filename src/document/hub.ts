@@ -261,7 +261,8 @@ export class DocumentHub {
       return client.grant(access, () => this.#rooms.open(access.document).join(client))
     }
     const fault = access.type === 'fault' ? access : faults.denied
-    log({ level: 'info', event: 'documentRefused', document: '', address, request, reason: fault.text })
+    const reason = access.type === 'unknown' && access.reason ? `${fault.text}: ${access.reason}` : fault.text
+    log({ level: 'info', event: 'documentRefused', document: '', address, request, reason })
     const tell = (): void => client.fail(fault)
     // A known token, such as an expired one, does not count as a guess.
     if (access.type === 'fault') return tell()

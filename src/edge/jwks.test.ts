@@ -4,9 +4,19 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { type TestContext, test } from 'node:test'
 import { sign } from 'hono/jwt'
+import { SignJWT } from 'jose'
 import { until } from '../../test/support/until.ts'
-import { Jwks, KeyUnknown } from './jwks.ts'
-import { importJwk, importKey, readEd25519, verifyJwt, wasIssuedBefore } from './jwt.ts'
+import { Jwks, type JwksOptions, KeyUnknown } from './jwks.ts'
+import {
+  importJwk,
+  importKey,
+  readPublicKey,
+  type Refused,
+  type Verified,
+  verifyJwt,
+  wasIssuedBefore,
+} from './jwt.ts'
+import { redirected } from './outgoing.ts'
 
 type Algorithm = 'EdDSA' | 'ES256' | 'RS256'
 
@@ -15,7 +25,25 @@ const pairs: Record<Algorithm, { publicKey: KeyObject; privateKey: KeyObject }> 
   ES256: generateKeyPairSync('ec', { namedCurve: 'P-256' }),
   RS256: generateKeyPairSync('rsa', { modulusLength: 2048 }),
 }
+const weak = generateKeyPairSync('rsa', { modulusLength: 1024 })
 const inAMinute = (): number => Math.floor(Date.now() / 1000) + 60
+
+const claimsOf = (result: Verified | Refused) => ('claims' in result ? result.claims : null)
+const reasonOf = (result: Verified | Refused) => ('refused' in result ? result.refused : null)
+const open = (options: Partial<JwksOptions> & { url: string }) =>
+  new Jwks({
+    audience: null,
+    issuer: null,
+    clock: () => 0,
+    onFailed: assert.fail,
+    onSkipped: assert.fail,
+    ...options,
+  })
+const signed = (
+  header: { alg: string; [name: string]: unknown },
+  key: KeyObject | Buffer,
+  claims: object = {},
+) => new SignJWT({ exp: inAMinute(), ...claims }).setProtectedHeader(header).sign(key)
 
 /** A JWT signed with one of the keys, which it identifies as `kid`. */
 async function tokenBy(algorithm: Algorithm, claims: object, kid: string = algorithm): Promise<string> {
@@ -30,12 +58,15 @@ const published = (algorithm: Algorithm, more: object = {}): JsonWebKey => ({
 })
 
 /** Starts a server that publishes the result of `answer`, and counts its requests. */
-async function publish(t: TestContext, answer: () => { status?: number; body: unknown }) {
+async function publish(
+  t: TestContext,
+  answer: (path: string) => { status?: number; body?: unknown; location?: string },
+) {
   const asked = { times: 0 }
-  const server = createServer((_request, response) => {
+  const server = createServer((request, response) => {
     asked.times++
-    const { status = 200, body } = answer()
-    response.writeHead(status).end(JSON.stringify(body))
+    const { status = 200, body, location } = answer(request.url ?? '')
+    response.writeHead(status, location ? { location } : {}).end(JSON.stringify(body))
   })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   t.after(() => server.close())
@@ -45,10 +76,10 @@ async function publish(t: TestContext, answer: () => { status?: number; body: un
 test('JWTs are verified with the published key that they name, for each algorithm', async (t) => {
   const keys = [published('EdDSA'), published('ES256', { use: 'sig' }), published('RS256', { alg: 'RS256' })]
   const { url, asked } = await publish(t, () => ({ body: { keys } }))
-  const jwks = new Jwks({ url, audience: 'us', clock: () => 0, onFailed: assert.fail })
+  const jwks = open({ url, audience: 'us' })
   for (const algorithm of ['EdDSA', 'ES256', 'RS256'] as const) {
     const verified = await jwks.verify(await tokenBy(algorithm, { sub: algorithm, aud: 'us' }))
-    assert.equal(verified?.claims['sub'], algorithm)
+    assert.equal(claimsOf(verified)?.['sub'], algorithm)
   }
   assert.equal(asked.times, 1)
   const refused = {
@@ -63,7 +94,8 @@ test('JWTs are verified with the published key that they name, for each algorith
     ),
     'no JWT': 'no JWT',
   }
-  for (const [what, token] of Object.entries(refused)) assert.equal(await jwks.verify(token), null, what)
+  for (const [what, token] of Object.entries(refused))
+    assert.equal(claimsOf(await jwks.verify(token)), null, what)
 })
 
 test('an unknown key triggers a rate-limited refetch, and cached keys stay valid while the issuer is down', async (t) => {
@@ -71,30 +103,29 @@ test('an unknown key triggers a rate-limited refetch, and cached keys stay valid
   let answer: { status?: number; body: unknown } = { body: { keys: [published('EdDSA')] } }
   const { url, asked } = await publish(t, () => answer)
   const failures: string[] = []
-  const jwks = new Jwks({
+  const jwks = open({
     url,
-    audience: null,
     clock: () => now,
     onFailed: (reason) => failures.push(reason),
   })
   const [old, fresh] = [await tokenBy('EdDSA', {}), await tokenBy('ES256', {})]
-  assert.ok(await jwks.verify(old))
+  assert.ok(claimsOf(await jwks.verify(old)))
   answer = { body: { keys: [published('EdDSA'), published('ES256')] } }
-  assert.equal(await jwks.verify(fresh), null)
+  assert.equal(claimsOf(await jwks.verify(fresh)), null)
   now = 1000
   await assert.rejects(jwks.verify(fresh), KeyUnknown)
   assert.equal(asked.times, 1)
   now = 31_000
-  assert.deepEqual((await Promise.all([jwks.verify(fresh), jwks.verify(fresh)])).map(Boolean), [true, true])
+  assert.deepEqual((await Promise.all([jwks.verify(fresh), jwks.verify(fresh)])).map(reasonOf), [null, null])
   assert.equal(asked.times, 2)
   now = 700_000
   answer = { status: 500, body: null }
-  assert.ok(await jwks.verify(old))
+  assert.ok(claimsOf(await jwks.verify(old)))
   await assert.rejects(jwks.verify(await tokenBy('RS256', {})), KeyUnknown)
   assert.deepEqual(failures, ['the answer was 500'])
   now = 706_000
   answer = { body: { keys: [published('RS256')] } }
-  assert.ok(await jwks.verify(await tokenBy('RS256', {})))
+  assert.ok(claimsOf(await jwks.verify(await tokenBy('RS256', {}))))
 })
 
 test('a stale key set is refetched before use, but nobody waits for an issuer that has just failed', async (t) => {
@@ -103,9 +134,9 @@ test('a stale key set is refetched before use, but nobody waits for an issuer th
     body: { keys: [published('EdDSA'), published('ES256')] },
   }
   const { url } = await publish(t, () => answer)
-  const jwks = new Jwks({ url, audience: null, clock: () => now, onFailed: () => undefined })
+  const jwks = open({ url, clock: () => now, onFailed: () => undefined })
   const [first, second] = [await tokenBy('EdDSA', {}), await tokenBy('ES256', {})]
-  const isGood = async (token: string): Promise<boolean> => (await jwks.verify(token)) !== null
+  const isGood = async (token: string): Promise<boolean> => claimsOf(await jwks.verify(token)) !== null
   assert.ok(await isGood(first))
   now = 601_000
   answer = { body: { keys: [published('ES256')] } }
@@ -131,15 +162,17 @@ test('a stale key set is refetched before use, but nobody waits for an issuer th
 
 test('an Ed25519 key in PEM verifies tokens signed with it, but none signed with a secret', async () => {
   const pem = pairs.EdDSA.publicKey.export({ format: 'pem', type: 'spki' }).toString()
-  const jwk = readEd25519(pem)
+  const jwk = readPublicKey(pem)
   assert.ok(jwk)
-  const key = await importJwk(jwk, 'EdDSA')
-  assert.ok(await verifyJwt(await tokenBy('EdDSA', {}), key))
-  assert.equal(await verifyJwt(await sign({ exp: inAMinute() }, pem, 'HS256'), key), null)
+  const key = importJwk(jwk)
+  assert.ok(claimsOf(await verifyJwt(await tokenBy('EdDSA', {}), key)))
+  assert.equal(claimsOf(await verifyJwt(await sign({ exp: inAMinute() }, pem, 'HS256'), key)), null)
   const secret = Buffer.alloc(32, 'x')
-  assert.ok(await verifyJwt(await sign({ exp: inAMinute() }, secret.toString()), await importKey(secret)))
-  assert.equal(readEd25519(pairs.ES256.publicKey.export({ format: 'pem', type: 'spki' }).toString()), null)
-  assert.equal(readEd25519('no key'), null)
+  assert.ok(
+    claimsOf(await verifyJwt(await sign({ exp: inAMinute() }, secret.toString()), await importKey(secret))),
+  )
+  assert.equal(readPublicKey(weak.publicKey.export({ format: 'pem', type: 'spki' }).toString()), null)
+  assert.equal(readPublicKey('no key'), null)
 })
 
 test('a JWT is accepted if the issuer’s clock is slightly ahead, but not if it is far from ours', async () => {
@@ -147,7 +180,7 @@ test('a JWT is accepted if the issuer’s clock is slightly ahead, but not if it
   const key = await importKey(Buffer.from(secret))
   const now = Math.floor(Date.now() / 1000)
   const isGood = async (claims: object): Promise<boolean> =>
-    (await verifyJwt(await sign({ exp: now + 3600, ...claims }, secret, 'HS256'), key)) !== null
+    claimsOf(await verifyJwt(await sign({ exp: now + 3600, ...claims }, secret, 'HS256'), key)) !== null
   for (const name of ['iat', 'nbf'])
     assert.deepEqual(
       [
@@ -168,4 +201,95 @@ test('a JWT with a whole-second issue time in the same second as a rights change
     ),
     [true, true, false, false, true, false],
   )
+})
+
+test('a token without kid is tried with each key, and one of a new key makes the set be fetched again', async (t) => {
+  const [second, third] = [generateKeyPairSync('ed25519'), generateKeyPairSync('ed25519')]
+  const keys = [published('RS256'), published('EdDSA'), second.publicKey.export({ format: 'jwk' })]
+  const { url } = await publish(t, () => ({ body: { keys } }))
+  let now = 0
+  const jwks = open({ url, clock: () => now })
+  const reason = async ({ privateKey }: typeof second, claims = {}) =>
+    reasonOf(await jwks.verify(await signed({ alg: 'EdDSA' }, privateKey, claims)))
+  assert.equal(await reason(third), 'no published key has signed the token')
+  now = 1000
+  assert.deepEqual([await reason(pairs.EdDSA), await reason(second)], [null, null])
+  assert.equal(await reason(second, { exp: 1 }), 'the token has expired (exp)')
+  keys.push(third.publicKey.export({ format: 'jwk' }))
+  await assert.rejects(reason(third), KeyUnknown)
+  now = 31_000
+  assert.equal(await reason(third), null)
+})
+
+test('a key that cannot be used is reported once, its tokens are refused, and the other keys work', async (t) => {
+  const keys = [
+    null,
+    { ...weak.publicKey.export({ format: 'jwk' }), kid: 'weak' },
+    { kty: 'OKP', crv: 'Ed448', x: 'AA', kid: 'other curve' },
+    published('RS256', { kid: 'for encryption', use: 'enc' }),
+    published('RS256', { alg: 'RS256', key_ops: ['sign'] }),
+  ]
+  const { url, asked } = await publish(t, () => ({ body: { keys } }))
+  let now = 0
+  const skipped: string[][] = []
+  const jwks = open({ url, clock: () => now, onSkipped: (...told) => skipped.push(told) })
+  const reason = async (alg: string, kid: string) =>
+    reasonOf(await jwks.verify(await signed({ alg, kid }, pairs.RS256.privateKey)))
+  assert.equal(await reason('RS256', 'RS256'), null)
+  now = 1000
+  assert.equal(
+    await reason('RS256', 'weak'),
+    'the key of the token cannot be used: it has fewer than 2048 bits',
+  )
+  assert.equal(
+    await reason('RS256', 'for encryption'),
+    'the key of the token cannot be used: it is not for signatures',
+  )
+  assert.equal(
+    await reason('PS256', 'RS256'),
+    'the alg of the token does not suit the key, which takes RS256',
+  )
+  now = 700_000
+  assert.equal(await reason('RS256', 'RS256'), null)
+  assert.equal(asked.times, 2)
+  assert.deepEqual(skipped, [
+    ['weak', 'it has fewer than 2048 bits'],
+    ['other curve', 'its type or curve is not supported'],
+  ])
+})
+
+test('a key set is found behind redirects, but not in a loop, and never by giving up TLS', async (t) => {
+  const { url } = await publish(t, (path) =>
+    path === '/keys'
+      ? { body: { keys: [published('EdDSA')] } }
+      : { status: 301, location: { '/': 'moved', '/moved': '/keys' }[path] ?? path },
+  )
+  const token = await tokenBy('EdDSA', {})
+  assert.ok(claimsOf(await open({ url }).verify(token)))
+  const failures: string[] = []
+  await assert.rejects(
+    open({ url: `${url}loop`, onFailed: (why) => failures.push(why) }).verify(token),
+    KeyUnknown,
+  )
+  assert.deepEqual(failures, ['more than 3 redirects'])
+  assert.equal(redirected('http://a.example/', 'https://b.example/keys'), 'https://b.example/keys')
+  for (const location of ['http://a.example/keys', 'data:,{"keys":[]}'])
+    assert.throws(() => redirected('https://a.example/', location), /not https/)
+})
+
+test('a secret of any length verifies HS256, and the longer hashes if it is as long as they are', async () => {
+  const accepted = async (bytes: number) => {
+    const secret = Buffer.alloc(bytes, 'x')
+    const key = await importKey(secret)
+    const found = []
+    for (const alg of ['HS256', 'HS384', 'HS512'])
+      if (claimsOf(await verifyJwt(await signed({ alg }, secret), key))) found.push(alg)
+    return found.join()
+  }
+  assert.deepEqual(await Promise.all([1, 47, 48, 64].map(accepted)), [
+    'HS256',
+    'HS256',
+    'HS256,HS384',
+    'HS256,HS384,HS512',
+  ])
 })

@@ -1,77 +1,118 @@
 import { createPublicKey, webcrypto } from 'node:crypto'
-import { verify } from 'hono/jwt'
+import type { JWK, JWTVerifyGetKey } from 'jose'
+import * as errors from 'jose/errors'
+import { createLocalJWKSet } from 'jose/jwks/local'
+import { jwtVerify } from 'jose/jwt/verify'
 
-/** The accepted JWT signature algorithms (RFC 7518, RFC 8037). */
-export type JwtAlgorithm = 'HS256' | 'EdDSA' | 'ES256' | 'RS256'
+/** What verifies JWTs. A JWT's `alg` chooses only among the algorithms that suit the key. */
+export type JwtKey = Readonly<{ algorithms: string[]; find: JWTVerifyGetKey }>
 
-/** A key bound to one algorithm. The JWT's own `alg` header never selects it. */
-export type JwtKey = Readonly<{ algorithm: JwtAlgorithm; key: webcrypto.CryptoKey }>
-
-const parameters = {
-  HS256: { name: 'HMAC', hash: 'SHA-256' },
-  EdDSA: { name: 'Ed25519' },
-  ES256: { name: 'ECDSA', namedCurve: 'P-256' },
-  RS256: { name: 'RSASSA-PKCS1-v1_5', hash: 'SHA-256' },
-} as const satisfies Record<JwtAlgorithm, object>
-
-/** The secret key that JWTs are signed with (HS256). */
-export async function importKey(key: Buffer): Promise<JwtKey> {
-  const algorithm = 'HS256'
-  const bytes = Uint8Array.from(key)
-  return {
-    algorithm,
-    key: await webcrypto.subtle.importKey('raw', bytes, parameters[algorithm], false, ['verify']),
-  }
-}
-
-/** Imports a public JWK (RFC 7517). Rejects if it does not suit the algorithm. */
-export async function importJwk(jwk: webcrypto.JsonWebKey, algorithm: JwtAlgorithm): Promise<JwtKey> {
-  return {
-    algorithm,
-    key: await webcrypto.subtle.importKey('jwk', jwk, parameters[algorithm], false, ['verify']),
-  }
-}
-
-/** The public half of an Ed25519 key in PEM, as a JWK; null for any other key. */
-export function readEd25519(pem: string): webcrypto.JsonWebKey | null {
-  try {
-    const key = createPublicKey(pem)
-    return key.asymmetricKeyType === 'ed25519' ? key.export({ format: 'jwk' }) : null
-  } catch {
-    return null
-  }
-}
-
-/** How far the issuer's clock may be ahead of ours, in seconds: JWTs arrive right after they are issued. */
-const leeway = 60
+/** The `aud` and `iss` that JWTs must have; null accepts any. */
+export type Expected = Readonly<{ audience: string | null; issuer: string | null }>
 
 /** A JWT's claims, and its remaining lifetime in milliseconds. */
 export type Verified = Readonly<{ claims: Readonly<Record<string, unknown>>; leftMs: number }>
 
-/**
- * Verifies that a JWT is signed with the key, has an `exp`, and is currently valid; returns null otherwise.
- * If `audience` is given, `aud` must match it.
- */
-export async function verifyJwt(
-  text: string,
-  { key, algorithm }: JwtKey,
-  audience: string | null = null,
-): Promise<Verified | null> {
-  if (!isJwt(text)) return null
+/** The check that a credential has failed. The words are for the log, and repeat nothing of the credential. */
+export type Refused = Readonly<{ refused: string }>
+
+/** How far the issuer's clock may be ahead of ours, in seconds: JWTs arrive right after they are issued. */
+const leeway = 60
+const minRsaBits = 2048
+const rsaAlgorithms = ['RS256', 'RS384', 'RS512', 'PS256', 'PS384', 'PS512']
+const byCurve = new Map([
+  ['P-256', ['ES256']],
+  ['P-384', ['ES384']],
+  ['P-521', ['ES512']],
+  // RFC 9864 renames EdDSA, and issuers use both names.
+  ['Ed25519', ['EdDSA', 'Ed25519']],
+])
+
+export const publicAlgorithms: string[] = [...rsaAlgorithms, ...Array.from(byCurve.values()).flat()]
+
+export const wrongSignature: Refused = { refused: 'the signature of the token is wrong' }
+const malformed: Refused = { refused: 'the token is not a JWT' }
+const expired: Refused = { refused: 'the token has expired (exp)' }
+
+/** A shared secret. HS384 and HS512 need one that is as long as their hash (RFC 7518, section 3.2). */
+export async function importKey(secret: Buffer): Promise<JwtKey> {
+  const keys = new Map<string, webcrypto.CryptoKey>()
+  for (const bits of [256, 384, 512]) {
+    if (bits > 256 && secret.length * 8 < bits) break
+    const hmac = { name: 'HMAC', hash: `SHA-${bits}` }
+    keys.set(
+      `HS${bits}`,
+      await webcrypto.subtle.importKey('raw', Uint8Array.from(secret), hmac, false, ['verify']),
+    )
+  }
+  return { algorithms: [...keys.keys()], find: ({ alg }) => keys.get(alg) as webcrypto.CryptoKey }
+}
+
+/** The algorithms that a public JWK (RFC 7517) can verify: none if it is weak, or of another type. */
+export function algorithmsOf({ kty, crv = '', n }: JWK): string[] {
+  if (kty !== 'RSA') return byCurve.get(crv) ?? []
+  return typeof n === 'string' && Buffer.byteLength(n, 'base64url') * 8 >= minRsaBits ? rsaAlgorithms : []
+}
+
+/** A single public key, whatever `kid` a JWT names. */
+export function importJwk(jwk: JWK): JwtKey {
+  const find = createLocalJWKSet({ keys: [jwk] })
+  return { algorithms: algorithmsOf(jwk), find: ({ alg }) => find({ alg }) }
+}
+
+/** A public key in PEM, as a JWK; null if it cannot verify JWTs. */
+export function readPublicKey(pem: string): JWK | null {
   try {
-    const options = { alg: algorithm, nbf: false, iat: false, ...(audience !== null && { aud: audience }) }
-    const claims = (await verify(text, key, options)) as Record<string, unknown>
-    if (isAhead(claims['nbf']) || isAhead(claims['iat'])) return null
-    const leftMs = typeof claims['exp'] === 'number' ? claims['exp'] * 1000 - Date.now() : 0
-    return leftMs > 0 ? { claims, leftMs } : null
+    const jwk = createPublicKey(pem).export({ format: 'jwk' }) as JWK
+    return algorithmsOf(jwk).length > 0 ? jwk : null
   } catch {
     return null
   }
 }
 
-/** Whether a time claim (Unix seconds) is in the future or malformed. */
-const isAhead = (time: unknown): boolean =>
-  time !== undefined && !(typeof time === 'number' && time <= Date.now() / 1000 + leeway)
+/** Verifies that a JWT is signed with the key, has an `exp`, and is currently valid. */
+export async function verifyJwt(
+  text: string,
+  { algorithms, find }: JwtKey,
+  { audience, issuer }: Expected = { audience: null, issuer: null },
+): Promise<Verified | Refused> {
+  if (!isJwt(text)) return malformed
+  try {
+    const { payload: claims, protectedHeader } = await jwtVerify(text, find, {
+      algorithms,
+      requiredClaims: ['exp'],
+      clockTolerance: leeway,
+      ...(audience !== null && { audience }),
+      ...(issuer !== null && { issuer }),
+    })
+    // Issuers sign other things with the same keys, such as notices of a logout (RFC 8725, section 3.11).
+    if (!/^(?:application\/)?(?:at\+)?jwt$/i.test(String(protectedHeader.typ ?? 'JWT')))
+      return { refused: 'the typ of the token is neither JWT nor at+jwt' }
+    const { iat = 0, exp = 0 } = claims
+    if (iat > Date.now() / 1000 + leeway) return { refused: 'the token is issued in the future (iat)' }
+    if (!Number.isFinite(exp)) return { refused: 'the exp of the token is not a time' }
+    const leftMs = exp * 1000 - Date.now()
+    return leftMs > 0 ? { claims, leftMs } : expired
+  } catch (error) {
+    return refusalOf(error, algorithms)
+  }
+}
+
+/** The library's own messages may quote the token's header. */
+function refusalOf(error: unknown, algorithms: readonly string[]): Refused {
+  if (error instanceof errors.JWTExpired) return expired
+  if (error instanceof errors.JWSSignatureVerificationFailed) return wrongSignature
+  if (error instanceof errors.JOSEAlgNotAllowed)
+    return { refused: `the alg of the token does not suit the key, which takes ${algorithms.join(', ')}` }
+  if (error instanceof errors.JWSInvalid || error instanceof errors.JWTInvalid) return malformed
+  if (!(error instanceof errors.JWTClaimValidationFailed))
+    return { refused: 'the token or its key uses something that is not supported' }
+  const { claim, reason } = error
+  if (reason === 'missing') return { refused: `the token has no ${claim}` }
+  if (reason === 'invalid') return { refused: `the ${claim} of the token is not a time` }
+  if (claim === 'nbf') return { refused: 'the token is not valid yet (nbf)' }
+  return { refused: `the ${claim} of the token is not the expected one` }
+}
 
 /** Base64url without padding (RFC 7515, section 2), which the library does not insist on. */
 export const isJwt = (text: string): boolean => /^[\w-]+\.[\w-]+\.[\w-]+$/.test(text)

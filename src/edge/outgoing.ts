@@ -6,6 +6,8 @@ export type Call = Readonly<{
   withinMs: number
   /** Limit of the response body; a longer one fails the call. 0 discards the body. */
   maxBytes: number
+  /** How many redirects to follow; none by default. Only for a GET that carries no secret. */
+  maxRedirects?: number
 }>
 
 /** The call got no usable response. The message omits the URL, which may hold a secret. */
@@ -18,14 +20,22 @@ export class CallFailed extends Error {
   }
 }
 
-/** Makes an HTTP request without following redirects. Throws `CallFailed`. */
+/** Makes an HTTP request. Throws `CallFailed`. */
 export async function call(
   url: string,
-  { withinMs, maxBytes, ...request }: Call,
+  { withinMs, maxBytes, maxRedirects = 0, ...request }: Call,
 ): Promise<{ status: number; text: string }> {
   try {
     const signal = AbortSignal.timeout(withinMs)
-    const response = await fetch(url, { ...request, redirect: 'manual', signal })
+    const init = { ...request, redirect: 'manual', signal } as const
+    let place = url
+    let response = await fetch(place, init)
+    for (let followed = 0; maxRedirects > 0 && redirects.has(response.status); followed++) {
+      await response.body?.cancel()
+      if (followed === maxRedirects) throw new CallFailed(`more than ${maxRedirects} redirects`)
+      place = redirected(place, response.headers.get('location'))
+      response = await fetch(place, init)
+    }
     const text = maxBytes === 0 ? '' : await readText(response, maxBytes)
     if (maxBytes === 0) await response.body?.cancel()
     return { status: response.status, text }
@@ -36,6 +46,18 @@ export async function call(
     const name = error instanceof Error ? error.name : 'no answer'
     throw new CallFailed(code ?? name, name === 'TimeoutError')
   }
+}
+
+const redirects = new Set([301, 302, 303, 307, 308])
+
+/** Where a redirect leads. Throws `CallFailed` if it leaves HTTP, or gives up TLS. */
+export function redirected(from: string, location: string | null): string {
+  if (location === null || !URL.canParse(location, from))
+    throw new CallFailed('a redirect without an address')
+  const { protocol, href } = new URL(location, from)
+  if (protocol !== 'https:' && protocol !== new URL(from).protocol)
+    throw new CallFailed('a redirect to an address that is not https')
+  return href
 }
 
 async function readText(response: Response, maxBytes: number): Promise<string> {

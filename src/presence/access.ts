@@ -1,13 +1,13 @@
 import { LRUCache } from 'lru-cache'
 import type { Sql } from 'postgres'
-import { importJwk, importKey, type Verified, verifyJwt, wasIssuedBefore } from '../edge/jwt.ts'
+import { importJwk, importKey, type Refused, type Verified, verifyJwt, wasIssuedBefore } from '../edge/jwt.ts'
 import { Jwks } from '../edge/jwks.ts'
 import { hashOf } from '../edge/secret.ts'
 import { Batcher } from '../hub/batcher.ts'
 import type { Hello, Visit } from './commands.ts'
 import { type Endpoints, nameOf } from './endpoint.ts'
 import type { Log } from './events.ts'
-import type { PresenceConfig, TokenKey } from './flags.ts'
+import type { PresenceConfig } from './flags.ts'
 import { isName, nameLimits } from './protocol.ts'
 import { type Cutoff, findCutoffs, findSessions, type Session } from './store/sessions.ts'
 import type { Key } from './store/store.ts'
@@ -30,8 +30,11 @@ export type Identity = Key &
     issuedAt: number
   }>
 
-type Verify = (token: string) => Promise<Verified | null>
-type Options = Pick<PresenceConfig, 'domain' | 'tokenKey' | 'audience' | 'foreign' | 'watch' | 'links'>
+type Verify = (token: string) => Promise<Verified | Refused>
+type Options = Pick<
+  PresenceConfig,
+  'domain' | 'tokenKey' | 'audience' | 'issuer' | 'foreign' | 'watch' | 'links'
+>
 
 const defaultClient = 'default'
 const maxPatterns = 1000
@@ -87,19 +90,16 @@ export class Access {
     clock: () => number,
     log: Log,
   ): Promise<Access> {
-    return new Access(
-      sql,
-      endpoints,
-      options,
-      await verifierOf(options.tokenKey, options.audience, clock, log),
-    )
+    return new Access(sql, endpoints, options, await verifierOf(options, clock, log))
   }
 
-  /** Returns null without a valid credential. Rejects with the database's error, or with `KeyUnknown`. */
-  identify(hello: Hello, visit: Visit): Promise<Identity | null> {
+  /** Rejects with the database's error, or with `KeyUnknown`. */
+  identify(hello: Hello, visit: Visit): Promise<Identity | Refused> {
     const token = hello.token ?? visit.token
     if (token !== null) return this.#byToken(token, hello.client)
-    return visit.session === null ? Promise.resolve(null) : this.#bySession(visit.session, hello.domestic)
+    return visit.session === null
+      ? Promise.resolve({ refused: 'there is no token, and no session cookie from a page of -origin' })
+      : this.#bySession(visit.session, hello.domestic)
   }
 
   /** Records a logout, which the results of queries in progress may not include. */
@@ -117,33 +117,36 @@ export class Access {
     return identity && identity.expiresAt > Date.now() ? identity : null
   }
 
-  async #byToken(token: string, client: string | null): Promise<Identity | null> {
+  async #byToken(token: string, client: string | null): Promise<Identity | Refused> {
     // The device is part of the digest, because a logout may be for one device.
     const credential = hashOf(`${client ?? ''}\0${token}`)
     // A published key can be withdrawn, so its signatures are checked each time.
     const known = this.#options.tokenKey?.type !== 'published' && this.#known(credential)
     if (known) return known
     const verified = await this.#verify(token)
-    const identity = verified && this.#readClaims(verified, client, credential)
-    if (!identity) return null
+    const identity = 'refused' in verified ? verified : this.#readClaims(verified, client, credential)
+    if ('refused' in identity) return identity
     for (const other of this.#endpoints.ofUser(identity))
       if (other.isIn && vouches(other.identity, identity)) return identity
     const cutoffs = await this.#cutoffs.ask(identity)
-    return cutoffs.some((cutoff) => isCutOff(identity, cutoff)) ? null : identity
+    return cutoffs.some((cutoff) => isCutOff(identity, cutoff))
+      ? { refused: 'the user was logged out, and the token has no later iat' }
+      : identity
   }
 
-  async #bySession(token: string, proof: string | null): Promise<Identity | null> {
+  async #bySession(token: string, proof: string | null): Promise<Identity | Refused> {
     const hash = hashOf(token)
     const proofHash = proof === null ? null : hashOf(proof)
     const credential = sessionCredential(hash, proofHash)
     const known = this.#known(credential)
     if (known) return known
     const session = await this.#sessions.ask(hash)
-    if (session?.state !== 'active') return null
+    if (session?.state !== 'active') return { refused: 'the session is unknown, or has ended' }
     const { id, domain, user, client, domesticHash, leftMs } = session
     const isProven = proofHash === domesticHash
     // A wrong proof is always refused, never downgraded to a foreign page.
-    if (!isProven && (proof !== null || !this.#options.foreign)) return null
+    if (!isProven && (proof !== null || !this.#options.foreign))
+      return { refused: `the proof of the session (domestic) is ${proof === null ? 'missing' : 'wrong'}` }
     const rights = this.#rightsOf({})
     return {
       domain,
@@ -159,10 +162,11 @@ export class Access {
     }
   }
 
-  #readClaims({ claims, leftMs }: Verified, named: string | null, credential: string): Identity | null {
+  #readClaims({ claims, leftMs }: Verified, named: string | null, credential: string): Identity | Refused {
     const { sub: user, dom: domain = this.#options.domain, client = named ?? defaultClient, iat } = claims
-    if (!isName(user, nameLimits.user)) return null
-    if (!isName(domain, nameLimits.domain) || !isName(client, nameLimits.client)) return null
+    if (!isName(user, nameLimits.user)) return noName('sub', nameLimits.user)
+    if (!isName(domain, nameLimits.domain)) return noName('dom', nameLimits.domain)
+    if (!isName(client, nameLimits.client)) return noName('client', nameLimits.client)
     const issuedAt = typeof iat === 'number' ? iat : 0
     return {
       domain,
@@ -185,6 +189,10 @@ export class Access {
     }
   }
 }
+
+const noName = (claim: string, maxBytes: number): Refused => ({
+  refused: `the ${claim} of the token is not a string of 1 to ${maxBytes} bytes`,
+})
 
 /** The `credential` of a session, from the hashes of its token and of the proof, which a foreign page lacks. */
 export const sessionCredential = (hash: string, proofHash: string | null): string =>
@@ -220,23 +228,28 @@ function readPatterns(claim: unknown): string[] | null {
 }
 
 async function verifierOf(
-  key: TokenKey | null,
-  audience: string | null,
+  { tokenKey: key, audience, issuer }: Options,
   clock: () => number,
   log: Log,
 ): Promise<Verify> {
   switch (key?.type) {
     case undefined:
-      return async () => null
+      return async () => ({ refused: 'tokens need -presence-jwtkey or -presence-jwks' })
     case 'published': {
-      const onFailed = (reason: string): void => log({ level: 'warn', event: 'presenceKeysFailed', reason })
-      const jwks = new Jwks({ url: key.url, audience, clock, onFailed })
+      const jwks = new Jwks({
+        url: key.url,
+        audience,
+        issuer,
+        clock,
+        onFailed: (reason) => log({ level: 'warn', event: 'presenceKeysFailed', reason }),
+        onSkipped: (kid, reason) => log({ level: 'warn', event: 'presenceKeySkipped', kid, reason }),
+      })
       return (token) => jwks.verify(token)
     }
     case 'public':
     case 'secret': {
-      const imported = await (key.type === 'public' ? importJwk(key.key, 'EdDSA') : importKey(key.key))
-      return (token) => verifyJwt(token, imported, audience)
+      const imported = key.type === 'public' ? importJwk(key.key) : await importKey(key.key)
+      return (token) => verifyJwt(token, imported, { audience, issuer })
     }
   }
 }

@@ -9,6 +9,9 @@ import { presenceSchema } from './schema.ts'
 import { PresenceService } from './service.ts'
 import { socketIoPath } from './socketio/routes.ts'
 
+const anyAudience =
+  '-presence-jwks without -presence-audience accepts the tokens that these keys sign for any other application: set -presence-audience, and -presence-issuer'
+
 /** The presence door: online state, events to users, and links between their browsers. */
 export const presenceDoor = {
   name: 'presence',
@@ -37,6 +40,11 @@ export const presenceDoor = {
     address: ({ listen }) => listen,
     routes: (edge, config, hub) => apiRoutes({ ...edge, config, service: hub }),
   },
+
+  exposures: ({ tokenKey, audience }) =>
+    tokenKey?.type === 'published' && audience === null
+      ? [{ event: 'presenceAnyAudience', reason: anyAudience }]
+      : [],
 
   figures: (stats) => ({ presence: stats }),
 } as const satisfies Door<PresenceConfig, PresenceStats, PresenceService>

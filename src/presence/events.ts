@@ -11,6 +11,8 @@ export const presenceEvents = {
   presenceNotStored: warn({ count: 'number', error: 'text' }),
   presenceStale: warn({ count: 'number', error: 'text' }),
   presenceKeysFailed: warn({ reason: 'text' }),
+  presenceKeySkipped: warn({ kid: 'text', reason: 'text' }),
+  presenceAnyAudience: warn({ reason: 'text' }),
   presenceHookFailed: warn({ hook: 'text', count: 'number', error: 'text' }),
 } as const satisfies EventTable
 

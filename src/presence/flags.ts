@@ -1,4 +1,4 @@
-import type { webcrypto } from 'node:crypto'
+import type { JWK } from 'jose'
 import {
   calledUrl,
   contents,
@@ -17,7 +17,7 @@ import {
 import type { ListenAddress } from '../edge/address.ts'
 import { decodeJson } from '../edge/json-file.ts'
 import { maxSettingBytes } from '../edge/read-file.ts'
-import { readEd25519 } from '../edge/jwt.ts'
+import { readPublicKey } from '../edge/jwt.ts'
 
 /** An application's key for the HTTP API. `domain` restricts it to one domain; null allows all. */
 export type ApiKey = Readonly<{ name: string; secret: string; domain: string | null }>
@@ -25,7 +25,7 @@ export type ApiKey = Readonly<{ name: string; secret: string; domain: string | n
 /** The key source for verifying JWTs. */
 export type TokenKey =
   | Readonly<{ type: 'secret'; key: Buffer }>
-  | Readonly<{ type: 'public'; key: webcrypto.JsonWebKey }>
+  | Readonly<{ type: 'public'; key: JWK }>
   | Readonly<{ type: 'published'; url: string }>
 
 export type PresenceConfig = Readonly<{
@@ -40,6 +40,7 @@ export type PresenceConfig = Readonly<{
   /** Null if JWTs are not accepted. */
   tokenKey: TokenKey | null
   audience: string | null
+  issuer: string | null
   keys: readonly ApiKey[]
   /** The API's own listen address; null serves it on -listen. */
   listen: ListenAddress | null
@@ -109,10 +110,10 @@ const flags = {
   }),
   'presence-jwtkey': flag({
     ...contents,
-    help: 'key for verifying JWTs: an Ed25519 public key in PEM (EdDSA), or a secret (HS256)',
+    help: 'key for verifying JWTs: a public key in PEM, or a secret',
     meaning:
-      'A file with the key for verifying JWTs: an Ed25519 public key in PEM for EdDSA, or a secret for HS256. The secret is text of at least 32 bytes, not counting the trailing newline',
-    takes: `a file with a public key of Ed25519 in PEM, or a secret of ${minSecretLength} bytes at least`,
+      'A file with the key for verifying JWTs: a public key in PEM (Ed25519, ECDSA or RSA), or a secret for HMAC. The secret is text of at least 32 bytes, not counting the trailing newline',
+    takes: `a file with a public key in PEM, or a secret of ${minSecretLength} bytes at least`,
     parse(text, context): TokenKey | null {
       const key = secretContents.parse(text, context)
       return key === null ? null : readTokenKey(key)
@@ -120,8 +121,8 @@ const flags = {
   }),
   'presence-jwks': flag({
     ...calledUrl,
-    help: 'URL of the public keys for verifying JWTs (EdDSA, ES256, RS256)',
-    meaning: 'The URL of the public keys (JWKS) for verifying JWTs: EdDSA, ES256 and RS256',
+    help: 'URL of the public keys for verifying JWTs (JWKS)',
+    meaning: 'The URL of the public keys (JWKS) for verifying JWTs. Set `-presence-audience` with it',
   }),
   'presence-audience': flag({
     value: 'NAME',
@@ -131,11 +132,19 @@ const flags = {
     takes: 'a name',
     parse: (text) => text || null,
   }),
+  'presence-issuer': flag({
+    value: 'NAME',
+    default: '',
+    help: 'issuer that JWTs must name (iss)',
+    meaning: 'The issuer that JWTs must name in their `iss` claim, character for character',
+    takes: 'a name',
+    parse: (text) => text || null,
+  }),
   'presence-keys': flag({
     ...contents,
     help: 'file with keys for the HTTP API, one name:secret or name:secret:domain per line',
     meaning:
-      'A file with the keys of the applications that may use the HTTP API, one per line: `name:secret`, or `name:secret:domain` for a key that is restricted to one domain. Without it the API is disabled',
+      'A file with the keys of the applications that may use the HTTP API, one per line: `name:secret`, or `name:secret:domain` for a key that is restricted to one domain. A secret has at least 32 characters, and no colon or space. Without the file the API is disabled',
     takes: `a file with lines of name:secret or name:secret:domain, with secrets of ${minSecretLength} characters at least`,
     parse: (text, context) => readApiKeys(contents.parse(text, context) ?? ''),
   }),
@@ -234,6 +243,7 @@ export const presenceFlags = flagTable(flags, (values): PresenceConfig | null =>
     foreign: values['presence-foreign'],
     tokenKey,
     audience: values['presence-audience'],
+    issuer: values['presence-issuer'],
     keys: values['presence-keys'],
     listen: values['presence-listen'],
     watch: values['presence-watch'],
@@ -273,8 +283,11 @@ const trimEnd = (text: string): string => text.replace(/\r?\n$/, '')
 
 function readTokenKey(text: string): TokenKey {
   if (text.includes('-----BEGIN')) {
-    const key = readEd25519(text)
-    if (!key || text.includes('PRIVATE KEY')) throw new Reason('this is no public key of Ed25519')
+    const key = readPublicKey(text)
+    if (!key || text.includes('PRIVATE KEY'))
+      throw new Reason(
+        'this is no public key of Ed25519, of P-256, P-384 or P-521, or of RSA with 2048 bits or more',
+      )
     return { type: 'public', key }
   }
   const key = Buffer.from(trimEnd(text))

@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { LRUCache } from 'lru-cache'
 import { codeOf } from '../db/pool.ts'
 import { KeyUnknown } from '../edge/jwks.ts'
+import type { Refused } from '../edge/jwt.ts'
 import { stackOf } from '../edge/log.ts'
 import type { Socket } from '../edge/socket.ts'
 import type { Node } from '../hub/door.ts'
@@ -153,17 +154,18 @@ export class PresenceHub {
   async #join(client: Client, hello: Hello): Promise<void> {
     const { access } = this.#deps
     const { logouts } = access
-    let identity: Identity | null
+    let identity: Identity | Refused
     try {
       identity = await access.identify(hello, client.visit)
     } catch (error) {
       // Do not refuse on a temporary failure: a refused client never retries.
       if (!(error instanceof KeyUnknown)) return this.#unavailable(client, error)
       this.#deps.node.metrics.counted('presence_refused', { reason: 'keys' })
+      this.#logRefusal(client, error.message)
       return client.cut()
     }
     if (!client.open) return
-    if (!identity) return this.#refuse(client)
+    if ('refused' in identity) return this.#refuse(client, identity.refused)
     if (access.isLoggedOutSince(identity, logouts)) return await this.#join(client, hello)
     const reason = this.#expelled.get(hello.resume?.key ?? '')
     if (reason) return client.end(reason)
@@ -334,13 +336,22 @@ export class PresenceHub {
     client.welcome(endpoint, welcomeOf(endpoint, after, resumed, this.#deps))
   }
 
-  #refuse(client: Client): void {
+  #logRefusal({ socket }: Client, reason: string): void {
+    this.#log({
+      level: 'info',
+      event: 'presenceRefused',
+      address: socket.remote,
+      request: socket.request,
+      reason,
+    })
+  }
+
+  #refuse(client: Client, reason: string): void {
     const { authThrottle, metrics } = this.#deps.node
-    const { remote: address, request } = client.socket
     metrics.counted('presence_refused', { reason: 'credential' })
-    this.#log({ level: 'info', event: 'presenceRefused', address, request, reason: 'no good credential' })
+    this.#logRefusal(client, reason)
     authThrottle.refuse(
-      address,
+      client.socket.remote,
       () => client.end('refused'),
       () => client.cut(),
     )
@@ -348,7 +359,8 @@ export class PresenceHub {
 
   #unavailable(client: Client, error: unknown): void {
     // A data error, such as a name that the database cannot store, would recur on a retry.
-    if (codeOf(error)?.startsWith('22')) return this.#refuse(client)
+    if (codeOf(error)?.startsWith('22'))
+      return this.#refuse(client, 'the database cannot store a name of the credential')
     this.#deps.onFailed(error)
     client.cut()
   }

@@ -9,6 +9,7 @@ import { act } from './actions.ts'
 import type { Client, ClientCommand } from './client.ts'
 import type { LinkError } from './commands.ts'
 import type { Endpoint, Endpoints } from './endpoint.ts'
+import type { Log } from './events.ts'
 import type { PresenceConfig } from './flags.ts'
 import type { Hooks } from './hooks.ts'
 import type { Links } from './links.ts'
@@ -19,6 +20,7 @@ import type { Watchers } from './watchers.ts'
 export type RequestsDeps = Readonly<{
   sql: Sql
   clock: () => number
+  log: Log
   access: Access
   endpoints: Endpoints
   watchers: Watchers
@@ -118,9 +120,15 @@ export class Requests {
     const { domain, user, client: device } = endpoint.identity
     const hello = { type: 'hello', token, client: device, domestic: null, resume: null, watch: [] } as const
     const identity = await access.identify(hello, client.visit)
+    const refuse = (reason: string): void => {
+      const { remote: address, request } = client.socket
+      this.#deps.log({ level: 'info', event: 'presenceRefused', address, request, reason })
+      client.refuse(id, otherUser)
+    }
+    if ('refused' in identity) return refuse(identity.refused)
     // Logging out another device would revoke that device's token, but leave this connection open.
-    if (identity?.domain !== domain || identity.user !== user || identity.client !== device)
-      return client.refuse(id, otherUser)
+    if (identity.domain !== domain || identity.user !== user || identity.client !== device)
+      return refuse('the next token is of another user or device')
     endpoints.identify(endpoint, identity)
     client.expireAt(identity.expiresAt)
     const unwatched = Array.from(client.watched).filter((user) => !allows(identity.watch, user))

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
+import { generateKeyPairSync } from 'node:crypto'
 import { test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import { sign } from 'hono/jwt'
+import { SignJWT } from 'jose'
 import { createDatabase } from '../../test/support/database.ts'
 import { isLong } from '../../test/support/long-form.ts'
 import {
@@ -162,8 +163,11 @@ test('if many events arrive before the welcome, the last ones are delivered', as
 test('while a token’s key is unknown, its client is cut so that it reconnects', async (t) => {
   const service = await fixture.open(t, { tokenKey: { type: 'published', url: 'http://127.0.0.1:1/' } })
   const page = new Page(service)
-  const key = { kty: 'oct', k: 'x'.repeat(43), alg: 'HS256', kid: 'x' } as Parameters<typeof sign>[1]
-  page.say({ type: 'hello', token: await sign({ sub: 'ada' }, key, 'HS256') })
+  const { privateKey } = generateKeyPairSync('ed25519')
+  const token = await new SignJWT({ sub: 'ada' })
+    .setProtectedHeader({ alg: 'EdDSA', kid: 'x' })
+    .sign(privateKey)
+  page.say({ type: 'hello', token })
   await until('it is cut', () => page.socket.endedBy !== undefined)
   assert.deepEqual([page.socket.endedBy, page.frames], [null, []])
 })

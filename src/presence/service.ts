@@ -86,6 +86,7 @@ export class PresenceService implements DoorHub<PresenceStats> {
     const requests = new Requests({
       sql,
       clock,
+      log: this.#log,
       access,
       endpoints,
       watchers,

@@ -30,14 +30,17 @@ const maxGrants = 1000
 export class Access {
   readonly #options: AccessOptions
   readonly #key: JwtKey | null
+  readonly #onRefused: (reason: string) => void
 
-  private constructor(options: AccessOptions, key: JwtKey | null) {
+  private constructor(options: AccessOptions, key: JwtKey | null, onRefused: (reason: string) => void) {
+    this.#onRefused = onRefused
     this.#options = options
     this.#key = key
   }
 
-  static async open(options: AccessOptions): Promise<Access> {
-    return new Access(options, options.jwtKey && (await importKey(options.jwtKey)))
+  /** `onRefused` gets the check that a JWT has failed. */
+  static async open(options: AccessOptions, onRefused: (reason: string) => void): Promise<Access> {
+    return new Access(options, options.jwtKey && (await importKey(options.jwtKey)), onRefused)
   }
 
   /** Whether a JWT can grant additional rights. */
@@ -54,12 +57,20 @@ export class Access {
     if (!this.#key) return { read: null, publish: publishable, leftMs: null }
     if (token === null) return { read: open, publish: [], leftMs: null }
     const verified = await verifyJwt(token, this.#key)
-    if (!verified) return null
+    if ('refused' in verified) return this.#refuse(verified.refused)
     const { topics, publish } = verified.claims
     const read = readGrants(topics)
     const written = readGrants(publish)
-    if (!read || !written) return null
+    if (!read || !written)
+      return this.#refuse(
+        `the ${read ? 'publish' : 'topics'} of the token is not a list of at most ${maxGrants} patterns`,
+      )
     return { read: [...open, ...read], publish: written, leftMs: verified.leftMs }
+  }
+
+  #refuse(reason: string): null {
+    this.#onRefused(reason)
+    return null
   }
 
   /** Whether both these rights and -topic-publish allow publishing to `topic`. */

@@ -9,6 +9,7 @@ export const topicEvents = {
   topicSourceUp: info({}),
   topicSourceDown: warn({ reason: 'text' }),
   topicSourceTrouble: warn({ endpoint: 'text', reason: 'text' }),
+  topicTokenRefused: info({ reason: 'text', count: 'number' }),
   topicGap: warn({}),
   topicDropped: warn({ reason: 'text', count: 'number' }),
 } as const satisfies EventTable

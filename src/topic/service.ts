@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
+import { LogThrottle, refusalEveryMs } from '../edge/log-throttle.ts'
 import type { DoorHub, PlainNode } from '../hub/door.ts'
 import { Access } from './access.ts'
 import type { Log } from './events.ts'
@@ -45,7 +46,7 @@ export class TopicService implements DoorHub<TopicStats> {
   static async open(node: PlainNode, config: TopicConfig): Promise<TopicService> {
     const { clock, log, metrics, pingMs } = node
     const { keep, memoryBytes: maxBytes } = config
-    const access = await Access.open(config)
+    const access = await Access.open(config, refusalLogger(node))
     const source = await openSource(config.source, {
       ...config.files,
       maxBodyBytes: config.maxBodyBytes,
@@ -120,5 +121,17 @@ export class TopicService implements DoorHub<TopicStats> {
 
   async close(): Promise<void> {
     await this.topics.close()
+  }
+}
+
+/** Logs why tokens are refused: each reason occasionally, because refused clients retry forever. */
+function refusalLogger(node: PlainNode): (reason: string) => void {
+  const log: Log = node.log
+  const throttles = new Map<string, LogThrottle>()
+  return (reason) => {
+    const throttle = throttles.get(reason) ?? new LogThrottle(refusalEveryMs, node.clock)
+    throttles.set(reason, throttle)
+    const count = throttle.record()
+    if (count !== null) log({ level: 'info', event: 'topicTokenRefused', reason, count })
   }
 }

@@ -26,6 +26,7 @@ export const presenceConfig: PresenceConfig = {
   foreign: false,
   tokenKey: { type: 'secret', key: Buffer.from(secret) },
   audience: null,
+  issuer: null,
   keys: [],
   listen: null,
   watch: 'all',

@@ -30,6 +30,8 @@ export type UpgradeOptions = {
   pingMs?: number
   /** The subprotocol without which an upgrade gets 426. */
   subprotocol?: string
+  /** Whether a request may come in although -origin does not allow its origin. */
+  isExempt?: (context: Context) => boolean
 }
 
 const originRefused = 'origin not allowed'
@@ -65,7 +67,7 @@ export function upgradeRoute(
       return refuseRequest(c, 426, 'a websocket is served here', { upgrade: 'websocket' })
     }
     const origin = c.req.header('origin')
-    if (!isAllowedOrigin(deps.origins(), origin)) {
+    if (!isAllowedOrigin(deps.origins(), origin) && !door.isExempt?.(c)) {
       log({ level: 'warn', event: 'originRefused', origin: shortHeader(origin ?? ''), ...callerOf(c) })
       return refuseRequest(c, 403, originRefused)
     }

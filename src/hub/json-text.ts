@@ -21,6 +21,26 @@ export function withoutKeys(json: string, keys: readonly string[]): string {
   return `{${kept.map(({ whole }) => whole).join(',')}}`
 }
 
+/** The texts of a JSON array's elements, as they were written. */
+export function elementTexts(json: string): string[] {
+  const inner = json.trim().slice(1, -1)
+  const elements: string[] = []
+  for (let at = 0; at < inner.length;) {
+    const end = memberEnd(inner, at)
+    elements.push(inner.slice(at, end).trim())
+    at = end + 1
+  }
+  return elements.filter((element) => element !== '')
+}
+
+/** Drops white space and needless escapes, as JSON.stringify would, and leaves the numbers as they were written. */
+export function compact(json: string): string {
+  return json.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"|\s+/g, (found) => {
+    if (!found.startsWith('"')) return ''
+    return found.includes('\\') ? JSON.stringify(JSON.parse(found)) : found
+  })
+}
+
 function membersOf(json: string): Member[] {
   const members: Member[] = []
   for (let at = json.indexOf('{') + 1; at < json.length;) {

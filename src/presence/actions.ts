@@ -1,11 +1,12 @@
 import { CallFailed } from '../edge/outgoing.ts'
+import { compact, elementTexts } from '../hub/json-text.ts'
 import type { Identity } from './access.ts'
 import type { Command } from './commands.ts'
 import type { Hooks } from './hooks.ts'
-import { isShallow } from './protocol.ts'
+import { isShallow, jsonOf } from './protocol.ts'
 
 /** The application's response to an action. `events` are JSON texts for the requesting page only. */
-export type ActionAnswer = Readonly<{ status: number; content: unknown; events: readonly string[] }>
+export type ActionAnswer = Readonly<{ status: number; contentJson: string; events: readonly string[] }>
 
 const methods = new Set(['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'])
 const withoutBody = new Set(['GET', 'OPTIONS'])
@@ -13,7 +14,11 @@ const withoutBody = new Set(['GET', 'OPTIONS'])
 const answerWithinMs = 2500
 const maxNesting = 64
 
-const failed = (status: number, error: string): ActionAnswer => ({ status, content: { error }, events: [] })
+const failed = (status: number, error: string): ActionAnswer => ({
+  status,
+  contentJson: JSON.stringify({ error }),
+  events: [],
+})
 
 /**
  * Proxies a page's action to the application under the URL `base`, and returns the response. Never rejects.
@@ -22,13 +27,13 @@ export async function act(
   hooks: Hooks,
   base: string | null,
   { identity, sid }: Readonly<{ identity: Identity; sid: string }>,
-  { method, url, query, body }: Extract<Command, { type: 'action' }>,
+  { method, url, query, bodyJson }: Extract<Command, { type: 'action' }>,
 ): Promise<ActionAnswer> {
   if (base === null) return failed(404, 'There are no actions here')
   if (!methods.has(method)) return failed(400, 'Invalid method')
   const target = addressBelow(base, url, query)
   if (!target) return failed(400, 'Invalid url')
-  const text = body === undefined || withoutBody.has(method) ? null : JSON.stringify(body)
+  const text = withoutBody.has(method) ? null : bodyJson
   const { domain, user, client, domestic } = identity
   const who = [domain, user, client, String(domestic), sid].map(encodeURIComponent)
   const headers = Object.fromEntries(
@@ -79,24 +84,27 @@ export function addressBelow(
 }
 
 /** Parses submergence's `{events, content}`. Any other JSON or text is taken as the content. */
-function readAnswer(text: string): Pick<ActionAnswer, 'content' | 'events'> {
-  if (text === '') return { content: null, events: [] }
-  let json: unknown
+function readAnswer(text: string): Pick<ActionAnswer, 'contentJson' | 'events'> {
+  if (text === '') return { contentJson: 'null', events: [] }
+  let value: unknown
   try {
-    json = JSON.parse(text)
+    value = JSON.parse(text)
   } catch {
-    return { content: text, events: [] }
+    return { contentJson: JSON.stringify(text), events: [] }
   }
-  if (!isShallow(json, maxNesting)) return { content: null, events: [] }
-  const isObject = typeof json === 'object' && json !== null && !Array.isArray(json)
-  const { events, content = null } = isObject ? (json as Record<string, unknown>) : {}
-  return events === undefined ? { content: json, events: [] } : { content, events: readEvents(events) }
+  if (!isShallow(value, maxNesting)) return { contentJson: 'null', events: [] }
+  if (eventsOf(value) === undefined) return { contentJson: compact(text), events: [] }
+  return { contentJson: jsonOf(text, 'content') ?? 'null', events: readEvents({ text, value }) }
 }
 
-/** Serializes a list's events to JSON, skipping invalid entries. */
-export function readEvents(events: unknown): string[] {
+const eventsOf = (answer: unknown): unknown => (answer as { events?: unknown } | null)?.events
+
+/** The `events` of an application's answer as JSON texts, without the invalid ones. `value` is the parsed `text`. */
+export function readEvents({ text, value }: Readonly<{ text: string; value: unknown }>): string[] {
+  const events = eventsOf(value)
   if (!Array.isArray(events)) return []
-  return events
-    .filter((event) => Array.isArray(event) && typeof event[0] === 'string' && isShallow(event, maxNesting))
-    .map((event) => JSON.stringify(event))
+  return elementTexts(jsonOf(text, 'events') ?? '[]').filter((_, index) => {
+    const event: unknown = events[index]
+    return Array.isArray(event) && typeof event[0] === 'string' && isShallow(event, maxNesting)
+  })
 }

@@ -3,7 +3,8 @@ import type { Rejection } from '../hub/rejection.ts'
 
 /**
  * Client commands and server messages (tellings), independent of the wire format. Each wire (`plenum.v1`, or
- * the legacy Socket.IO) parses and encodes them; everything in between is shared.
+ * the legacy Socket.IO) parses and encodes them; everything in between is shared. What pages and applications
+ * say to each other stays JSON text (`queryJson`, `bodyJson`, `contentJson`), so that its numbers are never rounded.
  */
 
 /** The credentials in the upgrade request. */
@@ -39,8 +40,8 @@ export type Signal =
 export type Command =
   | Hello
   | Readonly<{ type: 'watch' | 'unwatch'; users: readonly string[] }>
-  /** `query`: any JSON, as it was parsed. */
-  | Readonly<{ type: 'link'; query: unknown }>
+  /** `mend`: whether a request for an existing link asks for new introductions. */
+  | Readonly<{ type: 'link'; queryJson: string; mend: boolean }>
   | Readonly<{ type: 'unlink'; token: string }>
   | Readonly<{ type: 'peer'; token: string; to: string; signal: Signal }>
   | Readonly<{
@@ -48,7 +49,7 @@ export type Command =
       method: string
       url: string
       query: Readonly<Record<string, string>>
-      body: unknown
+      bodyJson: string | null
     }>
   | Readonly<{ type: 'got'; n: number }>
   | Readonly<{ type: 'token'; token: string }>
@@ -79,12 +80,12 @@ export type Welcome = Readonly<{
   graceSeconds: number
   limits: Readonly<Record<string, number>>
   /** `crowd` means that the other side has too many connections, so only its newest are introduced. */
-  links: readonly Readonly<{ token: string; query: unknown; crowd?: true }>[]
+  links: readonly Readonly<{ token: string; queryJson: string; crowd?: true }>[]
   iceServers: readonly unknown[]
 }>
 
-/** An event about the other side of a link. `query` is how this client identifies that side. */
-export type PeerNews = Readonly<{ type: 'peer'; token: string; query: unknown }> &
+/** An event about the other side of a link. `queryJson` is how this client identifies that side. */
+export type PeerNews = Readonly<{ type: 'peer'; token: string; queryJson: string }> &
   (
     | Readonly<{ from: string; init: true }>
     | Readonly<{ from: string; signal: Signal }>
@@ -117,10 +118,10 @@ export type Telling =
       more?: Readonly<Record<string, unknown>>
     }>
   /** The outcomes of a `link` command. */
-  | Readonly<{ type: 'linked'; id: string | null; query: unknown; token: string }>
-  | Readonly<{ type: 'notLinked'; id: string | null; query: unknown; error: LinkError; detail?: string }>
-  /** The application's response to an action, with its parsed `content`. */
-  | Readonly<{ type: 'reply'; id: string | null; status: number; content: unknown }>
+  | Readonly<{ type: 'linked'; id: string | null; queryJson: string; token: string }>
+  | Readonly<{ type: 'notLinked'; id: string | null; queryJson: string; error: LinkError; detail?: string }>
+  /** The application's response to an action. */
+  | Readonly<{ type: 'reply'; id: string | null; status: number; contentJson: string }>
 
 /** Why a connection is ended by the server, and the close code of `plenum.v1` for it. */
 export const byes = {

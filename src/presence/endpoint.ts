@@ -158,7 +158,14 @@ export class Endpoint {
   /** Exports the state for the node at which the page resumes. */
   move(): Moved {
     const { sid, n, number } = this
-    return { sid, n, number, kept: this.#kept, introduced: Array.from(this.introduced), missed: this.#missed }
+    return {
+      sid,
+      n,
+      number,
+      kept: this.#kept,
+      introduced: Array.from(this.introduced),
+      missed: this.#missed.map(withBothQueries),
+    }
   }
 
   /** Imports the state from another node, deduplicating events that both nodes received. */
@@ -169,7 +176,7 @@ export class Endpoint {
     this.number = number
     this.#kept = kept.map((told) => ({ ...told, at: now }))
     this.#keptBytes = kept.reduce((sum, { event }) => sum + event.length, 0)
-    this.#missed.push(...missed)
+    this.#missed.push(...missed.map(withBothQueries))
     for (const pair of introduced) this.introduced.add(pair)
     for (const { event, id } of own) this.tell(event, now, id)
   }
@@ -308,3 +315,10 @@ const nobody: ReadonlySet<Endpoint> = new Set()
 /** A user's key in maps. */
 export const nameOf = ({ domain, user }: Readonly<{ domain: string; user: string }>): string =>
   `${domain}\0${user}`
+
+/** Nodes of version 0.1 hand over, and expect, the news of a peer with a parsed `query`. */
+function withBothQueries(telling: Telling): Telling {
+  if (telling.type !== 'peer') return telling
+  const { query, queryJson = JSON.stringify(query) } = telling as { query?: unknown; queryJson?: string }
+  return Object.assign({ query: JSON.parse(queryJson) as unknown }, telling, { queryJson })
+}

@@ -33,19 +33,22 @@ export class Hooks {
   }
 
   /** Posts signed JSON and returns the response text. Throws `CallFailed` unless the status is 2xx. */
-  async tell(hook: string, url: string, value: object, withinMs: number): Promise<string> {
-    const body = JSON.stringify(value)
+  async tell(hook: string, url: string, body: string, withinMs: number): Promise<string> {
     const { status, text } = await this.call(hook, url, { method: 'POST', signed: body, body, withinMs })
     if (status < 200 || status > 299) throw this.#failed(hook, new CallFailed(`the answer was ${status}`))
     return text
   }
 
-  /** Like `tell`, but returns the parsed answer, or null for an empty one. */
-  async ask(hook: string, url: string, value: object, withinMs: number): Promise<unknown> {
-    const text = await this.tell(hook, url, value, withinMs)
-    if (text === '') return null
+  /** Like `tell`, but also returns the parsed answer, which is null for an empty one. */
+  async ask(
+    hook: string,
+    url: string,
+    body: string,
+    withinMs: number,
+  ): Promise<{ text: string; value: unknown }> {
+    const text = (await this.tell(hook, url, body, withinMs)) || 'null'
     try {
-      return JSON.parse(text) as unknown
+      return { text, value: JSON.parse(text) as unknown }
     } catch {
       throw this.#failed(hook, new CallFailed('the answer is no JSON'))
     }

@@ -304,9 +304,8 @@ export class PresenceHub {
     if (url === null) return
     const { domain, user, client, domestic } = endpoint.identity
     const who = { domain, user, client, domestic, sid: endpoint.sid }
-    const answer = await hooks.ask('connect', url, who, greetWithinMs).catch(() => null)
-    const told = answer as { events?: unknown } | null
-    for (const event of readEvents(told?.events)) endpoint.tell(event, node.clock())
+    const answer = await hooks.ask('connect', url, JSON.stringify(who), greetWithinMs).catch(() => null)
+    for (const event of answer ? readEvents(answer) : []) endpoint.tell(event, node.clock())
   }
 
   /** Resumes a local endpoint if the identity matches and all missed events are still buffered. */

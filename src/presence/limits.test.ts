@@ -128,7 +128,7 @@ test('after a restart the application is not called for all users concurrently',
     }, 50)
   })
   const hooks = new Hooks({ secret: 'x', clock, log: () => undefined })
-  await Promise.all(Array.from({ length: 300 }, () => hooks.tell('connect', url, {}, 600_000)))
+  await Promise.all(Array.from({ length: 300 }, () => hooks.tell('connect', url, '{}', 600_000)))
   assert.ok(max > 1 && max <= 100, `${max} at once`)
 })
 

@@ -36,7 +36,7 @@ test('only the client that requests a link again is introduced again', () => {
   })
   // This database is never queried.
   const { sql } = openPresenceDatabase('postgres://nobody@127.0.0.1:1/none')
-  const links = new Links(sql, endpoints, network)
+  const links = new Links(sql, endpoints, network, () => 0)
   const parties = { a: { user: 'ada', client: null }, b: { user: 'ben', client: null } }
   const link = { token: 't', domain: 'd', parties, queries: { a: '1', b: '2' }, asker: null }
   links.linked(link, null)

@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache'
 import type { Sql } from 'postgres'
 import { Batcher } from '../hub/batcher.ts'
 import { allows } from './access.ts'
@@ -20,6 +21,8 @@ import type { Key } from './store/store.ts'
 const maxIntroduced = 12
 /** During a burst, second tabs have not been batched by an earlier query, and would each cost one here. */
 const gatherMs = 10
+/** For this long an introduction is under way, and a second one would only disturb it. */
+const underWayMs = 5000
 
 const otherSide = (side: Side): Side => (side === 'a' ? 'b' : 'a')
 
@@ -35,8 +38,17 @@ export class Links {
   readonly #crowds: Batcher<CrowdMessage['parties'][0], number[]>
   /** The local endpoints of each link, by token. */
   readonly #byToken = new Map<string, Set<Endpoint>>()
+  /** When connections were asked for an offer, by their sid and the pair. */
+  readonly #askedAt = new LRUCache<string, number>({ max: 10_000 })
+  readonly #clock: () => number
 
-  constructor(sql: Sql, endpoints: Endpoints, network: Network<LinkMessage | CrowdMessage>) {
+  constructor(
+    sql: Sql,
+    endpoints: Endpoints,
+    network: Network<LinkMessage | CrowdMessage>,
+    clock: () => number,
+  ) {
+    this.#clock = clock
     this.#sql = sql
     this.#crowds = new Batcher((parties) => this.#findCrowds(parties))
     this.#entries = new Batcher((keys) => registerLinks(sql, keys), maxTogether, 1, gatherMs)
@@ -164,7 +176,7 @@ export class Links {
           endpoint.say({
             type: 'peer',
             token,
-            query: queryOf(endpoint, message.link),
+            queryJson: queryOf(endpoint, message.link),
             from: message.from,
             gone: true,
           })
@@ -256,19 +268,22 @@ export class Links {
       })
   }
 
-  /** Asks the endpoint to send `from` an offer: only once, unless `again` is set. */
+  /** Asks the endpoint to send `from` an offer: only once, unless `again` is set and that was a while ago. */
   #init(endpoint: Endpoint, link: Link, from: string, again: boolean): void {
     const pair = `${link.token} ${from}`
-    if (endpoint.introduced.has(pair) && !again) return
+    const now = this.#clock()
+    const isUnderWay = now - (this.#askedAt.get(`${endpoint.sid} ${pair}`) ?? -Infinity) < underWayMs
+    if (endpoint.introduced.has(pair) && (!again || isUnderWay)) return
+    this.#askedAt.set(`${endpoint.sid} ${pair}`, now)
     endpoint.introduced.add(pair)
-    endpoint.say({ type: 'peer', token: link.token, query: queryOf(endpoint, link), from, init: true })
+    endpoint.say({ type: 'peer', token: link.token, queryJson: queryOf(endpoint, link), from, init: true })
   }
 
   #hearRenamed(message: Extract<LinkMessage, { type: 'renamed' }>): void {
     const { link, side, from, name, isForgotten } = message
     const { token } = link
     for (const endpoint of this.#of(link, otherSide(side))) {
-      const about = { type: 'peer', token, query: queryOf(endpoint, link), from } as const
+      const about = { type: 'peer', token, queryJson: queryOf(endpoint, link), from } as const
       const isKnown = endpoint.introduced.delete(`${token} ${from}`)
       if (isKnown) endpoint.introduced.add(`${token} ${name}`)
       if (isKnown || !isForgotten) endpoint.say({ ...about, renamed: name })
@@ -290,7 +305,7 @@ export class Links {
       if (isMeant) this.#init(endpoint, link, from, true)
       return
     }
-    const about = isMeant && ({ type: 'peer', token, query: queryOf(endpoint, link), from } as const)
+    const about = isMeant && ({ type: 'peer', token, queryJson: queryOf(endpoint, link), from } as const)
     if (signal === 'gone') {
       if (about) endpoint.say({ ...about, gone: true })
       return
@@ -323,7 +338,7 @@ export class Links {
     if (!link) return
     this.#part(endpoint, token)
     for (const pair of endpoint.introduced) if (pair.startsWith(token)) endpoint.introduced.delete(pair)
-    endpoint.say({ type: 'peer', token, query: queryOf(endpoint, link), closed: true })
+    endpoint.say({ type: 'peer', token, queryJson: queryOf(endpoint, link), closed: true })
   }
 }
 
@@ -343,6 +358,10 @@ function mayHave(endpoint: Endpoint, { asker, parties }: Link): boolean {
   return allows(endpoint.identity.links, parties[otherSide(asker)].user)
 }
 
-/** The query by which the endpoint identifies the link's other side. */
-export const queryOf = (endpoint: Endpoint, link: Link): unknown =>
-  JSON.parse(link.queries[sideOf(endpoint, link)]) as unknown
+/** The query by which the endpoint identifies the link's other side, as JSON text. */
+export function queryOf(endpoint: Endpoint, link: Link): string {
+  const json = link.queries[sideOf(endpoint, link)]
+  // It goes into frames as it is, so a damaged row has to fail here.
+  JSON.parse(json)
+  return json
+}

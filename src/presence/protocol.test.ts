@@ -11,7 +11,10 @@ test('commands are parsed with defaults for omitted fields', () => {
   const cases: [frame: object, command: object][] = [
     [{ type: 'hello' }, { token: null, client: null, domestic: null, resume: null, watch: [] }],
     [{ type: 'watch', users: ['ada', 'Ünal'] }, { users: ['ada', 'Ünal'] }],
-    [{ type: 'link', query: null }, { query: null }],
+    [
+      { type: 'link', query: null },
+      { queryJson: 'null', mend: true },
+    ],
     [
       { type: 'peer', token: id, to: id, ice: { a: [1] } },
       { token: id, to: id, signal: { ice: '{"a":[1]}' } },
@@ -22,7 +25,7 @@ test('commands are parsed with defaults for omitted fields', () => {
     ],
     [
       { type: 'action', method: 'GET', url: '/' },
-      { method: 'GET', url: '/', query: {} },
+      { method: 'GET', url: '/', query: {}, bodyJson: null },
     ],
     [{ type: 'leave', more: 1 }, {}],
   ]
@@ -75,8 +78,7 @@ test('an invalid command is refused with a message that says why', () => {
 test('keys like __proto__ have no effect, and are passed on unchanged', () => {
   const { command } = parseRequest('{"type":"link","query":{"__proto__":{"admin":true}}}')
   assert.ok(!isRejection(command) && command.type === 'link')
-  assert.equal((command.query as { admin?: boolean }).admin, undefined)
-  assert.equal(JSON.stringify(command.query), '{"__proto__":{"admin":true}}')
+  assert.equal(command.queryJson, '{"__proto__":{"admin":true}}')
 })
 
 test('each outgoing message is one JSON object, with a candidate embedded unchanged', () => {
@@ -86,7 +88,7 @@ test('each outgoing message is one JSON object, with a candidate embedded unchan
     '{"type":"event","n":7,"event":["hi",{"a":1}]}',
   )
   assert.deepEqual(
-    JSON.parse(textOf({ type: 'peer', token: 't', query: 'q', from: 'f', signal: { ice: '{"a":1}' } })),
+    JSON.parse(textOf({ type: 'peer', token: 't', queryJson: '"q"', from: 'f', signal: { ice: '{"a":1}' } })),
     {
       type: 'peer',
       token: 't',
@@ -95,7 +97,7 @@ test('each outgoing message is one JSON object, with a candidate embedded unchan
       ice: { a: 1 },
     },
   )
-  assert.deepEqual(JSON.parse(textOf({ type: 'notLinked', id: '1', query: 'q', error: 'DENIED' })), {
+  assert.deepEqual(JSON.parse(textOf({ type: 'notLinked', id: '1', queryJson: '"q"', error: 'DENIED' })), {
     type: 'error',
     msg: 'DENIED',
     id: '1',

@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import { objectFrame, textFrame } from '../edge/frame.ts'
 import { parseObject, readFields } from '../hub/json.ts'
+import { compact, memberText, withMemberText } from '../hub/json-text.ts'
 import { isRejection, reject, type Rejection } from '../hub/rejection.ts'
 import {
   byes,
@@ -69,15 +70,7 @@ const Fields = {
     watch: v.optional(Users, []),
   }),
   watch: v.object({ users: Users }),
-  link: v.object({
-    query: v.pipe(
-      Json('Invalid or no query'),
-      v.check(
-        (query) => Buffer.byteLength(JSON.stringify(query)) <= maxQueryBytes,
-        `Query too long, at most ${maxQueryBytes} bytes`,
-      ),
-    ),
-  }),
+  link: v.object({ query: Json('Invalid or no query'), mend: v.fallback(v.boolean(), true) }),
   unlink: v.object({ token: Id28('Invalid or no token') }),
   peer: v.object({ token: Id28('Invalid or no token'), to: Id28('Invalid or no to') }),
   sdp: v.object(
@@ -120,20 +113,34 @@ export function parseRequest(text: string): Request {
   const json = parseObject(text)
   if (isRejection(json)) return { id: null, command: json }
   const named = readFields(Id, json)
-  return isRejection(named) ? { id: null, command: named } : { id: named.id, command: parseCommand(json) }
+  return isRejection(named)
+    ? { id: null, command: named }
+    : { id: named.id, command: parseCommand(json, text) }
 }
 
-/** Parses a frame's JSON object into a command. */
-export function parseCommand(json: Readonly<Record<string, unknown>>): Command | Rejection {
+/** Parses a frame's JSON object into a command. `text` is the JSON that has its `query` or `body`. */
+export function parseCommand(json: Readonly<Record<string, unknown>>, text: string): Command | Rejection {
   const type = json['type']
   switch (type) {
     case 'hello':
     case 'unlink':
     case 'got':
     case 'token':
-    case 'link':
-    case 'action':
       return withType(type, readFields(Fields[type], json)) as Command | Rejection
+    case 'link': {
+      const read = readFields(Fields.link, json)
+      if (isRejection(read)) return read
+      const queryJson = jsonOf(text, 'query') ?? 'null'
+      return Buffer.byteLength(queryJson) <= maxQueryBytes
+        ? { type, queryJson, mend: read.mend }
+        : reject(`Query too long, at most ${maxQueryBytes} bytes`)
+    }
+    case 'action': {
+      const read = readFields(Fields.action, json)
+      if (isRejection(read)) return read
+      const { method, url, query } = read
+      return { type, method, url, query, bodyJson: jsonOf(text, 'body') }
+    }
     case 'watch':
     case 'unwatch':
       return withType(type, readFields(Fields.watch, json))
@@ -147,6 +154,12 @@ export function parseCommand(json: Readonly<Record<string, unknown>>): Command |
     default:
       return reject(typeof type === 'string' ? 'Unknown command' : 'Invalid or no type')
   }
+}
+
+/** A member of a JSON object as compact text; null if there is none. */
+export function jsonOf(object: string, name: string): string | null {
+  const text = memberText(object, name)
+  return text === undefined ? null : compact(text)
 }
 
 const withType = <Type extends string, Parsed extends object>(
@@ -187,11 +200,15 @@ export function isShallow(value: unknown, depth: number): boolean {
 
 const frame = (telling: object): Buffer => textFrame(JSON.stringify(telling))
 
-function peerFrame({ token, query, ...news }: PeerNews): Buffer {
-  if (!('signal' in news)) return frame({ token, query, ...news })
+const frameWith = (fields: object, name: string, json: string): Buffer =>
+  textFrame(withMemberText(fields, name, json))
+
+function peerFrame(told: PeerNews & { query?: unknown }): Buffer {
+  const { token, queryJson, query: _, ...news } = told
+  if (!('signal' in news)) return frameWith({ token, ...news }, 'query', queryJson)
   const { signal, ...rest } = news
-  const told = 'ice' in signal ? { ice: JSON.parse(signal.ice) as unknown } : signal
-  return frame({ token, query, ...rest, ...told })
+  const sent = 'ice' in signal ? { ice: JSON.parse(signal.ice) as unknown } : signal
+  return frameWith({ token, ...rest, ...sent }, 'query', queryJson)
 }
 
 const errorFrame = (id: string | null, msg: string, more: object = {}): Buffer =>
@@ -201,7 +218,11 @@ function encode(telling: Telling): readonly Buffer[] {
   switch (telling.type) {
     case 'event':
       return [objectFrame(`{"type":"event","n":${telling.n},"event":`, Buffer.from(telling.event))]
-    case 'welcome':
+    case 'welcome': {
+      const { links, ...fields } = telling
+      const texts = links.map(({ queryJson, ...link }) => withMemberText(link, 'query', queryJson))
+      return [frameWith(fields, 'links', `[${texts.join(',')}]`)]
+    }
     case 'presence':
       return [frame(telling)]
     case 'peer':
@@ -219,8 +240,8 @@ function encode(telling: Telling): readonly Buffer[] {
     case 'notLinked':
       return [errorFrame(telling.id, telling.error, { detail: telling.detail })]
     case 'reply': {
-      const { type, id, status, content } = telling
-      return [frame({ type, ...(id !== null && { id }), status, content })]
+      const { type, id, status, contentJson } = telling
+      return [frameWith({ type, ...(id !== null && { id }), status }, 'content', contentJson)]
     }
   }
 }

@@ -2,6 +2,7 @@ import { LRUCache } from 'lru-cache'
 import type { Sql } from 'postgres'
 import { KeyUnknown } from '../edge/jwks.ts'
 import { CallFailed } from '../edge/outgoing.ts'
+import { withMemberText } from '../hub/json-text.ts'
 import { RateLimit } from '../hub/rate.ts'
 import { reject } from '../hub/rejection.ts'
 import { type Access, allows, type Identity } from './access.ts'
@@ -13,7 +14,7 @@ import type { Log } from './events.ts'
 import type { PresenceConfig } from './flags.ts'
 import type { Hooks } from './hooks.ts'
 import type { Links } from './links.ts'
-import { isName, maxWatched, nameLimits } from './protocol.ts'
+import { isName, jsonOf, maxWatched, nameLimits } from './protocol.ts'
 import { connect, type Party, tooManyLinks } from './store/links.ts'
 import type { Watchers } from './watchers.ts'
 
@@ -32,7 +33,7 @@ export type RequestsDeps = Readonly<{
 }>
 
 /** The other party of a requested link, and what that party is told about the requester. */
-type LinkTarget = Readonly<{ other: Party; info: unknown }>
+type LinkTarget = Readonly<{ other: Party; infoJson: string }>
 
 /** The rate limit of one user's link requests. */
 const newLinks = { burst: 20, perMinute: 20 }
@@ -72,7 +73,7 @@ export class Requests {
       case 'token':
         return this.#do(client, id, () => this.#renew(client, endpoint, id, command.token))
       case 'link':
-        return this.#do(client, id, () => this.#link(client, endpoint, id, command.query))
+        return this.#do(client, id, () => this.#link(client, endpoint, id, command))
       case 'unlink':
         if (!endpoint.links.has(command.token)) return client.refuse(id, notYours)
         return this.#do(client, id, async () => {
@@ -138,47 +139,52 @@ export class Requests {
     client.acknowledge(id, unwatched.length > 0 ? { unwatched } : {})
   }
 
-  async #link(client: Client, endpoint: Endpoint, id: string | null, query: unknown): Promise<void> {
+  async #link(
+    client: Client,
+    endpoint: Endpoint,
+    id: string | null,
+    { queryJson, mend }: Extract<ClientCommand, { type: 'link' }>,
+  ): Promise<void> {
     const { sql, clock, links, config } = this.#deps
     const { domain, user, client: device } = endpoint.identity
-    const refuse = (error: LinkError): void => client.tell({ type: 'notLinked', id, query, error })
+    const refuse = (error: LinkError): void => client.tell({ type: 'notLinked', id, queryJson, error })
     const name = `${domain}\0${user}`
     const rate = this.#linkRates.get(name) ?? new RateLimit(newLinks.burst, () => newLinks.perMinute / 60)
     this.#linkRates.set(name, rate)
     if (!rate.pass(clock())) return refuse('LIMIT')
-    const target = await this.#decide(endpoint, query)
+    const target = await this.#decide(endpoint, queryJson)
     if (typeof target === 'string') return refuse(target)
-    const { other, info } = target
+    const { other, infoJson } = target
     // People are linked with people, and devices with devices.
     const own = { user, client: other.client === null ? null : device }
     if (own.user === other.user && own.client === other.client) return refuse('DENIED')
-    const queries = [JSON.stringify(query), JSON.stringify(info)] as const
+    const queries = [queryJson, infoJson] as const
     const made = await connect(sql, domain, [own, other], queries, config.hooks.peer === null)
     if (made === 'OFFLINE') return refuse(made)
     if (made === 'LIMIT')
-      return client.tell({ type: 'notLinked', id, query, error: made, detail: tooManyLinks(own) })
+      return client.tell({ type: 'notLinked', id, queryJson, error: made, detail: tooManyLinks(own) })
     const { link, isNew } = made
-    client.tell({ type: 'linked', id, query, token: link.token })
-    links.linked(link, isNew ? null : endpoint.sid)
+    client.tell({ type: 'linked', id, queryJson, token: link.token })
+    links.linked(link, isNew || !mend ? null : endpoint.sid)
   }
 
   /** Finds the other party of a link: the application decides, or else the requester's rights do. */
-  async #decide({ identity, sid }: Endpoint, query: unknown): Promise<LinkTarget | LinkError> {
+  async #decide({ identity, sid }: Endpoint, queryJson: string): Promise<LinkTarget | LinkError> {
     const { hooks, config } = this.#deps
     const { domain, user, client, domestic, links: allowed } = identity
     const url = config.hooks.peer
     if (url === null) {
+      const query: unknown = JSON.parse(queryJson)
       const other = readParty(typeof query === 'string' ? { user: query } : query)
       if (!other || !allows(allowed, other.user)) return 'DENIED'
-      return { other, info: { user, ...(other.client !== null && { client }) } }
+      return { other, infoJson: JSON.stringify({ user, ...(other.client !== null && { client }) }) }
     }
     try {
-      const who = { domain, user, client, sid, domestic, query }
+      const who = withMemberText({ domain, user, client, sid, domestic }, 'query', queryJson)
       const answer = await this.#call(identity, () => hooks.ask('peer', url, who, decideWithinMs))
       if (answer === 'busy') return 'LIMIT'
-      const other = readParty(answer)
-      const { info = { user } } = (answer ?? {}) as { info?: unknown }
-      return other ? { other, info } : 'DENIED'
+      const other = readParty(answer.value)
+      return other ? { other, infoJson: jsonOf(answer.text, 'info') ?? JSON.stringify({ user }) } : 'DENIED'
     } catch (error) {
       if (error instanceof CallFailed) return 'UNAVAILABLE'
       throw error
@@ -196,8 +202,8 @@ export class Requests {
       act(hooks, config.hooks.actions, endpoint, command),
     )
     if (answer === 'busy') return client.refuse(id, tooFast)
-    const { status, content, events } = answer
-    client.tell({ type: 'reply', id, status, content })
+    const { status, contentJson, events } = answer
+    client.tell({ type: 'reply', id, status, contentJson })
     for (const event of events) endpoint.tell(event, clock())
   }
 

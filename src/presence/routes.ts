@@ -8,6 +8,7 @@ import { upgradeRoute } from '../edge/upgrade.ts'
 import { reject } from '../hub/rejection.ts'
 import type { ApiDeps } from './api/request.ts'
 import type { Visit } from './commands.ts'
+import { hasOwnOrigin } from './own-origin.ts'
 import { parseRequest, subprotocol, v1Wire } from './protocol.ts'
 import type { PresenceService } from './service.ts'
 import { socketIoRoutes } from './socketio/routes.ts'
@@ -27,6 +28,7 @@ export function presenceRoutes(deps: ApiDeps): Hono {
     name: 'presence',
     pingMs: config.pingMs,
     subprotocol,
+    isExempt: hasOwnOrigin,
     closed,
     upgrade(c) {
       const visit = visitOf(c, deps)

@@ -271,6 +271,21 @@ test('a page that has to start over keeps its channels, if the others remember t
   assert.ok(heard(back, 'gone').length > 0)
 })
 
+test('a request for an existing link brings a new introduction only if the last is not under way', async (t) => {
+  let now = 0
+  const service = await fixture.open(t, { now: () => now })
+  const { one, other } = await link(service)
+  const introductions = async (page: Page, id: string, more = {}): Promise<number> => {
+    page.say({ type: 'link', id, query: (page === one ? other : one).frames[0]?.['user'], ...more })
+    await until('it is answered', () => page.frames.some((frame) => frame['id'] === id))
+    return [...one.frames, ...other.frames].filter(({ init }) => init).length
+  }
+  assert.deepEqual([await introductions(one, 'a'), await introductions(other, 'b')], [1, 1])
+  now = 10_000
+  assert.equal(await introductions(other, 'c', { mend: false }), 1)
+  assert.deepEqual([await introductions(other, 'd'), await introductions(one, 'e')], [2, 2])
+})
+
 test('a link ends if the next token does not allow it, unless the other side requested it', async (t) => {
   const service = await fixture.open(t, { links: 'none' })
   const join = async (user: string, links: string[]): Promise<Page> =>

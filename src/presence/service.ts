@@ -69,7 +69,7 @@ export class PresenceService implements DoorHub<PresenceStats> {
     this.#network = new Network<Message>(nodes, (message) => this.#hear(message))
     this.tickets = tickets
     this.polls = new Polls(this.#network, clock)
-    this.links = new Links(sql, endpoints, this.#network)
+    this.links = new Links(sql, endpoints, this.#network, clock)
     this.#registrar = new Registrar({
       ...{ sql, clock, retrier: node.retrier, log: this.#log },
       onFailed: () => node.metrics.databaseFailed(),

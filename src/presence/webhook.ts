@@ -116,7 +116,12 @@ export class Webhook {
   async #post(domain: string, events: readonly PresenceEvent[]): Promise<boolean> {
     const { url, hooks, sql, clock } = this.#deps
     try {
-      await hooks.tell('webhook', url, { domain, events: events.map(toldEvent) }, answerWithinMs)
+      await hooks.tell(
+        'webhook',
+        url,
+        JSON.stringify({ domain, events: events.map(toldEvent) }),
+        answerWithinMs,
+      )
       this.#failing.delete(domain)
       return true
     } catch (error) {

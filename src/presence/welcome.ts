@@ -32,7 +32,7 @@ export function welcomeOf(
     limits: { burst, perSecond: ratePerSecond(), watched: maxWatched, queryBytes: maxQueryBytes },
     links: [...endpoint.links.values()].map((link) => ({
       token: link.token,
-      query: queryOf(endpoint, link),
+      queryJson: queryOf(endpoint, link),
       ...(endpoint.crowds.has(link.token) && { crowd: true }),
     })),
     iceServers,

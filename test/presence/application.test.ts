@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict'
 import { createHmac } from 'node:crypto'
+import { once } from 'node:events'
 import { writeFile } from 'node:fs/promises'
 import { createServer, type IncomingHttpHeaders } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
+import { WebSocket } from 'ws'
 import { freePort } from '../../demo/port.ts'
 import { createDatabase } from '../support/database.ts'
 import { EventReader } from '../support/event-reader.ts'
@@ -15,6 +17,7 @@ import {
   PresenceClient,
   type PresenceFrame,
   presenceFolder,
+  tokenOf,
 } from '../support/presence-client.ts'
 import { startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
@@ -268,4 +271,45 @@ test('the application API is served only on its own listener, and the log contai
   const text = plenum.stderr.join('\n')
   assert.match(text, /"path":"\/presence/)
   for (const secret of [apiSecret, hookSecret, 'eyJ']) assert.ok(!text.includes(secret))
+})
+
+test('numbers that no double holds pass between pages and the application as they were written', async (t) => {
+  const exact = '{"id":9007199254740993,"e":1e400,"price":1.10}'
+  const spaced = exact.replaceAll(',', ',\n ')
+  answers.set('/connect', () => ({ body: `{"events":[7, ["greeting", ${spaced}]]}` }))
+  answers.set('/actions/plain', () => ({ body: spaced }))
+  answers.set('/actions/both', () => ({ body: `{"content":${spaced},"events":[["acted",${spaced}]]}` }))
+  answers.set('/peer', () => ({ body: `{"user":"yan","info":[${spaced}]}` }))
+  t.after(() => answers.clear())
+  const [xia, yan, zoe] = [await joinAs('xia'), await joinAs('yan'), await joinAs('zoe')]
+  const gets = (client: PresenceClient, text: string) =>
+    until(`it gets ${text}`, () => client.texts.some((frame) => frame.includes(text)))
+  await gets(xia, `"event":["greeting",${exact}]`)
+  await callApi(endpoint, 'send', `{"user":"xia","event":["sent", ${spaced}]}`)
+  await gets(xia, `"event":["sent",${exact}]`)
+  xia.ws.send(`{"type":"action","id":"1","method":"POST","url":"/plain","body":${spaced}}`)
+  await gets(xia, `"id":"1","status":200,"content":${exact}`)
+  assert.equal(asked.findLast(({ path }) => path === '/actions/plain')?.body, exact)
+  xia.say({ type: 'action', id: '2', method: 'GET', url: '/both' })
+  await gets(xia, `"id":"2","status":200,"content":${exact}`)
+  await gets(xia, `"event":["acted",${exact}]`)
+  xia.ws.send(`{"type":"link","query":${spaced}}`)
+  await gets(xia, `"query":${exact}`)
+  assert.ok(asked.findLast(({ path }) => path === '/peer')?.body.endsWith(`"query":${exact}}`))
+  await gets(await joinAs('yan'), `"query":[${exact}]`)
+  await callApi(endpoint, 'links', `{"a":{"user":"yan"},"b":{"user":"zoe"},"bInfo":{"of":${spaced}}}`)
+  await gets(yan, `"query":{"of":${exact}}`)
+
+  const old = new WebSocket(plenum.socketUrl('/socket.io/?EIO=4&transport=websocket'))
+  const heard: string[] = []
+  old.on('message', (data: Buffer) => heard.push(data.toString()))
+  await once(old, 'open')
+  old.send(`40{"token":"${await tokenOf('wim')}"}`)
+  old.send(`42["action",{"_id":1,"method":"POST","url":"/plain","body":[${spaced}]}]`)
+  await until('Socket.IO has the reply', () =>
+    heard.includes(`42["reply",{"_id":1,"status":"200","content":${exact}}]`),
+  )
+  assert.equal(asked.findLast(({ path }) => path === '/actions/plain')?.body, `[${exact}]`)
+  old.terminate()
+  zoe.lose()
 })

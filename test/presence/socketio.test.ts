@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict'
+import { spawn } from 'node:child_process'
 import { createRequire } from 'node:module'
+import { createInterface } from 'node:readline'
 import { after, test, type TestContext } from 'node:test'
 import { readCluster } from '../../src/db/claims.ts'
 import { Tickets } from '../../src/presence/socketio/ticket.ts'
 import { createDatabase } from '../support/database.ts'
 import { scaledTimeout } from '../support/timeouts.ts'
-import { callApi, presenceFlags, tokenOf } from '../support/presence-client.ts'
+import { callApi, PresenceClient, presenceFlags, tokenOf } from '../support/presence-client.ts'
+import { noPythonSocketIo, python } from '../support/python-socketio.ts'
 import { startPlenum } from '../support/server.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
 import { until } from '../support/until.ts'
@@ -14,6 +17,7 @@ import { until } from '../support/until.ts'
 
 const database = await createDatabase()
 const flags = await presenceFlags(['-bus', 'postgres', '-rate', '0', '-presence-links', 'any'])
+flags.push('-presence-grace', '600')
 const options = { database: database.url, origin: 'https://app.example', flags }
 const nodes = [
   await startPlenum({ ...options, runtime: 'node' }),
@@ -32,9 +36,13 @@ type Client = {
   on: (event: string, listener: (...values: unknown[]) => void) => void
   emit: (event: string, ...values: unknown[]) => void
   close: () => void
+  connect: () => void
+  auth: object
+  io: { engine: { close: () => void; transport: { name: string } } }
 }
 type Connect = (url: string, options: object) => Client
 
+const pythonClient = 'test/support/socketio-client.py'
 const require = createRequire(import.meta.url)
 
 /** Connects a client that records the events it receives. */
@@ -88,6 +96,89 @@ for (const version of ['1', '4'])
     await other.hears('connect')
     assert.equal(heard.filter(([event]) => event === 'error' || event === 'connect_error').length, 1)
   })
+
+for (const version of ['3', '4']) {
+  test(`socket.io-client ${version} gets in at its first attempt with a token that comes after the upgrade`, async (t) => {
+    let give: ((auth: object) => void) | null = null
+    const { client, heard, hears } = connect(t, version, {
+      reconnection: false,
+      auth: (done: typeof give) => (give = done),
+    })
+    await until('it has upgraded', () => give !== null && client.io.engine.transport.name === 'websocket')
+    give?.({ token: await tokenOf(`late ${version}`) })
+    await hears('connect')
+    assert.deepEqual(heard, [['connect']])
+  })
+
+  test(`socket.io-client ${version} gets in with a new token from the handler of its refusal`, async (t) => {
+    const token = await tokenOf(`again ${version}`)
+    const { client, heard, hears } = connect(t, version, { auth: { token: await tokenOf('old', {}, -1) } })
+    client.on('connect_error', () => {
+      client.auth = { token }
+      client.connect()
+    })
+    await hears('connect')
+    await callApi(first, 'send', { user: `again ${version}`, event: ['hi'] })
+    await hears('event')
+    assert.deepEqual(
+      heard.map(([event]) => event),
+      ['connect_error', 'connect', 'event'],
+    )
+  })
+}
+
+for (const version of ['2', '3', '4'])
+  test(`socket.io-client ${version} stays online while it replaces its transport, and leaves when it says so`, async (t) => {
+    const user = `reloading ${version}`
+    const extraHeaders = { authorization: `Bearer ${await tokenOf(user)}` }
+    const { client, heard, hears } = connect(t, version, { extraHeaders, reconnectionDelay: 10 })
+    const logged = async (): Promise<string[]> => {
+      const rows = await database.sql`
+        select concat_ws(' ', kind, why) as told from plenum.presence_event
+        where user_id = ${user} and kind like 'user%' order by seq`
+      return rows.map(({ told }) => told)
+    }
+    await hears('connect')
+    client.io.engine.close()
+    await until('it is back', () => heard.filter(([event]) => event === 'connect').length === 2)
+    assert.deepEqual(await logged(), ['userOnline'])
+    client.close()
+    // The first connection is still in its grace period, and the second has none.
+    const lostOf = (list: unknown): boolean[] => (list as { lost: boolean }[]).map(({ lost }) => lost)
+    await until('the second has left', async () => {
+      const { body } = await callApi(first, `connections?user=${encodeURIComponent(user)}`)
+      return lostOf(body).join() === 'true'
+    })
+  })
+
+for (const kind of ['plain', 'asyncio'])
+  test(
+    `python-socketio (${kind}) connects with its default options`,
+    { skip: noPythonSocketIo },
+    async (t) => {
+      const args = [pythonClient, kind, `http://127.0.0.1:${proxy.port}`, await tokenOf(kind)]
+      const child = spawn(python, args, { stdio: ['ignore', 'pipe', 'inherit'] })
+      t.after(() => child.kill())
+      const lines: string[] = []
+      createInterface(child.stdout).on('line', (line) => lines.push(line))
+      await until('it connects, or gives up', () => lines.length > 0 || child.exitCode !== null, 30_000)
+      await callApi(first, 'send', `{"user":"${kind}","event":["id",9007199254740993]}`)
+      await until('it has the event', () => lines.length > 1)
+      assert.deepEqual(lines, ['connected', "['id', 9007199254740993]"])
+    },
+  )
+
+test('the origin of the server itself lets a token in, but no cookie', async () => {
+  const { body } = await callApi(first, 'sessions', { user: 'own origin' })
+  const headers = { origin: `http://${first.listen}`, cookie: `session=${String(body['session'])}` }
+  const [byToken, byCookie] = [new PresenceClient(first, { headers }), new PresenceClient(first, { headers })]
+  byToken.say({ type: 'hello', token: await tokenOf('own origin') })
+  byCookie.say({ type: 'hello', domestic: body['domestic'] })
+  await byToken.welcomed()
+  assert.equal(await byCookie.ended(), 4520)
+  const neighbour = new PresenceClient(first, { headers: { origin: 'http://127.0.0.1:1' } })
+  assert.equal(await neighbour.ended(), 1006)
+})
 
 test('two clients are linked, and their offers and candidates are relayed unchanged', async (t) => {
   const join = async (user: string, version: string) => {

@@ -47,6 +47,8 @@ export type PresenceFrame = Readonly<Record<string, unknown>> & { type: string; 
 export class PresenceClient {
   readonly ws: WebSocket
   readonly frames: PresenceFrame[] = []
+  /** The frames as they came. */
+  readonly texts: string[] = []
   closeCode: number | null = null
   #lastId = 0
 
@@ -54,7 +56,10 @@ export class PresenceClient {
     const { headers = {}, protocol = ['plenum.v1'] } = options
     this.ws = new WebSocket(target.socketUrl('/ws/presence'), protocol, { headers })
     this.ws.on('upgrade', (response) => response.socket.unref())
-    this.ws.on('message', (data: Buffer) => this.frames.push(JSON.parse(data.toString()) as PresenceFrame))
+    this.ws.on('message', (data: Buffer) => {
+      this.texts.push(data.toString())
+      this.frames.push(JSON.parse(data.toString()) as PresenceFrame)
+    })
     this.ws.on('error', () => {})
     this.ws.on('close', (code) => (this.closeCode = code))
   }

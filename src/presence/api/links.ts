@@ -1,17 +1,12 @@
 import { Hono } from 'hono'
 import * as v from 'valibot'
 import { HttpError } from '../../edge/http-error.ts'
-import { isShallow } from '../protocol.ts'
+import { isShallow, jsonOf } from '../protocol.ts'
 import { connect, tooManyLinks } from '../store/links.ts'
-import { type ApiDeps, type ApiEnv, bodyOf, Domain, Name } from './request.ts'
+import { type ApiDeps, type ApiEnv, Domain, fieldsOf, Name, textOf } from './request.ts'
 
 const maxInfo = 8192
-const Info = v.optional(
-  v.pipe(
-    v.custom<unknown>((info) => isShallow(info, 64), 'Invalid info'),
-    v.check((info) => JSON.stringify(info).length <= maxInfo, `Info too long, at most ${maxInfo} characters`),
-  ),
-)
+const Info = v.optional(v.custom<unknown>((info) => isShallow(info, 64), 'Invalid info'))
 const Party = v.pipe(
   v.object(
     { user: Name('user'), client: v.optional(v.nullable(Name('client')), null) },
@@ -24,12 +19,17 @@ const Draft = v.object({ domain: Domain, a: Party, b: Party, aInfo: Info, bInfo:
 export function linkRoutes({ sql }: ApiDeps): Hono<ApiEnv> {
   const app = new Hono<ApiEnv>()
   app.post('/links', async function link(c) {
-    const { domain, a, b, aInfo = { user: a.user }, bInfo = { user: b.user } } = await bodyOf(c, Draft)
+    const text = await textOf(c)
+    const { domain, a, b } = fieldsOf(text, Draft)
+    const aInfo = jsonOf(text, 'aInfo') ?? JSON.stringify({ user: a.user })
+    const bInfo = jsonOf(text, 'bInfo') ?? JSON.stringify({ user: b.user })
+    if (Math.max(aInfo.length, bInfo.length) > maxInfo)
+      throw new HttpError(400, `Info too long, at most ${maxInfo} characters`)
     if ((a.client === null) !== (b.client === null))
       throw new HttpError(400, 'People are linked with people, and devices with devices')
     if (a.user === b.user && a.client === b.client) throw new HttpError(400, 'Both are the same')
     // Each side's query is the other side's info.
-    const queries = [JSON.stringify(bInfo), JSON.stringify(aInfo)] as const
+    const queries = [bInfo, aInfo] as const
     const made = await connect(sql, c.var.domainOf(domain), [a, b], queries, false)
     if (made === 'OFFLINE') throw new HttpError(409, 'Both have to be online')
     if (made === 'LIMIT') throw new HttpError(409, tooManyLinks(a))

@@ -48,7 +48,18 @@ export async function bodyOf<Schema extends v.GenericSchema>(
   c: Context,
   schema: Schema,
 ): Promise<v.InferOutput<Schema>> {
-  const json = parseObject(await (isBounded(c) ? readText((c.env as HttpBindings).incoming) : c.req.text()))
+  return fieldsOf(await textOf(c), schema)
+}
+
+export const textOf = (c: Context): Promise<string> =>
+  isBounded(c) ? readText((c.env as HttpBindings).incoming) : c.req.text()
+
+/** Like `bodyOf`, for a caller that needs the text too. */
+export function fieldsOf<Schema extends v.GenericSchema>(
+  text: string,
+  schema: Schema,
+): v.InferOutput<Schema> {
+  const json = parseObject(text)
   const fields = isRejection(json) ? json : readFields(schema, json)
   if (isRejection(fields)) throw new HttpError(400, fields.text)
   return fields

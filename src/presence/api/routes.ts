@@ -1,7 +1,7 @@
 import { Hono } from 'hono'
 import * as v from 'valibot'
 import { HttpError } from '../../edge/http-error.ts'
-import { isShallow } from '../protocol.ts'
+import { isShallow, jsonOf } from '../protocol.ts'
 import {
   answerError,
   type ApiDeps,
@@ -9,8 +9,10 @@ import {
   authenticate,
   bodyOf,
   Domain,
+  fieldsOf,
   limitBody,
   Name,
+  textOf,
 } from './request.ts'
 import { eventRoutes } from './events.ts'
 import { linkRoutes } from './links.ts'
@@ -44,8 +46,6 @@ const Send = v.object({
       (event) => typeof event[0] === 'string' && event.every((part) => isShallow(part, maxNesting)),
       'An event is a list that begins with its name',
     ),
-    v.transform((event) => JSON.stringify(event)),
-    v.check((event) => Buffer.byteLength(event) <= maxEvent, `Event too long, at most ${maxEvent} bytes`),
   ),
   except: v.optional(v.string('Invalid except')),
   confirm: v.optional(
@@ -76,7 +76,11 @@ export function apiRoutes(deps: ApiDeps): Hono {
   ]
   for (const path of paths) app.use(`/${path}`, known, limitBody)
   app.post('/send', async function send(c) {
-    const { domain, to, user, client, event, except = null, confirm = null } = await bodyOf(c, Send)
+    const text = await textOf(c)
+    const { domain, to, user, client, except = null, confirm = null } = fieldsOf(text, Send)
+    const event = jsonOf(text, 'event') ?? ''
+    if (Buffer.byteLength(event) > maxEvent)
+      throw new HttpError(400, `Event too long, at most ${maxEvent} bytes`)
     const targets = to ?? (user === undefined ? null : [{ user, client }])
     if (!targets) throw new HttpError(400, 'Invalid or no user')
     const { service, domainOf } = c.var

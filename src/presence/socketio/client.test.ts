@@ -32,6 +32,7 @@ function join(revision: Revision, ticket: string | null = null) {
   return { socket, client, polls, say, commands, endings }
 }
 
+const firstAttempt = { wasRefused: false, listen: () => undefined }
 const hello = { type: 'hello', token: null, client: null, domestic: 'd', resume: null, watch: [] }
 
 test('a client that upgrades from polling does not join until the websocket has taken over', () => {
@@ -57,12 +58,18 @@ test('a newer client identifies itself in its posted data or in its first messag
   upgraded.say('2probe', '5')
   assert.deepEqual(upgraded.commands(), [known])
   assert.deepEqual(upgraded.socket.heard(), ['3probe', '44/x,{"message":"Invalid namespace"}'])
-  for (const { client } of [direct, upgraded]) client.ended('left')
-  // Its first message was lost, so it reconnects and sends it again.
-  const lost = join(4, 'ticket')
-  lost.say('2probe', '5')
-  assert.equal(lost.socket.endedBy, null)
-  lost.client.ended('left')
+  for (const { client } of [direct, upgraded]) client.ended()
+})
+
+test('a CONNECT may follow the upgrade, on the websocket or by a slow bus', () => {
+  const [direct, slow] = [join(4, 'ticket'), join(4, 'ticket')]
+  for (const { say } of [direct, slow]) say('2probe', '5')
+  direct.say('40{"token":"t"}')
+  slow.polls.hear({ type: 'posted', ticket: 'ticket', messages: ['0{"token":"t"}'] })
+  for (const { socket, client, commands } of [direct, slow]) {
+    assert.deepEqual([socket.endedBy, commands()], [undefined, [[null, { ...hello, token: 't' }]]])
+    client.ended()
+  }
 })
 
 test('strangers cannot make nodes store more than a client needs to send, nor message each other endlessly', async () => {
@@ -71,7 +78,9 @@ test('strangers cannot make nodes store more than a client needs to send, nor me
   assert.equal(await polls.post('many', Array<string>(8000).fill('')), false)
   assert.equal(await polls.post('few', Array<string>(20).fill('0')), true)
   assert.equal(await polls.post('few', ['0']), false)
-  assert.deepEqual([polls.messagesOf('many').length, polls.messagesOf('few').length, asked], [0, 20, 1])
+  const kept: string[] = []
+  for (const ticket of ['many', 'few']) polls.follow(ticket, () => kept.push(ticket))
+  assert.deepEqual([kept, asked], [Array(20).fill('few'), 1])
   for (let n = 0; n < 1000; n++) await polls.post(`ticket ${n}`, ['0'])
   assert.equal(asked, 1000)
 })
@@ -92,8 +101,8 @@ test('submergence events map to the same commands that all other clients use', (
     '41',
   )
   assert.deepEqual(commands(), [
-    ['7', { type: 'action', method: 'GET', url: '/a', query: { b: 'c' } }],
-    [null, { type: 'link', query: 'bob' }],
+    ['7', { type: 'action', method: 'GET', url: '/a', query: { b: 'c' }, bodyJson: null }],
+    [null, { type: 'link', queryJson: '"bob"', mend: true }],
     [null, { ...peer, signal: { sdp: { type: 'offer', sdp: 'o' } } }],
     [null, { ...peer, signal: { ice: '{"candidate":"c"}' } }],
     [null, reject('Invalid or no method')],
@@ -138,34 +147,34 @@ test('no input causes an exception', () => {
     fc.property(fc.constantFrom(3, 4), fc.array(message), (revision, messages) => {
       const { client, say, commands } = join(revision)
       say('40', ...messages)
-      client.ended('lost')
+      client.ended()
       for (const [, command] of commands() as [unknown, unknown][]) assert.equal(typeof command, 'object')
     }),
   )
 })
 
 test('old clients receive only the messages that they have an event for', () => {
-  const about = { token: 't', query: 'bob' }
+  const about = { token: 't', queryJson: '"bob"' }
   const told: [Telling, string[]][] = [
     [{ type: 'event', n: 1, event: '["a",{"b":1}]' }, ['42["event",["a",{"b":1}]]']],
     [{ type: 'presence', seq: 1, changes: [['a', true]] }, []],
     [
       { type: 'peer', ...about, from: 's', init: true },
-      ['42["peer",{"token":"t","query":"bob","from":"s","init":true}]'],
+      ['42["peer",{"token":"t","from":"s","init":true,"query":"bob"}]'],
     ],
     [
       { type: 'peer', ...about, from: 's', signal: { ice: '{"a":1}' } },
-      ['42["peer",{"token":"t","query":"bob","from":"s","ICE":"{\\"a\\":1}"}]'],
+      ['42["peer",{"token":"t","from":"s","ICE":"{\\"a\\":1}","query":"bob"}]'],
     ],
     [{ type: 'peer', ...about, from: 's', gone: true }, []],
     [{ type: 'peer', ...about, closed: true }, []],
     [{ type: 'peerError', token: 't', to: 's', error: 'OFFLINE' }, []],
     [
-      { type: 'notLinked', id: null, query: 'bob', error: 'DENIED' },
+      { type: 'notLinked', id: null, queryJson: '"bob"', error: 'DENIED' },
       ['42["peer",{"error":"DENIED","query":"bob"}]'],
     ],
     [
-      { type: 'reply', id: '7', status: 200, content: { a: 1 } },
+      { type: 'reply', id: '7', status: 200, contentJson: '{"a":1}' },
       ['42["reply",{"_id":7,"status":"200","content":{"a":1}}]'],
     ],
     [
@@ -176,7 +185,7 @@ test('old clients receive only the messages that they have an event for', () => 
   ]
   const socket = new RecordingSocket()
   for (const [telling, texts] of told) {
-    socket.write(new SocketIoWire(4).encode(telling))
+    socket.write(new SocketIoWire(4, firstAttempt).encode(telling))
     assert.deepEqual(socket.heard(), texts)
   }
 })
@@ -185,9 +194,9 @@ test('after a reconnect an old client knows its peers by new names, which lead t
   const [token, from] = ['t'.repeat(28), 's'.repeat(28)]
   const signal = { sdp: { type: 'offer', sdp: 'o' } } as const
   const names = ['a', 'b'].map((letter) => {
-    const [wire, socket] = [new SocketIoWire(3), new RecordingSocket()]
+    const [wire, socket] = [new SocketIoWire(3, firstAttempt), new RecordingSocket()]
     wire.encode({ type: 'welcome', sid: letter.repeat(28) } as Telling)
-    socket.write(wire.encode({ type: 'peer', token, query: 'bob', from, signal }))
+    socket.write(wire.encode({ type: 'peer', token, queryJson: '"bob"', from, signal }))
     return /"from":"(.*?)"/.exec(socket.heard().join())?.[1]
   })
   assert.notEqual(names[0], names[1])
@@ -199,16 +208,23 @@ test('after a reconnect an old client knows its peers by new names, which lead t
 })
 
 test('a client that may reconnect sees its connection break, and one that may not is notified', () => {
-  const ended = (revision: Revision, reason: 'stopping' | 'refused' | 'kicked'): [string[], unknown] => {
+  const ended = (
+    revision: Revision,
+    reason: 'stopping' | 'refused' | 'kicked' | 'unreadable',
+    wasRefused = false,
+  ): [string[], unknown] => {
     const socket = new RecordingSocket()
-    new SocketIoWire(revision).end(socket, reason)
+    new SocketIoWire(revision, { ...firstAttempt, wasRefused }).end(socket, reason)
     return [socket.heard(), socket.endedBy]
   }
   assert.deepEqual(ended(3, 'stopping'), [[], null])
   // The connection stays open for a moment, or the client would not show the reason.
   assert.deepEqual(ended(3, 'refused'), [['44"not authorized"', '41'], undefined])
-  assert.deepEqual(ended(4, 'refused'), [['44{"message":"not authorized"}', '41'], undefined])
+  assert.deepEqual(ended(4, 'refused'), [['44{"message":"not authorized"}'], undefined])
   assert.deepEqual(ended(3, 'kicked'), [['41'], undefined])
+  // Without a CONNECT in time, a client reconnects, unless it has been refused.
+  assert.deepEqual(ended(4, 'unreadable'), [[], null])
+  assert.deepEqual(ended(4, 'unreadable', true), [['41'], undefined])
 })
 
 test('a poll is answered immediately once the websocket has connected, and no client can poll forever', async () => {

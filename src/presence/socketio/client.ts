@@ -1,5 +1,6 @@
 import { textFrame, textOf } from '../../edge/frame.ts'
-import type { Ending, Socket, SocketHandlers } from '../../edge/socket.ts'
+import type { Socket, SocketHandlers } from '../../edge/socket.ts'
+import { elementTexts } from '../../hub/json-text.ts'
 import { reject } from '../../hub/rejection.ts'
 import type { Accept, PresenceClient, Visit } from '../commands.ts'
 import { maxFrame, parseCommand } from '../protocol.ts'
@@ -25,6 +26,9 @@ export type SocketIoDeps = Readonly<{
   tickets: Tickets
 }>
 
+/** Limit of the CONNECTs on one websocket, which would otherwise stay open without a credential. */
+const maxAttempts = 3
+
 /**
  * One socket.io-client websocket. Versions 1 and 2 use Engine.IO revision 3; versions 3 and 4 use revision 4.
  */
@@ -32,7 +36,7 @@ export class SocketIoClient implements SocketHandlers {
   readonly #socket: Socket
   readonly #request: UpgradeRequest
   readonly #deps: SocketIoDeps
-  readonly #client: PresenceClient
+  #client: PresenceClient
   /** The client first leaves polling, then identifies itself if its protocol has that step, then joins. */
   #phase: 'polling' | 'connecting' | 'in'
   #heartbeat: NodeJS.Timeout | null = null
@@ -41,8 +45,8 @@ export class SocketIoClient implements SocketHandlers {
     this.#socket = socket
     this.#request = request
     this.#deps = deps
-    const { revision, ticket, visit } = request
-    this.#client = deps.accept(socket, new SocketIoWire(revision), visit)
+    const { revision, ticket } = request
+    this.#client = this.#accept(1)
     this.#phase = 'polling'
     if (ticket !== null) return
     this.#write(openPacket(deps.tickets.issue(Date.now()), [], revision, maxFrame))
@@ -65,7 +69,7 @@ export class SocketIoClient implements SocketHandlers {
       case 'message':
         return this.#message(packet.data)
       case 'close':
-        return this.#leave()
+        return this.#socket.end(null)
       case 'pong':
       case 'noop':
       case 'open':
@@ -73,9 +77,21 @@ export class SocketIoClient implements SocketHandlers {
     }
   }
 
-  ended(how: Ending): void {
+  /** These clients close the transport in good order whenever they drop it. Only a DISCONNECT means leaving. */
+  ended(): void {
     if (this.#heartbeat) clearInterval(this.#heartbeat)
-    this.#client.ended(how)
+    if (this.#request.ticket !== null) this.#deps.polls.unfollow(this.#request.ticket)
+    this.#client.ended('lost')
+  }
+
+  #accept(attempt: number): PresenceClient {
+    const { revision, visit } = this.#request
+    const listen = (): void => {
+      this.#phase = 'connecting'
+      this.#client = this.#accept(attempt + 1)
+    }
+    const retry = { wasRefused: attempt > 1, listen: attempt < maxAttempts ? listen : null }
+    return this.#deps.accept(this.#socket, new SocketIoWire(revision, retry), visit)
   }
 
   /** Starts the protocol on the websocket, after polling or without it. */
@@ -89,12 +105,8 @@ export class SocketIoClient implements SocketHandlers {
         () => this.#write(packetText({ type: 'ping', data: '' })),
         heartbeat.pingInterval,
       ).unref()
-    if (ticket === null) return
-    const messages = this.#deps.polls.messagesOf(ticket)
-    for (const message of messages) this.#message(message)
-    // A revision 4 client has already posted its CONNECT. If that was lost it would wait forever, so make it
-    // reconnect.
-    if (revision === 4 && messages.length === 0) this.#socket.end(null)
+    // The CONNECT may have been posted, to any node, or may follow on the websocket.
+    if (ticket !== null) this.#deps.polls.follow(ticket, (message) => this.#message(message))
   }
 
   #message(message: string): void {
@@ -107,7 +119,7 @@ export class SocketIoClient implements SocketHandlers {
     } else if (type === 'connect') {
       if (this.#phase === 'connecting') this.#join(packet.data)
     } else if (this.#phase !== 'in') this.#socket.destroy()
-    else if (type === 'disconnect') this.#leave()
+    else if (type === 'disconnect') this.#client.receive({ id: null, command: { type: 'leave' } })
     else if (type === 'event') this.#event(packet)
   }
 
@@ -116,21 +128,19 @@ export class SocketIoClient implements SocketHandlers {
     this.#phase = 'in'
     const { domestic } = this.#request
     const { token, client } = textsOf(auth)
-    const command = parseCommand({ type: 'hello', token, client, domestic })
+    const command = parseCommand({ type: 'hello', token, client, domestic }, '{}')
     this.#client.receive({ id: null, command })
   }
 
-  #event({ ack, name, values }: Extract<SocketPacket, { type: 'event' }>): void {
+  #event({ ack, name, values, text }: Extract<SocketPacket, { type: 'event' }>): void {
     if (ack !== null) this.#write(frames.acknowledged(ack))
     const fields = fieldsOf(name, values[0])
     const _id = fields?.['_id']
     const id = Number.isSafeInteger(_id) && Number(_id) >= 0 ? String(_id) : null
-    this.#client.receive({ id, command: fields ? parseCommand(fields) : unknown })
-  }
-
-  #leave(): void {
-    if (this.#phase === 'in') this.#client.receive({ id: null, command: { type: 'leave' } })
-    else this.#socket.end(null)
+    // Only links and actions have a value that is passed on as text.
+    const [, value = 'null'] = name === 'peer' ? [] : elementTexts(text)
+    const source = name === 'link' ? `{"query":${value}}` : value
+    this.#client.receive({ id, command: fields ? parseCommand(fields, source) : unknown })
   }
 
   #write(text: string): void {

@@ -40,9 +40,15 @@ const packets: [message: string, packet: SocketPacket | null][] = [
   ['0/chat?a=b,', { namespace: '/chat', type: 'connect', data: undefined }],
   ['0/chat,{"a":1}', { namespace: '/chat', type: 'connect', data: { a: 1 } }],
   ['1', { namespace: '/', type: 'disconnect' }],
-  ['2["link","bob"]', { namespace: '/', type: 'event', ack: null, name: 'link', values: ['bob'] }],
-  ['212["a"]', { namespace: '/', type: 'event', ack: 12, name: 'a', values: [] }],
-  ['2/x,3["a",1,2]', { namespace: '/x', type: 'event', ack: 3, name: 'a', values: [1, 2] }],
+  [
+    '2["link","bob"]',
+    { namespace: '/', type: 'event', ack: null, name: 'link', values: ['bob'], text: '["link","bob"]' },
+  ],
+  ['212["a"]', { namespace: '/', type: 'event', ack: 12, name: 'a', values: [], text: '["a"]' }],
+  [
+    '2/x,3["a",1,2]',
+    { namespace: '/x', type: 'event', ack: 3, name: 'a', values: [1, 2], text: '["a",1,2]' },
+  ],
   ['31[]', { namespace: '/', type: 'ignored' }],
   ['51-["a",{"_placeholder":true,"num":0}]', { namespace: '/', type: 'ignored' }],
   ...['', '7', '2', '2{}', '2[]', '2[1]', '2["a"', '5["a"]', '2/x["a"]', '29999999999999999["a"]'].map(

@@ -8,8 +8,8 @@ export type SocketPacket = Readonly<{ namespace: string }> &
   (
     | Readonly<{ type: 'connect'; data: unknown }>
     | Readonly<{ type: 'disconnect' }>
-    /** `ack` is the id of the acknowledgement that the client wants. */
-    | Readonly<{ type: 'event'; ack: number | null; name: string; values: readonly unknown[] }>
+    /** `ack` is the id of the acknowledgement that the client wants; `text` is the JSON of name and values. */
+    | Readonly<{ type: 'event'; ack: number | null; name: string; values: readonly unknown[]; text: string }>
     /** Acknowledgements, which we never request, and events with binary attachments. */
     | Readonly<{ type: 'ignored' }>
   )
@@ -31,7 +31,14 @@ export function readSocketPacket(message: string): SocketPacket | null {
   if (type !== '2') return { ...name, type: 'ignored' }
   if (!Array.isArray(json) || typeof json[0] !== 'string') return null
   const [event, ...values] = json as [string, ...unknown[]]
-  return { ...name, type: 'event', ack: number === undefined ? null : Number(number), name: event, values }
+  return {
+    ...name,
+    type: 'event',
+    ack: number === undefined ? null : Number(number),
+    name: event,
+    values,
+    text: rest,
+  }
 }
 
 const invalid = Symbol('invalid')

@@ -30,6 +30,8 @@ export class Polls {
     sizeCalculation: (messages) => messages.reduce((sum, { length }) => sum + length + overhead, overhead),
     ttl,
   })
+  /** The websockets at this node that have taken over from polling, by ticket. */
+  readonly #followers = new Map<string, (message: string) => void>()
   readonly #others: { ask: (posted: Posted) => Promise<unknown> }
   readonly #clock: () => number
   readonly #rate = new RateLimit(posts.burst, () => posts.perSecond)
@@ -85,14 +87,26 @@ export class Polls {
 
   /** Keeps what a client has posted to another node. */
   hear({ ticket, messages }: Posted): void {
-    this.#posted.set(ticket, [...(this.#posted.get(ticket) ?? []), ...messages])
+    const take = this.#followers.get(ticket)
+    if (take) for (const message of messages) take(message)
+    else this.#posted.set(ticket, [...(this.#posted.get(ticket) ?? []), ...messages])
   }
 
-  /** Removes and returns the messages posted with this ticket. */
-  messagesOf(ticket: string): readonly string[] {
+  /** Hands over the messages posted with this ticket, and those that a slow bus brings later. */
+  follow(ticket: string, take: (message: string) => void): void {
     const messages = this.#posted.get(ticket) ?? []
     this.#posted.delete(ticket)
-    return messages
+    for (const message of messages) take(message)
+    // With a CONNECT at hand nothing is missing.
+    if (messages.length > 0) return
+    this.#followers.set(ticket, (message) => {
+      this.unfollow(ticket)
+      take(message)
+    })
+  }
+
+  unfollow(ticket: string): void {
+    this.#followers.delete(ticket)
   }
 
   #pollOf(ticket: string): Poll {

@@ -10,6 +10,7 @@ import { forUpgrades, type UpgradeDeps, upgradeRoute } from '../../edge/upgrade.
 import { isUpgrade } from '../../edge/websocket.ts'
 import type { Visit } from '../commands.ts'
 import type { PresenceConfig } from '../flags.ts'
+import { hasOwnOrigin } from '../own-origin.ts'
 import { maxFrame } from '../protocol.ts'
 import type { PresenceService } from '../service.ts'
 import { SocketIoClient } from './client.ts'
@@ -54,6 +55,7 @@ export function socketIoRoutes(deps: SocketIoRouteDeps): Hono<Known> {
     name: 'socket.io',
     pingMs: deps.config.pingMs,
     closed: deps.closed,
+    isExempt: hasOwnOrigin,
     upgrade: (c) => prepareClient(c, deps),
   })
   const [check, upgrade] = websocket.map(forUpgrades) as typeof websocket

@@ -9,6 +9,9 @@ export type Signal =
 /** A lost signal could leave the channel waiting forever. */
 const openWithinMs = 30_000
 
+/** It stays the same in all descriptions of one connection (RFC 9429, section 5.2.2). */
+const sessionOf = (sdp: string): string | undefined => /^o=\S+ (\S+)/m.exec(sdp)?.[1]
+
 export type ChannelEvents = {
   signal: (signal: Signal) => void
   /** Called when the channel opens or ends permanently. */
@@ -31,6 +34,8 @@ export class Channel implements api.Channel {
   /** Signals are handled one at a time, in order. */
   #signals: Promise<void> = Promise.resolve()
   #hasEnded = false
+  /** The session id of the other side's `RTCPeerConnection`. */
+  #session: string | undefined
 
   /** `isOfferer`: whether the server has asked this side to begin. */
   constructor(isOfferer: boolean, iceServers: RTCIceServer[], events: ChannelEvents) {
@@ -67,8 +72,14 @@ export class Channel implements api.Channel {
     if (this.isOpen) this.#data.send(text)
   }
 
+  /** Whether this description is of another `RTCPeerConnection` than the earlier ones. */
+  isOfAnother(sdp: string): boolean {
+    return this.#session !== undefined && this.#session !== sessionOf(sdp)
+  }
+
   /** Handles a signal from the other side. */
   receive(signal: Signal): void {
+    if ('sdp' in signal) this.#session ??= sessionOf(signal.sdp.sdp)
     this.#signals = this.#signals.then(() => this.#take(signal)).catch(() => undefined)
   }
 

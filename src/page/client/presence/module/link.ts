@@ -56,7 +56,7 @@ export class Link implements api.Link {
       this.onchange?.()
     } else if (gone) channel?.close()
     else if (init) this.#open(from, true)
-    else if (news.sdp) (channel ?? this.#open(from, false)).receive({ sdp: news.sdp })
+    else if (news.sdp) this.#describe(from, news.sdp)
     else if (news.ice) channel?.receive({ ice: news.ice })
     else if (news.bye) channel?.close()
   }
@@ -65,6 +65,15 @@ export class Link implements api.Link {
   end(): void {
     for (const channel of [...this.#channels.values()]) channel.close()
     this.onclose?.()
+  }
+
+  /** A peer that has started over needs a new channel: the old one would take its offer, and stay mute. */
+  #describe(from: string, sdp: NonNullable<PeerNews['sdp']>): void {
+    const channel = this.#channels.get(from)
+    if (channel && !channel.isOfAnother(sdp.sdp)) channel.receive({ sdp })
+    else if (sdp.type === 'offer') this.#open(from, false).receive({ sdp })
+    // The answer that this channel has taken was to an abandoned offer.
+    else if (channel) this.#open(from, true)
   }
 
   #open(from: string, isOfferer: boolean): Channel {

@@ -87,7 +87,8 @@ export class Presence implements api.Presence {
   }
 
   async link(query: unknown): Promise<Link> {
-    const { token = '' } = (await this.#ask({ type: 'link', query })) as Answer
+    // If the link exists, its channels stay as they are: `#mend` asks for those that are missing.
+    const { token = '' } = (await this.#ask({ type: 'link', query, mend: false })) as Answer
     const link = this.#links.get(token) ?? this.#addLink(token, query)
     this.#own.add(link)
     return link

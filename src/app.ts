@@ -141,7 +141,7 @@ function routeDoor(
   const edge = {
     ...node,
     ...{ origins, keepalive, connectionLimits, callerOf, upgradeWebSocket },
-    prepared: () => serving.prepared,
+    prepared: () => serving.prepared && serving.has(door.name),
     databaseAnswers: async () => (await databaseAnswers()) === null,
     page: servePage,
     part: serveParts(),

@@ -33,6 +33,13 @@ export async function checkRights(sql: ISql, foreign: readonly ForeignTables[]):
     throw new SetupError(`rights are missing; as the owner of the site's tables run: ${grants.join(' ')}`)
 }
 
+/** Whether the database has none of these tables. */
+export async function lacksAll(sql: ISql, { needs }: ForeignTables): Promise<boolean> {
+  const objects = needs.map(({ object }) => object)
+  const found = await sql`select from unnest(${objects}::text[]) object where to_regclass(object) is not null`
+  return found.length === 0
+}
+
 async function missingGrants(sql: ISql, { of, needs }: ForeignTables): Promise<string[]> {
   const rows = await sql<{ n: number; role: string; there: boolean; granted: boolean | null }[]>`
     select n::int, current_user as role, to_regclass(object) is not null as there,

@@ -73,6 +73,7 @@ export const serverEvents = {
   leaseLost: error({}),
   listening: info({ channel: 'text' }),
   listenLost: warn({ channel: 'text', reason: 'text' }),
+  doorNotServed: warn({ reason: 'text' }),
   indexRecommended: warn({ statement: 'text' }),
   // `node`: the number of this process among the nodes.
   busJoined: info({ node: 'number' }),

@@ -108,7 +108,7 @@ export class Jwks {
       for (const { kid, key } of keys) {
         const isNew = !this.#keys.some((known) => known.kid === kid && known.key === key)
         if (typeof key === 'string' && key !== forOtherUse && isNew)
-          onSkipped(String(kid ?? '').slice(0, 100), key)
+          onSkipped(typeof kid === 'string' ? kid.slice(0, 100) : '', key)
       }
       this.#keys = keys
       this.#readAt = clock()

@@ -86,7 +86,8 @@ export async function verifyJwt(
       ...(issuer !== null && { issuer }),
     })
     // Issuers sign other things with the same keys, such as notices of a logout (RFC 8725, section 3.11).
-    if (!/^(?:application\/)?(?:at\+)?jwt$/i.test(String(protectedHeader.typ ?? 'JWT')))
+    const typ: unknown = protectedHeader.typ ?? 'JWT'
+    if (typeof typ !== 'string' || !/^(?:application\/)?(?:at\+)?jwt$/i.test(typ))
       return { refused: 'the typ of the token is neither JWT nor at+jwt' }
     const { iat = 0, exp = 0 } = claims
     if (iat > Date.now() / 1000 + leeway) return { refused: 'the token is issued in the future (iat)' }

@@ -26,6 +26,7 @@ import {
   migrateDoors,
   requireDoorsMigrated,
   tryDoors,
+  withoutAbsent,
 } from './setup.ts'
 
 const healthTimeoutMs = 5000
@@ -123,9 +124,10 @@ const fine = ({ database }: Config): string =>
     : 'the configuration is fine, without a database'
 
 /** Returns statements recommended for performance, and warnings. */
-async function checkDatabase(sql: Sql, config: Config): Promise<{ advice: string[]; exposures: string[] }> {
+async function checkDatabase(sql: Sql, asked: Config): Promise<{ advice: string[]; exposures: string[] }> {
   await checkWritable(sql)
   await migrateDoors(sql)
+  const { config, reasons } = await withoutAbsent(sql, asked)
   await checkDoors(sql, config)
   await makeTables(sql, config)
   const advice = await checkTables(sql, config)
@@ -133,6 +135,7 @@ async function checkDatabase(sql: Sql, config: Config): Promise<{ advice: string
   return {
     advice,
     exposures: [
+      ...reasons,
       ...(await findExposures(sql, config)),
       ...(await findPitfalls(sql, config)),
       ...(await checkBus(sql, config)),

@@ -27,7 +27,7 @@ type Deps = Readonly<{
 export class OwnedDoors {
   readonly #served: readonly ServedDoor[]
   readonly #deps: Deps
-  readonly #lease: Lease
+  readonly #lease: Lease | null
   #cluster: Cluster | null = null
   /** The last logged reason for not serving them. */
   #told = ''
@@ -46,14 +46,15 @@ export class OwnedDoors {
     const holder: LeaseHolder = member
       ? { type: 'node', what, number: member.number, wire }
       : { type: 'alone', what }
-    this.#lease = new Lease(database.control, events, holder)
+    // Without such doors, holding the lease would only keep another process from serving them.
+    this.#lease = served.length === 0 ? null : new Lease(database.control, events, holder)
   }
 
   /** Why they are not served here; null while they are. */
   get waitsFor(): string | null {
     const [first] = this.#served
     if (!first || this.#deps.hubs.has(first.door.name)) return null
-    return this.#lease.waitsFor ?? `${first.door.title} are being read`
+    return this.#lease?.waitsFor ?? `${first.door.title} are being read`
   }
 
   /**
@@ -67,14 +68,14 @@ export class OwnedDoors {
   /** Releases the lease. The hubs must already be drained. */
   async close(): Promise<void> {
     await this.#cluster?.close()
-    await this.#lease.close()
+    await this.#lease?.close()
   }
 
   async #open(epoch: string): Promise<void> {
     const { member, hubs } = this.#deps
     if (member) this.#cluster ??= await openCluster(member, this.#deps)
     const nodes = this.#cluster?.nodes ?? null
-    const ownership = { epoch, onFenced: () => this.#lease.fenced(epoch), nodes }
+    const ownership = { epoch, onFenced: () => this.#lease?.fenced(epoch), nodes }
     const opened = await allOrNone(async (keep) => {
       const opened: (readonly [string, DoorHub])[] = []
       for (const { door, config, node } of this.#served)

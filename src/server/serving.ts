@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Config } from './settings/config.ts'
+import { type Config, servedDoors } from './settings/config.ts'
 import { withAdvice } from '../db/advice.ts'
 import { isUnavailable } from '../db/failure.ts'
 import { describeError } from '../db/pool.ts'
@@ -10,7 +10,7 @@ import type { Door, DoorHub } from '../hub/door.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
 import { joinNodes, type Membership, type NodeSelf, type ServedDatabase } from './cluster.ts'
 import { OwnedDoors, type ServedDoor } from './owned-doors.ts'
-import { checkDoors, checkTables, makeTables, migrateDoors } from './setup.ts'
+import { checkDoors, checkTables, makeTables, migrateDoors, withoutAbsent } from './setup.ts'
 
 const retryMs = 1000
 
@@ -28,7 +28,8 @@ export type ServingDeps = Readonly<{
  * open once the database is prepared, and doors with single-owner rooms are open while it holds the lease.
  */
 export class Serving {
-  readonly #doors: readonly ServedDoor[]
+  /** Once the database is known, without the doors whose tables it lacks. */
+  #doors: readonly ServedDoor[]
   readonly #deps: ServingDeps
   /** Keyed by door name. */
   readonly #hubs = new Map<string, DoorHub>()
@@ -47,6 +48,11 @@ export class Serving {
   /** Whether the database has responded and has the required tables. */
   get prepared(): boolean {
     return this.#owned !== null && !this.#stopping
+  }
+
+  /** Whether the named door is on, and not left out for lack of its tables. */
+  has(name: string): boolean {
+    return this.#doors.some(({ door }) => door.name === name)
   }
 
   /** The nodes that serve with this one; null without -bus, and while this one does not serve. */
@@ -145,16 +151,20 @@ export class Serving {
   }
 
   async #setUp({ control, openOne }: ServedDatabase): Promise<void> {
-    const { config, log } = this.#deps
+    const { log } = this.#deps
     await checkServerVersion(control)
     await refuseSharedSessions(control, openOne)
     const steps = await migrateDoors(control)
     if (steps > 0) log({ level: 'info', event: 'migrated', steps })
+    const { config, reasons } = await withoutAbsent(control, this.#deps.config)
     await checkDoors(control, config)
     await makeTables(control, config)
     for (const statement of await checkTables(control, config))
       log({ level: 'warn', event: 'indexRecommended', statement })
     if (config.bus !== null) this.#member ??= await joinNodes(control, config)
+    for (const reason of reasons) log({ level: 'warn', event: 'doorNotServed', reason })
+    const left = new Set(servedDoors(config).map(({ door }) => door))
+    this.#doors = this.#doors.filter(({ door }) => left.has(door))
   }
 
   async #openPlain({ door, config, node }: ServedDoor): Promise<void> {

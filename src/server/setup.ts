@@ -1,7 +1,7 @@
 import type { Sql } from 'postgres'
 import { type Config, servedDoors } from './settings/config.ts'
 import { findBrokenDumps } from '../db/dump-rights.ts'
-import { checkRights } from '../db/rights.ts'
+import { checkRights, lacksAll } from '../db/rights.ts'
 import { migrate, requireMigrated } from '../db/schema.ts'
 import { tryWrites } from '../db/trial.ts'
 import { doors } from '../doors.ts'
@@ -22,6 +22,29 @@ export async function requireDoorsMigrated(sql: Sql): Promise<void> {
     sql,
     doors.map(({ schema }) => schema.migrations),
   )
+}
+
+/**
+ * Turns off the doors whose program has no table in this database, and says why. If no door would be left, the
+ * database is the wrong one: they stay on, and `checkDoors` throws.
+ */
+export async function withoutAbsent(
+  sql: Sql,
+  config: Config,
+): Promise<{ config: Config; reasons: string[] }> {
+  const served = servedDoors(config)
+  const off: Record<string, null> = {}
+  const reasons: string[] = []
+  for (const { door } of served) {
+    const { foreign } = door.schema
+    if (!foreign || !(await lacksAll(sql, foreign))) continue
+    off[door.name] = null
+    reasons.push(
+      `${door.title} are not served: this is not the database of ${foreign.of}, or its tables are not in the search_path`,
+    )
+  }
+  if (reasons.length === served.length) return { config, reasons: [] }
+  return { config: { ...config, doors: { ...config.doors, ...off } }, reasons }
 }
 
 /** Throws `SetupError` listing the privileges that the role lacks on external tables and on our own. */

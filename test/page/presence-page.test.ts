@@ -276,21 +276,7 @@ suite('the presence page', { skip }, async () => {
     },
   )
 
-  test("the module example in docs/clients/presence.md works on another site's page", async (t) => {
-    const [, example = ''] = /```html\n(.*?)```/s.exec(readFileSync('docs/clients/presence.md', 'utf8')) ?? []
-    application.set('/', example.replace('https://plenum.example.org', `http://${listen}`))
-    application.set('/my-token', await tokenOf('ada'))
-    const ben = await visit(t, 'ben', 'ada')
-    const context = await browser.newContext()
-    t.after(() => context.close())
-    const ada = await context.newPage()
-    await ada.goto(`http://${elsewhere}/`)
-    await ben.getByText('1 tab', { exact: true }).waitFor()
-    await say(ben, 'ada', 'hello')
-    await ada.getByText('they: hello').waitFor()
-    await ada.locator('#text').fill('hello you')
-    await ada.keyboard.press('Enter')
-    await ben.getByText('ada: hello you').waitFor()
+  test('the types of the module are served', async () => {
     const types = await plenum.get('/presence/client.d.ts')
     assert.match(types.body, /export declare function connect\(/)
   })

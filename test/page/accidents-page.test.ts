@@ -95,7 +95,7 @@ suite('accidents of an assembly in the browser', { skip }, async () => {
     await castAll(holder, 2)
     const addresses = [holder.url(), robbed.url()] as const
     for (const page of [holder, robbed]) await page.goto('about:blank')
-    for (const write of papers) await stampOf(plenum, poll, await write(1))
+    for (const write of papers) await stampOf(plenum, poll, await write(0))
     await giver.getByText(/^This page has counted all 6 ballots/).waitFor()
     assert.equal(await giver.getByText(/in your name/).count(), 0)
 

@@ -37,6 +37,8 @@ class Assembly {
   readonly #here = new Map<number, Member>()
   readonly #lost = new Set<number>()
   readonly #holders = new Map<number, number>()
+  /** The urn answers in batches, seconds apart, so nobody waits for a stamp. */
+  readonly #posted: Promise<string>[] = []
   #poll = { id: 0, question: '', checker: null as Checker | null, isUrnOpen: false, isOver: true }
   /** The members who could vote at some moment of the question, and the votes cast or papers drawn. */
   #electors = new Set<number>()
@@ -212,12 +214,13 @@ class Assembly {
       assert.ok(paper, `${one} was sent the paper of ${member}`)
       if (use.ballot) continue
       use.ballot = await (await use.paper.unblind(paper.data.signed))(use.answer)
-      await stampOf(this.#server.now, id, use.ballot)
+      this.#posted.push(stampOf(this.#server.now, id, use.ballot))
     }
   }
 
   async #checkResult(): Promise<void> {
     const { sql } = this.#fixture.db
+    await Promise.all(this.#posted)
     const { id, checker } = this.#poll
     const uses = Array.from(this.#used).sort(([one], [other]) => one - other)
     const { data } = await this.#page(0).next('pollend', ({ data }) => data.id === id)
@@ -280,6 +283,7 @@ class Assembly {
 
   async #restart(): Promise<void> {
     this.#count('restart')
+    await Promise.all(this.#posted)
     await this.#server.now.kill()
     for (const one of this.#here.keys()) this.#lost.add(one)
     this.#here.clear()

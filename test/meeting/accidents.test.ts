@@ -194,6 +194,13 @@ suite('accidents in an assembly', async () => {
     await (await meeting.join(9, v1)).line(`${meeting.name(9)} was let in by ${meeting.name(0)}`)
   })
 
+  test('a latecomer on the roll enters an open meeting whose roll is not fixed yet', async () => {
+    const meeting = await planned()
+    await sql`insert into plenum.assembly (meeting_id, rules, changed_by) values (${meeting.id}, ${sql.json(secretRules)}, 0)`
+    await sql`update membership_meeting set state = 1 where id = ${meeting.id}`
+    await (await meeting.join(1, v1)).line('Members on the roll: 9')
+  })
+
   test('where the rules allow no proxies, one named on the site is disconnected before the count, and stays out', async () => {
     const meeting = await planned()
     await nameProxy(meeting, 1, 'Eve')

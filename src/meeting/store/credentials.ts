@@ -3,7 +3,7 @@ import { withoutDirections } from '../../hub/text.ts'
 import { hashOfKey } from './keys.ts'
 import type { Credential } from '../rules/attendance.ts'
 import type { MemberId } from '../rules/member.ts'
-import { stateOf } from './states.ts'
+import { codeOf, stateOf } from './states.ts'
 
 /** The digit that determines a member's color everywhere: the last digit of their key row's id. */
 const colorOf = (keyId: number): string => String(keyId % 10)
@@ -26,12 +26,15 @@ export function isProxyForbidden(sql: ISql): PendingQuery<Row[]> {
     else false end`
 }
 
-/** SQL for `Credential.late` of key `k`. For a member who has attended, the site has withdrawn the right to return. */
+/** SQL for `Credential.late` of key `k` to meeting `m`. For a member who has attended, the site has withdrawn the right to return. */
 const late = (sql: ISql): PendingQuery<Row[]> => sql`
   case when not k.allowrejoin then (
     select case when y.rules ->> 'latecomersVote' = 'true'
-        and exists (select from plenum.roll r
-          where r.meeting_id = k.meeting_id and r.member_id = k.member_id and not r.struck)
+        -- The roll is fixed a moment after the opening.
+        and case when y.roll_fixed_at is null and m.state = ${codeOf('open')}
+          then exists (select from plenum.entitled(k.meeting_id) e where e.member_id = k.member_id)
+          else exists (select from plenum.roll r
+            where r.meeting_id = k.meeting_id and r.member_id = k.member_id and not r.struck) end
         and not exists (select from plenum.attendance a where a.meeting_id = k.meeting_id and a.member_id = k.member_id)
       then 'enters' else 'waits' end
     from plenum.assembly y where y.meeting_id = k.meeting_id) end`

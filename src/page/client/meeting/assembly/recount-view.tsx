@@ -44,8 +44,13 @@ function forget(vault: Vault, poll: number): void {
 }
 
 /** What shows a fault stays in the browser until the user has dismissed it. `result` is null if it is not known. */
-async function countAgain(vault: Vault, vote: KeptVote, result: Result | null): Promise<void> {
-  const count: Count = { vote, found: null, isLate: result === null, isDismissed: false }
+async function countAgain(
+  vault: Vault,
+  vote: KeptVote,
+  result: Result | null,
+  isLate: boolean,
+): Promise<void> {
+  const count: Count = { vote, found: null, isLate, isDismissed: false }
   counts.set(vote.poll, count)
   const { recountKept } = await loadPart<typeof part>('ballot', hooks, () => undefined)
   let found: Count['found'] = 'unread'
@@ -76,7 +81,7 @@ export function Recounts({ state }: { state: State }): JSX.Element {
       if (!vote || poll > ended || counts.has(poll)) continue
       const result = state.result?.id === poll ? state.result : null
       if (result && !result.outcome) forget(vault, poll)
-      else void countAgain(vault, vote, result)
+      else void countAgain(vault, vote, result, result === null || state.poll !== null)
     }
   }, [ended, changes])
   const dismiss = (count: Count): void => {

@@ -162,7 +162,8 @@ function standingReporter(supervisor: Supervisor, { standing }: { standing: () =
 }
 
 async function finish(outcome: Promise<Outcome>): Promise<void> {
-  const { text, ok } = await outcome
+  const { text, ok, aside } = await outcome
+  if (aside) print(stderrFd, `${aside}\n`)
   if (ok) return say(`${text}\n`)
   print(stderrFd, `${text}\n`)
   process.exitCode = 1

@@ -39,8 +39,8 @@ export type DoorSchema<Config = unknown> = Readonly<{
   trial?(tx: TransactionSql, attempt: Attempt, config: Config): Promise<void>
 }>
 
-/** A command's output, and whether it succeeded. */
-export type Outcome = { text: string; ok: boolean }
+/** A command's output, and whether it succeeded. `aside` is for people only, and goes to standard error first. */
+export type Outcome = { text: string; ok: boolean; aside?: string }
 
 /** A command-line command that a door provides. */
 export type DoorCommand<Input = unknown> = Readonly<{
@@ -51,8 +51,10 @@ export type DoorCommand<Input = unknown> = Readonly<{
   help: string
   /** For the manual page. */
   manual: string
-  /** Parses the arguments, if the command takes any. Throws `UsageError`. */
-  parse?(positional: readonly string[]): Input
+  /** Flags of this command only; `args` and `manual` describe them. */
+  flags?: Readonly<Record<string, OwnFlag>>
+  /** Parses the arguments, if the command takes any, and the values of its flags. Throws `UsageError`. */
+  parse?(positional: readonly string[], flags: Readonly<Record<string, unknown>>): Input
   run(sql: Sql, input: Input): Promise<Outcome>
 }>
 

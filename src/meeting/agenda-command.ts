@@ -1,63 +1,154 @@
-import { readFile } from 'node:fs/promises'
 import type { Sql } from 'postgres'
-import { UsageError } from '../config/flag.ts'
+import { onOff, UsageError } from '../config/flag.ts'
 import { printable } from '../edge/printable.ts'
+import { readBytes } from '../edge/read-file.ts'
+import { decodeText, FileError } from '../edge/text-file.ts'
 import type { DoorCommand, Outcome } from '../hub/door.ts'
-import { isRejection } from '../hub/rejection.ts'
 import { readFields } from '../hub/json.ts'
-import { addItem, type Agenda, difference } from './agenda/items.ts'
-import { itemsFrom } from './agenda/markdown.ts'
-import { ItemFields } from './agenda/protocol.ts'
+import { isRejection } from '../hub/rejection.ts'
+import { appendItems, type Imported, replaceItems } from './agenda/import.ts'
+import {
+  type Doubt,
+  type Invitation,
+  maxInvitationBytes,
+  maxInvitationLines,
+  readInvitation,
+} from './agenda/invitation/invitation.ts'
+import { pairUp } from './agenda/invitation/replace.ts'
+import { type Agenda, difference, itemOf, maxItems } from './agenda/items.ts'
+import { ProposalFields } from './agenda/protocol.ts'
 import { agendaStore } from './agenda/store.ts'
 import { findMeeting } from './operate.ts'
 import { readAssembly } from './store/assembly.ts'
 
-type Asked = { meeting: number; file: string }
+type Asked = { meeting: number; file: string; replace: boolean; preview: boolean }
+type Read = { invitation: Invitation; items: Imported[]; encoding: string }
 
 const failed = (text: string): Outcome => ({ text, ok: false })
 
-async function run(sql: Sql, { meeting, file }: Asked): Promise<Outcome> {
-  let markdown: string
-  try {
-    markdown = await readFile(file, 'utf8')
-  } catch (error) {
-    return failed(`${printable(file)} cannot be read: ${error instanceof Error ? error.message : ''}`)
+function explain({ doubt, lines }: Doubt): string {
+  switch (doubt) {
+    case 'several':
+      return `is ambiguous: the agenda may begin in line ${lines.join(' or ')}. Give a file with only the agenda, numbered from 1 to its end`
+    case 'none':
+      return 'has no items that are clearly an agenda. Put a line "Agenda" above them, and number them'
+    case 'source':
+      return 'is the source of a document, a web page or an e-mail. Copy the text that it shows into a file'
+    case 'long':
+      return `has more than ${maxInvitationLines} lines`
   }
-  const found = await findMeeting(sql, meeting)
-  if (!found) return failed(`there is no meeting ${meeting} on the web: "plenum meetings" lists them`)
-  if (found.state !== 'pending')
-    return failed(`meeting ${meeting} has been opened: its agenda is changed on its page`)
+}
+
+/** Returns the items of a file, or the end of a sentence about it. */
+function readItems(file: string): Read | string {
+  let decoded
+  try {
+    decoded = decodeText(readBytes(file, maxInvitationBytes), { maxBytes: maxInvitationBytes })
+  } catch (error) {
+    if (error instanceof FileError) return error.message
+    throw error
+  }
+  const invitation = readInvitation(decoded.text)
+  if ('doubt' in invitation) return explain(invitation)
+  if (invitation.items.length > maxItems)
+    return `has ${invitation.items.length} items, and may have ${maxItems}`
+  const items: Imported[] = []
+  for (const item of invitation.items) {
+    const fields = readFields(ProposalFields, item)
+    if (isRejection(fields)) return `has an item in line ${item.line} that cannot be taken: ${fields.text}`
+    items.push(fields)
+  }
+  return { invitation, items, encoding: decoded.encoding }
+}
+
+const maxTextLines = 8
+const maxWidth = 100
+/** Text for a terminal, without the quotes. */
+const bare = (text: string): string => printable(text).slice(1, -1).replaceAll('\\"', '"')
+
+function textLines(text: string): string[] {
+  const lines = text.split('\n').filter((line) => line.trim() !== '')
+  const shown = lines
+    .slice(0, maxTextLines)
+    .map((line) => bare(line.length > maxWidth ? `${line.slice(0, maxWidth)} …` : line))
+  return lines.length > maxTextLines ? [...shown, `(${lines.length - maxTextLines} more lines)`] : shown
+}
+
+/** Says what was understood, with the numbers that the items get, and what else changes. */
+function describe(
+  { invitation, items, encoding }: Read,
+  before: Agenda,
+  after: Agenda,
+  replace: boolean,
+): string {
+  const { from, to, leftOut } = invitation
+  const placed = replace ? pairUp(after, items) : after.slice(-items.length)
+  const listed = placed.flatMap((item, at) => {
+    const number = invitation.items[at]?.number ?? null
+    const differs =
+      number === null || `${number}` === item?.label ? '' : `  (but ${number} in the invitation)`
+    return item
+      ? [
+          `${item.label.padStart(3)}  ${bare(item.title)}${differs}`,
+          ...textLines(item.text).map((line) => `       ${line}`),
+        ]
+      : []
+  })
+  const isRepeated = !replace && pairUp(before, items).some((twin) => twin !== undefined)
+  return [
+    `read as ${encoding}, lines ${from} to ${to}${leftOut > 0 ? `; lines with other text, left out: ${leftOut}` : ''}`,
+    ...listed,
+    ...before.filter(({ id }) => !itemOf(after, id)).map(({ title }) => `removed: ${printable(title)}`),
+    ...(isRepeated
+      ? ['some of these titles are on the agenda twice: -replace makes the file the whole agenda']
+      : []),
+  ].join('\n')
+}
+
+async function run(sql: Sql, { meeting, file, replace, preview }: Asked): Promise<Outcome> {
+  const read = readItems(file)
+  if (typeof read === 'string') return failed(`nothing is imported: ${printable(file)} ${read}`)
   return await sql.begin(async (tx): Promise<Outcome> => {
     // The lock makes the meeting's server write after this transaction, so that it sees the new items.
     await tx`select from plenum.assembly where meeting_id = ${meeting} for update`
+    const found = await findMeeting(tx, meeting)
+    if (!found) return failed(`there is no meeting ${meeting} on the web: "plenum meetings" lists them`)
     const assembly = await readAssembly(tx, meeting)
+    if (found.state !== 'pending')
+      return failed(`meeting ${meeting} has been opened: its agenda is changed on its page`)
     if (!assembly) return failed(`meeting ${meeting} has no rules: "plenum rules" sets them`)
     const before: Agenda = assembly.parts?.agenda ?? []
-    let agenda = before
-    for (const item of itemsFrom(markdown)) {
-      const fields = readFields(ItemFields, item)
-      const added = isRejection(fields) ? fields : addItem(agenda, fields, null, false)
-      if (isRejection(added)) return failed(`${printable(item.title ?? '')}: ${added.text}`)
-      agenda = added
-    }
-    const changed = difference(before, agenda)
-    if (changed.items.length === 0) return failed(`${printable(file)} has no items`)
-    await agendaStore.write(tx, meeting, changed)
-    return { text: `items on the agenda of meeting ${meeting}: ${agenda.length}`, ok: true }
+    const after = replace ? replaceItems(before, read.items) : appendItems(before, read.items, false)
+    if (isRejection(after)) return failed(`nothing is imported: ${after.text}`)
+    const aside = describe(read, before, after, replace)
+    if (preview) return { text: `${aside}\nthis is a preview: nothing is changed`, ok: true }
+    await agendaStore.write(tx, meeting, difference(before, after))
+    return { text: `items on the agenda of meeting ${meeting}: ${after.length}`, ok: true, aside }
   })
 }
 
-/** Puts the headings of a file on the agenda. */
+/** Puts the items of an invitation on the agenda. */
 export const agendaCommand: DoorCommand<Asked> = {
   name: 'agenda',
   args: 'MEETING FILE',
-  help: 'put the headings of a Markdown file on the agenda',
+  help: 'import the agenda (-preview, -replace)',
   manual:
-    "Adds an item to a meeting's agenda for each heading of a Markdown file, with the content under the heading as its text; a single first-level heading is taken as the page's title. The meeting must have rules and must not be open yet. A running server picks up the items within seconds.",
-  parse([meeting = '', file, ...rest]) {
+    "Finds the agenda in an invitation, which is plain text or Markdown, and adds its items to a meeting's agenda: the entries of its list with their sub-items, or its headings with the text under them. It shows them on standard error, and imports nothing if the text is ambiguous. With -preview it only prints them. With -replace the file becomes the whole agenda: items with the same title keep what was prepared for them, proposals that wait for the chair stay, and all others are removed. The meeting must have rules and must not be open yet. A running server picks up the items within seconds.",
+  flags: {
+    replace: { ...onOff, help: 'make the file the whole agenda' },
+    preview: { ...onOff, help: 'print the items, and change nothing' },
+  },
+  parse([meeting = '', file, ...rest], flags) {
     if (!/^[1-9]\d{0,14}$/.test(meeting) || !file || rest.length > 0)
-      throw new UsageError('agenda takes MEETING (its id) and a Markdown file')
-    return { meeting: Number(meeting), file }
+      throw new UsageError(
+        'agenda takes MEETING (its id) and a file with the invitation, and perhaps -preview and -replace',
+      )
+    return {
+      meeting: Number(meeting),
+      file,
+      replace: flags['replace'] === true,
+      preview: flags['preview'] === true,
+    }
   },
   run,
 }

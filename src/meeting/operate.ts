@@ -1,4 +1,4 @@
-import type { Sql } from 'postgres'
+import type { ISql, Sql } from 'postgres'
 import type { MemberId } from './rules/member.ts'
 import type { MeetingState } from './rules/view.ts'
 import { withoutDirections } from '../hub/text.ts'
@@ -59,7 +59,7 @@ export async function listMeetings(sql: Sql): Promise<ListedMeeting[]> {
 
 /** Finds a web meeting; null if there is none with that id. */
 export async function findMeeting(
-  sql: Sql,
+  sql: ISql,
   meeting: number,
 ): Promise<{ name: string; state: MeetingState } | null> {
   const [row] = await sql<{ name: string; state: number }[]>`

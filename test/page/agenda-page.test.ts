@@ -11,6 +11,53 @@ const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the sa
 suite('the agenda in the browser', { skip }, async () => {
   const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
 
+  test('a chair pastes an invitation, sees its items first, and replaces them by those of a second one', async (t) => {
+    const meeting = await createMeetingFixture(sql, plenum, 2, { allowrejoin: true })
+    await enroll(sql, meeting, [0, 1])
+    const client = await meeting.join(0, { protocols: ['plenum.v1'] })
+    assert.equal(await ask(client, { type: 'rules', rules: houseRules }), 'done')
+    await client.close()
+    const chair = await visit(t, browser, plenum, meeting, 0)
+    await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
+    await chair.getByText('Add an item', { exact: true }).click()
+    const field = chair.getByLabel('Title', { exact: true }).last()
+    await field.fill('1. Fees\n2. Trip\n\nOr:\n\n1. Party\n2. Boat')
+    await chair.getByText('It is not clear where the agenda begins: “1. Fees”, “1. Party”.').waitFor()
+    assert.ok(await chair.getByRole('button', { name: 'Add to the agenda' }).isDisabled())
+
+    await field.fill(
+      'Dear all,\n\nAgenda\n1. Welcome\n2. Reports\n   a. Board\n   b. Auditors\n3. Fees\n\nYours, Ann',
+    )
+    const preview = chair.getByRole('list', { name: '3 items were found.' })
+    await preview.waitFor()
+    assert.deepEqual(await preview.getByRole('listitem').allTextContents(), [
+      'Welcome',
+      'Reportsa. Board\nb. Auditors',
+      'Fees',
+    ])
+    await assertAccessible(chair, 'the preview of an import')
+    await chair.getByRole('button', { name: 'Add to the agenda' }).click()
+    await chair.getByRole('button', { name: 'Move “Fees” up' }).waitFor()
+
+    await field.fill('TOP 1 Welcome\nTOP 2 Reports\n a) Board\nTOP 4 Trip')
+    await chair.getByLabel('Instead of the present agenda').check()
+    await chair.getByText('(4 in the invitation)').waitFor()
+    await chair.setViewportSize({ width: 360, height: 660 })
+    await chair.getByRole('button', { name: 'Replace the agenda' }).scrollIntoViewIfNeeded()
+    await picture(chair, 'agenda-import-phone')
+    await chair.setViewportSize({ width: 1280, height: 720 })
+    await chair.getByRole('button', { name: 'Replace the agenda' }).scrollIntoViewIfNeeded()
+    await picture(chair, 'agenda-import')
+    await chair.getByRole('button', { name: 'Replace the agenda' }).click()
+    const dialog = chair.getByRole('dialog', { name: 'Replace the agenda?' })
+    await dialog.waitFor()
+    assert.deepEqual(await dialog.getByRole('listitem').allTextContents(), ['Fees'])
+    await picture(chair, 'agenda-import-ask')
+    await dialog.getByRole('button', { name: 'Replace the agenda' }).click()
+    await chair.getByRole('button', { name: 'Move “Trip” up' }).waitFor()
+    assert.equal(await chair.getByRole('button', { name: 'Move “Fees” up' }).count(), 0)
+  })
+
   test('a chair plans items and puts motions, a secretary takes notes on a phone, a member reads and proposes', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 4, {
       name: 'Annual General Meeting 2026',

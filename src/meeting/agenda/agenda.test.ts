@@ -325,3 +325,32 @@ test('many nominations keep nobody from standing, and each is announced separate
   for (let n = 2; n <= 30; n++) ask({ type: 'stand', item: 1, name: `Member ${n}` })
   assert.equal(ask({ type: 'stand', item: 1, name: 'Member 1' }), tooMany)
 })
+
+test('an import adds all of its items or none, and until the opening may replace the agenda', () => {
+  const { meeting, ask } = agendaOf('pending')
+  const items = (...titles: string[]) => ({ type: 'items', items: titles.map((title) => ({ title })) })
+  assert.equal(ask(items('Fees'), eve), 'Permission denied')
+  assert.equal(ask(items('Fees', ' ')), 'An item needs a title')
+  assert.equal(ask(items(...Array<string>(201).fill('Fees'))), 'Too many items, at most 200')
+  assert.deepEqual(listed(meeting), [])
+  ask(items('Fees', 'Trip'))
+  ask({ type: 'item', item: 1, kind: 'motion', text: 'Ten.', notes: 'Ask Eve' })
+  ask(add('Fifteen', { kind: 'amendment', parent: 1 }))
+  ask({ type: 'propose', title: 'Party' }, eve)
+  ask(add('Wrong'))
+  assert.deepEqual(ask({ ...items('Opening', 'fees'), replace: true }), [])
+  assert.deepEqual(listed(meeting), ['1 Opening', '2 fees', '2.1 Fifteen', ' Party'])
+  assert.deepEqual(
+    meeting.assembly.parts.agenda.slice(0, 2).map(({ id, text, notes }) => [id, text, notes]),
+    [
+      [6, '', ''],
+      [1, 'Ten.', 'Ask Eve'],
+    ],
+  )
+  const open = agendaOf('open')
+  assert.equal(
+    open.ask({ ...items('Fees'), replace: true }),
+    'The agenda can be replaced only before the opening',
+  )
+  assert.deepEqual([open.ask(items('Fees')), listed(open.meeting)], [[], ['1 Fees']])
+})

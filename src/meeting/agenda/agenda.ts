@@ -8,7 +8,15 @@ import { both, type Change, type Fact } from '../rules/facts.ts'
 import type { MemberId } from '../rules/member.ts'
 import type { Attendee } from '../rules/view.ts'
 import { type CandidateCommand, changeCandidates } from './candidates.ts'
-import { GotoFields, ItemFields, NominateFields, ProposalFields, StandFields } from './protocol.ts'
+import { appendItems, replaceItems } from './import.ts'
+import {
+  GotoFields,
+  ItemFields,
+  ItemsFields,
+  NominateFields,
+  ProposalFields,
+  StandFields,
+} from './protocol.ts'
 import {
   addItem,
   type Agenda,
@@ -29,6 +37,7 @@ import {
 export type AgendaTypes = {
   command:
     | { type: 'item'; fields: v.InferOutput<typeof ItemFields> }
+    | ({ type: 'items' } & v.InferOutput<typeof ItemsFields>)
     | { type: 'goto'; item: number | null }
     | { type: 'propose'; title: string; text: string }
     | CandidateCommand
@@ -41,6 +50,7 @@ export type AgendaTypes = {
 const notOpen = reject('Meeting is not open')
 const noTitle = reject('An item needs a title')
 const enough = reject('Your other proposals wait for the chair')
+const isOpened = reject('The agenda can be replaced only before the opening')
 const maxProposals = 3
 
 /** Returns the change that turns the agenda into `after` and adds `lines` to the record. */
@@ -75,6 +85,15 @@ function patchItem(
       lines.push(`Item ${item.label} was ${item.state}`)
   }
   return become(before, after, lines)
+}
+
+function importItems(
+  { assembly, state }: InAssembly,
+  { items, replace }: v.InferOutput<typeof ItemsFields>,
+): Change | Rejection {
+  const before = assembly.parts.agenda
+  if (!replace) return become(before, appendItems(before, items, state !== 'pending'))
+  return state !== 'pending' ? isOpened : become(before, replaceItems(before, items))
 }
 
 /** The line that lists the candidates so far: none was recorded before the opening. */
@@ -162,6 +181,7 @@ function tell(meeting: InAssembly, fact: Fact): PartTelling[] {
 export const agenda: Part<'agenda'> = {
   commands: {
     item: { for: 'secretary', read: reading(ItemFields, (fields) => ({ type: 'item', fields })) },
+    items: { for: 'secretary', read: reading(ItemsFields, (fields) => ({ type: 'items', ...fields })) },
     goto: { for: 'secretary', read: reading(GotoFields, ({ item }) => ({ type: 'goto', item })) },
     propose: {
       for: 'everybody',
@@ -177,6 +197,8 @@ export const agenda: Part<'agenda'> = {
     switch (command.type) {
       case 'item':
         return patchItem(meeting, command.fields)
+      case 'items':
+        return importItems(meeting, command)
       case 'goto':
         return go(meeting, command.item)
       case 'propose':

@@ -18,7 +18,7 @@ export type Patch = Partial<
   }
 >
 
-const maxItems = 200
+export const maxItems = 200
 /**
  * Maximum total length of item texts, in characters. They are sent on joining, and a client with a megabyte
  * of unread data is disconnected.
@@ -55,8 +55,8 @@ export const isOn = ({ proposed, state }: Item): boolean => !proposed && state !
 
 /** The changed items and the order of all items. */
 export type Changed = {
-  /** The previous number of items. */
-  known: number
+  /** The previous order. */
+  known: readonly number[]
   items: readonly Item[]
   order: readonly number[]
   isMoved: boolean
@@ -88,7 +88,7 @@ export function difference(before: Agenda, after: Agenda): Changed {
   const items = after.filter((item) => !before.includes(item))
   const isMoved = order.length !== before.length || before.some(({ id }, index) => order[index] !== id)
   const [shown, forDesk] = [newsOf(before, items, itemData), newsOf(before, items, deskData)]
-  return { known: before.length, items, order, isMoved, shown, forDesk }
+  return { known: before.map(({ id }) => id), items, order, isMoved, shown, forDesk }
 }
 
 export const changedBy = (agenda: Agenda, { items, order }: Pick<Changed, 'items' | 'order'>): Agenda =>
@@ -150,9 +150,9 @@ export function addItem(
   { before = null, state = 'planned', ...patch }: Patch,
   by: MemberId | null,
   isFixed: boolean,
+  id = agenda.reduce((max, item) => Math.max(max, item.id), 0) + 1,
 ): Agenda | Rejection {
   if (agenda.length >= maxItems) return tooMany
-  const id = agenda.reduce((max, item) => Math.max(max, item.id), 0) + 1
   const item = { ...blank, ...patch, state, id, by, proposed: by !== null }
   return checked(agenda, item, before, isFixed)
 }

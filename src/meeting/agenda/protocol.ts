@@ -58,6 +58,12 @@ export const GotoFields = v.object({ item: v.nullable(id('item')) })
 
 export const ProposalFields = v.object({ title, text: v.optional(text('text', maxText), '') })
 
+/** Several items at once, each like a proposal. */
+export const ItemsFields = v.object({
+  items: v.pipe(v.array(ProposalFields, 'Invalid or no items'), v.nonEmpty('Invalid or no items')),
+  replace: v.optional(v.boolean('Invalid replace'), false),
+})
+
 const noOne = 'Invalid or no user'
 
 /** The person that a candidate command is about; without either field it is the sender. */

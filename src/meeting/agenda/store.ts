@@ -14,11 +14,18 @@ export const agendaStore: PartStore<'agenda'> = {
     from plenum.item i where i.meeting_id = m.id), '[]')`,
 
   async write(tx, meeting, { known, items, order }) {
-    // The operator may have added items on the command line, which would have the same ids.
+    // The operator may have added or replaced items on the command line.
     await tx`select from plenum.assembly where meeting_id = ${meeting} for update`
-    const [stored] = await tx<{ count: number }[]>`
-      select count(*)::int count from plenum.item where meeting_id = ${meeting}`
-    if (stored?.count !== known) throw new Conflict('the agenda was changed elsewhere')
+    const stored = await tx<{ id: number }[]>`
+      select id from plenum.item where meeting_id = ${meeting} order by position`
+    if (stored.map(({ id }) => id).join() !== known.join())
+      throw new Conflict('the agenda was changed elsewhere')
+    const gone = known.filter((id) => !order.includes(id))
+    if (gone.length > 0) {
+      const { count } =
+        await tx`delete from plenum.item where meeting_id = ${meeting} and id = any(${gone}::int[])`
+      await tx`select plenum.require_rows('plenum.item', ${count}, ${gone.length})`
+    }
     const written = await tx`
       insert into plenum.item as known (meeting_id, id, position, label, kind, parent_id, title, text, mover, proposed_by, proposed,
         draft, state, notes, candidates, started_at)

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { type Agenda, difference } from '../agenda/items.ts'
+import { type Agenda, difference, itemOf } from '../agenda/items.ts'
 import type { Mandate } from './data.ts'
 import { both, type Change, systemLine } from '../rules/facts.ts'
 import type { Meeting } from '../rules/view.ts'
@@ -16,6 +16,20 @@ export type SiteAssembly = {
   agenda?: Agenda | null
 }
 
+/** The operator adds, removes and moves items, and changes no more of one than an import says. */
+function followAgenda(planned: Agenda, stored: Agenda): Change | null {
+  const after = stored.map((item) => {
+    const known = itemOf(planned, item.id)
+    const isSame = (['title', 'text', 'label', 'state'] as const).every(
+      (field) => known?.[field] === item[field],
+    )
+    return known && isSame ? known : item
+  })
+  const changed = difference(planned, after)
+  if (changed.items.length === 0 && !changed.isMoved) return null
+  return changeIn('agenda', [], undefined, { type: 'itemsChanged', ...changed })
+}
+
 /**
  * Returns the change that syncs the view with the database, except for local changes since `asOf`; null if they agree.
  */
@@ -25,12 +39,7 @@ export function followAssembly(
   asOf: number,
 ): Change | null {
   if (assembly && assembly.revision > asOf) return null
-  const planned = assembly?.parts.agenda ?? []
-  // The operator can only add items, so known ones stay unchanged.
-  const ofAgenda =
-    assembly && agenda && agenda.length > planned.length
-      ? changeIn('agenda', [], undefined, { type: 'itemsChanged', ...difference(planned, agenda) })
-      : null
+  const ofAgenda = assembly && agenda ? followAgenda(assembly.parts.agenda, agenda) : null
   const known = assembly?.mandates ?? new Map<number, Mandate>()
   const valid = new Map(mandates.map((mandate) => [mandate.principal, mandate]))
   const given = mandates.filter(({ principal, holder }) => known.get(principal)?.holder !== holder)

@@ -16,7 +16,7 @@ import {
   serverListeners,
   toServerConfig,
 } from './server-flags.ts'
-import { readSettings, type Settings } from './settings.ts'
+import { readOwnFlags, readSettings, type Settings } from './settings.ts'
 import { findStaged, type Staged, toStaged } from './staged.ts'
 
 type DoorConfigs = {
@@ -69,12 +69,14 @@ export function parseInvocation(args: readonly string[], env: Env, host: Host): 
   if (local && !args.some((arg) => /^--?h(elp)?$/.test(arg)))
     return { command: 'local', local: { command: local, input: local.parse(args.slice(1)) } }
   const staged = findStaged(name)
-  const split = splitArguments(given ? args.slice(1) : args, staged?.flags)
+  const command = doorCommands.find(({ name: own }) => own === name)
+  const split = splitArguments(given ? args.slice(1) : args, (staged ?? command)?.flags)
   const { texts, positional, asked } = split
   const told = asked ?? name
   if (told === 'version' || told === 'help') return { command: told }
-  const command = doorCommands.find(({ name }) => name === told)
-  const input = command?.parse ? command.parse(positional) : takesOnlyFlags(told, positional)
+  const input = command?.parse
+    ? command.parse(positional, readOwnFlags(command.flags ?? {}, texts, host))
+    : takesOnlyFlags(told, positional)
   const settings = readSettings(texts, env, host)
   const config = toConfig(told, settings)
   if (staged)

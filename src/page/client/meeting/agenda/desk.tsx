@@ -1,14 +1,13 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import { hasOffice } from '../../../../meeting/office/data.ts'
 import type { Ask } from '../desk-view.tsx'
 import { useTools } from '../hooks.ts'
 import type { PreparedPolls } from '../prepared.ts'
 import { isChair } from '../state.ts'
 import type { State } from '../state.ts'
+import { AddForm } from './add-form.tsx'
 import { ItemDesk } from './item-desk.tsx'
 import { OfficesDesk } from './offices-desk.tsx'
-import { TextField } from './strip.tsx'
 import { words } from './words.ts'
 
 export type AgendaDeskProps = { state: State; onAsk: (ask: Ask) => void }
@@ -47,31 +46,6 @@ export const SecretaryView = (props: AgendaDeskProps): JSX.Element | null => {
       <AgendaDesk {...props} />
     </div>
   ) : null
-}
-
-function AddForm({ state }: { state: State }): JSX.Element {
-  const { client } = useTools()
-  const [text, write] = useState('')
-  const titles = text.split('\n').filter((line) => line.trim() !== '')
-  const canAdd = state.phase.type === 'in' && titles.length > 0
-  return (
-    <details>
-      <summary>{words.addItem}</summary>
-      <form
-        class="person-form"
-        onSubmit={(event) => {
-          event.preventDefault()
-          if (!canAdd) return
-          for (const title of titles) client.give({ type: 'item', title })
-          write('')
-        }}
-      >
-        <TextField id="agenda-new" label={words.title} value={text} limit={20_000} isLong onWrite={write} />
-        <p class="hint">{words.paste}</p>
-        <button aria-disabled={!canAdd}>{words.add}</button>
-      </form>
-    </details>
-  )
 }
 
 type UploadProps = { state: State; polls: PreparedPolls; onKeep: (polls: PreparedPolls) => void }

@@ -84,6 +84,7 @@ export type AssemblyCommand =
   | { type: 'countersign'; poll: number; papers: { for: number; signed: string }[] }
   | { type: 'appoint'; user: number; role: Officer['role']; appointed: boolean }
   | ({ type: 'item' } & ItemPatch)
+  | { type: 'items'; items: { title: string; text: string }[]; replace: boolean }
   | { type: 'goto'; item: number | null }
   | { type: 'propose'; title: string; text: string }
   | { type: 'nominate'; item: number; user?: number; name?: string }

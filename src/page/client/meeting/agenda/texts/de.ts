@@ -14,6 +14,8 @@ export const refusals: AgendaRefusals = {
   'There are too many proposals already: please tell the chair yours':
     'Es gibt schon viele Vorschläge: Bitte sagen Sie der Leitung Ihren.',
   'Too many have an office, at most #': 'Ein Amt können höchstens # haben.',
+  'The agenda can be replaced only before the opening':
+    'Die Tagesordnung lässt sich nur vor der Eröffnung ersetzen.',
   'There is no such item': 'Dieser Punkt steht nicht (mehr) auf der Tagesordnung.',
   'This item has been voted on and cannot be changed':
     'Über diesen Punkt wurde abgestimmt: Er lässt sich nicht mehr ändern.',
@@ -58,7 +60,21 @@ export const de: AgendaTexts = {
   add: 'Auf die Tagesordnung',
   amend: 'Änderungsantrag hinzufügen',
   amendmentTo: (title) => `Änderungsantrag zu „${title}“`,
-  paste: 'Mehrere auf einmal: Jede Zeile wird ein Punkt.',
+  paste: 'Oder fügen Sie die Einladung ein: Sie sehen die Punkte, bevor sie übernommen werden.',
+  understood: (n: number) => plural(n, 'Ein Punkt wurde gefunden.', '# Punkte wurden gefunden.'),
+  leftOut: 'Der übrige Text bleibt weg.',
+  otherNumber: (n: number) => `in der Einladung ${n}`,
+  quoted: (text: string) => `„${text}“`,
+  several: (starts: string) =>
+    `Es ist unklar, wo die Tagesordnung beginnt: ${starts}. Bitte fügen Sie nur die Tagesordnung ein, von 1 an durchnummeriert.`,
+  noAgenda:
+    'In diesem Text wurde keine Tagesordnung gefunden. Bitte schreiben Sie eine Zeile „Tagesordnung“ über die Punkte, und nummerieren Sie sie.',
+  tooMuch: 'Das ist zu viel auf einmal. Bitte fügen Sie es in Teilen ein.',
+  instead: 'Anstelle der bisherigen Tagesordnung',
+  replace: 'Tagesordnung ersetzen',
+  replaceAsk: 'Tagesordnung ersetzen?',
+  keep: 'Behalten',
+  removes: 'Diese Punkte entfallen, mit ihren Texten, Fragen, Kandidaturen und Notizen:',
   addItem: 'Punkt hinzufügen',
   empty: 'Es gibt noch keine Punkte.',
   begin: 'Aufrufen',

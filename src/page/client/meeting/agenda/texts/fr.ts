@@ -14,6 +14,8 @@ export const refusals: AgendaRefusals = {
   'There are too many proposals already: please tell the chair yours':
     'Il y a déjà beaucoup de propositions : dites la vôtre à la présidence.',
   'Too many have an office, at most #': 'Au plus # personnes peuvent avoir une fonction.',
+  'The agenda can be replaced only before the opening':
+    'L’ordre du jour ne peut être remplacé qu’avant l’ouverture.',
   'There is no such item': 'Ce point n’est pas (ou plus) à l’ordre du jour.',
   'This item has been voted on and cannot be changed': 'Ce point a été voté : il ne peut plus être modifié.',
   'An amendment is to be put first: put it to the vote, or withdraw it':
@@ -57,7 +59,21 @@ export const fr: AgendaTexts = {
   add: 'Inscrire à l’ordre du jour',
   amend: 'Ajouter un amendement',
   amendmentTo: (title) => `Amendement à « ${title} »`,
-  paste: 'Plusieurs à la fois : chaque ligne devient un point.',
+  paste: 'Ou collez la convocation : vous verrez ses points avant leur ajout.',
+  understood: (n: number) => plural(n, 'Un point a été trouvé.', '# points ont été trouvés.'),
+  leftOut: 'Le reste du texte est laissé de côté.',
+  otherNumber: (n: number) => `${n} dans la convocation`,
+  quoted: (text: string) => `« ${text} »`,
+  several: (starts: string) =>
+    `Le début de l’ordre du jour est ambigu : ${starts}. Collez seulement l’ordre du jour, numéroté de 1 jusqu’à la fin.`,
+  noAgenda:
+    'Aucun ordre du jour n’a été trouvé dans ce texte. Écrivez une ligne « Ordre du jour » au-dessus des points, et numérotez-les.',
+  tooMuch: 'C’est trop à la fois. Collez le texte en plusieurs parties.',
+  instead: 'À la place de l’ordre du jour actuel',
+  replace: 'Remplacer l’ordre du jour',
+  replaceAsk: 'Remplacer l’ordre du jour ?',
+  keep: 'Le garder',
+  removes: 'Ces points sont supprimés, avec leurs textes, questions, candidatures et notes :',
   addItem: 'Ajouter un point',
   empty: 'Il n’y a pas encore de points.',
   begin: 'Ouvrir',

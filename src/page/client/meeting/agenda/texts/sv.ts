@@ -14,6 +14,8 @@ export const refusals: AgendaRefusals = {
   'There are too many proposals already: please tell the chair yours':
     'Det finns redan många förslag: säg ditt till ordföranden.',
   'Too many have an office, at most #': 'Högst # personer kan ha ett uppdrag.',
+  'The agenda can be replaced only before the opening':
+    'Dagordningen kan bara ersättas innan mötet har öppnats.',
   'There is no such item': 'Punkten finns inte på dagordningen (längre).',
   'This item has been voted on and cannot be changed':
     'Punkten har gått till omröstning och kan inte ändras.',
@@ -57,7 +59,21 @@ export const sv: AgendaTexts = {
   add: 'Sätt på dagordningen',
   amend: 'Lägg till ett ändringsyrkande',
   amendmentTo: (title) => `Ändringsyrkande till ”${title}”`,
-  paste: 'Flera på en gång: varje rad blir en punkt.',
+  paste: 'Eller klistra in kallelsen: du ser punkterna innan de läggs till.',
+  understood: (n: number) => plural(n, 'En punkt hittades.', '# punkter hittades.'),
+  leftOut: 'Övrig text utelämnas.',
+  otherNumber: (n: number) => `${n} i kallelsen`,
+  quoted: (text: string) => `”${text}”`,
+  several: (starts: string) =>
+    `Det är oklart var dagordningen börjar: ${starts}. Klistra bara in dagordningen, numrerad från 1 till slutet.`,
+  noAgenda:
+    'Ingen dagordning hittades i texten. Skriv en rad ”Dagordning” ovanför punkterna och numrera dem.',
+  tooMuch: 'Det är för mycket på en gång. Klistra in det i delar.',
+  instead: 'I stället för den nuvarande dagordningen',
+  replace: 'Ersätt dagordningen',
+  replaceAsk: 'Ersätta dagordningen?',
+  keep: 'Behåll den',
+  removes: 'Dessa punkter tas bort, med sina texter, frågor, kandidater och anteckningar:',
   addItem: 'Lägg till en punkt',
   empty: 'Det finns inga punkter än.',
   begin: 'Ta upp',

@@ -1,0 +1,41 @@
+// What invitations in English, German, French and Swedish say. Lines are compared in lower case.
+
+const agenda = 'agenda|order of business|tagesordnung|traktanden|dagordning|föredragningslista|ordre du jour'
+const before =
+  'the|our|proposed|provisional|preliminary|draft|final|meeting|agm|die|unsere|vorläufige|vorgeschlagene|geplante|endgültige|' +
+  "vorschlag|entwurf|zur|der|förslag|till|preliminär|föreslagen|projet|de|[ld]['’]"
+
+const label = new RegExp(
+  `^(?:(?:${before}) ?){0,3}(?:${agenda})(?:spunkte|liste| items)?(?: ?:?$| ?[(–—/-]| \\d| (?:for|of|für|der|zur|för|vid|de|du|provisoire|prévisionnel)\\b)`,
+  'u',
+)
+const mention = new RegExp(agenda, 'u')
+const business =
+  /opening|welcome|call to order|apologies|minutes|report|accounts|election|other business|eröffnung|begrü(?:ß|ss)ung|bericht|entlastung|wahl|verschiedenes|sonstiges|öppna|berättelse|ansvarsfrihet|val av|övriga|ouverture|accueil|rapport|comptes|quitus|élection|questions diverses/u
+const annex =
+  /^(?:annex|append|attach|enclos|document|anhang|anhänge|anlage|beilage|unterlagen|dokument|bilag|handlingar|pièces? jointe)/u
+const meeting =
+  /invitation|notice of|general meeting|assembly|\bagm\b|einladung|versammlung|kallelse|inbjudan|årsmöte|stämma|convocation|assemblée/u
+const greeting =
+  /^(?:dear|hello|hi|liebe[rs]?|sehr geehrte[rs]?|hallo|hej|kära|bästa|ch[eè]re?s?|bonjour|madame|mesdames|yours|regards|(?:kind|best) (?:regards|wishes)|mit \S+ grü(?:ß|ss)en|(?:viele|beste|herzliche) grü(?:ß|ss)e|med vänlig\S* hälsning\S*|(?:bien )?cordialement)(?:[ ,!]|$)/u
+const date =
+  /^(?:januar|februar|märz|april|mai|juni|juli|august|september|oktober|november|dezember)(?: \d{4}|[:,-]|$)/u
+
+const unfinished =
+  / (?:the|of|and|to|for|der|des|die|und|zum|zur|für|von|av|och|för|om|till|de|du|la|le|les|et|à)$/u
+
+const says = (pattern: RegExp) => (text: string) => pattern.test(text.toLowerCase())
+
+/** Whether a line is the caption of the agenda, such as "Vorläufige Tagesordnung:". */
+export const isLabel = (text: string): boolean => text.length <= 100 && says(label)(text)
+export const mentionsAgenda = says(mention)
+/** Whether a title is one that most general meetings have. */
+export const isBusiness = says(business)
+export const isAnnex = says(annex)
+/** Whether a line is the title of the whole invitation. */
+export const namesMeeting = (text: string): boolean => says(meeting)(text) && !isBusiness(text)
+export const isGreeting = says(greeting)
+/** Whether the text behind a number and its dot makes a German date of them. */
+export const isMonth = says(date)
+/** Whether a line ends in a word that no title ends in. */
+export const isUnfinished = says(unfinished)

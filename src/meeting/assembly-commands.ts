@@ -1,16 +1,17 @@
-import { readFile } from 'node:fs/promises'
 import type { Sql } from 'postgres'
 import { UsageError } from '../config/flag.ts'
 import { codeOf } from '../db/pool.ts'
 import { printable } from '../edge/printable.ts'
+import { FileError } from '../edge/text-file.ts'
 import type { DoorCommand, Outcome } from '../hub/door.ts'
-import { isRejection } from '../hub/rejection.ts'
-import { findMeeting, findMembers, type MemberName } from './operate.ts'
+import { chooseMember, matching, type MemberName, takeName } from './member-names.ts'
+import { type Candidate, findMeeting, listMembers } from './operate.ts'
+import { readRules } from './rules-file.ts'
 import { readAssembly, storeMandate, storeRules } from './store/assembly.ts'
 import { mandateRefusal } from './assembly/mandate.ts'
 import { presets } from './assembly/presets.ts'
 import { isEntitled, rollOf } from './assembly/roll.ts'
-import { parseRules, type Rules } from './assembly/rules.ts'
+import type { Rules } from './assembly/rules.ts'
 import { rollState } from './assembly/schema.ts'
 
 const operator = 0
@@ -20,21 +21,15 @@ const failed = (text: string): Outcome => ({ text, ok: false })
 type Asked = { meeting: number; from: string | null }
 
 /** Loads rules from a preset or a file. Returns an error message on failure. */
-async function rulesFrom(from: string): Promise<Rules | string> {
+function rulesFrom(from: string): Rules | string {
   const preset = new Map(Object.entries(presets)).get(from)
   if (preset) return preset
-  let text: string
   try {
-    text = await readFile(from, 'utf8')
+    return readRules(from)
   } catch (error) {
-    const why = error instanceof Error ? error.message : ''
-    return `${printable(from)} is no preset (${presetNames}), and as a file it cannot be read: ${why}`
-  }
-  try {
-    const rules = parseRules(JSON.parse(text))
-    return isRejection(rules) ? `${printable(from)}: ${rules.text}` : rules
-  } catch {
-    return `${printable(from)} is no JSON`
+    if (!(error instanceof FileError)) throw error
+    const other = error.fault === 'unreadable' ? `is no preset (${presetNames}), and as a file it ` : ''
+    return `${printable(from)} ${other}${error.message}`
   }
 }
 
@@ -48,7 +43,7 @@ async function runRules(sql: Sql, { meeting, from }: Asked): Promise<Outcome> {
   }
   if (found.state !== 'pending')
     return failed(`meeting ${meeting} has been opened: its rules cannot be changed`)
-  const rules = await rulesFrom(from)
+  const rules = rulesFrom(from)
   if (typeof rules === 'string') return failed(rules)
   let isStored: boolean
   try {
@@ -65,27 +60,44 @@ async function runRules(sql: Sql, { meeting, from }: Asked): Promise<Outcome> {
   return { text: `meeting ${meeting} decides by these rules: ${rules.preset ?? printable(from)}`, ok: true }
 }
 
-type Given = { meeting: number; principal: MemberName; holder: MemberName | null; note: string }
+type Given = { meeting: number; words: readonly string[] }
+type Parties = { principal: MemberName; holder: MemberName | null; note: string }
 
-async function runMandate(sql: Sql, { meeting, principal, holder, note }: Given): Promise<Outcome> {
+/** Each name is one argument. Only if that does not name two members are names taken to be several arguments. */
+function partiesOf(members: readonly Candidate[], words: readonly string[]): Parties {
+  const parties = (principal: string, holder: string, note: readonly string[]): Parties => ({
+    principal: memberOf(principal),
+    holder: holder === 'none' ? null : memberOf(holder),
+    note: note.join(' '),
+  })
+  const [first = '', second = '', ...note] = words
+  const quoted = parties(first, second, note)
+  const [givers, takers] = [first, second].map((one) => matching(members, memberOf(one)))
+  const isClear = givers?.length === 1 && takers?.length === 1 && givers[0] !== takers[0]
+  if (isClear || note.length === 0 || quoted.holder === null) return quoted
+  const [principal, rest] = takeName(members, words)
+  return rest.length === 0 ? quoted : parties(principal, ...takeName(members, rest))
+}
+
+async function runMandate(sql: Sql, { meeting, words }: Given): Promise<Outcome> {
   const found = await findMeeting(sql, meeting)
   const assembly = found && (await readAssembly(sql, meeting))
   if (!found || !assembly) return failed(`meeting ${meeting} has no rules: "plenum rules" sets them`)
-  const one = async (member: MemberName): Promise<{ id: number; name: string } | null> => {
-    const candidates = await findMembers(sql, meeting, member)
-    return candidates.length === 1 ? (candidates[0] ?? null) : null
-  }
-  const giver = await one(principal)
-  if (!giver)
-    return failed(`"${printable(String(principal))}" is not one member with a key of meeting ${meeting}`)
+  const members = await listMembers(sql, meeting)
+  const { principal, holder, note } = partiesOf(members, words)
+  const giver = chooseMember(members, principal, meeting)
+  if (typeof giver === 'string') return failed(giver)
   const write = { principal: giver.id, source: 'operator', note, by: operator } as const
   if (holder === null) {
     await sql.begin((tx) => storeMandate(tx, meeting, { ...write, holder }, false))
     return { text: `nobody holds the vote of ${printable(giver.name)}`, ok: true }
   }
-  const taker = await one(holder)
-  if (!taker)
-    return failed(`"${printable(String(holder))}" is not one member with a key of meeting ${meeting}`)
+  const taker = chooseMember(members, holder, meeting)
+  if (typeof taker === 'string') return failed(taker)
+  if (taker === giver)
+    return failed(
+      `both names are those of ${printable(giver.name)}, and a vote cannot be passed on to oneself`,
+    )
   const roll = assembly.roll && rollOf(assembly.roll)
   const stranger = roll && [giver, taker].find(({ id }) => !isEntitled(roll, id))
   if (stranger) return failed(`${printable(stranger.name)} is not on the roll`)
@@ -123,17 +135,12 @@ const mandateCommand: DoorCommand<Given> = {
   args: 'MEETING MEMBER HOLDER|none [NOTE]',
   help: "record that a member's vote is held by another member",
   manual:
-    'Records that a member has given their vote to another member, for example by letter, or, with none, that they have taken it back. Specify each member by user id, or by name as a single argument.',
+    'Records that a member has given their vote to another member, for example by letter, or, with none, that they have taken it back. Specify each member by user id, or by name; accents may be left out.',
   parse([meeting, principal, holder, ...note]) {
     const id = idOf(meeting)
     if (id === 0 || !principal || !holder)
       throw new UsageError('mandate takes MEETING, the MEMBER whose vote it is, and HOLDER or none')
-    return {
-      meeting: id,
-      principal: memberOf(principal),
-      holder: holder === 'none' ? null : memberOf(holder),
-      note: note.join(' '),
-    }
+    return { meeting: id, words: [principal, holder, ...note] }
   },
   run: runMandate,
 }

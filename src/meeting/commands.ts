@@ -4,20 +4,18 @@ import { printable } from '../edge/printable.ts'
 import type { DoorCommand, Outcome } from '../hub/door.ts'
 import { agendaCommand } from './agenda-command.ts'
 import { assemblyCommands } from './assembly-commands.ts'
+import { chooseMember, type MemberName } from './member-names.ts'
 import type { MeetingState } from './rules/view.ts'
 import {
   allowJoin,
   type Candidate,
   deleteBan,
   findMeeting,
-  findMembers,
   insertOperatorsBan,
   listMeetings,
-  type MemberName,
+  listMembers,
 } from './operate.ts'
 
-/** Maximum number of members listed for an ambiguous name. */
-const maxCandidates = 20
 const maxId = Number.MAX_SAFE_INTEGER
 
 async function list(sql: Sql): Promise<Outcome> {
@@ -45,17 +43,8 @@ async function toMember(
   const found = await findMeeting(sql, meeting)
   if (!found)
     return { text: `there is no meeting ${meeting} on the web: "plenum meetings" lists them`, ok: false }
-  const [one, ...others] = await findMembers(sql, meeting, member)
-  const asked = typeof member === 'number' ? `the id ${member}` : `the name ${printable(member)}`
-  if (!one) return { text: `no member with ${asked} has a key of meeting ${meeting}`, ok: false }
-  if (others.length > 0) {
-    const shown = [one, ...others].slice(0, maxCandidates).map(({ id, name }) => `${id} ${printable(name)}`)
-    const more = others.length >= maxCandidates ? ', and more' : ''
-    return {
-      text: `several members go by ${asked}, give the id of one: ${shown.join(', ')}${more}`,
-      ok: false,
-    }
-  }
+  const one = chooseMember(await listMembers(sql, meeting), member, meeting)
+  if (typeof one === 'string') return { text: one, ok: false }
   return await act(sql, { id: meeting, ...found }, one)
 }
 

@@ -9,9 +9,6 @@ import { stateOf } from './store/states.ts'
 /** The actor id of bans from the command line. No member has this id. */
 const operatorId = 0
 
-/** A member of a meeting, by their id or by their name. */
-export type MemberName = MemberId | string
-
 export type Candidate = {
   id: MemberId
   name: string
@@ -67,11 +64,8 @@ export async function findMeeting(
   return row ? { name: withoutDirections(row.name), state: stateOf(row.state) } : null
 }
 
-/**
- * Finds `member` among those who have a key to the meeting or are banned from it: by id, else by full name (ignoring
- * case), else by names that contain all of its words.
- */
-export async function findMembers(sql: Sql, meeting: number, member: MemberName): Promise<Candidate[]> {
+/** Lists those who have a key to the meeting or are banned from it. */
+export async function listMembers(sql: Sql, meeting: number): Promise<Candidate[]> {
   const rows = await sql<Candidate[]>`
     select p.user_id id, p.fullname as name, coalesce(k.allowrejoin, false) "allowRejoin",
       exists (select from plenum.ban b where b.meeting_id = ${meeting} and b.member_id = p.user_id) banned,
@@ -82,23 +76,7 @@ export async function findMembers(sql: Sql, meeting: number, member: MemberName)
     where k.id is not null
       or exists (select from plenum.ban b where b.meeting_id = ${meeting} and b.member_id = p.user_id)
     order by p.fullname, p.user_id`
-  const all = rows.map((row) => ({ ...row, name: withoutDirections(row.name) }))
-  if (typeof member === 'number') return all.filter(({ id }) => id === member)
-  const wanted = wordsOf(member)
-  const whole = all.filter(({ name }) => wordsOf(name).join(' ') === wanted.join(' '))
-  if (whole.length > 0) return whole
-  return all.filter(({ name }) => {
-    const words = new Set(wordsOf(name))
-    return wanted.length > 0 && wanted.every((word) => words.has(word))
-  })
-}
-
-function wordsOf(name: string): string[] {
-  return name
-    .normalize('NFKC')
-    .toLowerCase()
-    .split(/[\s\p{Default_Ignorable_Code_Point}]+/u)
-    .filter((word) => word !== '')
+  return rows.map((row) => ({ ...row, name: withoutDirections(row.name) }))
 }
 
 /** Lifts a member's ban. Returns false if they were not banned. */

@@ -58,3 +58,24 @@ test('an import shows its items, is added again or replaced, and a running serve
   assert.equal((await agenda(invitation, '-replace')).code, 1)
   assert.deepEqual(await stored(), ['1 Welcome', '2 Party'])
 })
+
+test('mandate finds names that have no quotes and no accents', async (t) => {
+  const fixture = await openServerFixture(t, { grace: 30 })
+  const { sql, url } = fixture.db
+  const meeting = await createMeetingFixture(sql, { socketUrl: String }, 3)
+  for (const [at, name] of ['Jürgen Weiß', 'Anna Berg', 'Anna Lund'].entries())
+    await sql`update membership_member set fullname = ${name} where user_id = ${meeting.user(at)}`
+  const run = (command: string, words: string) =>
+    runPlenum([command, String(meeting.id), ...words.split(' '), '-dburl', url])
+  assert.equal((await run('rules', 'test/files/saved/rules-utf16.json')).code, 0)
+  assert.match(
+    (await run('mandate', 'Weiss Anna')).stderr,
+    /^several members go by the name "Anna", give the id/,
+  )
+  assert.equal(
+    (await run('mandate', 'Juergen Weiss Anna Berg by letter')).stdout,
+    '"Anna Berg" holds the vote of "Jürgen Weiß"',
+  )
+  assert.deepEqual([...(await sql`select note from plenum.mandate`)], [{ note: 'by letter' }])
+  assert.equal((await run('mandate', 'Jürgen Weiß none')).stdout, 'nobody holds the vote of "Jürgen Weiß"')
+})

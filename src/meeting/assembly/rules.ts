@@ -72,7 +72,7 @@ const shortText = v.pipe(v.string(), v.maxLength(1000))
 const name = v.pipe(v.string(), v.regex(/^(?:[^\p{C}\p{Zl}\p{Zp}]|\p{Join_Control}){1,50}$/u))
 const days = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1000))
 
-const RulesFields = v.strictObject({
+export const RulesFields = v.strictObject({
   version: v.literal(1),
   preset: v.optional(v.nullable(name), null),
   /** The origin of these rules. */

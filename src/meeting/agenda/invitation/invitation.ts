@@ -143,7 +143,8 @@ function fromPlain(lines: readonly Line[]): Found | Doubt {
       line.level > 0 || isGreeting(line.text) || (isDense && at > 0 && !lines[line.number - 2]?.text),
   )
   const block = end === -1 ? under : under.slice(0, end)
-  if (block.some(({ marker }) => marker) && block.some((line) => !line.marker && isProse(line))) return doubt('none')
+  if (block.some(({ marker }) => marker) && block.some((line) => !line.marker && isProse(line)))
+    return doubt('none')
   const isEven = block.every(isProse) || !block.some(({ text }) => text.length > 40 && /[.!]$/.test(text))
   return (block.length > 1 || block[0]?.marker) && isList(block) && isEven ? fromLines(block) : doubt('none')
 }

@@ -129,7 +129,14 @@ function lineOf(raw: string, number: number): Line {
   // The first item may share its line with the caption.
   const [caption = ''] = /^[^:]{1,40}:\s(?=1[.)]\s)/.exec(text) ?? []
   if (isLabel(caption.trim()) && !/\s2[.)]\s/.test(text))
-    return { number, raw, indent: caption.length, text, level: 0, marker: markerOf(text.slice(caption.length)) }
+    return {
+      number,
+      raw,
+      indent: caption.length,
+      text,
+      level: 0,
+      marker: markerOf(text.slice(caption.length)),
+    }
   return { number, raw, indent, text, level: text === '' ? 0 : level, marker: markerOf(text) }
 }
 

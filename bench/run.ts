@@ -14,6 +14,7 @@ import { clusterSize } from './scenarios/cluster-size.ts'
 import { document, documentRate, documentSize, stressAt, defaultStress } from './scenarios/document.ts'
 import { bigRoom, busyRoom, fanOut, slowReaders } from './scenarios/fan-out.ts'
 import { growth } from './scenarios/growth.ts'
+import { leftovers, stalledDocument, stalledRecord } from './scenarios/held-memory.ts'
 import { history } from './scenarios/history.ts'
 import { hotRoom } from './scenarios/hot-room.ts'
 import { idle } from './scenarios/idle.ts'
@@ -38,12 +39,14 @@ import { secretVote } from './scenarios/secret-vote.ts'
 import { start } from './scenarios/start.ts'
 import { takeover } from './scenarios/takeover.ts'
 import { topics } from './scenarios/topic.ts'
+import { turns } from './scenarios/turns.ts'
 import { Stage } from './stage.ts'
 
 // Arguments: [--runtime node|deno] [--profile FOLDER, for the server's CPU profiles, on Node] [scenario ...]
 //   --against FOLDER: runs each scenario alternately with that checkout's dist/plenum.js, [--rounds N] times
 //   --quick: one round of the main scenarios, in a minute
 //   attack, optionally followed by a hyphen and the name of one attack; runs only when named
+//   turns, leftovers and stalled, which run only when named
 //   growth, which takes minutes and runs only when named; it and nodes-tax accept [--plot FILE.svg]
 //   document [--teachers N] [--students N] [--seconds N, per round] [--url ws://host:port/path, for any other server]
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
@@ -106,7 +109,7 @@ const all: Scenario[] = [
   nodesHotRoom,
   clusterSize,
 ]
-const onlyNamed = [...attacks, growth]
+const onlyNamed = [...attacks, growth, ...turns, leftovers, stalledRecord, stalledDocument]
 const quickNames = ['start', 'fan-out', 'hot-room', 'join-storm-1000', 'burst-300', 'document-rate']
 const known = [...all, ...onlyNamed]
 /** An argument names one scenario, or else all scenarios whose names begin with it. */

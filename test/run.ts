@@ -52,9 +52,9 @@ const newestNode = process.env['PLENUM_NEWEST_NODE']
  */
 const lengthy = (
   'page polls soak haproxy evening large-meeting nginx process presence restart adversary release ballot plenum-v1 amqp ' +
-  'assembly-evening assembly-page document-cost container secrecy document-access lifecycle nats redis mqtt zmq document-page topics-page ' +
+  'assembly-evening assembly-page costly container secrecy document-access lifecycle nats redis mqtt zmq document-page topics-page ' +
   'presence-page election-page page-polls database page-browsers page-habits status-page nodes kill assembly commands ' +
-  'document-life fuzz tls model chat checker acknowledged faults cost conformance bundle service'
+  'document-life fuzz tls model chat checker acknowledged faults conformance bundle service'
 ).split(' ')
 
 /** Unit tests are spread over this many processes, because a single one would leave a core idle. */

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Contention } from './contention.ts'
+import { until } from '../../test/support/until.ts'
 
 const locked = (): Error =>
   Object.assign(new Error('canceling statement due to lock timeout'), { code: '55P03' })
@@ -10,8 +11,10 @@ function lock() {
   let held = true
   let trying = 0
   let max = 0
+  let attempts = 0
   return {
     release: () => (held = false),
+    attempts: (): number => attempts,
     /** The maximum number of concurrent attempts since the last call. */
     maxAtOnce: (): number => {
       const found = max
@@ -19,6 +22,7 @@ function lock() {
       return found
     },
     transaction: async (): Promise<string> => {
+      attempts++
       max = Math.max(max, ++trying)
       await new Promise((resolve) => setTimeout(resolve, 5))
       trying--
@@ -30,14 +34,15 @@ function lock() {
 
 test('transactions that hit a lock retry one at a time until it is free', async () => {
   const contention = new Contention(60_000, () => performance.now())
-  const { release, maxAtOnce, transaction } = lock()
+  const { release, attempts, maxAtOnce, transaction } = lock()
   const rooms = Array.from({ length: 5 }, () => contention.retrier())
   const done = Promise.all(rooms.map((retry) => retry(transaction)))
   await new Promise(setImmediate)
   assert.equal(maxAtOnce(), 5, 'the first time each of them tries at once')
-  await new Promise((resolve) => setTimeout(resolve, 20))
+  await until('they try again', () => attempts() > 5)
   maxAtOnce()
-  await new Promise((resolve) => setTimeout(resolve, 400))
+  const before = attempts()
+  await until('they try some more', () => attempts() > before + 2)
   assert.equal(maxAtOnce(), 1)
   release()
   assert.deepEqual(

@@ -3,32 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { doors } from '../doors.ts'
-import { type EntryOf, type EventTable, info, serverEvents, warn } from './events.ts'
-import type { Log } from './log.ts'
-
-const events = {
-  came: info({ room: 'number', names: 'texts', hint: 'text?' }),
-  failed: warn({}),
-} as const satisfies EventTable
-
-test('the type check allows only entries of a table to be logged', () => {
-  const logged: unknown[] = []
-  const log: Log<EntryOf<typeof events>> = (entry) => logged.push(entry)
-  log({ level: 'info', event: 'came', room: 1, names: ['a'] })
-  log({ level: 'info', event: 'came', room: 1, names: [], hint: 'b' })
-  log({ level: 'warn', event: 'failed' })
-  // @ts-expect-error: an event that is not in the table
-  log({ level: 'info', event: 'went' })
-  // @ts-expect-error: a level that is not the event's
-  log({ level: 'error', event: 'failed' })
-  // @ts-expect-error: a value that the event does not have
-  log({ level: 'warn', event: 'failed', key: 'secret' })
-  // @ts-expect-error: a value of another kind
-  log({ level: 'info', event: 'came', room: { key: 'secret' }, names: [] })
-  // @ts-expect-error: a value that is missing
-  log({ level: 'info', event: 'came', room: 1 })
-  assert.equal(logged.length, 8)
-})
+import { serverEvents } from './events.ts'
 
 test('event names are unique across the doors and the server', () => {
   const names = [serverEvents, ...doors.map(({ events }) => events)].flatMap((table) => Object.keys(table))

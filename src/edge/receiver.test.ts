@@ -7,6 +7,7 @@ import { WebSocketServer } from 'ws'
 import { clientFrame, opcodes, openRaw, upgradeRequest } from '../../test/support/raw-connection.ts'
 import { receiverOf, takeInParts } from './receiver.ts'
 import { Random, seed } from '../../test/support/random.ts'
+import { until } from '../../test/support/until.ts'
 
 const random = new Random(seed)
 
@@ -62,7 +63,7 @@ test('long frames and fragments arrive in parts, one per turn; whole frames, pin
     if (at % 7 === 0) await new Promise((resolve) => setImmediate(resolve))
     at = end
   }
-  for (let n = 0; messages.length < 7 && n < 500; n++) await new Promise((resolve) => setTimeout(resolve, 10))
+  await until('all have arrived', () => messages.length >= 7)
   const expected = [
     small,
     large,

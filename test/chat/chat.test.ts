@@ -6,7 +6,6 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Sql } from 'postgres'
 import { ChatClient, type ChatLine, invite } from '../support/chat-client.ts'
 import { createCluster, createDatabase, createRole } from '../support/database.ts'
-import { slowness } from '../support/timeouts.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { holdTables } from '../support/tables.ts'
@@ -480,7 +479,9 @@ suite('the defects of the old server', () => {
   test('a lost LISTEN is restored, and lines posted meanwhile are delivered', async () => {
     const room = newRoom()
     const alice = await join('Alice', room)
+    let cutAt = ''
     for (let n = 0; n < 5; n++) {
+      cutAt = (await sql<[{ now: string }]>`select now()::text`)[0].now
       await sql`
         select pg_terminate_backend(pid) from pg_stat_activity
         where datname = current_database() and query ilike 'listen %'`
@@ -492,12 +493,11 @@ suite('the defects of the old server', () => {
       [0, 1, 2, 3, 4].map((n) => `after ${n}`),
     )
     await plenum.logged(({ event }) => event === 'listenLost')
-    // Lines arrive without waiting for the next poll.
     await until('it listens again', async () => {
-      const begun = performance.now()
-      await post(room, 'App', 'soon')
-      await alice.hears('soon')
-      return performance.now() - begun < 200 * slowness()
+      const listening = await sql`
+        select from pg_stat_activity
+        where datname = current_database() and query ilike 'listen %' and backend_start > ${cutAt}::text::timestamptz`
+      return listening.length > 0
     })
   })
 })

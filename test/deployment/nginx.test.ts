@@ -7,7 +7,6 @@ import { tmpdir } from 'node:os'
 import { join as joinPath } from 'node:path'
 import { suite, test } from 'node:test'
 import type { TestContext } from 'node:test'
-import { setTimeout as wait } from 'node:timers/promises'
 import { ask } from '../support/nginx-request.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
@@ -24,6 +23,8 @@ import { currentRuntime, startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { meetingStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
+import { slowness } from '../support/timeouts.ts'
+import { serverFlags } from '../../src/server/settings/server-flags.ts'
 
 const origin = 'https://www.example.org'
 
@@ -208,15 +209,26 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
   })
 
   test(
-    'more than a minute of silence closes no connection',
+    'pings keep a silent connection open beyond the timeouts of nginx',
     { skip: currentRuntime() !== 'node' },
     async (t) => {
-      const { db, nginx, plenum } = await open(t, { unix: true })
+      // The timeouts are shortened as much as the default interval between pings.
+      const ping = Math.min(3, Math.ceil(slowness()))
+      const shortened = (seconds: string): number =>
+        (Number(seconds) * ping) / Number(serverFlags.ping.default)
+      let longest = 0
+      const change = (site: string): string =>
+        site.replaceAll(/(?<=proxy_(?:read|send)_timeout )(\d+)s/g, (_, seconds: string) => {
+          longest = Math.max(longest, shortened(seconds))
+          return `${Math.round(shortened(seconds) * 1000)}ms`
+        })
+      const { db, nginx, plenum } = await open(t, { unix: true, flags: ['-ping', String(ping)], change })
       const meeting = await createMeetingFixture(db.sql, plenum, 2)
       const chair = await joinAs(nginx, meeting, 0)
       const member = await joinAs(nginx, meeting, 1)
       await settle(chair, member)
-      await wait(63_000)
+      assert.ok(longest > 0, 'the site has timeouts')
+      await member.pinged(longest / ping + 2)
       assert.equal(chair.isClosed || member.isClosed, false)
       await settle(chair, member)
     },

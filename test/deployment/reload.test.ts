@@ -148,7 +148,7 @@ suite('reload', { concurrency: 3 }, () => {
     const silent = connect(stage.plenum.port, '127.0.0.1')
     silent.on('error', () => {}).resume()
     await once(silent, 'connect')
-    await wait(1500)
+    await settle(chair)
     assert.equal(silent.destroyed, false)
     const ended = once(silent, 'close', { signal: AbortSignal.timeout(scaledTimeout(5000)) })
     await stage.reload(...rest, 'PLENUM_REQUESTTIMEOUT=1', 'PLENUM_MAXPENDING=1')

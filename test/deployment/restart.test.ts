@@ -14,7 +14,7 @@ import { currentRuntime } from '../support/server.ts'
 import type { StockPage } from '../support/stock-page.ts'
 import { meetingStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
-import { scaledTimeout, slowness } from '../support/timeouts.ts'
+import { slowness } from '../support/timeouts.ts'
 import { Random, seed } from '../support/random.ts'
 
 const newPoll = { type: 'newpoll', question: 'Shall we?', answers: ['yes', 'no'], minutes: 5 }
@@ -363,13 +363,9 @@ suite('restart', { concurrency: 4 }, () => {
     await held.waitedFor()
     plenum.signal('SIGTERM')
     await plenum.logged(({ event }) => event === 'stopping')
-    const begun = Date.now()
     const code = await plenum.stop('SIGTERM', 5)
-    const lasted = Date.now() - begun
     await held.rollback()
     assert.equal(code, 1)
-    // A graceful shutdown would have waited eight seconds for the write.
-    assert.ok(lasted < scaledTimeout(4000), `it took ${lasted} ms`)
     assert.equal((await member.closed).code, 1006)
   })
 

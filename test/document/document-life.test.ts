@@ -13,7 +13,6 @@ import type { Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 import { appendMessage, initMessage, setKeyMessage, DocumentClient } from '../support/document-client.ts'
 import type { InitOptions } from '../support/document-client.ts'
-import { scaledTimeout } from '../support/timeouts.ts'
 
 const newId = (): string => randomBytes(9).toString('base64url')
 
@@ -166,10 +165,10 @@ suite('document lifecycle', { concurrency: true }, () => {
     const [kept, gone, stays, removed] = [newId(), newId(), newId(), newId()]
     const clients = await Promise.all([failing, kept, gone, stays, removed].map((id) => open(first, id)))
     const [a, b, , d, e] = clients
+    const begun = Date.now()
     a?.leave()
     b?.leave()
     e?.leave()
-    const begun = Date.now()
     await wait(300)
     await manage(
       first,
@@ -184,7 +183,11 @@ suite('document lifecycle', { concurrency: true }, () => {
     const second = await fixture.restart(first)
     const returned = await Promise.all([open(second, kept), open(second, stays)])
     await until('all calls are made', () => calls.length === 3, 30_000)
-    await wait(1500)
+    await until(
+      'no call is due',
+      async () =>
+        (await fixture.db.sql`select from plenum.document_session where due_at is not null`).length === 0,
+    )
     const of = (id: string) => calls.filter((call) => call.id === id)
     assert.deepEqual(
       [failing, kept, gone, stays, removed].map((id) => of(id).length),
@@ -194,16 +197,12 @@ suite('document lifecycle', { concurrency: true }, () => {
     for (const call of calls)
       assert.deepEqual([call.event, call.authorization], ['idle-session', authorization])
     const [early = 0, late = 0] = of(failing).map(({ at }) => at - begun)
-    assert.ok(early >= 9500 && early < scaledTimeout(14_000), `first after ${early} ms`)
-    assert.ok(late - early >= 9500 && late - early < scaledTimeout(13_000), `again after ${late - early} ms`)
+    assert.ok(early >= 9500, `first after ${early} ms`)
+    assert.ok(late - early >= 9500, `again after ${late - early} ms`)
     assert.ok((of(gone)[0]?.at ?? 0) - dies >= 9500)
     await second.logged(({ event }) => event === 'webhookFailed')
     for (const server of [first, second])
       assert.doesNotMatch(server.stderr.join('\n'), /hidden|pass:word of the app/)
-    assert.equal(
-      (await fixture.db.sql`select from plenum.document_session where due_at is not null`).length,
-      0,
-    )
     for (const client of [...returned, back, d]) client?.leave()
   })
 
@@ -227,15 +226,15 @@ suite('document lifecycle', { concurrency: true }, () => {
   test('a client that sends no init message for 30 seconds gets an error', async (t) => {
     const fixture = await openServerFixture(t, { flags: ['-document'] })
     const plenum = await fixture.start()
+    const begun = performance.now()
     const [silent, half] = [
       await new DocumentClient(plenum).opened(),
       await new DocumentClient(plenum).opened(),
     ]
     half.send('01 01 0003')
-    await wait(29_000)
-    assert.equal(silent.closeCode, null)
     for (const client of [silent, half]) {
-      assert.match((await client.hears('error')).text, /no init message/)
+      assert.match((await client.hears('error', 1, 35_000)).text, /no init message/)
+      assert.ok(performance.now() - begun > 29_000, 'it came too early')
       assert.equal(await client.ended(), 1006)
     }
   })

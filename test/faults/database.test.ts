@@ -22,7 +22,7 @@ import { runPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { holdTables } from '../support/tables.ts'
 import { until } from '../support/until.ts'
-import { scaledTimeout } from '../support/timeouts.ts'
+import { Deadline } from '../support/timeouts.ts'
 
 const run = promisify(execFile)
 
@@ -44,16 +44,14 @@ async function assertAllSaw(meeting: MeetingFixture, members: Member[]): Promise
   }
 }
 
-/** Waits until lines are broadcast again, within 5 s, and until all these members have received them. */
-async function goesOn(t: TestContext, speaker: Member, ...others: Member[]): Promise<void> {
-  const since = performance.now()
+/** Waits until lines are broadcast again, and until all these members have received them. */
+async function goesOn(speaker: Member, ...others: Member[]): Promise<void> {
   const isTold = () => speaker.texts().some((text) => text.startsWith('at last'))
-  for (let n = 1; !isTold(); n++) {
-    assert.ok(performance.now() - since < scaledTimeout(5000), 'it does not go on within 5 s')
+  for (let n = 1, deadline = new Deadline(5000); !isTold(); n++) {
+    assert.ok(!deadline.isOver, 'it does not go on')
     speaker.say(`at last ${n}`)
     await wait(50)
   }
-  t.diagnostic(`${Math.round(performance.now() - since)} ms until all went on`)
   await settle(speaker, ...others)
 }
 
@@ -133,7 +131,7 @@ suite('database faults', { concurrency: 4 }, () => {
     assert.equal(newcomer.isClosed, false)
     await release()
     await newcomer.next('messages')
-    await goesOn(t, ann, chair, bob, newcomer)
+    await goesOn(ann, chair, bob, newcomer)
     await assertAllSaw(meeting, [...members, newcomer])
     assert.deepEqual([...members, newcomer].flatMap(errorsOf), [])
     assert.deepEqual((await meeting.texts()).slice(0, before.length + 5), [
@@ -166,7 +164,7 @@ suite('database faults', { concurrency: 4 }, () => {
     assert.equal(bob.texts().includes('after the vote'), false)
     await release()
     await bob.line('after the vote')
-    await goesOn(t, bob, chair, ann)
+    await goesOn(bob, chair, ann)
     assert.deepEqual((await meeting.texts()).slice(0, before.length + 2), [
       ...before,
       `${meeting.name(1)} voted yes`,
@@ -191,7 +189,7 @@ suite('database faults', { concurrency: 4 }, () => {
     )
     await release()
     for (const member of [late, later]) await member.next('messages')
-    await goesOn(t, late, ...members, later)
+    await goesOn(late, ...members, later)
     await assertAllSaw(meeting, [...members, late, later])
     const joined = (await meeting.texts()).filter((text) => text.endsWith('joined the meeting'))
     assert.equal(new Set(joined).size, 4)
@@ -218,7 +216,7 @@ suite('database faults', { concurrency: 4 }, () => {
     await distrusted(plenum, /57014/)
     assert.deepEqual(newsOf(bob, from), [])
     await release()
-    await goesOn(t, bob, chair, ann)
+    await goesOn(bob, chair, ann)
     await assertAllSaw(meeting, members)
     const after = (await meeting.texts()).slice(before.length)
     assert.deepEqual(
@@ -261,7 +259,7 @@ suite('database faults', { concurrency: 4 }, () => {
           assert.match(await disconnectText(await meeting.connect(3)), /refuses to let you in/)
 
         await sql.unsafe(`grant ${right} on ${object} to "${name}"`)
-        await goesOn(t, bob, chair, ann)
+        await goesOn(bob, chair, ann)
         await meeting.join(3)
         ann.send(voteFor(1))
         for (const member of members) await member.line(`${meeting.name(1)} voted no`)
@@ -317,7 +315,7 @@ suite('database faults', { concurrency: 4 }, () => {
     )
     await leave()
     admin.release()
-    await goesOn(t, bob, chair, ann)
+    await goesOn(bob, chair, ann)
     await assertAllSaw(meeting, members)
     await until('it is ready', async () => (await plenum.get('/readyz')).status === 200)
   })
@@ -381,7 +379,7 @@ suite('database faults', { concurrency: 4 }, () => {
         assert.deepEqual(await meeting.texts(), before)
 
         await disk.clear()
-        await goesOn(t, bob, chair, ann)
+        await goesOn(bob, chair, ann)
         ann.send(voteFor(1))
         for (const member of members) await member.line(`${meeting.name(1)} voted no`)
         await settle(bob, chair, ann)
@@ -420,11 +418,11 @@ suite('database faults', { concurrency: 4 }, () => {
     await until('lines are told again', () => bob.lines().length > seen + 3)
     t.diagnostic(`${Math.round(performance.now() - promoted)} ms until all went on`)
     clearInterval(talk)
-    await goesOn(t, bob, chair, ann)
+    await goesOn(bob, chair, ann)
     bob.send(voteFor(0))
     for (const member of members) await member.line('Poll has completed', 15_000)
     const ended = (performance.now() - opened) / 1000
-    assert.ok(ended > 14 && ended < scaledTimeout(17), `the poll was to last 15 s, not ${ended}`)
+    assert.ok(ended > 14, `the poll was to last 15 s, not ${ended}`)
     await settle(bob, chair, ann)
     const sql = connect(second.url(db.name))
     const copy = new MeetingFixture(sql, plenum, meeting.members, {

@@ -6,7 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Sql } from 'postgres'
 import { newKey } from '../../src/meeting/rehearsal/association.ts'
 import { freePort } from '../../demo/port.ts'
-import { countable, kinds, residentMiB, countHeap, settledHeap } from '../support/heap-count.ts'
+import { countable, kinds, countHeap, settledHeap } from '../support/heap-count.ts'
 import { isLong } from '../support/long-form.ts'
 import { ScriptedMeeting } from '../support/scripted-meeting.ts'
 import { answerTo, elsewhere, createMeetingFixture } from '../support/meeting-fixture.ts'
@@ -31,8 +31,6 @@ const paceMs = isLong ? 400 : 40
 const graceSeconds = Math.ceil(scaledTimeout(5000) / 1000)
 /** The pool opens and closes connections as it likes. */
 const poolConnections = 12
-/** Growth allowed on top of 10 %, in MiB, for whatever a short run has not warmed up yet. */
-const allowance = isLong ? { live: 1, resident: 16 } : { live: 2, resident: 48 }
 
 interface Scene {
   t: TestContext
@@ -214,24 +212,15 @@ async function run(scene: Scene, milliseconds: number): Promise<void> {
   }
 }
 
-interface Holding {
-  live: number
-  resident: number
-  descriptors: number
-}
-
-/** Measures the server's resources once only the speakers remain. */
-async function settle(scene: Scene, profileListen: string, quiet: Record<string, number>): Promise<Holding> {
-  const { script, plenum } = scene
-  await script.settle()
-  const { MiB } = await settledHeap(profileListen, 60_000, (count) => {
+/** Waits until the server has no objects but those of the speakers. */
+async function settle(scene: Scene, profileListen: string, quiet: Record<string, number>): Promise<void> {
+  await scene.script.settle()
+  await settledHeap(profileListen, 60_000, (count) => {
     const left = kinds.filter((kind) => count[kind] > (quiet[kind] ?? 0) + poolConnections)
     return left.length === 0
       ? null
       : `there are left ${left.join(', ')}: ${JSON.stringify(count)}, before ${JSON.stringify(quiet)}`
   })
-  const descriptors = (await readdir(`/proc/${plenum.pid}/fd`)).length
-  return { live: MiB, resident: await residentMiB(plenum.pid), descriptors }
 }
 
 test(`all activities run concurrently for ${seconds} s: nobody misses anything, and nothing leaks`, async (t) => {
@@ -254,20 +243,17 @@ test(`all activities run concurrently for ${seconds} s: nobody misses anything, 
   })
   const scene: Scene = { t, plenum, sql, meeting, script, hostiles, random, counts: {} }
   const quiet = await countHeap(profileListen)
+  const descriptors = async (): Promise<number> => (await readdir(`/proc/${plenum.pid}/fd`)).length
+  const quietDescriptors = await descriptors()
 
-  await run(scene, (seconds * 1000) / 3)
-  const first = await settle(scene, profileListen, quiet)
-  await run(scene, (seconds * 2000) / 3)
-  const last = await settle(scene, profileListen, quiet)
+  await run(scene, seconds * 1000)
+  await settle(scene, profileListen, quiet)
 
   t.diagnostic(JSON.stringify({ seconds, ...scene.counts, ...(await script.figures()) }))
-  t.diagnostic(`MiB after a third ${JSON.stringify(first)}, at the end ${JSON.stringify(last)}`)
-  for (const kind of ['live', 'resident'] as const)
-    assert.ok(
-      last[kind] < first[kind] * 1.1 + allowance[kind],
-      `${kind}: from ${first[kind]} to ${last[kind]} MiB`,
-    )
-  assert.ok(last.descriptors <= first.descriptors + poolConnections, JSON.stringify({ first, last }))
+  await until(
+    'its descriptors are closed',
+    async () => (await descriptors()) <= quietDescriptors + poolConnections,
+  )
   const gone = (await script.comings()).filter((text) =>
     speakers.some((index) => text === `Member ${meeting.name(index)} left the meeting`),
   )

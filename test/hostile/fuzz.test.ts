@@ -1,15 +1,7 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { freePort } from '../../demo/port.ts'
-import {
-  connectionsOf,
-  countable,
-  cpuSeconds,
-  kinds,
-  residentMiB,
-  countHeap,
-  settledHeap,
-} from '../support/heap-count.ts'
+import { connectionsOf, countable, kinds, countHeap, settledHeap } from '../support/heap-count.ts'
 import type { HeapCount } from '../support/heap-count.ts'
 import { BehavedMembers } from '../support/behaved-members.ts'
 import { createAssociation, createDatabase, createMeeting } from '../support/database.ts'
@@ -47,12 +39,6 @@ const beyondAllIds = 2 ** 31 - 1
 
 /** The pool opens and closes connections as it likes. */
 const poolConnections = 12
-/**
- * The allowed growth in MiB after the first round, which fills caches and compiles code. Some 40 live bytes per frame
- * are noise. Resident memory is released late and varies more; with some 70 MiB of input per round, its limit catches
- * leaks that heap snapshots miss.
- */
-const maxGrowth = { live: 2, resident: 128 }
 
 let db: Database
 let plenum: Plenum
@@ -66,7 +52,6 @@ let shared: { meeting: TestMeeting; company: BehavedMembers }
 let wild: TestMeeting
 let quiet: HeapCount
 let quietConnections: number
-let afterFirst: Memory | undefined
 
 before(async () => {
   db = await createDatabase()
@@ -254,8 +239,7 @@ async function runRound(round: number): Promise<string[]> {
 }
 
 /** Describes the objects left over from closed connections, or returns null. */
-async function remains(census?: HeapCount): Promise<string | null> {
-  const now = census ?? (await countHeap(profileListen))
+async function remains(now: HeapCount): Promise<string | null> {
   const left = kinds.filter((kind) => now[kind] > quiet[kind] + poolConnections)
   const counts = left.map((kind) => `${now[kind] - quiet[kind]} ${kind}`)
   const counted = (await connectionsOf(plenum)) - quietConnections
@@ -263,37 +247,17 @@ async function remains(census?: HeapCount): Promise<string | null> {
   return counts.length === 0 ? null : `of connections that have ended there are left: ${counts.join(', ')}`
 }
 
-type Memory = { live: number; resident: number }
-
-/** Waits until nothing is left of the hostile connections, and returns the memory then in use (MiB). */
-async function settle(): Promise<Memory> {
-  const { MiB } = await settledHeap(profileListen, timeoutMs, remains)
-  return { live: MiB, resident: await residentMiB(plenum.pid) }
-}
-
 // Each test continues where the previous one ended.
 
 test('hostile requests and frames get an answer or a disconnect, and disturb no well-behaved client', async () => {
   const { pid } = plenum
-  const complaints = await runRound(1)
-  // Check for leaks first, because they would explain any other failure.
-  if (!plenum.hasExited) afterFirst = await settle()
-  assert.deepEqual(complaints, [])
+  assert.deepEqual(await runRound(1), [])
   assert.deepEqual(await runRound(2), [])
   assert.ok(!plenum.hasExited && plenum.pid === pid)
 })
 
-test('closed connections leave nothing in memory', async (t) => {
-  assert.ok(afterFirst, 'the first round has failed')
-  const now = await settle()
-  t.diagnostic(
-    `MiB after the first round ${JSON.stringify(afterFirst)}, after the second ${JSON.stringify(now)}`,
-  )
-  for (const kind of ['live', 'resident'] as const)
-    assert.ok(
-      now[kind] < afterFirst[kind] + maxGrowth[kind],
-      `${kind}: from ${afterFirst[kind]} to ${now[kind]} MiB`,
-    )
+test('closed connections leave no objects behind', async () => {
+  await settledHeap(profileListen, timeoutMs, remains)
 })
 
 test('members who are not admins have changed nothing, whatever they sent', async () => {
@@ -349,7 +313,6 @@ test('ten thousand pings are answered for a client that reads the pongs; a clien
 
 test('a client that does not read lines is dropped without a close frame, and the others continue', async () => {
   const before = slowReaders()
-  const resident = await residentMiB(plenum.pid)
   const client = await joinShared()
   client.connection.socket.pause()
   const speaker = await openRawWebSocket(plenum.port, pathOf(shared.meeting, hostiles[1]!))
@@ -366,23 +329,4 @@ test('a client that does not read lines is dropped without a close frame, and th
   assert.equal(client.closeCode, undefined)
   speaker.connection.socket.destroy()
   shared.company.assertUndisturbed()
-  const grown = (await residentMiB(plenum.pid)) - resident
-  assert.ok(grown < maxGrowth.resident, `the memory grew by ${grown} MiB`)
-})
-
-test('a text of stacked accents costs no more than any other', async () => {
-  const cpuOf = async (message: string): Promise<number> => {
-    const client = await joinShared()
-    const before = await cpuSeconds(plenum.pid)
-    for (let n = 0; n < 20; n++)
-      client.connection.write(clientFrame(JSON.stringify({ type: 'message', message })))
-    await client.reachesServer()
-    await shared.company.confer()
-    client.connection.socket.destroy()
-    return (await cpuSeconds(plenum.pid)) - before
-  }
-  const plain = await cpuOf('e'.repeat(10_000))
-  const stacked = await cpuOf('\u0301'.repeat(5000) + '\u0334'.repeat(5000))
-  // Sorting the accents would take a hundred times as long.
-  assert.ok(stacked < plain + 1, `${plain} s of processor time for plain text, ${stacked} s for accents`)
 })

@@ -10,6 +10,7 @@ import { clientFrame, upgradeRequest } from '../support/raw-connection.ts'
 import { startPlenum } from '../support/server.ts'
 import { meetingStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
+import { graceHasPassed } from '../support/server-timers.ts'
 
 const db = await createDatabase()
 const options = { database: db.url, grace: 1, poll: 0.5, flags: ['-rate', '0'] }
@@ -67,7 +68,7 @@ test("a member's second session takes over without anybody seeing them leave", a
   assert.match(await disconnectText(old), /^You have connected from a different session/)
   await settle(chair, session)
   // The old server removed them when the older connection ended, which may not happen immediately.
-  await session.quiet(1500, 'removeuser', 'message')
+  assert.deepEqual(await toldDuring(chair, session, () => graceHasPassed(db.sql, plenum)), [])
   for (const member of [chair, session]) assert.ok(!member.frames.some(({ type }) => type === 'removeuser'))
   const left = (await meeting.texts()).filter((text) => text.endsWith('left the meeting'))
   assert.deepEqual(left, [])
@@ -109,8 +110,8 @@ test('a kick removes the member from the list once and is announced once', async
   const told = await toldDuring(chair, other, async () => {
     chair.send({ type: 'kick', user: meeting.user(1), canrejoin: true })
     await disconnectText(member)
+    await graceHasPassed(db.sql, plenum)
   })
-  await other.quiet(1500)
   assert.deepEqual(
     told.map((frame) => (frame.type === 'message' ? frame.data.message : frame.type)),
     ['removeuser', `User ${meeting.name(1)} has been disconnected by ${meeting.name(0)}`],

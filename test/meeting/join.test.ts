@@ -21,7 +21,6 @@ import { startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { meetingStatus, serverStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
-import { scaledTimeout } from '../support/timeouts.ts'
 
 const notAllowed = 'You are not allowed to enter this meeting'
 const finished = 'This meeting is already finished and can no longer be joined.'
@@ -788,17 +787,21 @@ test("after ten failed joins in a minute, an address's refusals are delayed by a
     assert.equal(text, notAllowed)
     return performance.now() - asked
   }
-  let firstTen = 0
-  for (let n = 0; n < 10; n++) firstTen += await guess()
-  assert.ok(firstTen < scaledTimeout(5000), `the first ten took ${firstTen} ms, so they were delayed`)
+  for (let n = 0; n < 10; n++) await guess()
 
-  let answered = false
-  const late = Promise.all([guess(), guess()]).finally(() => (answered = true))
-  const member = await meeting.join(1, guesser)
-  await guess(fromNewAddress())
-  assert.equal(answered, false, 'a good key and another address do not wait')
-  for (const time of await late) assert.ok(time > 900, `a refusal came after ${time} ms`)
-  await settle(member)
+  // An answer that is delayed too can never overtake, however often this is tried.
+  await until("a good key and another address's tenth guess overtake a delayed refusal", async () => {
+    const other = fromNewAddress()
+    for (let n = 0; n < 9; n++) await guess(other)
+    let answered = false
+    const late = guess().finally(() => (answered = true))
+    await settle(await meeting.join(1, guesser))
+    await guess(other)
+    const overtook = !answered
+    const time = await late
+    assert.ok(time > 900, `a refusal came after ${time} ms`)
+    return overtook
+  })
 })
 
 // HTTP

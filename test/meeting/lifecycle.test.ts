@@ -18,8 +18,9 @@ import { join, UpgradeRefused } from '../support/meeting-client.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { refuseWrites } from '../support/refused-writes.ts'
 import { startPlenum } from '../support/server.ts'
-import { serverStatus } from '../support/status.ts'
+import { serverStatus, meetingStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
+import { graceHasPassed } from '../support/server-timers.ts'
 
 const db = await createDatabase()
 const options = { database: db.url, grace: 2, poll: 0.5, flags: ['-rate', '0', '-behindproxy'] }
@@ -125,9 +126,12 @@ test('a finished meeting is not closed when its last attendee loses the connecti
   const chair = await meeting.join(0)
   await finish(chair)
   await chair.reset('rst')
-  await wait(500)
+  await until('they are away', async () => (await meetingStatus(plenum, meeting.id))?.members.length === 0)
   const back = await meeting.join(0)
-  await back.quiet(2500)
+  const { length } = back.frames
+  await graceHasPassed(db.sql, plenum)
+  await back.caughtUp()
+  assert.deepEqual(back.frames.slice(length), [])
   assert.equal(await meeting.state(), 2)
   await back.close()
   await until('the meeting is closed', async () => (await meeting.state()) === 3)
@@ -253,7 +257,7 @@ test('after a restart in an open meeting everyone is back, and nobody has joined
   await plenum.stop()
   plenum = await startPlenum({ ...options, listen: plenum.listen })
   for (const page of pages) await returned(page)
-  await wait(2500)
+  await graceHasPassed(db.sql, plenum)
   assert.deepEqual(await meeting.texts(), before)
   for (const page of pages) {
     assert.equal(page.people.size, 3)

@@ -18,6 +18,7 @@ import type { Frame, Member, Target } from '../support/meeting-client.ts'
 import { startPlenum } from '../support/server.ts'
 import { meetingStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
+import { graceHasPassed, pollerHasRun } from '../support/server-timers.ts'
 
 const graceSeconds = 2
 const pollSeconds = 0.3
@@ -275,7 +276,7 @@ suite('changes made by the site', { concurrency: 6 }, () => {
     await settle(chair, member)
     const told = await toldDuring(chair, member, async () => {
       await sql`update membership_meeting set name = 'General Assembly' where id = ${meeting.id}`
-      await wait(3000 * pollSeconds)
+      await pollerHasRun(sql, plenum)
       await setState(meeting, 1)
       await chair.next('status', ({ data }) => data.isopen)
     })
@@ -351,7 +352,8 @@ suite('changes made by the site', { concurrency: 6 }, () => {
     await chair.next('status', ({ data }) => data.isfinished)
     await chair.reset()
     const again = await meeting.join(0)
-    await wait((graceSeconds + 2 * pollSeconds) * 1000)
+    await graceHasPassed(sql, plenum)
+    await pollerHasRun(sql, plenum)
     assert.equal(await meeting.state(), 2)
     await settle(again)
 
@@ -574,11 +576,11 @@ suite('changes made by the site', { concurrency: 6 }, () => {
     await sql`
       insert into membership_meeting_meetingadmins (meeting_id, member_id)
       values (${meeting.id}, ${meeting.user(1)})`
-    await wait(4000 * pollSeconds)
+    await pollerHasRun(sql, plenum)
     await held.rollback()
     await showsStatus(member, open)
     await settle(chair, member)
-    await wait(4000 * pollSeconds)
+    await pollerHasRun(sql, plenum)
     await settle(chair, member)
     assert.deepEqual(member.frames.slice(from).filter(isStatus), [open])
     assert.equal(await meeting.state(), 1)
@@ -643,7 +645,11 @@ test('all meetings are polled in one query, and a lost database is reported once
   await t.test('each poller run is one query, however many meetings there are', async () => {
     await own.sql`select pg_stat_statements_reset()`
     const begun = performance.now()
-    await wait(3000)
+    await until('the poller has run three times', async () => {
+      const runs = await own.sql`
+        select from pg_stat_statements where calls >= 3 and query not like '%pg_stat_statements%' and query like '%membership%'`
+      return runs.length > 0
+    })
     const statements = await own.sql<{ query: string; calls: number }[]>`
       select query, calls::int from pg_stat_statements
       where dbid = (select oid from pg_database where datname = current_database())

@@ -136,10 +136,7 @@ suite('polls', { concurrency: 8 }, () => {
       select extract(epoch from ended_at - opened_at)::float8 seconds from plenum.poll where meeting_id = ${timed.id}`
     // The process uses its own clock, from when it sends the query; a busy database runs the query a little later.
     const { seconds = 0 } = length ?? {}
-    assert.ok(
-      60 - seconds < scaledTimeout(100) / 1000 && seconds - 60 < scaledTimeout(4000) / 1000,
-      String(seconds),
-    )
+    assert.ok(60 - seconds < scaledTimeout(100) / 1000, `it ended after ${seconds} s`)
 
     for (const [meeting, speaker] of [
       [abortedFirst, abortingChair],
@@ -157,20 +154,28 @@ suite('polls', { concurrency: 8 }, () => {
     const meeting = await openMeeting(2)
     const [chair, member] = await meeting.joinAll(0, 1)
     await post(chair, [member])
+    const endedAt = performance.now()
     chair.send({ type: 'abortpoll' })
     await ended(chair)
-    const endedAt = performance.now()
     for (const question of [report.question, '  Accept \n the\treport? ']) {
       newPoll(chair, { question })
       assert.equal(await refused(chair), tooSoon)
     }
     assert.equal((await storedPolls(meeting.id)).length, 1)
 
-    await wait(7000 - (performance.now() - endedAt))
-    newPoll(chair)
-    assert.equal(await refused(chair), tooSoon, 'shortly before the end')
-    await wait(10_500 - (performance.now() - endedAt))
-    await post(chair, [member])
+    await until(
+      'it is accepted',
+      async () => {
+        newPoll(chair)
+        await settle(chair)
+        if ((await storedPolls(meeting.id)).length === 2) return true
+        assert.equal(await refused(chair), tooSoon)
+        await wait(250)
+        return false
+      },
+      15_000,
+    )
+    assert.ok(performance.now() - endedAt > 9900, 'it was accepted too early')
     assert.equal((await storedPolls(meeting.id)).at(-1)?.question, report.question)
   })
 

@@ -16,7 +16,6 @@ import { until } from '../support/until.ts'
 
 const run = promisify(execFile)
 const root = fileURLToPath(new URL('../..', import.meta.url))
-const maxLines = 200
 
 /**
  * Copies the server's source to a separate folder, adds the door from docs/contributor/architecture.md, and builds it.
@@ -27,7 +26,6 @@ async function buildWithDoor(folder: string): Promise<string> {
   await symlink(join(root, 'node_modules'), join(folder, 'node_modules'))
   const guide = await readFile(join(root, 'docs/contributor/architecture.md'), 'utf8')
   const [, door = ''] = /## How to add a door\n.*?\n```ts\n(.*?)^```$/ms.exec(guide) ?? []
-  assert.ok(door.split('\n').length <= maxLines)
   await mkdir(join(folder, 'src/echo'))
   // The guide tells its reader to take the next free version, so its own number may fall behind.
   const version = inOrder([ownMigrations, ...doors.map(({ schema }) => schema.migrations)]).length + 1

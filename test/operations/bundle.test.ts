@@ -34,18 +34,22 @@ async function folder(t: TestContext): Promise<string> {
 }
 
 suite('the bundle', { concurrency: 4 }, () => {
-  test('two builds give the same bytes, which reveal nothing about the machine', async (t) => {
-    const base = await folder(t)
-    const files = [join(base, 'one.js'), join(base, 'other.js')]
-    for (const file of files) await run(process.execPath, ['build/build.js', file], { cwd: root })
-    const [one, other] = await Promise.all(files.map((file) => readFile(file)))
-    assert.ok(one && other && one.equals(other))
-    assert.equal(one.includes(root.replace(/\/$/, '')), false)
-    assert.ok(
-      !/[^\0-\x7f]/.test(one.toString('latin1')),
-      'a text with other characters takes twice the memory',
-    )
-  })
+  test(
+    'two builds give the same bytes, which reveal nothing about the machine',
+    { skip: isDeno && 'it is built with Node' },
+    async (t) => {
+      const base = await folder(t)
+      const files = [join(base, 'one.js'), join(base, 'other.js')]
+      for (const file of files) await run(process.execPath, ['build/build.js', file], { cwd: root })
+      const [one, other] = await Promise.all(files.map((file) => readFile(file)))
+      assert.ok(one && other && one.equals(other))
+      assert.equal(one.includes(root.replace(/\/$/, '')), false)
+      assert.ok(
+        !/[^\0-\x7f]/.test(one.toString('latin1')),
+        'a text with other characters takes twice the memory',
+      )
+    },
+  )
 
   test('the build refuses an unpatched package', { skip: isDeno && 'it is built with Node' }, async (t) => {
     const base = await folder(t)

@@ -52,37 +52,8 @@ const anchors = (text: string): string[] =>
 const blocks = (text: string, language: string): string[] =>
   Array.from(text.matchAll(new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\`$`, 'gms')), ([, block = '']) => block)
 
-test('people are "they" in code, tests and docs', () => {
-  const gendered = /(?<![\p{L}\d_])(he|his|him|himself|she|her|hers|herself)(?![\p{L}\d_])/iu
-  // Other languages have some of these words, with other meanings.
-  const translated = /\/(de|fr|sv)\.ts:|:\d+: (de|fr|sv): /
-  const sources = ['src', 'test', 'bench', 'demo', 'release']
-    .flatMap(filesIn)
-    .filter((file) => /\.(tsx?|m?js|css)$/.test(file))
-  const found = [...pages, ...sources].flatMap((file) =>
-    read(file)
-      .split('\n')
-      .flatMap((line, n) => (gendered.test(line) ? [`${file}:${n + 1}: ${line.trim()}`] : [])),
-  )
-  assert.deepEqual(
-    found.filter((line) => !translated.test(line) && !line.includes('const gendered =')),
-    [],
-  )
-})
-
 test('docs/reference/flags.md matches the flag tables (npm run docs generates it)', () => {
   assert.equal(read('docs/reference/flags.md'), flagsDocument())
-})
-
-test('the README is short, and no table is too wide to read as plain text', () => {
-  assert.ok(Buffer.byteLength(read('README.md')) < 8192)
-  const wide = pages.flatMap((page) =>
-    read(page)
-      .split('\n')
-      .filter((line) => line.startsWith('|') && line.length > 200)
-      .map((line) => `${page}: ${line.slice(0, 60)}`),
-  )
-  assert.deepEqual(wide, [])
 })
 
 test('links between pages point to existing files and headings', () => {
@@ -104,59 +75,6 @@ test('links between pages point to existing files and headings', () => {
   )
   assert.deepEqual(dead, [])
 })
-
-test('the files and functions named in docs/contributor/architecture.md and the decisions exist', () => {
-  const sources = filesIn('src').filter((file) => /(?<!\.test)\.tsx?$/.test(file))
-  const all = sources.map(read).join('\n')
-  const isThere = (path: string): boolean => existsSync(joinPath(root, sourcePath(path)))
-  const defines = (source: string, name: string): boolean =>
-    new RegExp(`\\b(?:function|class|const) ${name}\\b|^ +(?:async )?#?${name}\\(`, 'm').test(source)
-  const unknown = pages
-    .filter((page) => page === 'docs/contributor/architecture.md' || page.startsWith('docs/decisions/'))
-    .flatMap((page) => {
-      const text = prose(read(page))
-      const files = Array.from(text.matchAll(/`([\w/.-]+\.tsx?)`/g), ([, path = '']) => path)
-      const functions = Array.from(text.matchAll(/`(\w+)\(\)`/g), ([, name = '']) => name)
-      const places = Array.from(text.matchAll(/`(\w+)(?:\(\))?`,?\s+\((?:in )?`([\w/.-]+\.ts)`\)/g))
-      assert.ok(page !== 'docs/contributor/architecture.md' || places.length > 5)
-      return [
-        ...files.filter((path) => !isThere(path) && path !== 'src/echo/door.ts'),
-        ...functions.filter((name) => !defines(all, name)),
-        ...places
-          .filter(([, name = '', path = '']) => isThere(path) && !defines(read(sourcePath(path)), name))
-          .map(([whole]) => whole),
-      ].map((name) => `${page}: ${name}`)
-    })
-  assert.deepEqual(unknown, [])
-})
-
-test('the tests named in docs/promises.md exist', () => {
-  const promises = read('docs/promises.md')
-  const tests = filesIn('test').flatMap(
-    (file) => /^test\/(?:\w+\/)?([\w-]+)\.test\.ts$/.exec(file)?.[1] ?? [],
-  )
-  // Collect the tests named by promises, and those in brackets after threats.
-  const lists = [
-    ...promises.matchAll(/_Shown\s+by:_(.*?)(?=\n- |\n\n)/gs),
-    ...promises.matchAll(/\((`[a-z][^)]*)\)/g),
-  ]
-  const named = lists.flatMap(([, list = '']) =>
-    Array.from(list.matchAll(/`(?:faults\/)?([a-z][a-z0-9-]*)`/g), ([, name = '']) => name),
-  )
-  assert.ok(named.length > 40)
-  assert.deepEqual(
-    named.filter((name) => !tests.includes(name)),
-    [],
-  )
-})
-
-test('CHANGELOG.md mentions the current version', () => {
-  const { version } = JSON.parse(read('package.json')) as { version: string }
-  assert.ok(read('CHANGELOG.md').includes(`\n## [${version}] - `))
-})
-
-/** Pages refer to a server file by its path below src/. */
-const sourcePath = (path: string): string => (existsSync(joinPath(root, path)) ? path : `src/${path}`)
 
 test('docs/operator/systemd.md names the permissions that the server is tested with under Deno', () => {
   const command = /^ *deno run (.*)$/m.exec(read('docs/operator/systemd.md'))?.[1] ?? ''

@@ -55,7 +55,7 @@ after(async () => {
 })
 
 /** Starts the server without guards, attacks it, and returns whether it survived. */
-async function unguardedSurvives(attack: (port: number) => Promise<void>): Promise<boolean> {
+async function unguardedSurvives(attack: (port: number) => Promise<void>, dyingMs = 5000): Promise<boolean> {
   const port = await freePort()
   const [file, args] = isDeno ? [denoBinary, ['run', '--quiet', '-A']] : [nodeBinary(), []]
   const child = spawn(file, [...args, unguardedBundle, String(port)], { stdio: ['ignore', 'pipe', 'ignore'] })
@@ -71,8 +71,7 @@ async function unguardedSurvives(attack: (port: number) => Promise<void>): Promi
     () => null,
     (error: unknown) => error,
   )
-  // Give the server time to die before checking.
-  const lives = await Promise.race([exited, wait(2000, true)])
+  const lives = await Promise.race([exited, wait(scaledTimeout(dyingMs), true, { ref: false })])
   child.kill('SIGKILL')
   await exited
   if (lives && failure) throw failure
@@ -167,7 +166,7 @@ suite('attacks that break a server using the websocket adapter without guards', 
       const websocket = await openRawWebSocket(port, '/ws')
       answer = await sendAndListen(websocket, clientFrame(sixtyMegabytes))
       websocket.connection.socket.destroy()
-    })
+    }, 0)
     assert.equal(answer, String(sixtyMegabytes.length))
 
     await plenumIsUndisturbed(async () => {

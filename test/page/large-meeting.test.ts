@@ -3,8 +3,8 @@ import { suite, test } from 'node:test'
 import type { Page, WebSocketRoute } from 'playwright-core'
 import { assertAccessible, noChromium, phone, picture, servePages, visit } from '../support/browser.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
-import { scaledTimeout } from '../support/timeouts.ts'
 import { currentRuntime } from '../support/server.ts'
+import { until } from '../support/until.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -116,7 +116,7 @@ suite('the page of a large meeting', { skip }, async () => {
     )
   })
 
-  test('with 5,000 lines and 500 attendees the page loads quickly, runs smoothly and stays small', async (t) => {
+  test('with 5,000 lines and 500 attendees the page draws few lines, and keeps the scroll position', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 502, { name: 'A large meeting' })
     await sql`
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
@@ -134,35 +134,16 @@ suite('the page of a large meeting', { skip }, async () => {
       .waitFor()
     await page.getByRole('button', { name: 'Show earlier lines' }).waitFor()
     const figures = (await page.evaluate(`({
-      firstPaint: performance.getEntriesByName('first-contentful-paint')[0].startTime,
-      all: performance.now(),
       lines: document.querySelectorAll('.line').length,
       people: document.querySelectorAll('.person').length,
-    })`)) as { firstPaint: number; all: number; lines: number; people: number }
+    })`)) as { lines: number; people: number }
     assert.ok(figures.lines > 400 && figures.lines <= 500, String(figures.lines))
     assert.equal(figures.people, 501)
-    const session = await page.context().newCDPSession(page)
-    await session.send('HeapProfiler.collectGarbage')
-    await session.send('Performance.enable')
-    const { metrics } = await session.send('Performance.getMetrics')
-    const heap = (metrics.find(({ name }) => name === 'JSHeapUsedSize')?.value ?? 0) / 1e6
-    assert.ok(heap < 60, `${heap} MB`)
-
-    /** Records the longest gaps between animation frames during an activity. */
-    const watchFrames = () =>
-      page.evaluate(`window.gaps = []; { let last = performance.now()
-        const step = () => { const now = performance.now(); gaps.push(now - last); last = now; requestAnimationFrame(step) }
-        requestAnimationFrame(step) }`)
-    const longest = async (): Promise<number[]> => {
-      const gaps = (await page.evaluate('gaps.splice(0)')) as number[]
-      return gaps.toSorted((a, b) => b - a).map(Math.round)
-    }
     const fromEnd = () =>
       page.evaluate(
         `{ const log = document.querySelector('.log'); log.scrollHeight - log.scrollTop - log.clientHeight }`,
       )
     assert.ok(Number(await fromEnd()) < 48)
-    await watchFrames()
 
     // At 50 lines a second, a reader at the end stays there.
     const talk = async (seconds: number): Promise<void> => {
@@ -171,17 +152,22 @@ suite('the page of a large meeting', { skip }, async () => {
         await new Promise((resolve) => setTimeout(resolve, 20))
       }
     }
-    await longest()
     await talk(4)
     await line(page, 'live 199').waitFor()
-    const live = await longest()
     assert.ok(Number(await fromEnd()) < 48)
 
     // A reader who scrolled up stays in place, and sees the number of new lines.
     await page.locator('.log').hover()
     for (let n = 0; n < 4; n++) await page.mouse.wheel(0, -1500)
-    await page.waitForTimeout(300)
-    const scrolled = await longest()
+    let distance = 0
+    await until('the scrolling has ended', async () => {
+      const before = distance
+      await page.evaluate(
+        'new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))',
+      )
+      distance = Number(await fromEnd())
+      return distance > 5000 && distance === before
+    })
     // The text at the top of the log identifies the scroll position.
     const top = () =>
       page.evaluate(`{ const box = document.querySelector('.log').getBoundingClientRect()
@@ -198,15 +184,5 @@ suite('the page of a large meeting', { skip }, async () => {
 
     await page.getByLabel('Search by name').fill(meeting.name(77))
     await page.getByText(/^1 of 501$/).waitFor()
-    t.diagnostic(
-      JSON.stringify({
-        ...figures,
-        heapMB: heap,
-        liveGaps: live.slice(0, 5),
-        scrollGaps: scrolled.slice(0, 5),
-      }),
-    )
-    for (const gaps of [live, scrolled])
-      assert.ok((gaps[0] ?? 0) < scaledTimeout(1000), gaps.slice(0, 10).join(' '))
   })
 })

@@ -162,6 +162,7 @@ suite('the status page in Chromium', { skip }, () => {
 
     const context = await browser.newContext()
     const page = await context.newPage()
+    await page.clock.install()
     const said: string[] = []
     let asked = 0
     page.on('console', (message) => said.push(message.text()))
@@ -180,12 +181,12 @@ suite('the status page in Chromium', { skip }, () => {
       page.evaluate(`Object.defineProperty(document, 'hidden', { value: ${hidden}, configurable: true })
         document.dispatchEvent(new Event('visibilitychange'))`)
     await hide(true)
-    await page.waitForTimeout(2500)
+    await page.clock.runFor(2500)
     const before = asked
-    await page.waitForTimeout(3000)
+    await page.clock.runFor(10_000)
     assert.equal(asked, before)
     await hide(false)
-    await until('it asks again', () => asked > before, 1000)
+    await until('it asks again', () => asked > before)
 
     await plenum.kill()
     await page.getByText('The server does not answer').waitFor()

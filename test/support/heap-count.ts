@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Deadline } from './timeouts.ts'
 import { currentRuntime, denoPermissions } from './server.ts'
@@ -78,18 +77,4 @@ async function fetchSnapshot(profileListen: string): Promise<Snapshot> {
   const response = await fetch(`http://${profileListen}/debug/pprof/heap`)
   if (!response.ok) throw new Error(await response.text())
   return (await response.json()) as Snapshot
-}
-
-/** The memory that a process holds, in MiB. */
-export async function residentMiB(pid: number): Promise<number> {
-  const status = await readFile(`/proc/${pid}/status`, 'utf8')
-  return Number(/^VmRSS:\s+(\d+) kB$/m.exec(status)?.[1]) / 1024
-}
-
-/** The CPU time that a process has used. */
-export async function cpuSeconds(pid: number): Promise<number> {
-  const stat = await readFile(`/proc/${pid}/stat`, 'utf8')
-  const [user = 0, system = 0] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12, 14).map(Number)
-  const ticksPerSecond = 100
-  return (user + system) / ticksPerSecond
 }

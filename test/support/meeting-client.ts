@@ -11,7 +11,8 @@ import type {
   PartEvents,
   VotesData,
 } from '../../src/meeting/assembly/data.ts'
-import { Deadline } from './timeouts.ts'
+import { Deadline, scaledTimeout } from './timeouts.ts'
+import { once } from 'node:events'
 
 export interface Line {
   id: number
@@ -199,6 +200,12 @@ export class Member {
       if (left <= 0 || this.#isClosed) throw new Error(`no line '${text}'${this.#seen()}`)
       await this.#change(left)
     }
+  }
+
+  /** Waits for this many more pings of the server. */
+  async pinged(times: number, milliseconds = 15_000): Promise<void> {
+    const signal = AbortSignal.timeout(scaledTimeout(milliseconds))
+    for (let n = 0; n < times; n++) await once(this.ws, 'ping', { signal })
   }
 
   /** Waits, and fails if any frame (of these types) arrives meanwhile. */

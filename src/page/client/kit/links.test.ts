@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { cpuUsage } from 'node:process'
 import { test } from 'node:test'
 import { findLinks } from './links.ts'
 
@@ -50,9 +49,18 @@ test('the pieces add up to the original text', () => {
     )
 })
 
-test('a long hostile text is split quickly', () => {
-  const before = cpuUsage()
-  findLinks(`https://a.example/${')'.repeat(10_000)}`)
-  findLinks('https://'.repeat(1250))
-  assert.ok(cpuUsage(before).user < 500_000)
+test('a text of a million brackets is split', () => {
+  // This would take hours if the brackets were counted again for each one that is stripped.
+  const brackets = ')'.repeat(1_000_000)
+  assert.deepEqual(findLinks(`https://a.example/${brackets}`), [
+    { text: 'https://a.example/', href: 'https://a.example/' },
+    { text: brackets },
+  ])
+  const schemes = 'https://'.repeat(1250)
+  assert.equal(
+    findLinks(schemes)
+      .map(({ text }) => text)
+      .join(''),
+    schemes,
+  )
 })

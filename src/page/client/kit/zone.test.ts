@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { cpuUsage } from 'node:process'
 import { test } from 'node:test'
 import { WallClock, zoneOf } from './zone.ts'
 
@@ -31,9 +30,10 @@ test('an unknown zone uses the offset that the server reports', () => {
   assert.equal(read(strange, '2026-03-14', '19:02:11'), '2026-03-14T17:02:11.000Z')
 })
 
-test('ten thousand lines are read quickly', () => {
-  const paris = new WallClock(zoneOf('Europe/Paris', 0))
-  const before = cpuUsage()
-  for (let n = 0; n < 10_000; n++) paris.instant('2026-03-14', '19:02:11')
-  assert.ok(cpuUsage(before).user < 200_000)
+test('the offset is looked up for a day, not for each of its lines', (t) => {
+  const zone = zoneOf('Europe/Paris', 0)
+  const lookUp = t.mock.method(zone, 'offsetAt')
+  const paris = new WallClock(zone)
+  for (let n = 0; n < 1000; n++) paris.instant('2026-03-14', '19:02:11')
+  assert.equal(lookUp.mock.callCount(), 3)
 })

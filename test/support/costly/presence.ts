@@ -1,24 +1,18 @@
-import { after, test } from 'node:test'
-import { createDatabase } from '../support/database.ts'
-import { flood, startWatched, turnLimit } from '../support/loop.ts'
-import { presenceFlags, tokenOf } from '../support/presence-client.ts'
-import { clientFrame, openRawWebSocket, type RawWebSocket } from '../support/raw-connection.ts'
+import type { Plenum } from '../server.ts'
+import { type Case, type Costly, type Place, flood } from './case.ts'
+import { presenceFlags, tokenOf } from '../presence-client.ts'
+import { clientFrame, openRawWebSocket, type RawWebSocket } from '../raw-connection.ts'
 
-// The longest event loop turn that one client can cause at the presence door.
-
-const database = await createDatabase()
-const { plenum, loop } = await startWatched({
-  database: database.url,
-  flags: await presenceFlags(['-rate', '0', '-presence-watch', 'all', '-presence-links', 'any']),
-})
-after(async () => {
-  await plenum.kill()
-  await database.drop()
-})
-const holdsUp = turnLimit(loop)
+export const presence: Costly = {
+  name: 'presence',
+  options: async () => ({
+    flags: await presenceFlags(['-rate', '0', '-presence-watch', 'all', '-presence-links', 'any']),
+  }),
+  cases,
+}
 
 let count = 0
-const join = async (): Promise<RawWebSocket> => {
+const join = async (plenum: Plenum): Promise<RawWebSocket> => {
   const headers = { 'Sec-WebSocket-Protocol': 'plenum.v1' }
   const socket = await openRawWebSocket(plenum.port, '/ws/presence', { headers })
   socket.connection.write(clientFrame({ type: 'hello', token: await tokenOf(`user-${++count}`) }))
@@ -27,11 +21,11 @@ const join = async (): Promise<RawWebSocket> => {
 }
 const command = (value: object): Buffer => clientFrame({ id: 'x', ...value })
 
-test('whatever one client requests, the others are not held up', async () => {
+async function* cases({ plenum }: Place): AsyncGenerator<Case> {
   const users = Array.from({ length: 500 }, (_, n) => `${'ä'.repeat(95)}${n}`)
   const id = 'a'.repeat(28)
   const nested = JSON.parse('['.repeat(60) + ']'.repeat(60)) as unknown
-  const cases: Record<string, object> = {
+  const commands: Record<string, object> = {
     'many to watch': { type: 'watch', users },
     'many not to watch': { type: 'unwatch', users },
     'a long query': { type: 'link', query: Array.from({ length: 100 }, () => nested) },
@@ -46,5 +40,6 @@ test('whatever one client requests, the others are not held up', async () => {
     'too much': { type: 'link', query: Array.from({ length: 60_000 }, () => ({})) },
     'a first word once more': { type: 'hello', watch: users },
   }
-  for (const [what, value] of Object.entries(cases)) await holdsUp(what, () => flood(join, command(value)))
-})
+  for (const [what, value] of Object.entries(commands))
+    yield { what, play: () => flood(() => join(plenum), command(value)) }
+}

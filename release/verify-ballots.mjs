@@ -261,6 +261,9 @@ export function checkFile(file, check) {
     return { status: 2, lines: [`the file cannot be checked: ${error.message}`] }
   }
   const report = check(text)
+  const mayCompose = report.status === 1 && /\p{M}/u.test(text) && !/\p{M}{31}/u.test(text)
+  if (mayCompose && check(text.normalize('NFC')).status === 0)
+    return { status: 2, lines: ['its accents were taken apart when it was saved: download it again'] }
   // UTF-8 that was read as Windows-1252 has a first byte and its followers for each letter beyond ASCII.
   const misread = /[\xc2-\xf4][\x80-\xbf€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]{1,3}/g
   const beyondAscii = /[\x80-\uffff]/

@@ -28,6 +28,7 @@ test('a fault in rules is named with its line, its field and what that takes', (
     ['"chair"', '"Chair"', /line 10: "majorities.ordinary.tie" takes "chair" or "lot" or "fails"$/],
     ['"perHolder": 2', '"perHolder": "2"', /"mandates.perHolder" takes a number, without quotes or null$/],
     ['"perHolder": 2', '"perHolder": 0', /"mandates.perHolder" takes 1 at least$/],
+    ['2019', '\\u0000', /in line 4: leave it out$/],
     ['"ordinary"', '"simple"', /"majorities" takes .* named "ordinary"$/],
   ] as const) {
     writeFileSync(join(folder, 'rules'), good.replace(from, to))

@@ -3,7 +3,7 @@ import { decodeJson, lineOf } from '../edge/json-file.ts'
 import { nearest } from '../edge/nearest.ts'
 import { printable } from '../edge/printable.ts'
 import { readBytes } from '../edge/read-file.ts'
-import { FileError, kib } from '../edge/text-file.ts'
+import { FileError, kib, lineAt } from '../edge/text-file.ts'
 import { type Rules, RulesFields } from './assembly/rules.ts'
 
 const maxBytes = 64 * kib
@@ -82,6 +82,9 @@ function explain(issue: v.BaseIssue<unknown>, text: string): string {
 /** Reads a file of rules. Throws `FileError`, whose message names the line, the field and what it takes. */
 export function readRules(file: string): Rules {
   const { json, text } = decodeJson(readBytes(file, maxBytes), { maxBytes })
+  // PostgreSQL cannot store it. The first alternative passes over an escaped backslash.
+  const nul = Array.from(text.matchAll(/\\\\|\\u0000/g)).find(([found]) => found.length > 2)
+  if (nul) throw new FileError('json', `has \\u0000 in line ${lineAt(text, nul.index)}: leave it out`)
   const parsed = v.safeParse(RulesFields, json, { abortEarly: true })
   if (parsed.success) return parsed.output
   throw new FileError('json', explain(parsed.issues[0], text))

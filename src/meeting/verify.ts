@@ -4,6 +4,8 @@ import { decodeJson, type JsonFile } from '../edge/json-file.ts'
 import { printable } from '../edge/printable.ts'
 import { FileError, isMisread, mib } from '../edge/text-file.ts'
 import type { LocalCommand } from '../hub/door.ts'
+import { parseObject } from '../hub/json.ts'
+import { isRejection } from '../hub/rejection.ts'
 import { choiceText } from './election/marks.ts'
 import { checkBallots, type Checked } from './ballot/published.ts'
 import { checkMinutes } from './minutes/verify.ts'
@@ -84,6 +86,15 @@ async function check({ text, json }: JsonFile, { code, digest }: Input): Promise
   return checked && [...checked.checks, ...(code === null ? [] : [findCode(checked, code)])]
 }
 
+/** Whether a file is right once its accents are joined to their letters. Long runs of them take too long to join. */
+async function holdsComposed(saved: string, input: Input): Promise<boolean> {
+  if (!/\p{M}/u.test(saved) || /\p{M}{31}/u.test(saved)) return false
+  const text = saved.normalize('NFC')
+  const json = parseObject(text)
+  const checks = isRejection(json) ? null : await check({ text, json }, input)
+  return checks?.every(({ ok }) => ok !== false) ?? false
+}
+
 const marks = { true: 'ok   ', false: 'WRONG', null: '?    ' }
 
 type Report = Awaited<ReturnType<LocalCommand['run']>>
@@ -136,6 +147,8 @@ export const verifyCommand: LocalCommand<Input> = {
     if (!checks) return unchecked('has neither minutes nor ballots')
     if (checks.some(({ ok }) => ok === false) && isMisread(saved.text))
       return unchecked(`has letters that were garbled when it was saved (UTF-8 read as Windows-1252)${again}`)
+    if (checks.some(({ ok }) => ok === false) && (await holdsComposed(saved.text, input)))
+      return unchecked(`has accents that were taken apart when it was saved${again}`)
     return report(checks, json)
   },
 }

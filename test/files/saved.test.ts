@@ -43,6 +43,7 @@ test('minutes and ballots that were saved again are right, or cannot be checked,
       2,
       /32 deep/,
     ],
+    [written('minutes-apart', good.normalize('NFD')), 2, /taken apart when it was saved/],
     [large, 2, /has more than 64 MiB/],
   ] as const
   for (const [file, status, words] of cases) {

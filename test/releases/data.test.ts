@@ -119,8 +119,9 @@ for (const name of readdirSync(folder).flatMap((file) => /^(.*)\.sql$/.exec(file
     test('an assembly that was stopped amid a secret vote goes on, and gets minutes that verify', async () => {
       const chair = await join(plenum, assembly.id, assembly.keys[0], v1)
       await shown(chair)
-      const stamps = []
-      for (const ballot of assembly.ballots) stamps.push(await stampOf(plenum, assembly.poll, ballot))
+      const stamps = await Promise.all(
+        assembly.ballots.map((ballot) => stampOf(plenum, assembly.poll, ballot)),
+      )
       assert.deepEqual(stamps.slice(0, 2), assembly.stamps)
       assert.deepEqual((await chair.next('pollend')).data.tally, [3, 2, 0])
       assert.equal(await ask(chair, { type: 'finish' }), 'done')

@@ -155,7 +155,7 @@ export class Evening {
     await does(chair, { type: 'endpoll' })
     await chair.next('pollend')
     const vote = await this.#secretVote(first)
-    for (const ballot of vote.ballots) await stampOf(this.#plenum, vote.poll, ballot)
+    await Promise.all(vote.ballots.map((ballot) => stampOf(this.#plenum, vote.poll, ballot)))
     await chair.next('pollend')
     await does(chair, { type: 'finish' })
     await toldOf(chair, 'seal')
@@ -169,8 +169,7 @@ export class Evening {
 
     const stopped = await this.#assembly()
     const { poll, ballots } = await this.#secretVote(stopped)
-    const stamps = []
-    for (const ballot of ballots.slice(0, 2)) stamps.push(await stampOf(this.#plenum, poll, ballot))
+    const stamps = await Promise.all(ballots.slice(0, 2).map((ballot) => stampOf(this.#plenum, poll, ballot)))
     await settle(stopped.chair, ...stopped.members)
     return { ...seats(stopped.meeting), poll, ballots, stamps }
   }
@@ -204,7 +203,7 @@ export class Evening {
     return { meeting, chair, members }
   }
 
-  /** Issues all six papers, which opens the urn, and marks them: three yes, two no, one blank. */
+  /** Issues all six papers, opens the urn, and marks them: three yes, two no, one blank. */
   async #secretVote({ meeting, chair, members }) {
     const question = 'Discharge the board?'
     await does(chair, { type: 'newpoll', kind: 'motion', mode: 'secret', question, minutes: 5 })
@@ -213,6 +212,7 @@ export class Evening {
     const ballots = []
     for (const [index, choice] of [0, 1, 0, 1, 0, null].entries())
       ballots.push(await (await draw(members[index] ?? members[1], checker, meeting.user(index)))(choice))
+    await does(chair, { type: 'openurn' })
     await secretPollOf(chair, question, ({ phase }) => phase !== 'papers')
     return { poll: poll.id, ballots }
   }

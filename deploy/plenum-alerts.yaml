@@ -96,7 +96,7 @@ groups:
             restart, between meetings.
 
       - alert: PlenumRecordChanged
-        expr: sum by (job, instance) (increase(plenum_log_entries_total{event="recordChanged"}[15m])) > 0
+        expr: sum by (job, instance) (increase(plenum_log_entries_total{event=~"recordChanged|minutesRefused"}[15m])) > 0
         for: 1m
         labels:
           severity: warning

@@ -1,14 +1,16 @@
 #!/usr/bin/env node
-// Checks the published ballots of a secret vote, as docs/member/verify.md describes them: node verify-ballots.mjs FILE [CODE]
+// Checks the published ballots of a secret vote, as docs/member/verify.md describes them: node verify-ballots.mjs FILE [CODE] [--key KEY]
 // It is written from that description, and shares no code with Plenum. Sceptics can read it, or write their own.
 // It exits with 0 if everything is right, 1 if something is not, 2 if the file is not a list of ballots.
 import { createDecipheriv, createECDH, createHash, createPublicKey, hkdfSync, verify } from 'node:crypto'
 import { openSync, readSync, realpathSync } from 'node:fs'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
+import { parseArgs } from 'node:util'
 
-/** Returns the report on a ballot list and the exit status. `code` identifies a ballot to look for. */
-export function checkList(text, code) {
+/** Returns the report on a ballot list and the exit status. `code` identifies a ballot to look for; `key` is the
+ * expected key of the papers. */
+export function checkList(text, code, key) {
   let list
   try {
     list = JSON.parse(text)
@@ -21,13 +23,15 @@ export function checkList(text, code) {
     checkBallots(list)
     const choices = readChoices(list)
     checkSums(list, choices)
-    return { status: 0, lines: [...describe(list), ...(code ? [find(list, choices, code)] : [])] }
+    need(key === undefined || isKey(list.key, key), `the papers are not signed by the key ${key}`)
+    const found = code === undefined ? [] : [findBallot([{ list, choices }], code)]
+    return { status: 0, lines: [...describe(list, key), ...found], choices }
   } catch (error) {
     return { status: 1, lines: [`WRONG: ${error.message}`] }
   }
 }
 
-function describe(list) {
+function describe(list, expected) {
   const { ballots, papers, electors, answers, tally, blank, against, tellers = [], unread } = list
   const short = (hash) => hash.slice(0, 32).replace(/(.{4})(?=.)/g, '$1-')
   return [
@@ -38,19 +42,30 @@ function describe(list) {
     }),
     `${blank}  blank`,
     ...(unread ? [`${unread}  void: they cannot be read`] : []),
-    `The papers were signed by key ${short(keyHash(list))}: is it that of the record?`,
+    `The papers were signed by key ${short(keyHash(list))}${expected ? ', as expected' : ': is it that of the record?'}`,
     ...tellers.map(
       ({ name, key, signs }) =>
         `They were sealed${signs ? ', and their papers signed,' : ''} with key ${short(sha256(signs ? `${key}\n${signs}` : key).toString('hex'))} of ${JSON.stringify(name)}: is that in the record too?`,
     ),
+    'Not proven by the list alone: that no ballot is missing, who had a paper, and what was decided',
   ]
 }
 
-function find({ ballots, answers }, choices, code) {
+/** Says how the ballot with this code is counted, in whichever of the lists it is. */
+export function findBallot(lists, code) {
   const letters = code.toUpperCase().replace(/[^A-Z2-7]/g, '')
-  const found = ballots.findIndex(({ pk }) => codeOf(pk) === letters)
-  need(found >= 0, `there is no ballot ${code}`)
-  return `Ballot ${code}: ${words(answers, choices[found])}`
+  for (const { list, choices } of lists) {
+    const found = list.ballots.findIndex(({ pk }) => codeOf(pk) === letters)
+    if (found >= 0) return `Ballot ${code}: ${words(list.answers, choices[found])}`
+  }
+  throw new Error(`there is no ballot ${code}`)
+}
+
+/** Whether a key is the expected one, which is given by the beginning of its hash, or in Base64. */
+export function isKey(key, expected) {
+  const letters = expected.toLowerCase().replace(/[\s-]/g, '')
+  if (/^[0-9a-f]{16,64}$/.test(letters)) return keyHash({ key }).startsWith(letters)
+  return bytes(key).equals(Buffer.from(expected.replace(/-----[A-Z ]+-----|\s/g, ''), 'base64'))
 }
 
 function words(answers, choice) {
@@ -117,7 +132,7 @@ function codeOf(pk) {
 }
 
 /** An election's choice has a number per name: 1 is a mark, 0 none, and -1 a no if each name is voted on. */
-function isChoice({ answers, election }, choice) {
+export function isChoice({ answers, election }, choice) {
   if (typeof choice === 'string') return false
   if (!election) return choice === null || (isCount(choice) && choice < answers.length)
   if (!Array.isArray(choice) || choice.length !== answers.length) return false
@@ -310,13 +325,33 @@ function checkNesting(units, maxObjects) {
   }
 }
 
-if (process.argv[1] && import.meta.url === pathToFileURL(realpathSync(process.argv[1])).href) {
-  const [file, code] = process.argv.slice(2)
-  if (!file) {
-    console.error('usage: node verify-ballots.mjs FILE [CODE]')
+/**
+ * Runs a check on the file that the command line names. The first of `names` may also follow the file without its name.
+ * An option that is unknown or given twice ends the program, so that nobody believes that it was checked.
+ */
+export function run(usage, names, check) {
+  const given = {}
+  let file
+  try {
+    const options = Object.fromEntries(names.map((name) => [name, { type: 'string', multiple: true }]))
+    const { values, positionals } = parseArgs({ options, allowPositionals: true })
+    file = positionals.shift()
+    need(file, 'a file is needed')
+    for (const name of names) {
+      const all = [...(values[name] ?? []), ...positionals.splice(0)]
+      need(all.length < 2, `more than one ${name}`)
+      given[name] = all[0]
+    }
+  } catch (error) {
+    console.error(`${error.message}\nusage: ${usage}`)
     process.exit(2)
   }
-  const { status, lines } = checkFile(file, (text) => checkList(text, code))
+  const { status, lines } = checkFile(file, (text) => check(text, given))
   console.log(lines.join('\n'))
   process.exitCode = status
 }
+
+if (process.argv[1] && import.meta.url === pathToFileURL(realpathSync(process.argv[1])).href)
+  run('node verify-ballots.mjs FILE [CODE] [--key KEY]', ['code', 'key'], (text, { code, key }) =>
+    checkList(text, code, key),
+  )

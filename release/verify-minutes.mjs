@@ -1,30 +1,44 @@
 #!/usr/bin/env node
-// Checks the minutes of an assembly, as docs/member/verify.md describes them: node verify-minutes.mjs FILE [DIGEST]
+// Checks the minutes of an assembly, as docs/member/verify.md describes them:
+//   node verify-minutes.mjs FILE [DIGEST] [--key KEY] [--code CODE]
 // It is written from that description, and shares no code with Plenum. Sceptics can read it, or write their own.
 // It exits with 0 if everything is right, 1 if something is not, 2 if the file has no minutes.
 import { createHash, createPublicKey, verify } from 'node:crypto'
 import { realpathSync } from 'node:fs'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
-import { checkFile, checkList } from './verify-ballots.mjs'
+import { checkList, findBallot, isChoice, isKey, run } from './verify-ballots.mjs'
 
-/** Returns the report on minutes and the exit status. `digest` is a digest that somebody has kept. */
-export function checkMinutes(text, digest) {
+/** Returns the report on minutes and the exit status. `digest` is a digest that somebody has kept, `key`
+ * the expected key, and `code` that of a ballot to look for. */
+export function checkMinutes(text, digest, { key, code } = {}) {
   let minutes
   try {
     minutes = JSON.parse(text)
   } catch {
     minutes = null
   }
-  if (minutes?.format !== 'plenum-minutes-1') return { status: 2, lines: ['there are no minutes in it'] }
+  if (!['plenum-minutes-1', 'plenum-minutes-2'].includes(minutes?.format))
+    return { status: 2, lines: ['there are no minutes in it'] }
   try {
-    const hashes = checkRecord(minutes)
-    const signed = checkSignatures(minutes)
-    for (const poll of minutes.facts.polls) checkPoll(poll, minutes.facts.rules)
-    const known = [...hashes, sha256(canonical(minutes.facts)).toString('hex'), minutes.facts.previous ?? '']
+    const { facts, lines } = minutes
+    need(facts.format === minutes.format, 'the facts are of another format')
+    checkRecord(minutes)
+    const signed = checkSignatures(minutes, key)
+    const covered = checkFingerprints(minutes)
+    const counted = facts.polls.map((poll) => checkPoll(poll, facts))
+    checkWords(minutes, covered)
+    const lists = counted.filter(({ list }) => list)
     return {
       status: 0,
-      lines: [`${minutes.lines.length} lines are what was sealed`, signed, ...find(known, digest)],
+      lines: [
+        `${lines.length} lines are what was sealed`,
+        signed,
+        ...counted.map(({ verdict }, n) => `${quoted(facts.polls[n].question)}: ${verdict}`),
+        ...limitsOf(facts, covered),
+        ...findDigest(minutes, covered, digest),
+        ...(code === undefined ? [] : [findBallot(lists, code)]),
+      ],
     }
   } catch (error) {
     return { status: 1, lines: [`WRONG: ${error.message}`] }
@@ -48,7 +62,6 @@ function canonical(value) {
 
 function checkRecord({ facts, lines }) {
   const seals = facts.seals.map(({ line, hash }) => [line, hash])
-  const hashes = seals.map(([, hash]) => hash)
   need(seals.length > 0 && seals[0][0] === lines[0]?.id, 'the record does not begin where it was sealed')
   let hash = sha256(`plenum-record-1\n${facts.meeting.id}\n${lines[0].id}`)
   for (const { id, t, sender, text, ...others } of lines) {
@@ -63,7 +76,6 @@ function checkRecord({ facts, lines }) {
     need(hash.toString('hex') === seals.shift()[1], `the record is not what was sealed at line ${id}`)
   }
   need(seals.length === 0, 'the end of the record is missing')
-  return hashes
 }
 
 function isSigned(text, { key, signature }) {
@@ -72,100 +84,385 @@ function isSigned(text, { key, signature }) {
   return isWhole && verify(null, Buffer.from(text), spki, Buffer.from(signature, 'base64url'))
 }
 
-function checkSignatures({ facts, signature, notes, ...others }) {
+function checkSignatures({ facts, signature, notes, ...others }, expected) {
   need(
     same(Object.keys(others).sort(), ['format', 'lines']),
     'something is there that does not belong to minutes',
   )
-  if (facts.key === null && signature === null) return 'They are not signed'
+  need(
+    expected === undefined || (facts.key && isKey(facts.key, expected)),
+    `they are not signed by the key ${expected}`,
+  )
+  if (facts.key === null && signature === null) return 'They are not signed, nor are their notes'
   need(signature?.key === facts.key && isSigned(canonical(facts), signature), 'these minutes were not signed')
   let previous = null
   for (const { key, signature: own, ...note } of notes) {
     const minutes = sha256(canonical(facts)).toString('hex')
     const text = canonical({ format: 'plenum-note-1', minutes, previous, ...note })
-    need(key && own && isSigned(text, { key, signature: own }), 'a note was not signed')
+    need(
+      key === facts.key && own && isSigned(text, { key, signature: own }),
+      'a note was not signed by their key',
+    )
+    need(same(Object.keys(note).sort(), ['added', 'kind', 'name', 'text']), 'a note is damaged')
     previous = sha256(text).toString('hex')
   }
   const hash = sha256(Buffer.from(facts.key, 'base64url')).toString('hex').slice(0, 16)
-  return `They are signed by key ${hash.match(/.{4}/g).join('-')}: is it that of your association?`
+  const whose = expected ? ', as expected' : ': is it that of your association?'
+  return `They and ${notes.length} notes are signed by key ${hash.match(/.{4}/g).join('-')}${whose}`
 }
 
-function checkPoll({ id, question, answers, tally, votes, decision, ballots }, rules) {
-  if (tally === null) return
-  const of = `in ${JSON.stringify(question)} `
-  // In an election a vote has a mark for each name.
-  const isFor = (answer, n) => (Array.isArray(answer) ? answer[n] === 1 : answer === n)
-  const counted = votes && answers.map((_, n) => votes.filter(({ answer }) => isFor(answer, n)).length)
-  need(
-    votes === null || same(shown(counted, decision, rules), tally),
-    `${of}the numbers are not those of the votes`,
-  )
-  const outcome = decision?.outcome
-  if (!outcome) return
-  need(same(outcome.tally, tally), `${of}the result has other numbers`)
-  need(isCarried(decision, tally, outcome) === outcome.carried, `${of}the result is not that of the rule`)
-  if (decision.mode !== 'secret') return
-  need(
-    ballots?.poll === id && same(shown(ballots.tally, decision, rules), tally),
-    `${of}the ballots are missing`,
-  )
-  const { status, lines } = checkList(JSON.stringify(ballots))
-  need(status === 0, `${of}${lines.join()}`)
-}
+const quoted = (text) =>
+  JSON.stringify(text).replace(/[\p{Cc}\p{Cf}]/gu, (one) => `\\u{${one.codePointAt(0).toString(16)}}`)
+const short = (hash) => hash.toString('hex').slice(0, 32).match(/.{4}/g).join('-')
+const fingerprint = (what, facts) => `Fingerprint of ${what}: ${short(sha256(canonical(facts)))}`
+const isFingerprint = ({ sender, text }) =>
+  sender === null &&
+  /^Fingerprint of (the rules and the roll|this vote|the minutes): [0-9a-f-]{39}$/.test(text)
+const without = (object, ...names) =>
+  Object.fromEntries(Object.entries(object).filter(([name]) => !names.includes(name)))
+const plain = (text) => text.replace(/\p{Bidi_Control}/gu, '')
 
-/** The sums as they appear in a result: null for candidates who are not elected, if the rules withhold their votes. */
-function shown(sums, decision, rules) {
-  const limit = rules.elections?.showAll ?? true
-  if (!decision?.election || limit === true) return sums
-  const { election, of: papers } = decision.outcome
-  // A candidate who lost a drawing of lots has as many votes as the one who was drawn.
-  const isAhead = (n) =>
-    [...election.elected, ...election.runOff].includes(n) ||
-    (election.counts[n] !== null && election.drawn.some((drawn) => sums[drawn] === sums[n]))
-  const reaches = (votes, { need: [part, whole], atLeast }) =>
-    atLeast ? votes * whole >= papers * part : votes * whole > papers * part
-  return sums.map((votes, n) => (isAhead(n) || (limit && reaches(votes, limit)) ? votes : null))
-}
-
-/** Applies the question's rule; returns null for an undecided tie. An election is carried if every seat is filled. */
-function isCarried({ majority, roles, census, barred, election }, tally, outcome) {
-  if (election) return outcome.election.elected.length === election.seats
-  const { blank, electors, tiebreak } = outcome
-  const maxVotes = Math.max(0, ...tally)
-  const all = tally.reduce((sum, votes) => sum + votes, 0)
-  const sum = (role) => tally.reduce((sum, votes, n) => (roles[n] === role ? sum + votes : sum), 0)
-  const [yes, no] = roles ? [sum('yes'), sum('no')] : [maxVotes, all - maxVotes]
-  const isAlone = roles !== null || tally.filter((votes) => votes === maxVotes).length === 1
-  if (!majority) return maxVotes > 0 && isAlone
-  const entitled = census.entitled - barred.length
-  const base = { decided: yes + no, cast: all + blank, present: electors, entitled }[majority.base]
-  const reaches = (of, { need: [part, whole], atLeast }) =>
-    of > 0 && (atLeast ? yes * whole >= of * part : yes * whole > of * part)
-  const hasMinimum = !majority.minimum || reaches(entitled, majority.minimum)
-  if (reaches(base, majority) && hasMinimum && isAlone) return true
-  const isHalf = majority.need[0] * 2 === majority.need[1] && ['decided', 'cast'].includes(majority.base)
-  // Minutes of this format may also call it a tie if yes and no are equal, but less than half.
-  const isEven = outcome.tied ? yes * 2 === base || yes === no : yes * 2 === base && yes === no
-  const isTied = roles && isHalf && isEven && yes > 0 && majority.tie !== 'fails' && hasMinimum
-  if (!isTied) return false
-  return tiebreak ? roles[tiebreak.answer] === 'yes' : null
-}
-
-function find(known, digest) {
-  if (!digest) return []
-  const letters = digest.toLowerCase().replace(/[^0-9a-f]/g, '')
-  const isKnown = letters.length >= 32 && known.some((hash) => hash.startsWith(letters))
-  need(isKnown, `neither these minutes nor their record have the digest ${digest}`)
-  return [`${digest} is a digest of these`]
-}
-
-if (process.argv[1] && import.meta.url === pathToFileURL(realpathSync(process.argv[1])).href) {
-  const [file, digest] = process.argv.slice(2)
-  if (!file) {
-    console.error('usage: node verify-minutes.mjs FILE [DIGEST]')
-    process.exit(2)
+/** Returns the index of the line that vouches for each poll, for the 'opening', and for 'all' the facts. */
+function checkFingerprints({ facts, lines }) {
+  const { meeting, rules, opening, roll, polls } = facts
+  const covered = new Map()
+  if (facts.format === 'plenum-minutes-1') {
+    need(!lines.some(isFingerprint), 'the record has fingerprints, so its minutes are not of this format')
+    return covered
   }
-  const { status, lines } = checkFile(file, (text) => checkMinutes(text, digest))
-  console.log(lines.join('\n'))
-  process.exitCode = status
+  const isClosing = (line) => isFingerprint(line) && line.text.startsWith('Fingerprint of the minutes')
+  const open = new Map(
+    lines.flatMap((line, n) => (isFingerprint(line) && !isClosing(line) ? [[line.text, n]] : [])),
+  )
+  const claim = (what, texts) => {
+    const found = texts.map((text) => open.get(text))
+    for (const text of texts) open.delete(text)
+    if (!found.includes(undefined)) covered.set(what, found.at(-1))
+  }
+  claim('opening', [fingerprint('the rules and the roll', { meeting: meeting.id, rules, opening, roll })])
+  const isClosed =
+    lines.length > 1 && lines.at(-1).text === 'This meeting is now finished' && isClosing(lines.at(-2))
+  for (const poll of polls.filter(({ standing }) => standing)) {
+    const { decision, superseded } = poll
+    const fixed = without(poll, 'opened', 'closes', 'ended', 'superseded')
+    const stages = decision
+      ? [...superseded, decision.outcome].map((outcome) => ({ ...fixed, decision: { ...decision, outcome } }))
+      : [fixed]
+    claim(
+      poll,
+      stages.map((stage) => fingerprint('this vote', { meeting: meeting.id, rules, poll: stage })),
+    )
+    need(covered.has(poll) || !isClosed, `${quoted(poll.question)} is not what the record has sealed`)
+  }
+  need(open.size === 0, `nothing in these minutes has the record's "${[...open.keys()][0]}"`)
+  if (!isClosed) return covered
+  const known = without(facts, 'version', 'previous', 'key', 'seals', 'finished')
+  need(
+    lines.at(-2).text === fingerprint('the minutes', known),
+    'these are not the facts that the record has sealed',
+  )
+  need(
+    Date.parse(facts.finished) === Math.floor(lines.at(-1).t / 1e6) * 1000,
+    'the meeting was finished at another time',
+  )
+  return covered.set('all', lines.length - 2)
 }
+
+/** Checks that the record tells each poll in words, in order, and no question that the minutes lack. */
+function checkWords({ facts, lines }, covered) {
+  const system = lines.filter(({ sender }) => sender === null)
+  const said = system.map(({ text }) => plain(text))
+  const firstFingerprint = system.findIndex(isFingerprint)
+  let next = 0
+  for (const poll of facts.polls) {
+    const { question, decision, standing, ballots } = poll
+    const isEarly = !decision && Date.parse(poll.opened) < Date.parse(facts.opened)
+    const isTold = standing ? covered.has(poll) : facts.finished !== null
+    if (poll.ending === null || isEarly || !isTold) continue
+    const other = `${quoted(question)} is not what the record says in words`
+    const posted = `A new poll has been posted for ${question}`
+    for (const expected of [posted, ...wordsOf(poll)]) {
+      const isIt = typeof expected === 'string' ? (line) => line === expected : expected
+      while (next < said.length && !isIt(said[next])) next++
+      need(next++ < said.length, other)
+    }
+    const isOlder = firstFingerprint < 0 || said.lastIndexOf(posted, next - 1) < firstFingerprint
+    need(standing || isOlder, `${quoted(question)} has no fingerprint`)
+    need(!ballots || hasKeys(ballots, Number(decision.number), said), other)
+  }
+  for (const line of said) {
+    const number = Number(/^Question (\d+): \d+ of \d+ did not vote$/.exec(line)?.[1])
+    const found = () => facts.polls.filter(({ decision }) => decision?.outcome && decision.number === number)
+    need(!number || found().length === 1, `question ${number} is missing, or there twice`)
+  }
+}
+
+function wordsOf({ answers, tally, decision }) {
+  const counts = tally === null || tally.includes(null) ? [] : tally
+  const told = counts.map((votes, n) => `Answer "${answers[n]}": ${votes} vote${votes === 1 ? '' : 's'}`)
+  if (!decision?.outcome) return told
+  const { notVoted, electors, election, winner, tied, tiebreak, carried, yes, of } = decision.outcome
+  const begins = (text) => (line) => line.startsWith(text)
+  const tie = (by, n) => (line) =>
+    line.endsWith(` decided the tie ${by === 'lot' ? 'by lot' : 'as the chair'}: ${answers[n]}`)
+  told.push(`Question ${decision.number}: ${notVoted} of ${electors} did not vote`)
+  if (election)
+    told.push(
+      ...election.elected.map((n) =>
+        election.drawn.includes(n) ? tie('lot', n) : begins(`Elected: ${answers[n]}, by `),
+      ),
+    )
+  else if (winner !== null) told.push(begins(`Chosen: ${answers[winner]}, `))
+  else if (!decision.roles || !decision.majority) told.push(begins('No answer has the '))
+  else told.push(begins(tied ? 'Tied: ' : `${carried ? 'Carried' : 'Not carried'}: ${yes} of ${of} `))
+  return tiebreak ? [...told, tie(tiebreak.by, tiebreak.answer)] : told
+}
+
+function hasKeys({ key, stampKey, tellers = [] }, number, said) {
+  const hashOf = (spki) => short(sha256(Buffer.from(spki, 'base64url')))
+  const stamped = new RegExp(`^Ballots of question ${number} are stamped by key [0-9a-f-]+$`)
+  const isNamed = ({ key, signs }) => {
+    const named = `Question ${number} is sealed with key ${short(sha256(signs ? `${key}\n${signs}` : key))} of `
+    return said.some((line) => line.startsWith(named))
+  }
+  return (
+    said.includes(`Question ${number} is a secret ballot; its papers are signed by key ${hashOf(key)}`) &&
+    said.every((line) => !stamped.test(line) || line.endsWith(hashOf(stampKey))) &&
+    tellers.every(isNamed)
+  )
+}
+
+/** Counts and decides a poll again. Returns the verdict in words, and a secret vote's list with its choices. */
+function checkPoll(poll, { meeting, rules }) {
+  const { question, answers, tally, votes, decision, ballots: list, ending, voters, present, electors } = poll
+  const of = `in ${quoted(question)} `
+  const outcome = decision?.outcome
+  if (ending === null || ending === 'aborted') {
+    need(!outcome && (ending === null || tally === null), `${of}there is a result, but no count`)
+    return { verdict: ending ? 'aborted, without a result' : 'still under way' }
+  }
+  const isSecret = decision?.mode === 'secret'
+  need(isSecret ? list && !votes : votes && !list, `${of}the votes or ballots are missing`)
+  const choices = isSecret ? readBallots(poll, meeting, of) : votes.map(({ answer }) => answer)
+  const isValid = (choice) => isChoice({ answers, election: decision?.election }, choice)
+  need(isSecret || choices.every(isValid), `${of}a vote is for no answer`)
+  need(choices.length === voters, `${of}the number of voters is not that of the votes`)
+  if (!decision) {
+    need(same(sums(answers, choices, 1), tally), `${of}the numbers are not those of the votes`)
+    return { verdict: 'counted' }
+  }
+  const names = new Map(electors?.map(({ id, name }) => [id, name]))
+  const areElectors = () =>
+    names.size === present &&
+    (votes ?? []).every(({ id, name }) => names.get(id) === name && names.delete(id))
+  need(
+    voters <= present && (!electors || areElectors()),
+    `${of}the votes are not those of who could vote, once each`,
+  )
+  const outcomes = decide(poll, choices, rules, !poll.standing)
+  const isRight = poll.standing
+    ? same(outcomes, [...poll.superseded, outcome])
+    : same(outcomes.at(-1), outcome)
+  need(isRight, `${of}the result is not that of the rule`)
+  need(same(outcome.tally, tally), `${of}the numbers are not those of the votes`)
+  const isOldTie = outcomes[0].tied !== decide(poll, choices, rules, false)[0].tied
+  const rule = isOldTie ? '; held under the rule of plenum-minutes-1 on ties: equal votes are one' : ''
+  return { verdict: verdictOf(answers, outcome) + rule, list, choices }
+}
+
+/** Returns each ballot's choice; undefined for a void one. */
+function readBallots({ id, question, answers, ballots: list, decision, present, electors }, meeting, of) {
+  const { status, lines, choices } = checkList(JSON.stringify(list))
+  need(status === 0, `${of}${lines.join()}`)
+  const asked = [
+    list.meeting,
+    list.poll,
+    [list.question, ...list.answers].map(plain),
+    list.election ?? null,
+    list.electors,
+  ]
+  const isThis = same(asked, [meeting.id, id, [question, ...answers], decision.election ?? null, present])
+  const mayVote = new Set(electors?.map((one) => one.id))
+  need(
+    isThis && (!electors || list.papers.every((one) => mayVote.has(one.id))),
+    `${of}the ballots are those of another question`,
+  )
+  return choices
+}
+
+/** For each answer, how many have chosen it, or in an election have given it this mark. */
+const sums = (answers, choices, mark) =>
+  answers.map((_, n) => choices.filter((one) => (Array.isArray(one) ? one[n] === mark : one === n)).length)
+
+const neededOf = (of, { need: [part, whole], atLeast }) =>
+  atLeast ? Math.ceil((of * part) / whole) : Math.floor((of * part) / whole) + 1
+
+/**
+ * Returns the outcome at the end of a vote, and after each casting vote or lot. `isLevel` chooses the rule on ties of
+ * plenum-minutes-1.
+ */
+function decide({ answers, decision, present: electors }, choices, rules, isLevel) {
+  const { majority, census, barred, election } = decision
+  const read = choices.filter((choice) => choice !== undefined)
+  const entitled = census.entitled - barred.length
+  /** Holds votes against the majority. `isOneShort`: they are exactly the share of the votes that has to be exceeded. */
+  const weigh = (yes, no) => {
+    const of = { decided: yes + no, cast: read.length, present: electors, entitled }[majority.base]
+    const needed = neededOf(of, majority)
+    const least = majority.minimum && neededOf(entitled, majority.minimum)
+    const minimum = majority.minimum ? { needed: least, met: entitled > 0 && yes >= least } : null
+    const mayTie = ['decided', 'cast'].includes(majority.base) && minimum?.met !== false
+    const isEnough = of > 0 && yes >= needed && minimum?.met !== false
+    return {
+      of,
+      needed,
+      minimum,
+      isEnough,
+      mayTie,
+      isOneShort: mayTie && yes * majority.need[1] === of * majority.need[0],
+    }
+  }
+  const common = {
+    ...{ electors, notVoted: electors - choices.length, winner: null, tiebreak: null },
+    ...{ base: majority?.base ?? null, need: majority?.need ?? null, atLeast: majority?.atLeast ?? false },
+    ...(read.length < choices.length && { unread: choices.length - read.length }),
+  }
+  const count = { answers, read, weigh, common, isLevel }
+  return election ? elect(decision, count, rules) : decideQuestion(decision, count)
+}
+
+function decideQuestion(
+  { majority, roles, outcome: { tiebreak } },
+  { answers, read, weigh, common, isLevel },
+) {
+  const tally = sums(answers, read, 1)
+  const blank = read.filter((choice) => choice === null).length
+  const most = Math.max(0, ...tally)
+  const sum = (role) => tally.reduce((sum, votes, n) => (roles[n] === role ? sum + votes : sum), 0)
+  const [yes, no, abstain] = roles ? ['yes', 'no', 'abstain'].map(sum) : [most, read.length - blank - most, 0]
+  const plurality = { of: yes + no, needed: Math.max(1, yes), minimum: null, isEnough: yes > 0 }
+  const { of, needed, minimum, isEnough, mayTie, isOneShort } = majority ? weigh(yes, no) : plurality
+  const counted = { ...common, tally, yes, no, abstain, blank, of, needed, minimum }
+  if (!roles || !majority) {
+    const carried = isEnough && tally.filter((votes) => votes === yes).length === 1
+    return [{ ...counted, carried, tied: false, winner: carried ? tally.indexOf(yes) : null }]
+  }
+  const isEven = majority.need[0] * 2 === majority.need[1] && (isLevel ? mayTie && yes === no : isOneShort)
+  const tied = !isEnough && isEven && yes > 0 && majority.tie !== 'fails'
+  const first = { ...counted, tied, carried: tied ? null : isEnough }
+  const role = roles[tiebreak?.answer]
+  const isBroken = tied && tiebreak?.by === majority.tie && ['yes', 'no'].includes(role)
+  return isBroken ? [first, { ...first, tiebreak, carried: role === 'yes' }] : [first]
+}
+
+function elect(
+  { majority, election: { method, seats }, outcome },
+  { answers, read, weigh, common, isLevel },
+  rules,
+) {
+  const [yes, no] = [sums(answers, read, 1), sums(answers, read, -1)]
+  const marked = read.filter((marks) => marks.some(Boolean)).length
+  const weighed = yes.map((votes, n) =>
+    majority
+      ? weigh(votes, method === 'each' ? no[n] : marked - votes)
+      : { of: marked, needed: 1, isEnough: votes > 0 },
+  )
+  const ranked = answers.map((_, n) => n).sort((one, other) => yes[other] - yes[one] || one - other)
+  const enough = ranked.filter((n) => weighed[n].isEnough)
+  const level =
+    enough.length > seats && yes[enough[seats - 1]] === yes[enough[seats]] ? yes[enough[seats]] : null
+  let elected = level === null ? enough.slice(0, seats) : enough.filter((n) => yes[n] > level)
+  let runOff = enough.filter((n) => yes[n] === level)
+  let tied = level !== null
+  if (method === 'single' && enough.length === 0 && yes[ranked[1]] > 0) {
+    runOff = ranked.filter((n) => yes[n] >= yes[ranked[1]])
+    tied = runOff.every(
+      (n) => yes[n] * runOff.length === marked && (isLevel || weighed[n].isOneShort === true),
+    )
+  }
+  const showAll = rules.elections?.showAll ?? true
+  const limit = showAll === true ? 0 : showAll ? neededOf(read.length, showAll) : Infinity
+  const withheld = ranked
+    .filter((n) => !elected.includes(n) && !runOff.includes(n) && yes[n] < limit)
+    .sort((a, b) => a - b)
+  const shown = (all) => all.map((one, n) => (withheld.includes(n) ? null : one))
+  const counts = shown(weighed.map(({ of, needed }, n) => ({ yes: yes[n], no: no[n], of, needed })))
+  const stage = (drawn) => ({
+    ...{ ...common, tied, carried: elected.length === seats, tally: shown(yes), of: read.length },
+    ...{ yes: marked, no: 0, abstain: 0, blank: read.length - marked, needed: 0, minimum: null },
+    election: { elected, drawn, runOff, counts, ...(withheld.length > 0 && { withheld }) },
+  })
+  const stages = [stage([])]
+  for (const name of outcome.election.drawn) {
+    if (!tied || !runOff.includes(name)) break
+    elected = [...elected, name]
+    tied = elected.length < seats
+    runOff = tied ? runOff.filter((n) => n !== name) : []
+    stages.push(stage([...stages.at(-1).election.drawn, name]))
+  }
+  return stages
+}
+
+function verdictOf(answers, { election, winner, carried, tiebreak, yes, of }) {
+  if (election) {
+    const names = election.elected.map(
+      (n) => `${quoted(answers[n])}${election.drawn.includes(n) ? ' (by lot)' : ''}`,
+    )
+    return names.length > 0
+      ? `elected: ${names.join(', ')}${carried ? '' : '; not every seat is filled'}`
+      : 'nobody is elected'
+  }
+  if (winner !== null) return `chosen: ${quoted(answers[winner])}`
+  const tie = tiebreak ? `, the tie decided by ${tiebreak.by === 'lot' ? 'lot' : 'the chair'}` : ''
+  return `${carried === null ? 'tied' : carried ? 'carried' : 'not carried'}: ${yes} of ${of}${tie}`
+}
+
+const questionsOf = (polls) => polls.map(({ question }) => quoted(question)).join(', ')
+
+function limitsOf({ format, polls }, covered) {
+  if (format === 'plenum-minutes-1')
+    return [
+      'Not proven by plenum-minutes-1: terms, roll, proxies, single votes, agenda and attendance. A digest covers only the lines of its record',
+    ]
+  const bare = polls.filter((poll) => poll.ending !== null && !covered.has(poll))
+  return [
+    ...(bare.length > 0
+      ? [
+          `Not proven, as the record has no fingerprint: terms, roll, proxies and single votes of ${questionsOf(bare)}`,
+        ]
+      : []),
+    ...(covered.has('all')
+      ? []
+      : ['Not proven, as the chair has not finished this record: agenda, attendance, offices and times']),
+  ]
+}
+
+function findDigest({ facts, lines }, covered, digest) {
+  if (digest === undefined)
+    return ['Not checked: whether this is the record that members saw. Give a digest that one has kept']
+  const letters = digest.toLowerCase().replace(/[^0-9a-f]/g, '')
+  const isIt = (hash) => letters.length >= 32 && hash?.startsWith(letters)
+  if (isIt(sha256(canonical(facts)).toString('hex'))) return [`${digest} is the digest of these minutes`]
+  const seal = facts.seals.find(({ hash }) => isIt(hash))
+  need(seal || !isIt(facts.previous), `${digest} is only the digest of minutes that these claim to replace`)
+  need(seal, `neither these minutes nor their record have the digest ${digest}`)
+  const last = lines.findIndex(({ id }) => id === seal.line)
+  const isCovered = (what) => covered.get(what) <= last
+  const later = questionsOf(facts.polls.filter((poll) => !isCovered(poll)))
+  const left = [
+    later,
+    !isCovered('opening') && 'rules and roll',
+    'agenda, attendance, offices and times',
+  ].filter(Boolean)
+  return [
+    `${digest} is the digest of the record up to line ${seal.line}`,
+    ...(isCovered('all') ? [] : [`That digest does not cover the facts of: ${left.join('; ')}`]),
+  ]
+}
+
+if (process.argv[1] && import.meta.url === pathToFileURL(realpathSync(process.argv[1])).href)
+  run(
+    'node verify-minutes.mjs FILE [DIGEST] [--key KEY] [--code CODE]',
+    ['digest', 'key', 'code'],
+    (text, given) => checkMinutes(text, given.digest, given),
+  )

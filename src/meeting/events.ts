@@ -17,6 +17,7 @@ export const meetingEvents = {
   stateChanged: info({ meeting: 'number', state: 'text' }),
   recordFailed: warn({ meeting: 'number', error: 'text' }),
   recordChanged: error({ meeting: 'number', line: 'number' }),
+  minutesRefused: error({ meeting: 'number', reason: 'text' }),
   notSealed: warn({ meeting: 'number', error: 'text' }),
   viewDistrusted: warn({ meeting: 'number', reason: 'text' }),
   viewReadAnew: info({ meeting: 'number' }),

@@ -8,7 +8,7 @@ import { itemCandidates, itemTables } from './agenda/schema.ts'
 import { countersignedPapers, lastCalls, sealedUrns } from './ballot/schema.ts'
 import { assemblyTables, unsaidMandates } from './assembly/schema.ts'
 import { floorTables } from './floor/schema.ts'
-import { minutesTables } from './minutes/schema.ts'
+import { minutesHistory, minutesTables } from './minutes/schema.ts'
 import { officeTables } from './office/schema.ts'
 import { electionColumns } from './election/schema.ts'
 
@@ -141,6 +141,7 @@ const migrations: Migrations = {
   20: sealedUrns,
   21: countersignedPapers,
   22: lastCalls,
+  24: minutesHistory,
 }
 
 const site: ForeignTables = {

@@ -7,7 +7,10 @@ import type { LocalCommand } from '../hub/door.ts'
 import { parseObject } from '../hub/json.ts'
 import { isRejection } from '../hub/rejection.ts'
 import { choiceText } from './election/marks.ts'
+import { digestText } from './ballot/texts.ts'
 import { checkBallots, type Checked } from './ballot/published.ts'
+import type { MinutesFacts } from './minutes/facts.ts'
+import { hashOfKey } from './minutes/sign.ts'
 import { checkMinutes } from './minutes/verify.ts'
 import { checkPage } from './verify-page.ts'
 
@@ -20,6 +23,7 @@ type Input = {
   page: boolean
   code: string | null
   digest: string | null
+  key: string | null
   json: boolean
   maxBytes: number
 }
@@ -29,15 +33,26 @@ type Finding = Readonly<{ ok: boolean | null; text: string }>
 const usualMib = 64
 const maxMib = 500
 
+/** Reads a key as its hash, of which people compare the beginning, or as itself: SPKI in Base64. */
+function hashOfGiven(key: string): string {
+  const letters = key.toLowerCase().replace(/[\s-]/g, '')
+  if (/^[0-9a-f]{16,64}$/.test(letters)) return letters
+  const spki = key.replace(/-----[A-Z ]+-----|\s/g, '')
+  if (!/^M[\w+/-]{58,}=*$/.test(spki)) throw new Error('no key')
+  return hashOfKey(spki)
+}
+
 function parse(args: readonly string[]): Input {
-  const usage = `verify takes FILE, or - for what comes in, or --page URL, and perhaps --code CODE, --digest DIGEST, --max MIB (up to ${maxMib}) and --json`
+  const usage = `verify takes FILE, or - for what comes in, or --page URL, and perhaps --code CODE, --digest DIGEST, --key KEY, --max MIB (up to ${maxMib}) and --json`
   try {
-    const { values, positionals } = parseArgs({
+    const { values, positionals, tokens } = parseArgs({
       args: [...args],
       allowPositionals: true,
+      tokens: true,
       options: {
         code: { type: 'string' },
         digest: { type: 'string' },
+        key: { type: 'string' },
         max: { type: 'string', default: String(usualMib) },
         page: { type: 'boolean', default: false },
         json: { type: 'boolean', default: false },
@@ -45,11 +60,16 @@ function parse(args: readonly string[]): Input {
     })
     const [file, ...others] = positionals
     if (file === undefined || others.length > 0) throw new Error('one file')
+    const given = tokens.flatMap((token) => (token.kind === 'option' ? [token.name] : []))
+    if (new Set(given).size < given.length) throw new Error('an option is given twice')
+    if (values.page && given.some((name) => ['code', 'key', 'max'].includes(name)))
+      throw new Error('not for a page')
     return {
       file,
       page: values.page,
       code: values.code ?? null,
       digest: values.digest ?? null,
+      key: values.key === undefined ? null : hashOfGiven(values.key),
       json: values.json,
       maxBytes: Math.ceil(parseDecimal(values.max, 1, maxMib)) * mib,
     }
@@ -61,10 +81,14 @@ function parse(args: readonly string[]): Input {
 /**
  * Reports how the ballot with this code was counted. Case, spaces and punctuation in the code are ignored.
  */
-function findCode({ ballots, list }: Checked, typed: string): { check: 'code'; ok: boolean; text: string } {
+function findCode(
+  lists: readonly (Checked | null)[],
+  typed: string,
+): { check: 'code'; ok: boolean; text: string } {
   const letters = typed.toUpperCase().replace(/[^A-Z2-7]/g, '')
   const code = `${letters.slice(0, 4)}-${letters.slice(4)}`
-  const ballot = ballots.get(code)
+  const { ballots, list } = lists.find((one) => one?.ballots.has(code)) ?? {}
+  const ballot = ballots?.get(code)
   if (!ballot || !list) return { check: 'code', ok: false, text: `There is no ballot ${code}` }
   const answers = list.answers.map((answer) => printable(answer))
   const { says } = ballot
@@ -77,13 +101,44 @@ function findCode({ ballots, list }: Checked, typed: string): { check: 'code'; o
   return { check: 'code', ok: true, text: `Ballot ${code} is counted: ${choice}` }
 }
 
-/** Checks a file and returns the findings; null if it contains neither ballots nor minutes. */
-async function check({ text, json }: JsonFile, { code, digest }: Input): Promise<readonly Finding[] | null> {
-  const minutes = await checkMinutes(json, digest)
-  if (minutes) return minutes
-  if (Array.isArray(json)) return null
-  const checked = await checkBallots(text)
-  return checked && [...checked.checks, ...(code === null ? [] : [findCode(checked, code)])]
+/** What a list of ballots cannot show by itself, and whether its papers have the expected key. */
+function limitsOf({ list }: Checked, expected: string | null): (Finding & { check: string })[] {
+  if (!list) return []
+  const ok = expected === null ? null : hashOfKey(list.key).startsWith(expected)
+  const text =
+    expected === null
+      ? 'Not checked: whether that is the key that the record named (--key)'
+      : `The papers are ${ok ? '' : 'not '}signed by the expected key ${digestText(expected)}`
+  const alone =
+    'Not proven by the list alone: that no ballot is missing, who had a paper, and what was decided. Check the minutes'
+  return [
+    { check: 'key', ok, text },
+    { check: 'list', ok: null, text: alone },
+  ]
+}
+
+/** Checks a file and returns the findings, or why it cannot be checked. */
+async function check(
+  { text, json }: JsonFile,
+  { code, digest, key }: Input,
+): Promise<readonly Finding[] | string> {
+  const minutes = await checkMinutes(json, digest, key)
+  if (minutes) {
+    if (code === null || minutes.some(({ check }) => check === 'form')) return minutes
+    const { polls } = (json as { facts: MinutesFacts }).facts
+    const lists = await Promise.all(polls.map(({ ballots }) => checkBallots(JSON.stringify(ballots ?? null))))
+    return [...minutes, findCode(lists, code)]
+  }
+  const checked = Array.isArray(json) ? null : await checkBallots(text)
+  if (!checked) return 'has neither minutes nor ballots'
+  if (digest !== null) return 'is a list of ballots, which has no digest: --digest is for minutes'
+  // The numbers and the count stay at the end, where readers and scripts look for them.
+  return [
+    ...checked.checks.slice(0, -2),
+    ...limitsOf(checked, key),
+    ...checked.checks.slice(-2),
+    ...(code === null ? [] : [findCode([checked], code)]),
+  ]
 }
 
 /** Whether a file is right once its accents are joined to their letters. Long runs of them take too long to join. */
@@ -91,8 +146,8 @@ async function holdsComposed(saved: string, input: Input): Promise<boolean> {
   if (!/\p{M}/u.test(saved) || /\p{M}{31}/u.test(saved)) return false
   const text = saved.normalize('NFC')
   const json = parseObject(text)
-  const checks = isRejection(json) ? null : await check({ text, json }, input)
-  return checks?.every(({ ok }) => ok !== false) ?? false
+  const checks = isRejection(json) ? '' : await check({ text, json }, input)
+  return typeof checks !== 'string' && checks.every(({ ok }) => ok !== false)
 }
 
 const marks = { true: 'ok   ', false: 'WRONG', null: '?    ' }
@@ -127,7 +182,7 @@ export const verifyCommand: LocalCommand<Input> = {
   args: 'FILE',
   help: 'check minutes, or the ballots of a secret vote',
   manual:
-    'Checks the minutes of an assembly (minutes.json): the sealed record, signatures, numbers and results. Given the published ballots of a secret vote, it checks and recounts them. If FILE is -, it reads standard input. It prints a line for each check. With --digest DIGEST, a digest that somebody has kept, it also reports what that digest covers; with --code CODE it reports how the ballot with that code is counted; with --json all output is JSON. A file may have 64 MiB, or as many as --max MIB says. With --page URL instead of FILE, it fetches the meeting page from that URL, along with the scripts that the page loads, and compares them with this release, or with the release whose SHA-256 is given by --digest. It exits with 0 if everything is correct, 1 if something is not, and 2 if there is nothing that it can check. It takes no other flags, and needs neither settings nor a database.',
+    'Checks the minutes of an assembly (minutes.json): the sealed record, signatures, numbers and results. Given the published ballots of a secret vote, it checks and recounts them. If FILE is -, it reads standard input. It prints a line for each check. With --digest DIGEST, a digest that somebody has kept, it also reports what that digest covers; with --code CODE it reports how the ballot with that code is counted; with --key KEY, the hash of a key as it is printed or the key in Base64, it requires that key of the minutes or of the ballot papers; with --json all output is JSON. A file may have 64 MiB, or as many as --max MIB says. With --page URL instead of FILE, it fetches the meeting page from that URL, along with the scripts that the page loads, and compares them with this release, or with the release whose SHA-256 is given by --digest. It exits with 0 if everything is correct, 1 if something is not, and 2 if there is nothing that it can check. It takes no other flags, and needs neither settings nor a database.',
   parse,
   async run(input, { read }) {
     const { file, json, maxBytes } = input
@@ -144,7 +199,7 @@ export const verifyCommand: LocalCommand<Input> = {
       return unchecked(`${error.message}${advice[error.fault] ?? ''}`)
     }
     const checks = await check(saved, input)
-    if (!checks) return unchecked('has neither minutes nor ballots')
+    if (typeof checks === 'string') return unchecked(checks)
     if (checks.some(({ ok }) => ok === false) && isMisread(saved.text))
       return unchecked(`has letters that were garbled when it was saved (UTF-8 read as Windows-1252)${again}`)
     if (checks.some(({ ok }) => ok === false) && (await holdsComposed(saved.text, input)))

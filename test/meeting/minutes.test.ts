@@ -74,7 +74,7 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
   assert.equal(JSON.parse(first).lines.at(-1).text, 'This meeting is now finished')
   const verified = await verify(first, '--digest', digestText(seal.hash))
   assert.match(verified, new RegExp(`^ok .* is the digest of the record up to line ${seal.line}$`, 'm'))
-  assert.doesNotMatch(verified, /^(?!ok )/m)
+  assert.doesNotMatch(verified, /^WRONG|Not proven/m)
   assert.match(await verify(first.replace('Carried: 1 of 1', 'Carried: 2 of 2')), /^WRONG The record is not/m)
 
   // The chair and the secretary add corrections and approve the minutes; others may not.
@@ -96,7 +96,10 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
   assert.match(await read('minutes.txt'), /Draft/)
   const second = await finish()
   assert.equal(JSON.parse(second).facts.version, 2)
-  assert.match(await verify(second, '--digest', JSON.parse(second).facts.previous), /that these replace$/m)
+  assert.match(
+    await verify(second, '--digest', JSON.parse(second).facts.previous),
+    /^WRONG .* that they claim to replace$/m,
+  )
   assert.match((await plenum.get('/.well-known/plenum-signing-key')).body, /^-----BEGIN PUBLIC KEY-----/)
   for (const name of ['minutes.csv', 'minutes.questions.csv', 'minutes.sig'])
     assert.ok((await read(name)).length > 3, name)

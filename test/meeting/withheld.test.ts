@@ -89,7 +89,11 @@ test('no result shows the votes of unelected candidates who are under the limit,
   }
   assert.match(await read('minutes.txt', 'de'), /Nicht gewählt ist Cy; die Stimmen werden nicht genannt/)
   for (const name of ['record.polls.csv', 'minutes.questions.csv'])
-    assert.match((await read(name)).replaceAll('"', ''), /,Ben,2\s.*,Cy,\s+$/s, name)
+    assert.match(
+      (await read(name)).replaceAll('"', ''),
+      name.startsWith('minutes') ? /,Ben,2,no,0,.*,no,,5,Cy,,no,,/s : /,Ben,2\s.*,Cy,\s+$/s,
+      name,
+    )
   const minutes = await read('minutes.json')
   const { facts } = JSON.parse(minutes) as { facts: MinutesFacts }
   const record = JSON.parse(await read('record.json')) as Pick<MinutesFacts, 'polls'>

@@ -3,10 +3,10 @@ import { test } from 'node:test'
 import { digestText } from '../../src/meeting/ballot/texts.ts'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import { assertAccessible, launchChromium, noChromium, phone, picture } from '../support/browser.ts'
+import { startSigning } from '../support/decided-meeting.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { minutesOf } from '../support/minutes-sample.ts'
 import { currentRuntime } from '../support/server.ts'
-import { openServerFixture } from '../support/server-fixture.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
 
@@ -14,10 +14,7 @@ test(
   'minutes in Chromium: everyone can read and print them, and the chair can correct them',
   { skip },
   async (t) => {
-    const flags = ['-rate', '0', '-timezone', 'Europe/Berlin']
-    const fixture = await openServerFixture(t, { origin: '*', flags })
-    const plenum = await fixture.start()
-    const { sql } = fixture.db
+    const { sql, plenum } = await startSigning(t, '-timezone', 'Europe/Berlin')
     const meeting = await createMeetingFixture(sql, plenum, 2, { state: 3, name: 'General assembly' })
     const { facts, text, signature } = minutesOf()
     for (const [at, line] of [
@@ -54,7 +51,10 @@ test(
     const end = record.find((line) => line.text === 'This meeting is now finished')?.id
     const { hash } = await toldOf(leader, 'seal', ({ line }) => line === end)
     await watcher.locator('.seal').getByText(digestText(hash)).waitFor()
+    await watcher.getByText('This page has computed it').waitFor()
     await picture(watcher, 'minutes-digest')
+    await watcher.setViewportSize({ width: 360, height: 660 })
+    await picture(watcher, 'minutes-digest-phone')
     await watcher.getByRole('link', { name: 'Minutes' }).waitFor()
 
     // A member who arrives after the end can find the record.

@@ -1,18 +1,11 @@
-import { randomUUID } from 'node:crypto'
 import type { Census, QuestionTerms } from '../../src/meeting/assembly/data.ts'
 import { breakTie, outcomeOf } from '../../src/meeting/assembly/outcome.ts'
-import type { Published } from '../../src/meeting/ballot/published.ts'
 import { addLine, beginChain, type ChainLine } from '../../src/meeting/minutes/chain.ts'
 import type { Minutes, MinutesFacts, MinutesPoll, Note } from '../../src/meeting/minutes/facts.ts'
 import { noteText } from '../../src/meeting/minutes/notes.ts'
-import { canonical, readSigner, sha256 } from '../../src/meeting/minutes/sign.ts'
+import { canonical, sha256 } from '../../src/meeting/minutes/sign.ts'
 import { houseRules } from './assembly.ts'
-
-/** A key used only to sign minutes in tests. */
-const signer = readSigner(`-----BEGIN PRIVATE KEY-----
-MC4CAQAwBQYDK2VwBCIEIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f
------END PRIVATE KEY-----
-`)
+import { signer } from './verifiers.ts'
 
 const at = (time: string): string => `2026-03-14T${time}+01:00`
 const names = ['Ada', 'Ben', 'Cleo', 'Dan']
@@ -109,11 +102,9 @@ const facts: MinutesFacts = {
   seals: sealsOf(7),
 }
 
-/** Returns signed sample minutes. `ballots` adds a secret vote. */
-export function minutesOf(ballots: Published | null = null, changes: Partial<MinutesFacts> = {}): Minutes {
-  const polls = ballots ? [...facts.polls, secretPoll(ballots)] : facts.polls
-  const whole = { ...facts, polls, ...changes }
-  const text = canonical(whole)
+/** Returns signed sample minutes of the first format, to be printed. */
+export function minutesOf(): Minutes {
+  const text = canonical(facts)
   const notes: Note[] = []
   let before: string | null = null
   for (const [kind, said] of [
@@ -124,44 +115,5 @@ export function minutesOf(ballots: Published | null = null, changes: Partial<Min
     before = noteText(sha256(text), before, note)
     notes.push({ ...note, ...signer.sign(before) })
   }
-  return { facts: whole, text, signature: signer.sign(text), notes }
-}
-
-function secretPoll(ballots: Published): MinutesPoll {
-  const { poll: id, question, answers, tally, blank, electors } = ballots
-  const made = pollOf({ id, question, answers, cast: [], mode: 'secret' })
-  const decision = made.decision && {
-    ...made.decision,
-    outcome: outcomeOf({ ...made.decision, electors: { size: electors } }, tally, blank),
-  }
-  return { ...made, tally, votes: null, ballots, ...(decision && { decision }) }
-}
-
-/** Returns minutes in their published JSON form. */
-export const minutesFile = ({ text, signature, notes }: Minutes): object => ({
-  ...{ format: 'plenum-minutes-1', facts: JSON.parse(text ?? '{}') as object, signature, notes, lines },
-})
-
-type Place = { holder: Record<string, unknown>; name: string }
-
-function placesIn(value: unknown): Place[] {
-  if (typeof value !== 'object' || value === null) return []
-  const holder = value as Record<string, unknown>
-  return Object.keys(holder).flatMap((name) => [{ holder, name }, ...placesIn(holder[name])])
-}
-
-/** Changes one thing, chosen by `pick`, in a copy of `file`, and describes the change. */
-export function edit(file: object, pick: <T>(of: readonly T[]) => T): { file: object; how: string } {
-  const copy = structuredClone(file)
-  const { holder, name } = pick(placesIn(copy))
-  const value = holder[name]
-  const how = pick(['left out', 'changed'] as const)
-  if (how === 'left out') {
-    if (Array.isArray(holder)) holder.splice(Number(name), 1)
-    else delete holder[name]
-  } else if (typeof value === 'number') holder[name] = value + 1
-  else if (typeof value === 'string') holder[name] = value === '' ? randomUUID() : `${value.slice(1)}x`
-  else if (typeof value === 'boolean') holder[name] = !value
-  else holder[name] = value === null ? 'x' : null
-  return { file: copy, how: `${name} ${how}` }
+  return { facts, text, signature: signer.sign(text), notes, wrong: [] }
 }

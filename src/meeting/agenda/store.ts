@@ -36,6 +36,9 @@ export const agendaStore: PartStore<'agenda'> = {
       on conflict (meeting_id, id) do update set label = excluded.label, kind = excluded.kind, parent_id = excluded.parent_id,
         title = excluded.title, text = excluded.text, mover = excluded.mover, proposed = excluded.proposed, draft = excluded.draft,
         state = excluded.state, notes = excluded.notes, candidates = excluded.candidates, started_at = coalesce(known.started_at, excluded.started_at),
+        moved_text = coalesce(known.moved_text, case when known.text not in ('', excluded.text) and (known.started_at is not null
+          or exists (select from plenum.item a join plenum.poll q on q.meeting_id = a.meeting_id and q.item_id = a.id
+            where a.meeting_id = known.meeting_id and known.id in (a.id, a.parent_id))) then known.text end),
         ended_at = case when excluded.state = 'now' then null when known.state = 'now' then now() else known.ended_at end`
     await tx`select plenum.require_rows('plenum.item', ${written.count}, ${items.length})`
     const whole = items.filter(({ amended }) => !amended).map(({ id }) => id)

@@ -1,4 +1,4 @@
-import type { Sql } from 'postgres'
+import type { ISql } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Election, Outcome } from '../assembly/data.ts'
 import { countBallots, type Published } from './published.ts'
@@ -25,7 +25,7 @@ const countedIn = ({ tally, blank, unread = 0, election }: Outcome) => ({
 })
 
 /** Reads the published list of a secret vote (docs/member/verify.md). Returns null unless the vote exists and has ended. */
-export async function readBallots(sql: Sql, meeting: number, poll: number): Promise<Published | null> {
+export async function readBallots(sql: ISql, meeting: number, poll: number): Promise<Published | null> {
   const [row] = await sql<Row[]>`
     select o.question, o.answers, o.election, o.outcome, k.public_key key, k.stamp_public stamp_key,
       (select count(*)::int from plenum.elector e where e.poll_id = o.id and not e.barred) electors,

@@ -195,7 +195,7 @@ async function checkEach(
       ['Each choice is signed by who had the paper', 'Not signed by who had the paper'],
       (one) => isSigned(checker, one),
     ),
-    look('stamps', ['Each ballot was stamped when it was cast', 'Without a stamp of the urn'], (one) =>
+    look('stamps', ['Each ballot has the stamp of the urn', 'Without a stamp of the urn'], (one) =>
       isStamped(checker, one, one.stamp),
     ),
   ])

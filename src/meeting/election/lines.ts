@@ -31,6 +31,7 @@ export function rulesOf(
     majority
       ? `Question ${number} needs ${partText(majority)} of ${baseText(election, majority.base)}; ${voters}`
       : `Question ${number} is decided by the most votes; ${voters}`,
+    ...ruleLines(question).slice(1),
   ]
 }
 

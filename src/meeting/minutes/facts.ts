@@ -1,7 +1,8 @@
 import type { ItemData } from '../agenda/data.ts'
-import type { Census, Choice, Mandate, QuestionResult, Rules } from '../assembly/data.ts'
+import type { Census, Choice, Mandate, Outcome, QuestionResult, Rules } from '../assembly/data.ts'
 import type { Published } from '../ballot/published.ts'
 import type { SealData } from './data.ts'
+import type { RollMark } from './roll.ts'
 import type { Officer } from '../office/data.ts'
 import type { Moment, RecordPoll } from '../record/record.ts'
 
@@ -26,6 +27,19 @@ export type GivenMandate = {
 /** An agenda item. `notes` are the secretary's notes. */
 export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'text' | 'mover' | 'state'> & {
   notes: string
+  parent?: number | null
+  /** The text as it was moved; null if `text` is still that. */
+  moved?: string | null
+  /** Whether a member proposed it. */
+  isProposal?: boolean
+}
+
+/** How things stood when a poll ended. `text` is that of its item. */
+export type Standing = {
+  roll: RollMark
+  /** `isBarred`: the vote could not be cast, because its holder was barred. */
+  proxies: { principal: string; holder: string; isBarred: boolean }[]
+  text: string
 }
 
 /**
@@ -35,14 +49,25 @@ export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'te
 export type MinutesPoll = Omit<RecordPoll, 'decision'> & {
   decision?: Omit<QuestionResult, 'barred'> & { barred: string[] }
   item: number | null
-  votes: { name: string; answer: Choice; by: string | null }[] | null
+  /** Who could vote on a question, and who held their vote when they were counted in. */
+  electors?: { id: number; name: string; holder: string | null }[]
+  /** Absent while the poll runs, and if it ended before records had fingerprints. */
+  standing?: Standing
+  /** The outcomes before each casting vote or lot. */
+  superseded?: Outcome[]
+  votes: { id?: number; name: string; answer: Choice; by: string | null }[] | null
   /** The published ballots of a secret vote. */
   ballots: Published | null
 }
 
-/** The facts of an assembly, as read from its tables. The signature covers these (docs/member/verify.md). */
+export const formats = ['plenum-minutes-1', 'plenum-minutes-2'] as const
+
+/**
+ * The facts of an assembly, as read from its tables. The signature covers these (docs/member/verify.md). Stored minutes
+ * of the first format lack the optional fields, here and in the types above.
+ */
 export type MinutesFacts = {
-  format: 'plenum-minutes-1'
+  format: (typeof formats)[number]
   /** The version increases each time the meeting finishes. `previous` is the SHA-256 of the prior version. */
   version: number
   previous: string | null
@@ -51,15 +76,20 @@ export type MinutesFacts = {
   meeting: { id: number; name: string; scheduled: Moment; timezone: string }
   opened: Moment
   finished: Moment | null
+  /** Who held the office; else the admins who put questions; else those who were there. */
   chairs: string[]
   /** The officers at the end of the meeting. */
   officers: Pick<Officer, 'name' | 'role'>[]
+  /** Each term of office. `to` is null if it lasted to the end. */
+  offices?: (Pick<Officer, 'name' | 'role'> & { from: Moment; to: Moment | null })[]
   rules: Rules
-  /** How many are on the roll. */
+  /** The roll at the opening. */
+  roll?: RollMark
+  /** How many are on the roll at the end. */
   entitled: number
   /** The attendance when the meeting was opened. */
   opening: Census | null
-  rollChanges: { name: string; isEntitled: boolean; reason: string }[]
+  rollChanges: { id?: number; name: string; isEntitled: boolean; reason: string; at?: Moment | null }[]
   attendance: Attendee[]
   mandates: GivenMandate[]
   items: MinutesItem[]
@@ -84,4 +114,13 @@ export type Minutes = {
   text: string | null
   signature: { key: string; signature: string } | null
   notes: Note[]
+  /** What contradicts the record or the signature. */
+  wrong: readonly string[]
 }
+
+/** A finding of `plenum verify`. `ok` is null for what it could not check. */
+export type MinutesCheck = Readonly<{
+  check: 'form' | 'record' | 'facts' | 'signature' | 'key' | 'notes' | 'votes' | 'ballots' | 'digest'
+  ok: boolean | null
+  text: string
+}>

@@ -22,18 +22,24 @@ export type SealJob = SealData &
     changed: readonly number[]
     /** The final seal has the address of the minutes. */
     address: string | null
+    /** The facts contradict the record, so there are no minutes. */
+    isRefused?: true
   }>
 
 const changedLine = (line: number): string => `The record does not match its digest of line ${line}`
 
 /** Announces a seal that is already stored, unless the meeting is closed. */
-export function tellSeal({ state }: Meeting, { line, hash, isSaid, changed, address }: SealJob): Change {
+export function tellSeal(
+  { state }: Meeting,
+  { line, hash, isSaid, changed, address, isRefused }: SealJob,
+): Change {
   if (state === 'closed') return changeIn('minutes', [])
   const digest = isSaid ? [`Digest up to here: ${digestText(hash)}`] : []
+  const refusal = isRefused ? ['The minutes are not valid: the stored facts do not match the record'] : []
   // The chair may have reopened the meeting while the seal was made.
   const where =
     address !== null && state === 'finished' ? [`Minutes: ${address} (KEY stands for your own key)`] : []
-  return changeIn('minutes', [...changed.map(changedLine), ...digest, ...where], undefined, {
+  return changeIn('minutes', [...changed.map(changedLine), ...digest, ...where, ...refusal], undefined, {
     type: 'sealed',
     seal: { line, hash },
   })

@@ -6,7 +6,8 @@ import { Markup, markup } from '../../edge/markup.ts'
 import { baseName } from '../record/file-name.ts'
 import { printScript, styleFor, tools } from '../record/page.ts'
 import type { RecordHead } from '../record/record.ts'
-import type { Block, Language } from './document.ts'
+import { type Block, type Language, minutesDocument } from './document.ts'
+import type { Minutes } from './facts.ts'
 
 /** The record's content security policy, but forms may post to the same origin. */
 export const minutesPolicy = (brand: Brand | null): string => inlinePolicy(styleFor(brand), printScript, true)
@@ -14,10 +15,11 @@ export const minutesPolicy = (brand: Brand | null): string => inlinePolicy(style
 /** Minutes as an HTML document. `mayAdd`: whether the reader may correct and approve them. */
 export function minutesPage(
   head: RecordHead,
-  blocks: readonly Block[],
+  minutes: Minutes,
   { language, brand, mayAdd }: { language: Language; brand: Brand | null; mayAdd: boolean },
 ): string {
   const { words, own } = language
+  const blocks = minutesDocument(minutes, language)
   const first = blocks.findIndex(({ type }) => type === 'section')
   const body = markup`<script>${new Markup(printScript)}</script>
 <main class="minutes">
@@ -58,6 +60,8 @@ function blockMarkup(block: Block): Markup {
   switch (block.type) {
     case 'facts':
       return markup`<dl>${block.rows.map(([term, value]) => markup`<div><dt>${term}</dt><dd dir="auto">${value}</dd></div>\n`)}</dl>\n`
+    case 'warning':
+      return markup`<div class="provisional" role="alert">${block.texts.map((text, n) => (n === 0 ? markup`<p><strong>${text}</strong></p>` : markup`<p lang="en">${text}</p>`))}</div>\n`
     case 'section':
       return markup`<h2>${block.title}</h2>\n`
     case 'item':

@@ -7,12 +7,12 @@ import { readForm } from '../../edge/form.ts'
 import { cleanText } from '../../hub/text.ts'
 import { formatsOf } from '../record/formats.ts'
 import { address, denyReader, readerHeaders as headers } from '../record/readers.ts'
-import { openRecord, type RecordHead } from '../record/record.ts'
+import { readHead, type RecordHead } from '../record/record.ts'
 import { type DocumentForm, pageType, type RecordRouteDeps, tableType } from '../record/routes.ts'
 import type { Words } from '../record/words.ts'
 import type { Credential } from '../rules/attendance.ts'
 import { addNote, maxNotes, mayAddNotes, openMinutes } from '../store/minutes.ts'
-import { readRecordChain } from '../store/seals.ts'
+import { readRecordChain, readSeals } from '../store/seals.ts'
 import { type Language, minutesDocument } from './document.ts'
 import type { Minutes } from './facts.ts'
 import { minutesPage, minutesPolicy } from './page.ts'
@@ -32,26 +32,46 @@ const languageOf = (words: Words): Language => ({
 
 const page: Write = async function* ({ minutes, head, reader, sql, read }, words, brand) {
   const language = languageOf(words)
-  const mayAdd = minutes.text !== null && (await mayAddNotes(sql, read, reader))
-  yield minutesPage(head, minutesDocument(minutes, language), { language, brand, mayAdd })
+  const mayAdd = minutes.text !== null && minutes.wrong.length === 0 && (await mayAddNotes(sql, read, reader))
+  yield minutesPage(head, minutes, { language, brand, mayAdd })
 }
 
-const text: Write = ({ minutes, head }, words) => {
+const text: Write = ({ minutes }, words) => {
   const language = languageOf(words)
-  return [textOf(head.name, minutesDocument(minutes, language), language.own)]
+  return [textOf(minutes.facts.meeting.name, minutesDocument(minutes, language), language.own)]
 }
 
 /** Streams the minutes as JSON (docs/member/verify.md), with the record lines that the digest covers. */
-async function* data({ minutes, head, sql, read }: Found): AsyncGenerator<string> {
-  const { facts, text, signature, notes } = minutes
-  yield `{"format":"plenum-minutes-1","facts":${text ?? canonical(facts)}`
-  yield `,"signature":${JSON.stringify(signature)},"notes":${JSON.stringify(notes)},"lines":[`
+async function* data(found: Found): AsyncGenerator<string> {
+  const { facts, text, signature, notes } = found.minutes
+  yield `{"format":${JSON.stringify(facts.format)},"facts":${text ?? canonical(facts)}`
+  yield `,"signature":${JSON.stringify(signature)},"notes":${JSON.stringify(notes)},"lines":`
+  yield* lineList(found, facts.seals.at(-1)?.line)
+  yield '}\n'
+}
+
+/** Streams the record up to a sealed line as a JSON array. */
+async function* lineList(
+  { head, sql, read }: Omit<Found, 'minutes'>,
+  last: number | undefined,
+): AsyncGenerator<string> {
+  yield '['
   let begun = false
-  for await (const lines of readRecordChain(sql, read, head.meeting, facts.seals.at(-1)?.line)) {
+  for await (const lines of readRecordChain(sql, read, head.meeting, last)) {
     yield `${begun ? ',' : ''}\n${lines.map((line) => JSON.stringify(line)).join(',\n')}`
     begun = true
   }
-  yield ']}\n'
+  yield ']'
+}
+
+/** The sealed lines alone, from which the meeting page computes the digest. */
+const sealedLines: DocumentForm = {
+  ...{ path: 'minutes.lines.json', file: 'lines.json', type: 'application/json' },
+  async open(sql, read, reader) {
+    const { head } = (await read(() => readHead(sql, reader.meeting))) ?? {}
+    const last = (await read(() => readSeals(sql, reader.meeting))).at(-1)
+    return head && last ? { head, write: () => lineList({ head, reader, sql, read }, last.id) } : null
+  },
 }
 
 /** The minutes of an assembly: a page, a text, and files (docs/chair/assembly.md). */
@@ -59,10 +79,12 @@ export function minutesForms(signer: Signer | null): readonly DocumentForm[] {
   const form = (path: string, file: string | null, type: string, write: Write): DocumentForm => ({
     ...{ path, file, type, policy: minutesPolicy },
     async open(sql, read, reader) {
-      const record = await openRecord(sql, read, reader.meeting)
-      const minutes = record && (await openMinutes(sql, read, record, signer))
+      const { head: now } = (await read(() => readHead(sql, reader.meeting))) ?? {}
+      const minutes = now && (await openMinutes(sql, read, now, signer))
       if (!minutes || (write === signature && !minutes.signature)) return null
-      const { head } = record
+      // The site may have renamed or moved the meeting since.
+      const { name, scheduled } = minutes.facts.meeting
+      const head = { ...now, name, scheduled }
       return {
         head,
         async *write(words, brand) {
@@ -78,11 +100,10 @@ export function minutesForms(signer: Signer | null): readonly DocumentForm[] {
     form('minutes', null, pageType, page),
     form('minutes.txt', 'minutes.txt', 'text/plain; charset=utf-8', text),
     form('minutes.csv', 'attendance.csv', tableType, ({ minutes }) => [attendanceTable(minutes.facts)]),
-    form('minutes.questions.csv', 'questions.csv', tableType, ({ minutes }) => [
-      questionTable(minutes.facts),
-    ]),
+    form('minutes.questions.csv', 'questions.csv', tableType, ({ minutes }) => [questionTable(minutes)]),
     form('minutes.json', 'minutes.json', 'application/json', data),
     form('minutes.sig', 'minutes.sig', 'text/plain; charset=utf-8', signature),
+    sealedLines,
   ]
 }
 
@@ -116,13 +137,19 @@ export function minutesRoutes(deps: RecordRouteDeps, signer: Signer | null): Hon
         422,
         headers,
       )
-    const isAdded = await addNote(
+    const result = await addNote(
       sql,
       readers.read,
       { meeting: reader.meeting, kind, text, by: reader },
       signer,
     )
-    if (!isAdded)
+    if (result === 'otherKey')
+      return c.text(
+        'The server lacks the key that signed these minutes: give it that key, or open and finish the meeting again\n',
+        409,
+        headers,
+      )
+    if (result === 'closed')
       return c.text(`The meeting has to be finished first, and has ${maxNotes} notes at most\n`, 409, headers)
     return c.body(null, 303, { ...headers, location: 'minutes' })
   }

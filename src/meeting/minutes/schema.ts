@@ -36,3 +36,35 @@ export const minutesTables = `
     -- As it was signed, in the zone of the record.
     added text not null
   )`
+
+/** What minutes need to tell what happened, rather than how it was in the end. */
+export const minutesHistory = `
+  -- changed_at is null for a change whose time was not kept.
+  create table plenum.roll_change (
+    id bigint generated always as identity primary key,
+    meeting_id bigint not null,
+    member_id bigint not null,
+    entitled boolean not null,
+    reason text not null,
+    changed_at timestamptz default now()
+  );
+  create index roll_change_meeting on plenum.roll_change (meeting_id);
+  insert into plenum.roll_change (meeting_id, member_id, entitled, reason, changed_at)
+  select meeting_id, member_id, not struck, reason, null from plenum.roll where reason is not null
+  order by meeting_id, name, member_id;
+  -- The names, as on the day, of those who are not on the roll.
+  create table plenum.guest (
+    meeting_id bigint not null,
+    member_id bigint not null,
+    name text not null,
+    primary key (meeting_id, member_id)
+  );
+  -- standing: the last change of the roll, the valid mandates and the item's text when the poll ended; null if the
+  -- record has no fingerprint of it. superseded: its outcomes before each casting vote or lot.
+  alter table plenum.poll add column standing jsonb, add column superseded jsonb not null default '[]';
+  -- The facts when the meeting was last finished, as its record has their fingerprint.
+  alter table plenum.assembly add column closing text;
+  -- The text that the meeting began with, if it was changed since.
+  alter table plenum.item add column moved_text text;
+  alter table plenum.office drop constraint office_role_check,
+    add constraint office_role_check check (role in ('chair', 'secretary', 'teller', 'checker'))`

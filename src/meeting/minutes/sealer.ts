@@ -17,8 +17,8 @@ type Deps = Readonly<{
   address: string
   /** Seals the record. With `isWhole`, older seals are also checked against it. */
   seal: (isWhole: boolean) => Promise<Sealed | null>
-  /** Called once the record is final and sealed. */
-  finished: () => Promise<void>
+  /** Called once the record is final and sealed. Resolves to whether the minutes were refused. */
+  finished: () => Promise<boolean>
   push: (job: SealJob) => void
   changed: (lines: readonly number[]) => void
   failed: (error: unknown) => void
@@ -108,7 +108,17 @@ export class Sealer {
     const address = isFinal && isSaid ? this.#deps.address : null
     if (!this.#isClosed)
       this.#deps.push({ type: 'seal', line: seal.id, hash: seal.hash, isSaid, changed, address })
-    if (isFinal) await this.#deps.finished()
+    const isRefused = isFinal && (await this.#deps.finished())
+    if (isRefused && isSaid && !this.#isClosed)
+      this.#deps.push({
+        type: 'seal',
+        line: seal.id,
+        hash: seal.hash,
+        isSaid: false,
+        changed: [],
+        address: null,
+        isRefused,
+      })
   }
 }
 
@@ -136,7 +146,11 @@ export const openSealer = ({
     address: `${publicUrl ?? '…'}/meeting/${meeting}/KEY/minutes`,
     push,
     seal: (isWhole) => sealRecord(sql, retryReading, meeting, isWhole),
-    finished: () => writeMinutes(sql, retryReading, meeting, signer),
+    async finished() {
+      const refused = await writeMinutes(sql, retryReading, meeting, signer)
+      if (refused) log({ level: 'error', event: 'minutesRefused', meeting, reason: refused.wrong.join('; ') })
+      return refused !== null
+    },
     changed(lines) {
       for (const line of lines) log({ level: 'error', event: 'recordChanged', meeting, line })
     },

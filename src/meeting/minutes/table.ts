@@ -1,5 +1,5 @@
 import { byteOrderMark, plainTime, row } from '../record/table.ts'
-import type { MinutesFacts } from './facts.ts'
+import type { Minutes, MinutesFacts } from './facts.ts'
 
 /** The attendance as CSV (docs/chair/record.md), with a row for each stay. */
 export const attendanceTable = ({ attendance }: MinutesFacts): string =>
@@ -12,20 +12,58 @@ export const attendanceTable = ({ attendance }: MinutesFacts): string =>
     ),
   ].join('')
 
-/** Returns the questions as CSV, with one row per answer. */
-export const questionTable = ({ polls }: MinutesFacts): string =>
+const yesOrNo = (isSo: boolean | null = null): string => (isSo === null ? '' : isSo ? 'yes' : 'no')
+
+/**
+ * Returns the questions as CSV, with one row per answer. In an election `carried` and `needed` are about that row's
+ * candidate. `warning` is empty unless the minutes are not valid.
+ */
+export const questionTable = ({ facts, wrong }: Minutes): string =>
   [
     byteOrderMark +
-      row('number', 'question', 'kind', 'mode', 'ended', 'carried', 'needed', 'electors', 'answer', 'votes'),
-    ...polls.flatMap(({ question, answers, tally, ended, decision, present }) => {
+      row(
+        ...[
+          'number',
+          'question',
+          'kind',
+          'mode',
+          'ended',
+          'carried',
+          'needed',
+          'electors',
+          'answer',
+          'votes',
+        ],
+        ...['elected', 'against', 'blank', 'void', 'not_voted', 'warning'],
+      ),
+    ...facts.polls.flatMap(({ question, answers, tally, ended, decision, present }) => {
       const { number = '', kind = 'plain', mode = 'named', outcome } = decision ?? {}
-      const carried =
-        outcome?.carried === undefined || outcome.carried === null ? '' : outcome.carried ? 'yes' : 'no'
-      return answers.map((answer, n) =>
-        row(
-          ...[number, question, kind, mode, ended ? plainTime(ended) : '', carried],
-          ...[outcome?.needed ?? '', outcome?.electors ?? present ?? '', answer, tally?.[n] ?? ''],
-        ),
-      )
+      const { election, blank = '', notVoted = '' } = outcome ?? {}
+      return answers.map((answer, n) => {
+        const count = election?.counts[n]
+        const isElected = election?.elected.includes(n)
+        return row(
+          ...[
+            number,
+            question,
+            kind,
+            mode,
+            ended ? plainTime(ended) : '',
+            yesOrNo(isElected ?? outcome?.carried),
+          ],
+          ...[
+            (election ? count : outcome)?.needed ?? '',
+            outcome?.electors ?? present ?? '',
+            answer,
+            tally?.[n] ?? '',
+          ],
+          ...[election?.drawn.includes(n) ? 'by lot' : yesOrNo(isElected), count?.no ?? '', blank],
+          ...[
+            outcome ? (outcome.unread ?? 0) : '',
+            notVoted,
+            wrong.length > 0 ? 'These minutes are not valid' : '',
+          ],
+        )
+      })
     }),
   ].join('')

@@ -13,6 +13,8 @@ function blockText(block: Block, colon: string): string {
   switch (block.type) {
     case 'facts':
       return block.rows.map(([term, value]) => `${term}${colon}${value}\n`).join('')
+    case 'warning':
+      return `${block.texts.map((text) => `!! ${text}\n`).join('')}\n`
     case 'section':
       return underline(block.title, '=')
     case 'item':

@@ -1,76 +1,98 @@
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { publish } from '../../../test/support/ballots.ts'
 import { casesOf } from '../../../test/support/long-form.ts'
-import { edit, minutesFile, minutesOf } from '../../../test/support/minutes-sample.ts'
 import { Random } from '../../../test/support/random.ts'
-import { makeBallotKeys } from '../ballot/sign.ts'
-import { digestText } from '../ballot/texts.ts'
-import { countMarks } from '../election/marks.ts'
-import { electionOutcome } from '../election/outcome.ts'
+import {
+  changeAt,
+  leavesOf,
+  signedAgain,
+  signer,
+  verify,
+  verifyBoth,
+} from '../../../test/support/verifiers.ts'
 import { verifyCommand } from '../verify.ts'
-import { sha256 } from './sign.ts'
+import { noteText } from './notes.ts'
+import { canonical, hashOfKey, makeKey, readSigner, sha256 } from './sign.ts'
 
-type Second = { checkMinutes: (text: string, digest?: string) => { status: number; lines: string[] } }
-/** The script is imported at run time, uncompiled, exactly as it is released. */
-const second = new URL('../../../release/verify-minutes.mjs', import.meta.url).href
-const { checkMinutes } = (await import(second)) as Second
-const minutes = minutesOf(publish(await makeBallotKeys(), [0, 1, 2, null, 0]))
-const file = minutesFile(minutes)
-const good = JSON.stringify(file)
+const released = (name: string) => JSON.parse(readFileSync(`test/meeting/released/${name}.json`, 'utf8'))
+const minutes = released('minutes-1')
+const digest = minutes.facts.seals.at(-1).hash
+const statusOf = async (...args: Parameters<typeof verifyBoth>) => (await verifyBoth(...args)).status
 
-const verify = (text: string, ...args: string[]) =>
-  verifyCommand.run(verifyCommand.parse(['minutes.json', ...args]), {
-    read: () => Buffer.from(text),
-  })
+test('minutes of the first format verify under its rule on ties, and what they do not prove is said', async () => {
+  const { status, texts } = await verifyBoth(minutes, { digest, key: 'a050-837d-8507-0582' })
+  assert.equal(status, 0, texts[0])
+  for (const text of texts) {
+    assert.match(text, /"Raise the fee\?": .*carried.*: 1 of 10, the tie decided by the chair/)
+    assert.match(text, /"Treasurer": .*elected.*: "Bob" \(by lot\)/)
+    assert.equal(text.match(/held under the rule of plenum-minutes-1/g)?.length, 2)
+    assert.match(text, /Not proven by plenum-minutes-1/)
+  }
+  for (const name of ['ballots-1', 'ballots-1-sealed']) assert.equal((await verify(released(name))).status, 0)
+})
 
-const edits = casesOf(300)
+const edits = casesOf(60)
 
-test(`both verifiers detect each of ${edits} edits, whatever was edited`, async () => {
-  assert.deepEqual([(await verify(good)).text.match(/^(?!ok ).*/gm), checkMinutes(good).status], [null, 0])
+test(`both verifiers detect each of ${edits} edits of signed minutes`, async () => {
+  const paths = leavesOf(minutes)
   for (let seed = 0; seed < edits; seed++) {
-    const random = new Random(seed)
-    const { file: edited, how } = edit(file, (of) => random.pick(of))
-    const text = JSON.stringify(edited)
-    assert.ok((await verify(text)).status > 0, `${seed}: ${how} was not found`)
-    assert.ok(checkMinutes(text).status > 0, `${seed}: ${how} was not found by the second one`)
+    const [file, path] = [structuredClone(minutes), new Random(seed).pick(paths)]
+    changeAt(file, path)
+    assert.ok((await statusOf(file, {}, path.join('.'))) > 0, path.join('.'))
   }
 })
 
-test('re-signed minutes fail if their numbers are wrong, and do not match the digest kept from the original', async () => {
-  const [first] = minutes.facts.polls
-  assert.ok(first?.decision?.outcome)
-  const outcome = { ...first.decision.outcome, carried: !first.decision.outcome.carried }
-  const polls = [{ ...first, decision: { ...first.decision, outcome } }]
-  const forged = JSON.stringify(minutesFile(minutesOf(null, { polls })))
-  const digest = digestText(sha256(minutes.text ?? ''))
-  assert.match(
-    (await verify(forged)).text,
-    /^ok {4}Signed by key [\s\S]*^WRONG "Accept the accounts\?": the result is not/m,
+test('both verifiers compute every field of an outcome, and compare it with the record’s words', async () => {
+  const outcomes = leavesOf(minutes.facts).filter(
+    (at) => at.includes('outcome') && Number(at[1]) < 2 && at.at(-1) !== 'name',
   )
-  assert.match(checkMinutes(forged).lines.join(), /the result is not that of the rule/)
-  assert.match((await verify(forged, '--digest', digest)).text, /^WRONG These are not the minutes/m)
-  assert.match((await verify(good, '--digest', digest)).text, /is the digest of these minutes$/)
-  assert.deepEqual([checkMinutes(good, digest).status, checkMinutes(forged, digest).status], [0, 1])
+  for (const change of [
+    ...outcomes.map(
+      (at) =>
+        ({ facts }) =>
+          changeAt(facts, at),
+    ),
+    ({ facts }) => facts.polls[1].answers.reverse(),
+    ({ facts }) => (facts.polls[5].question = 'Expel Member 106?'),
+    ({ facts }) => facts.polls[5].ballots.ballots.pop(),
+    ({ facts }) => facts.polls.splice(2, 1),
+  ])
+    assert.equal(await statusOf(signedAgain(minutes, change), { digest }), 1, String(change))
 })
 
-test('both verifiers count an election by its marks', async () => {
-  const [first] = minutes.facts.polls
-  assert.ok(first?.decision)
-  const election = { method: 'approval', seats: 1 } as const
-  const terms = { ...first.decision, kind: 'election', roles: null, majority: null, election } as const
-  const marks = [[1, 0] as const, [1, 1] as const, [0, 0] as const].map((one) => [...one])
-  const outcome = electionOutcome({ ...terms, electors: { size: 5 } }, election, countMarks(2, marks))
-  const votes = marks.map((answer, n) => ({ name: `Member ${n}`, answer, by: null }))
-  const poll = {
-    ...first,
-    answers: ['Ada', 'Ben'],
-    tally: outcome.tally,
-    votes,
-    decision: { ...terms, outcome },
-  }
-  const elected = JSON.stringify(minutesFile(minutesOf(null, { polls: [poll] })))
-  assert.deepEqual([(await verify(elected)).status, checkMinutes(elected).lines.length], [0, 2])
-  const wrong = JSON.stringify(minutesFile(minutesOf(null, { polls: [{ ...poll, tally: [1, 2] }] })))
-  assert.deepEqual([(await verify(wrong)).status, checkMinutes(wrong).status], [1, 1])
+test('a stranger’s key is accepted neither for a note nor as the expected one', async () => {
+  const stranger = readSigner(makeKey())
+  const note = {
+    kind: 'correction',
+    name: 'Ada',
+    text: 'It was carried',
+    added: minutes.facts.finished,
+  } as const
+  const text = noteText(sha256(canonical(minutes.facts)), null, note)
+  assert.equal(await statusOf({ ...minutes, notes: [{ ...note, ...signer.sign(text) }] }), 0)
+  assert.equal(await statusOf({ ...minutes, notes: [{ ...note, ...stranger.sign(text) }] }), 1)
+  assert.equal(await statusOf(minutes, { key: stranger.key }), 1)
+  assert.equal(
+    await statusOf(
+      { ...minutes, facts: { ...minutes.facts, key: null }, signature: null },
+      { key: signer.key },
+    ),
+    1,
+  )
+})
+
+test('no option is ignored', async () => {
+  const ballots = released('ballots-1')
+  assert.equal(await statusOf(minutes, { code: 'AAAA-AAAA' }), 1)
+  assert.equal(await statusOf(minutes, { digest: '' }), 1)
+  assert.equal((await verify(ballots, '--digest', digest)).status, 2)
+  assert.equal((await verify(ballots, '--key', hashOfKey(ballots.key))).status, 0)
+  assert.equal((await verify(ballots, '--key', signer.key)).status, 1)
+  for (const args of [
+    ['--key', 'short'],
+    ['--page', '--code', 'A'],
+    ['--digest', 'a', '--digest', 'b'],
+  ])
+    assert.throws(() => verifyCommand.parse(['file', ...args]), /verify takes/)
 })

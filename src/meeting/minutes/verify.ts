@@ -1,27 +1,23 @@
 import * as v from 'valibot'
 import { printable } from '../../edge/printable.ts'
-import type { Choice, Outcome, Rules } from '../assembly/data.ts'
-import { breakTie, outcomeOf, type Ties, withUnread } from '../assembly/outcome.ts'
-import { countMarks } from '../election/marks.ts'
-import { drawFor, electionOutcome } from '../election/outcome.ts'
-import { markWithheld, shownOf, shownOutcome } from '../election/withheld.ts'
-import { checkBallots, readChoices } from '../ballot/published.ts'
 import { digestLetters, digestText, shortHash } from '../ballot/texts.ts'
+import { type Agreement, compare } from './agreement.ts'
 import { addLine, beginChain } from './chain.ts'
-import type { MinutesFacts, MinutesPoll } from './facts.ts'
-import { noteTexts } from './notes.ts'
+import { formats, type MinutesCheck, type MinutesFacts, type MinutesPoll } from './facts.ts'
+import { forgedNote } from './notes.ts'
+import { checkSecret, recount } from './recount.ts'
 import { canonical, hashOfKey, isSignedBy, sha256 } from './sign.ts'
 
-const format = 'plenum-minutes-1'
+const format = v.picklist(formats)
 const text = v.nullable(v.string())
 const id = v.pipe(v.number(), v.safeInteger())
 const Signature = v.strictObject({ key: v.string(), signature: v.string() })
 
 /** The JSON form of minutes (docs/member/verify.md). The contents of `facts` are validated where they are used. */
 const MinutesFields = v.strictObject({
-  format: v.literal(format),
+  format,
   facts: v.looseObject({
-    format: v.literal(format),
+    format,
     meeting: v.looseObject({ id }),
     previous: text,
     key: text,
@@ -44,30 +40,42 @@ const MinutesFields = v.strictObject({
 })
 type Fields = v.InferOutput<typeof MinutesFields>
 
-/** `ok` is null if the check is not possible here. */
-export type MinutesCheck = Readonly<{
-  check: 'form' | 'record' | 'signature' | 'notes' | 'votes' | 'ballots' | 'digest'
-  ok: boolean | null
-  text: string
-}>
-
-/** Verifies minutes offline, optionally against a digest that somebody kept. Returns null if `input` is not minutes. */
-export async function checkMinutes(input: unknown, digest: string | null): Promise<MinutesCheck[] | null> {
-  if (!v.is(v.object({ format: v.literal(format) }), input)) return null
+/**
+ * Verifies minutes offline, optionally against a digest that somebody kept and the hash of the expected key, or its
+ * beginning. Returns null if `input` is not minutes.
+ */
+export async function checkMinutes(
+  input: unknown,
+  digest: string | null,
+  key: string | null = null,
+): Promise<MinutesCheck[] | null> {
+  if (!v.is(v.object({ format }), input)) return null
+  const damaged = (place: string): MinutesCheck => ({
+    check: 'form',
+    ok: false,
+    text: `The minutes are damaged: ${place}`,
+  })
   const read = v.safeParse(MinutesFields, input, { abortEarly: true })
-  if (!read.success) {
-    const place = v.getDotPath(read.issues[0]) ?? 'something is missing'
-    return [{ check: 'form', ok: false, text: `The minutes are damaged: ${place}` }]
-  }
+  if (!read.success) return [damaged(v.getDotPath(read.issues[0]) ?? 'something is missing')]
   const minutes = read.output
+  if (minutes.format !== minutes.facts.format) return [damaged('format')]
   const facts = minutes.facts as unknown as MinutesFacts
-  return [
+  const checks = [
     checkRecord(minutes),
     checkSignature(minutes),
+    ...checkKey(minutes, key),
     ...checkNotes(minutes),
-    ...(await checkPolls(facts)),
-    ...(digest === null ? [] : [findDigest(minutes, digest)]),
   ]
+  try {
+    const agreement = compare(facts, minutes.lines)
+    checks.push(...checkFacts(facts, minutes, agreement))
+    for (const poll of facts.polls) checks.push(...(await recount(poll, facts)))
+    for (const poll of facts.polls) if (poll.ballots) checks.push(await checkSecret(poll, facts))
+    return [...checks, ...findDigest(facts, minutes, agreement, digest)]
+  } catch {
+    // Most of the facts have not been validated.
+    return [...checks, { check: 'votes', ok: false, text: 'The votes are damaged: they cannot be counted' }]
+  }
 }
 
 /** Checks that each seal matches the lines before it, and that no line follows the last seal. */
@@ -108,127 +116,105 @@ function checkSignature({ facts, signature }: Fields): MinutesCheck {
     : { check, ok: false, text: `Not what key ${key} has signed` }
 }
 
-function checkNotes({ facts, signature, notes }: Fields): MinutesCheck[] {
+function checkKey({ facts }: Fields, expected: string | null): MinutesCheck[] {
+  const check = 'key'
+  if (expected === null)
+    return facts.key === null
+      ? []
+      : [{ check, ok: null, text: "Not checked: whether that is your association's key (--key)" }]
+  const ok = facts.key !== null && hashOfKey(facts.key).startsWith(expected)
+  return [{ check, ok, text: `${ok ? 'That is' : 'Not signed by'} the expected key ${shortHash(expected)}` }]
+}
+
+function checkNotes({ facts, notes }: Fields): MinutesCheck[] {
   if (notes.length === 0) return []
-  const texts = noteTexts(sha256(canonical(facts)), notes)
-  const wrong = notes.findIndex(({ key, signature: own }, n) =>
-    key === null || own === null ? signature !== null : !isSignedBy(texts[n] ?? '', { key, signature: own }),
-  )
-  if (wrong >= 0) return [{ check: 'notes', ok: false, text: `Note ${wrong + 1} is not what was signed` }]
-  const isSigned = notes.every(({ signature }) => signature !== null)
+  const check = 'notes'
+  if (facts.key === null) return [{ check, ok: null, text: `${notes.length} notes, not signed` }]
+  const forged = forgedNote(facts, sha256(canonical(facts)), notes)
+  if (forged !== null)
+    return [{ check, ok: false, text: `Note ${forged} is not signed by the key of these minutes` }]
+  return [{ check, ok: true, text: `${notes.length} notes, signed` }]
+}
+
+const questionsOf = (polls: readonly MinutesPoll[]): string =>
+  polls.map(({ question }) => printable(question)).join(', ')
+
+/** Reports how the facts agree with the record, and which of them the record does not vouch for. */
+function checkFacts(
+  facts: MinutesFacts,
+  { lines }: Fields,
+  { wrong, polls, closing }: Agreement,
+): MinutesCheck[] {
+  const found = (ok: boolean | null, text: string): MinutesCheck => ({ check: 'facts', ok, text })
+  if (wrong.length > 0) return wrong.map((text) => found(false, text))
+  const end = Math.floor((lines.at(-1)?.t ?? 0) / 1e6) * 1000
+  if (closing !== null && Date.parse(facts.finished ?? '') !== end)
+    return [found(false, 'The meeting was not finished when the record says')]
+  const agrees = found(true, 'The facts agree with the record')
+  if (facts.format === 'plenum-minutes-1')
+    return [
+      agrees,
+      found(
+        null,
+        'Not proven by plenum-minutes-1: terms, roll, proxies, single votes, agenda and attendance. A digest covers only the lines of its record',
+      ),
+    ]
+  const bare = facts.polls.filter((poll) => poll.ending !== null && !polls.has(poll))
   return [
-    {
-      check: 'notes',
-      ok: isSigned || null,
-      text: `${notes.length} notes, ${isSigned ? 'signed' : 'not signed'}`,
-    },
+    agrees,
+    ...(bare.length > 0
+      ? [
+          found(
+            null,
+            `Not proven, as the record has no fingerprint: terms, roll, proxies and single votes of ${questionsOf(bare)}`,
+          ),
+        ]
+      : []),
+    ...(closing === null
+      ? [
+          found(
+            null,
+            'Not proven, as the chair has not finished this record: agenda, attendance, offices and times',
+          ),
+        ]
+      : []),
   ]
 }
 
-/** Polls have not been validated yet, so any that cannot be counted are reported as damaged. */
-async function checkPolls({ polls, rules }: MinutesFacts): Promise<MinutesCheck[]> {
-  try {
-    const read = await Promise.all(
-      polls.map(async ({ ballots }) => (ballots ? await readChoices(ballots) : [])),
-    )
-    const choices = read.map((all) => all.flatMap((choice) => (choice === 'unread' ? [] : [choice])))
-    return [
-      ...polls.flatMap((poll, n) => checkVotes(poll, choices[n] ?? [], rules)),
-      ...(await checkSecret(polls)),
-    ]
-  } catch {
-    return [{ check: 'votes', ok: false, text: 'The votes are damaged: they cannot be counted' }]
-  }
-}
-
-/** Recomputes an outcome from the votes, the rule and any tiebreak. */
-function recomputed(
-  { answers, votes }: MinutesPoll,
-  decision: Exclude<MinutesPoll['decision'], undefined>,
-  { electors: size, blank, unread = 0, tiebreak, election: elected }: Outcome,
-  { tally, secret, rules }: { rules: Rules; tally: Outcome['tally']; secret: readonly (Choice | null)[] },
-  ties: Ties,
-): Outcome {
-  const { election } = decision
-  const terms = { ...decision, electors: { size } }
-  if (election) {
-    const papers = votes?.map(({ answer }) => answer) ?? secret
-    const decided = withUnread(
-      electionOutcome(terms, election, countMarks(answers.length, papers), ties),
-      unread,
-    )
-    return (elected?.drawn ?? []).reduce(
-      (so, name) => (so.election?.runOff.includes(name) ? drawFor(so, election, name) : so),
-      shownOutcome(markWithheld(decided, rules)),
-    )
-  }
-  const decided = withUnread(
-    outcomeOf(
-      terms,
-      tally.map((votes) => votes ?? 0),
-      blank,
-      ties,
-    ),
-    unread,
-  )
-  return tiebreak && decided.tied ? breakTie(decided, decision, tiebreak) : decided
-}
-
-/** Checks the tally against the votes, and the result against the tally. `secret` holds the ballots' choices. */
-function checkVotes(poll: MinutesPoll, secret: readonly (Choice | null)[], rules: Rules): MinutesCheck[] {
-  const { question, answers, tally, votes, decision } = poll
-  if (!tally) return []
-  const check = 'votes'
-  const asked = printable(question)
-  const isFor = (answer: Choice, n: number): boolean =>
-    typeof answer === 'number' ? answer === n : answer[n] === 1
-  const counted = votes && answers.map((_, n) => votes.filter(({ answer }) => isFor(answer, n)).length)
-  if (counted && canonical(shownOf(counted, decision?.outcome)) !== canonical(tally))
-    return [{ check, ok: false, text: `${asked}: the numbers are not those of the votes` }]
-  const { outcome } = decision ?? {}
-  if (!decision || !outcome) return [{ check, ok: true, text: `${asked}: counted` }]
-  const isRightBy = (ties: Ties): boolean =>
-    canonical(recomputed(poll, decision, outcome, { tally, secret, rules }, ties)) === canonical(outcome)
-  if (!isRightBy('deciding') && !isRightBy('level'))
-    return [{ check, ok: false, text: `${asked}: the result is not that of the votes and the rule` }]
-  const result = outcome.carried === null ? 'tied' : outcome.carried ? 'carried' : 'not carried'
-  return [{ check, ok: true, text: `${asked}: counted, and ${result} by its rule` }]
-}
-
-/** Checks the ballots of each secret vote, as "plenum verify" does with their own list. */
-async function checkSecret(polls: readonly MinutesPoll[]): Promise<MinutesCheck[]> {
-  const check = 'ballots'
-  const found: MinutesCheck[] = []
-  for (const { id, question, ballots, tally, decision, ending } of polls) {
-    if (decision?.mode !== 'secret' || ending === null || ending === 'aborted') continue
-    const asked = printable(question)
-    const checked = ballots && (await checkBallots(JSON.stringify(ballots)))
-    const isThis =
-      ballots?.poll === id &&
-      canonical(shownOf(ballots.tally, decision.outcome)) === canonical(tally) &&
-      ballots.blank === decision.outcome?.blank &&
-      (ballots.unread ?? 0) === (decision.outcome.unread ?? 0)
-    const wrong = checked?.checks.filter(({ ok }) => ok === false).map((one) => one.text) ?? [
-      'there are none',
-    ]
-    if (isThis && wrong.length === 0) found.push({ check, ok: true, text: `${asked}: each ballot is right` })
-    else found.push({ check, ok: false, text: `${asked}: ballots ${['are wrong', ...wrong].join('; ')}` })
-  }
-  return found
-}
-
-/** Finds the seal that matches a digest somebody kept. The digest may be typed as it is read out. */
-function findDigest({ facts }: Fields, typed: string): MinutesCheck {
-  const check = 'digest'
+/** Finds what a digest that somebody kept covers. It may be typed as it is read out. */
+function findDigest(
+  facts: MinutesFacts,
+  { lines }: Fields,
+  agreement: Agreement,
+  typed: string | null,
+): MinutesCheck[] {
+  const found = (ok: boolean | null, text: string): MinutesCheck => ({ check: 'digest', ok, text })
+  if (typed === null)
+    return [found(null, 'Not checked: whether this is the record that members saw (--digest)')]
   const letters = typed.toLowerCase().replace(/[^0-9a-f]/g, '')
   if (letters.length < digestLetters)
-    return { check, ok: false, text: `A digest has ${digestLetters} letters and digits at least` }
+    return [found(false, `A digest has ${digestLetters} letters and digits at least`)]
   const shown = digestText(letters)
-  const seal = facts.seals.find(({ hash }) => hash.startsWith(letters))
-  if (seal) return { check, ok: true, text: `${shown} is the digest of the record up to line ${seal.line}` }
   if (sha256(canonical(facts)).startsWith(letters))
-    return { check, ok: true, text: `${shown} is the digest of these minutes` }
-  if (facts.previous?.startsWith(letters))
-    return { check, ok: true, text: `${shown} is the digest of the minutes that these replace` }
-  return { check, ok: false, text: `These are not the minutes, nor the record, with the digest ${shown}` }
+    return [found(true, `${shown} is the digest of these minutes`)]
+  const seal = facts.seals.find(({ hash }) => hash.startsWith(letters))
+  if (!seal && facts.previous?.startsWith(letters))
+    return [
+      found(false, `${shown} is not the digest of these minutes, only of those that they claim to replace`),
+    ]
+  if (!seal) return [found(false, `These are not the minutes, nor the record, with the digest ${shown}`)]
+  const index = lines.findIndex(({ id }) => id === seal.line)
+  const isCovered = (position: number | null | undefined): boolean => (position ?? Infinity) <= index
+  const later = facts.polls.filter((poll) => !isCovered(agreement.polls.get(poll)))
+  const left = [
+    ...(later.length > 0 ? [questionsOf(later)] : []),
+    ...(isCovered(agreement.opening) ? [] : ['rules and roll']),
+    'agenda, attendance, offices and times',
+  ]
+  return [
+    found(true, `${shown} is the digest of the record up to line ${seal.line}`),
+    ...(isCovered(agreement.closing)
+      ? []
+      : [found(null, `That digest does not cover the facts of: ${left.join('; ')}`)]),
+  ]
 }

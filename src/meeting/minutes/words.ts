@@ -43,6 +43,20 @@ export type MinutesWords = {
   changed: (line: number) => string
   replaces: (digest: string) => string
   howToCheck: string
+  invalid: string
+  unproven: (polls: string) => string
+  rollSizes: (opening: string, end: string) => string
+  since: (time: string) => string
+  time: string
+  asMoved: string
+  asAmended: string
+  asPut: string
+  proposal: string
+  declined: string
+  blank: string
+  against: string
+  notVoted: string
+  notCast: string
   signatures: string
   roles: Record<'chair' | 'secretary' | 'checker' | 'teller', string>
   files: { text: string; attendance: string; questions: string; data: string; signature: string }
@@ -87,6 +101,21 @@ const english: MinutesWords = {
   changed: (line) => `The record was changed after it had been sealed: before line ${line}.`,
   replaces: (digest) => `These minutes replace those with the digest ${digest}.`,
   howToCheck: 'plenum verify checks the file "All of it (JSON)".',
+  invalid: 'These minutes are not valid: what is stored contradicts the sealed record or the signature.',
+  unproven: (polls) =>
+    `The digest covers only what the record says in words, not terms, roll, proxies and single votes, of: ${polls}.`,
+  rollSizes: (opening, end) => `${opening} at the opening, ${end} at the end`,
+  since: (time) => `from ${time}`,
+  time: 'Time',
+  asMoved: 'As moved',
+  asAmended: 'As amended',
+  asPut: 'Text at this vote',
+  proposal: 'Proposal',
+  declined: 'It was not put on the agenda.',
+  blank: 'Blank papers',
+  against: 'Against',
+  notVoted: 'Did not vote',
+  notCast: 'Papers given out, but not cast',
   signatures: 'Signatures',
   roles: { chair: 'Chair', secretary: 'Secretary', checker: 'Checker of the minutes', teller: 'Teller' },
   files: {
@@ -142,6 +171,22 @@ const german: MinutesWords = {
     `Das Protokoll der Versammlung wurde geändert, nachdem es versiegelt war: vor Zeile ${line}.`,
   replaces: (digest) => `Dieses Protokoll ersetzt das mit der Prüfsumme ${digest}.`,
   howToCheck: '„plenum verify“ prüft die Datei „Alles (JSON)“.',
+  invalid:
+    'Dieses Protokoll ist ungültig: Die gespeicherten Angaben widersprechen dem versiegelten Verlauf oder der Signatur.',
+  unproven: (polls) =>
+    `Die Prüfsumme deckt nur den Wortlaut des Verlaufs ab, nicht Bedingungen, Stimmberechtigte, Vollmachten und einzelne Stimmen, bei: ${polls}.`,
+  rollSizes: (opening, end) => `${opening} bei der Eröffnung, ${end} am Ende`,
+  since: (time) => `ab ${time}`,
+  time: 'Zeit',
+  asMoved: 'Wie beantragt',
+  asAmended: 'In geänderter Fassung',
+  asPut: 'Text bei dieser Abstimmung',
+  proposal: 'Vorschlag',
+  declined: 'Er wurde nicht auf die Tagesordnung gesetzt.',
+  blank: 'Leere Stimmzettel',
+  against: 'Gegenstimmen',
+  notVoted: 'Nicht abgestimmt',
+  notCast: 'Ausgegebene, aber nicht abgegebene Stimmzettel',
   signatures: 'Unterschriften',
   roles: {
     chair: 'Versammlungsleitung',
@@ -202,6 +247,22 @@ const french: MinutesWords = {
     `Le procès-verbal de la réunion a été modifié après avoir été scellé : avant la ligne ${line}.`,
   replaces: (digest) => `Ce procès-verbal remplace celui dont l’empreinte est ${digest}.`,
   howToCheck: '« plenum verify » vérifie le fichier « Tout (JSON) ».',
+  invalid:
+    'Ce procès-verbal n’est pas valable : les données enregistrées contredisent le déroulement scellé ou la signature.',
+  unproven: (polls) =>
+    `L’empreinte ne couvre que le texte du déroulement, et non les conditions, les votants, les procurations et chaque voix, pour : ${polls}.`,
+  rollSizes: (opening, end) => `${opening} à l’ouverture, ${end} à la fin`,
+  since: (time) => `à partir de ${time}`,
+  time: 'Heure',
+  asMoved: 'Texte proposé',
+  asAmended: 'Texte amendé',
+  asPut: 'Texte soumis à ce vote',
+  proposal: 'Proposition',
+  declined: 'Elle n’a pas été inscrite à l’ordre du jour.',
+  blank: 'Bulletins blancs',
+  against: 'Contre',
+  notVoted: 'N’ont pas voté',
+  notCast: 'Bulletins remis, mais non déposés',
   signatures: 'Signatures',
   roles: {
     chair: 'Président·e de séance',
@@ -257,6 +318,22 @@ const swedish: MinutesWords = {
   changed: (line) => `Mötesprotokollet har ändrats efter att det förseglades: före rad ${line}.`,
   replaces: (digest) => `Protokollet ersätter det med kontrollsumman ${digest}.`,
   howToCheck: '”plenum verify” kontrollerar filen ”Allt (JSON)”.',
+  invalid:
+    'Protokollet är ogiltigt: de sparade uppgifterna strider mot det förseglade mötesprotokollet eller signaturen.',
+  unproven: (polls) =>
+    `Kontrollsumman täcker bara mötesprotokollets text, inte villkor, röstlängd, fullmakter och enskilda röster, för: ${polls}.`,
+  rollSizes: (opening, end) => `${opening} vid öppnandet, ${end} vid slutet`,
+  since: (time) => `från ${time}`,
+  time: 'Tid',
+  asMoved: 'Ursprungligt förslag',
+  asAmended: 'Efter ändring',
+  asPut: 'Text vid denna omröstning',
+  proposal: 'Förslag',
+  declined: 'Det togs inte upp på dagordningen.',
+  blank: 'Blanka röstsedlar',
+  against: 'Emot',
+  notVoted: 'Röstade inte',
+  notCast: 'Utlämnade men inte avgivna röstsedlar',
   signatures: 'Underskrifter',
   roles: { chair: 'Ordförande', secretary: 'Sekreterare', checker: 'Justerare', teller: 'Rösträknare' },
   files: {

@@ -2,8 +2,11 @@
 
 import type { MemberId } from '../rules/member.ts'
 
-/** The offices: a secretary keeps agenda and notes, tellers confirm the count, checkers sign the minutes. */
-export type Role = 'secretary' | 'teller' | 'checker'
+/**
+ * The offices: a secretary keeps agenda and notes, tellers confirm the count, checkers sign the minutes. The chair is who
+ * the minutes name as such; the chair's commands are for the site's admins.
+ */
+export type Role = 'chair' | 'secretary' | 'teller' | 'checker'
 
 export type Officer = { user: MemberId; name: string; role: Role }
 

@@ -8,6 +8,6 @@ export type Appointment = { user: MemberId; role: Role; appointed: boolean }
 
 export const Appoint = v.object({
   user: idField('Invalid or no user'),
-  role: v.picklist(['secretary', 'teller', 'checker'], 'Invalid or no role'),
+  role: v.picklist(['chair', 'secretary', 'teller', 'checker'], 'Invalid or no role'),
   appointed: v.optional(v.boolean('Invalid appointed'), true),
 }) satisfies v.GenericSchema<unknown, Appointment>

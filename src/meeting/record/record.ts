@@ -142,8 +142,8 @@ export const moment = (sql: ISql, name: string): PendingQuery<Row[]> =>
   sql`to_char(${sql(name)}, 'YYYY-MM-DD"T"HH24:MI:SSTZH:TZM')`
 
 /** `from`, `to` and `finished` are database timestamps as text, with microseconds. */
-async function readHead(
-  sql: Sql,
+export async function readHead(
+  sql: ISql,
   meeting: number,
 ): Promise<{ head: RecordHead; from: string | null; to: string | null; finished: string | null } | null> {
   const [row] = await sql<
@@ -287,7 +287,8 @@ const decisionFrom = ({ election, ...decision }: StoredDecision): Decision => ({
   ...(election && { election }),
 })
 
-async function readPolls(sql: Sql, meeting: number, after: number): Promise<RecordPoll[]> {
+/** Reads a page of the polls whose ids are above `after`. */
+export async function readPolls(sql: ISql, meeting: number, after: number): Promise<RecordPoll[]> {
   const rows = await sql<
     (Omit<RecordPoll, 'by' | 'decision'> & {
       opened_by: number

@@ -384,8 +384,8 @@ function linesOf(
   stored: readonly StoredLine[],
 ): MessageData[] {
   return stored.map(({ id, time, date, message }, index) => {
-    const draft = drafts[index]
-    if (!draft) throw new Error('the database stored more lines than were written')
+    // The store adds fingerprints among the system lines at the end.
+    const draft = drafts[index] ?? { sender: null }
     const from = draft.sender ?? -1
     const sender = meeting.attendees.get(from) ?? meeting.departed.get(from)
     const color = draft.sender === null ? 'sys' : (sender?.color ?? 'sys')

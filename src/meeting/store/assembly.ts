@@ -54,6 +54,9 @@ export async function writeAssembly(
         on conflict (meeting_id, member_id) do update set struck = excluded.struck, reason = excluded.reason,
           changed_by = excluded.changed_by`,
     )
+    await tx`
+      insert into plenum.roll_change (meeting_id, member_id, entitled, reason)
+      values (${meeting}, ${member}, ${entitled}, ${reason})`
   }
   for (const mandate of mandates) await storeMandate(tx, meeting, mandate)
   if (said.length > 0)

@@ -17,6 +17,7 @@ import type { MemberId } from '../rules/member.ts'
 import { buildView, type Meeting, type StoredMeeting } from '../rules/view.ts'
 import { insertPapers, publishedKeys, readSigner, signPapers, sweepUrn } from './ballot.ts'
 import { allSettled, writeChanges } from './changes.ts'
+import { isFingerprinted, withFingerprints } from './fingerprints.ts'
 import { readKicked } from './follow.ts'
 import { type Fence, nextGeneration, type Owner, readMeeting, serverStart } from './load.ts'
 
@@ -202,10 +203,15 @@ export async function commit(
     return { lines: stored ?? (await insertLines(sql, said)), poll: null }
   }
   return await sql.begin(async (tx) => {
-    const [stored, changed] = await allSettled([
-      insertLines(tx, said),
-      writeChanges(tx, meeting, write, { clock, keys, isAssembly }),
-    ])
+    const change = (): ReturnType<typeof writeChanges> =>
+      writeChanges(tx, meeting, write, { clock, keys, isAssembly })
+    if (isAssembly && isFingerprinted(write)) {
+      // The fence comes first here too, although the lines come last.
+      await insertLines(tx, { ...said, lines: [] })
+      const [all, changed] = await withFingerprints(tx, meeting, write, change)
+      return { lines: await insertLines(tx, { ...said, lines: all, done: [] }), ...changed }
+    }
+    const [stored, changed] = await allSettled([insertLines(tx, said), change()])
     return { lines: stored, ...changed }
   })
 }

@@ -53,6 +53,16 @@ export const readChain = (
     and (l.t, id) <= (${timeOf(sql, upTo.t)}, ${upTo.id}::bigint)
   order by l.t, id limit ${slice}`
 
+/** Reads the two lines with which the record ends at line `last`. */
+export const readEnd = (sql: ISql, meeting: number, last: number): PendingQuery<ChainLine[]> => sql<
+  ChainLine[]
+>`
+  select id, ${microseconds(sql, 't')} t, sender_id sender, message "text" from (
+    select l.* from membership_meetingmessagelog l, membership_meetingmessagelog e
+    where e.id = ${last} and l.meeting_id = ${meeting} and (l.t, l.id) <= (e.t, e.id)
+    order by l.t desc, l.id desc limit 2) l
+  order by l.t, id`
+
 /** Yields all lines in a range, one batch at a time. */
 export async function* chainFrom(
   sql: Sql,

@@ -304,6 +304,26 @@ export const assemblyLines: Translations = {
     fr: 'Empreinte jusqu’ici : {}',
     sv: 'Kontrollsumma hit: {}',
   },
+  'Fingerprint of the rules and the roll: {}': {
+    de: 'Fingerabdruck der Regeln und der Stimmberechtigten: {}',
+    fr: 'Condensé des règles et de la liste des votants : {}',
+    sv: 'Fingeravtryck av reglerna och röstlängden: {}',
+  },
+  'Fingerprint of this vote: {}': {
+    de: 'Fingerabdruck dieser Abstimmung: {}',
+    fr: 'Condensé de ce vote : {}',
+    sv: 'Fingeravtryck av omröstningen: {}',
+  },
+  'Fingerprint of the minutes: {}': {
+    de: 'Fingerabdruck des Beschlussprotokolls: {}',
+    fr: 'Condensé du procès-verbal des décisions : {}',
+    sv: 'Fingeravtryck av beslutsprotokollet: {}',
+  },
+  'The minutes are not valid: the stored facts do not match the record': {
+    de: 'Das Beschlussprotokoll ist ungültig: Die gespeicherten Angaben passen nicht zum Protokoll',
+    fr: 'Le procès-verbal des décisions n’est pas valable : les données enregistrées ne correspondent pas à la séance',
+    sv: 'Beslutsprotokollet är ogiltigt: de sparade uppgifterna stämmer inte med mötesprotokollet',
+  },
   'The record does not match its digest of line #': {
     de: 'Das Protokoll passt nicht mehr zu seiner Prüfsumme von Zeile #',
     fr: 'Le procès-verbal ne correspond plus à son empreinte de la ligne #',

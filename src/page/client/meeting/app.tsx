@@ -169,7 +169,9 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
       <main>
         {part && isGone && <part.Recounts state={state} />}
         {isGone && <Gone phase={phase} wasIn={state.wasIn} />}
-        {part && state.seal && (isGone || meeting?.state !== 'open') && <part.SealView seal={state.seal} />}
+        {part && state.seal && (isGone || meeting?.state !== 'open') && (
+          <part.SealView state={state} seal={state.seal} />
+        )}
         {!isGone && !state.wasIn && (
           <p class="empty">
             {state.isOriginRefused

@@ -107,7 +107,12 @@ export const de: AgendaTexts = {
   uploadMore: 'Auf der Tagesordnung hat sie die ganze Leitung.',
   uploadIt: 'Auf die Tagesordnung setzen',
   offices: 'Ämter',
-  roles: { secretary: 'Protokollführung', teller: 'Zählkommission', checker: 'Prüfung des Protokolls' },
+  roles: {
+    secretary: 'Protokollführung',
+    teller: 'Zählkommission',
+    checker: 'Prüfung des Protokolls',
+    chair: 'Versammlungsleitung',
+  },
   role: 'Amt',
   person: 'Mitglied',
   appoint: 'Ernennen',

@@ -98,7 +98,7 @@ export const en = {
   uploadMore: 'On the agenda all chairs have them.',
   uploadIt: 'Put them on the agenda',
   offices: 'Offices',
-  roles: { secretary: 'Secretary', teller: 'Teller', checker: 'Checker of the minutes' },
+  roles: { secretary: 'Secretary', teller: 'Teller', checker: 'Checker of the minutes', chair: 'Chair' },
   role: 'Office',
   person: 'Member',
   appoint: 'Appoint',

@@ -110,6 +110,7 @@ export const fr: AgendaTexts = {
     secretary: 'Secrétariat de séance',
     teller: 'Scrutation',
     checker: 'Vérification du procès-verbal',
+    chair: 'Présidence de séance',
   },
   role: 'Fonction',
   person: 'Membre',

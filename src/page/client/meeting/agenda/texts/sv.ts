@@ -105,7 +105,7 @@ export const sv: AgendaTexts = {
   uploadMore: 'På dagordningen ser alla ordförande dem.',
   uploadIt: 'Sätt dem på dagordningen',
   offices: 'Uppdrag',
-  roles: { secretary: 'Sekreterare', teller: 'Rösträknare', checker: 'Justerare' },
+  roles: { secretary: 'Sekreterare', teller: 'Rösträknare', checker: 'Justerare', chair: 'Mötesordförande' },
   role: 'Uppdrag',
   person: 'Medlem',
   appoint: 'Utse',

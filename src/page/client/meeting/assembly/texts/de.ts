@@ -354,6 +354,15 @@ export const de: AssemblyTexts = {
   },
 
   seal: {
+    computed: {
+      busy: 'Diese Seite rechnet sie nach …',
+      same: (lines: number) =>
+        `Diese Seite hat sie nachgerechnet. Das Protokoll enthält die Zeilen, die diese Seite erhalten hat (${lines}).`,
+      other:
+        'Das ist nicht die Prüfsumme dessen, was diese Seite erhalten hat. Sagen Sie es der Leitung, und speichern Sie die Diskussion.',
+      unknown: 'Das ist die Angabe des Servers: Diese Seite konnte sie bisher nicht nachrechnen.',
+      check: 'Nachrechnen',
+    },
     title: 'Prüfsumme des Protokolls:',
     more: 'Heben Sie sie auf: Mit ihr lässt sich später prüfen, ob das Protokoll das dieses Abends ist.',
     minutes: 'Beschlussprotokoll',

@@ -358,6 +358,14 @@ export const en = {
   },
 
   seal: {
+    computed: {
+      busy: 'This page is computing it …',
+      same: (lines: number) =>
+        `This page has computed it. The record has the lines that this page was sent (${lines}).`,
+      other: 'This is not the digest of what this page was sent. Tell the chair, and save the discussion.',
+      unknown: 'This is the server’s word: this page has not been able to compute it.',
+      check: 'Compute it',
+    },
     title: 'Digest of the record:',
     more: 'Keep it: with it you can check later that the minutes are those of this evening.',
     minutes: 'Minutes',

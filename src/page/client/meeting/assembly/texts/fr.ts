@@ -355,6 +355,15 @@ export const fr: AssemblyTexts = {
   },
 
   seal: {
+    computed: {
+      busy: 'Cette page la recalcule…',
+      same: (lines: number) =>
+        `Cette page l’a recalculée. Le procès-verbal contient les lignes que cette page a reçues (${lines}).`,
+      other:
+        'Ce n’est pas l’empreinte de ce que cette page a reçu. Prévenez la présidence et enregistrez la discussion.',
+      unknown: 'C’est la parole du serveur : cette page n’a pas encore pu la recalculer.',
+      check: 'Recalculer',
+    },
     title: 'Empreinte du procès-verbal :',
     more: 'Conservez-la : elle permet de vérifier plus tard que le procès-verbal est bien celui de cette soirée.',
     minutes: 'Procès-verbal des décisions',

@@ -342,6 +342,15 @@ export const sv: AssemblyTexts = {
   },
 
   seal: {
+    computed: {
+      busy: 'Sidan räknar ut den …',
+      same: (lines: number) =>
+        `Sidan har räknat ut den. Protokollet innehåller de rader som sidan har fått (${lines}).`,
+      other:
+        'Det är inte kontrollsumman för det som sidan har fått. Säg till ordföranden och spara diskussionen.',
+      unknown: 'Det är serverns uppgift: sidan har inte kunnat räkna ut den.',
+      check: 'Räkna ut den',
+    },
     title: 'Protokollets kontrollsumma:',
     more: 'Spara den: med den går det att kontrollera senare att protokollet är kvällens.',
     minutes: 'Beslutsprotokoll',

@@ -1,0 +1,165 @@
+import { printable } from '../../edge/printable.ts'
+import { withoutDirections } from '../../hub/text.ts'
+import { digestText, tellerText } from '../ballot/texts.ts'
+import { marks } from '../rules/marks.ts'
+import type { ChainLine } from './chain.ts'
+import type { MinutesFacts, MinutesPoll } from './facts.ts'
+import { closingLine, isClosingLine, isFingerprint, openingLine, pollLines } from './fingerprints.ts'
+import { hashOfKey, sha256 } from './sign.ts'
+
+/** How the facts of minutes compare with their record. A position is a line's index, which a later line cannot claim. */
+export type Agreement = Readonly<{
+  /** What contradicts the record. */
+  wrong: readonly string[]
+  /** For each poll whose fingerprints are all in the record, the position of the last. */
+  polls: ReadonlyMap<MinutesPoll, number>
+  /** The positions of the fingerprints of the opening, and of all facts; null if the record has none. */
+  opening: number | null
+  closing: number | null
+}>
+
+/** The fingerprint of all facts, if the record ends with one. One further up belongs to minutes that were replaced. */
+export function closingIn(lines: readonly ChainLine[]): ChainLine | null {
+  const [closing, last] = [lines.at(-2), lines.at(-1)]
+  return last?.text === marks.finished && closing?.sender === null && isClosingLine(closing.text)
+    ? closing
+    : null
+}
+
+/** Compares facts with their record. `lines` may leave out what members have said. */
+export function compare(facts: MinutesFacts, lines: readonly ChainLine[]): Agreement {
+  const said = lines.filter(({ sender }) => sender === null)
+  const closing = closingIn(lines)
+  const unclaimed = new Map(
+    lines.flatMap(({ text, sender }, index) =>
+      sender === null && isFingerprint(text) && !isClosingLine(text) ? [[text, index] as const] : [],
+    ),
+  )
+  const claim = (line: string): number | null => {
+    const position = unclaimed.get(line) ?? null
+    unclaimed.delete(line)
+    return position
+  }
+  const wrong: string[] = []
+  if (facts.format === 'plenum-minutes-1' && said.some(({ text }) => isFingerprint(text)))
+    wrong.push('The record has fingerprints, so its minutes cannot be of the format plenum-minutes-1')
+  const opening = claim(openingLine(facts))
+  const polls = new Map<MinutesPoll, number>()
+  for (const poll of facts.polls) {
+    const positions = pollLines(facts, poll).map(claim)
+    const last = positions.at(-1) ?? null
+    if (last !== null && !positions.includes(null)) polls.set(poll, last)
+    // Until the chair has finished the meeting, the sealed record may end before a poll does.
+    else if (poll.standing && closing)
+      wrong.push(`${printable(poll.question)}: not what the record has sealed`)
+  }
+  wrong.push(...Array.from(unclaimed.keys(), (line) => `Nothing in these minutes has the record's "${line}"`))
+  if (closing && closing.text !== closingLine(facts))
+    wrong.push('These are not the facts that the record has sealed at its end')
+  const isTold = (poll: MinutesPoll): boolean =>
+    polls.has(poll) || (!poll.standing && facts.finished !== null)
+  wrong.push(...compareWords(facts, said, isTold))
+  return { wrong, polls, opening, closing: closing && lines.length - 2 }
+}
+
+/**
+ * Compares the polls with what the record told members in words. This finds a table that was changed while a poll ran,
+ * before it had a fingerprint, and is all that vouches for a poll without one.
+ */
+function compareWords(
+  { polls, opened }: MinutesFacts,
+  said: readonly ChainLine[],
+  isTold: (poll: MinutesPoll) => boolean,
+): string[] {
+  const texts = said.map(({ text }) => withoutDirections(text))
+  const firstFingerprint = texts.findIndex(isFingerprint)
+  const wrong: string[] = []
+  let next = 0
+  for (const poll of polls) {
+    const isBeforeRecord = !poll.decision && Date.parse(poll.opened) < Date.parse(opened)
+    if (poll.ending === null || isBeforeRecord || !isTold(poll)) continue
+    const end = endOf(wordsOf(poll), texts, next)
+    next = end ?? next
+    if (end === null || !hasKeys(poll, texts))
+      wrong.push(`${printable(poll.question)}: not what the record says in words`)
+    else if (!poll.standing && firstFingerprint >= 0 && startsAfter(poll, texts, firstFingerprint, end))
+      wrong.push(`${printable(poll.question)}: its fingerprint is missing`)
+  }
+  const numbers = polls.flatMap(({ decision }) => (decision?.outcome ? [decision.number] : []))
+  for (const text of texts) {
+    const [, number] = /^Question (\d+): \d+ of \d+ did not vote$/.exec(text) ?? []
+    if (number && numbers.filter((one) => one === Number(number)).length !== 1)
+      wrong.push(`Question ${number} of the record is missing, or there twice`)
+  }
+  return wrong
+}
+
+type Test = (line: string) => boolean
+
+/** The index after the last of these lines, which come in this order; null if one is missing. */
+function endOf(tests: readonly Test[], texts: readonly string[], from: number): number | null {
+  let next = from
+  for (const test of tests) {
+    while (next < texts.length && !test(texts[next] ?? '')) next++
+    if (next++ >= texts.length) return null
+  }
+  return next
+}
+
+const postedLine = ({ question }: MinutesPoll): string => `A new poll has been posted for ${question}`
+
+const startsAfter = (poll: MinutesPoll, texts: readonly string[], index: number, end: number): boolean =>
+  texts.lastIndexOf(postedLine(poll), end - 1) > index
+
+const is =
+  (expected: string): Test =>
+  (line) =>
+    line === expected
+const begins =
+  (expected: string): Test =>
+  (line) =>
+    line.startsWith(expected)
+
+/** The lines that tell a poll. Stored records have them in these words, so they do not follow the code that writes them. */
+function wordsOf(poll: MinutesPoll): Test[] {
+  const { answers, tally, decision } = poll
+  const counts = tally?.includes(null) ? [] : (tally ?? [])
+  const told = [
+    postedLine(poll),
+    ...counts.map((votes, n) => `Answer "${answers[n]}": ${votes} ${votes === 1 ? 'vote' : 'votes'}`),
+  ].map(is)
+  if (!decision?.outcome) return told
+  const { notVoted, electors, election, winner, tiebreak, tied, carried, yes, of } = decision.outcome
+  const decidedBy =
+    (how: string, answer: number): Test =>
+    (line) =>
+      line.endsWith(` decided the tie ${how}: ${answers[answer]}`)
+  told.push(is(`Question ${decision.number}: ${notVoted} of ${electors} did not vote`))
+  if (election)
+    return told.concat(
+      election.elected.map((name) =>
+        election.drawn.includes(name) ? decidedBy('by lot', name) : begins(`Elected: ${answers[name]}, by `),
+      ),
+    )
+  if (winner !== null) return [...told, begins(`Chosen: ${answers[winner]}, `)]
+  if (!decision.roles || !decision.majority) return [...told, begins('No answer has the ')]
+  if (!tied) return [...told, begins(`${carried ? 'Carried' : 'Not carried'}: ${yes} of ${of} `)]
+  const how = tiebreak?.by === 'lot' ? 'by lot' : 'as the chair'
+  return [...told, begins('Tied: '), ...(tiebreak ? [decidedBy(how, tiebreak.answer)] : [])]
+}
+
+/** Whether the ballots have the keys that the record named before the vote. Not every record names the stamps' key. */
+function hasKeys({ ballots, decision }: MinutesPoll, texts: readonly string[]): boolean {
+  if (!ballots) return true
+  const { key, stampKey, tellers = [] } = ballots
+  const number = Number(decision?.number)
+  const stamped = new RegExp(`^Ballots of question ${number} are stamped by key [0-9a-f-]+$`)
+  const signed = `Question ${number} is a secret ballot; its papers are signed by key ${digestText(hashOfKey(key))}`
+  return (
+    texts.includes(signed) &&
+    texts.every((line) => !stamped.test(line) || line.endsWith(digestText(hashOfKey(stampKey)))) &&
+    tellers.every((one) =>
+      texts.some(begins(`Question ${number} is sealed with key ${digestText(sha256(tellerText(one)))} of `)),
+    )
+  )
+}

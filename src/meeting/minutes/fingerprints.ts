@@ -1,0 +1,48 @@
+import { digestText } from '../ballot/texts.ts'
+import type { MinutesFacts, MinutesPoll } from './facts.ts'
+import { canonical, sha256 } from './sign.ts'
+
+// The lines that put the facts of the minutes into the record, whose digest members keep (docs/member/verify.md).
+// Each hashes whole objects, so a field that is added to the facts is covered without a change here. Such a field has
+// to stay absent from a poll that ended without it.
+
+type Meeting = Pick<MinutesFacts, 'rules'> & { meeting: { id: number } }
+
+const lineOf = (what: string, facts: object): string =>
+  `Fingerprint of ${what}: ${digestText(sha256(canonical(facts)))}`
+
+/** The whole line is matched, because other system lines begin or end with what members write. */
+export const isFingerprint = (line: string): boolean =>
+  /^Fingerprint of (the rules and the roll|this vote|the minutes): [0-9a-f-]{39}$/.test(line)
+
+export const openingLine = ({
+  meeting,
+  rules,
+  opening,
+  roll,
+}: Meeting & Pick<MinutesFacts, 'opening' | 'roll'>): string =>
+  lineOf('the rules and the roll', { meeting: meeting.id, rules, opening, roll })
+
+/**
+ * A line for the end of a poll, and one for each casting vote or lot. Times are left out: they are written in the
+ * server's zone, which may change before the meeting ends.
+ */
+export function pollLines({ meeting, rules }: Meeting, poll: MinutesPoll): string[] {
+  const { opened: _, closes: __, ended: ___, superseded = [], decision, ...fixed } = poll
+  if (!poll.standing) return []
+  return [...superseded, decision?.outcome].map((outcome) =>
+    lineOf('this vote', {
+      ...{ meeting: meeting.id, rules },
+      poll: { ...fixed, decision: decision && { ...decision, outcome } },
+    }),
+  )
+}
+
+/** The line before the record's last. It covers all facts that are known by then. */
+export function closingLine(facts: MinutesFacts): string {
+  const { version: _, previous: __, key: ___, seals: ____, finished: _____, ...known } = facts
+  return lineOf('the minutes', known)
+}
+
+export const isClosingLine = (line: string): boolean =>
+  isFingerprint(line) && line.startsWith('Fingerprint of the minutes')

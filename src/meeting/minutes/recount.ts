@@ -1,0 +1,128 @@
+import { printable } from '../../edge/printable.ts'
+import { withoutDirections } from '../../hub/text.ts'
+import type { Choice, Outcome } from '../assembly/data.ts'
+import { breakTie, outcomeOf, type Ties, withUnread } from '../assembly/outcome.ts'
+import { checkBallots, countBallots, readChoices } from '../ballot/published.ts'
+import type { Read } from '../ballot/sealed.ts'
+import { countMarks, isChoice } from '../election/marks.ts'
+import { drawFor, electionOutcome } from '../election/outcome.ts'
+import { markWithheld, shownOf, shownOutcome } from '../election/withheld.ts'
+import type { MinutesCheck, MinutesFacts, MinutesPoll } from './facts.ts'
+import { canonical } from './sign.ts'
+
+type Decision = Exclude<MinutesPoll['decision'], undefined>
+
+const isSame = (one: unknown, other: unknown): boolean => canonical(one) === canonical(other)
+
+/** Counts a poll again from its votes or ballots, decides it again, and says what was decided. */
+export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<MinutesCheck[]> {
+  const { question, answers, tally, votes, ballots, decision, ending } = poll
+  const found = (ok: boolean | null, text: string): MinutesCheck => ({
+    ...{ check: 'votes', ok },
+    text: `${printable(question)}: ${text}`,
+  })
+  if (ending === null || ending === 'aborted')
+    return (ending && tally) || decision?.outcome
+      ? [found(false, 'it has a result, although it was not counted')]
+      : [found(null, ending ? 'aborted, without a result' : 'still under way')]
+  const isSecret = decision?.mode === 'secret'
+  const choices = isSecret ? ballots && (await readChoices(ballots)) : votes?.map(({ answer }) => answer)
+  if (!choices || (isSecret ? votes : ballots)) return [found(false, 'its votes or ballots are missing')]
+  const asked = { answers, ...(decision?.election && { election: decision.election }) }
+  if (!isSecret && !choices.every((choice) => choice !== 'unread' && isChoice(asked, choice)))
+    return [found(false, 'a vote is for no answer')]
+  const counted = countBallots(asked, choices).tally
+  if (!isSame(shownOf(counted, decision?.outcome), tally) || choices.length !== poll.voters)
+    return [found(false, 'the numbers are not those of the votes')]
+  if (!decision) return [found(true, 'counted')]
+  const { outcome } = decision
+  if (!outcome) return [found(false, 'its result is missing')]
+  if (!areElectors(poll, outcome))
+    return [found(false, 'the votes are not those of who could vote, once each')]
+  const by = (ties: Ties): Outcome[] => outcomesOf(poll, decision, outcome, { choices, ties, facts })
+  const outcomes = by(poll.standing ? 'deciding' : 'level')
+  const isRight = poll.standing
+    ? isSame(outcomes, [...(poll.superseded ?? []), outcome])
+    : isSame(outcomes.at(-1), outcome)
+  if (!isRight) return [found(false, 'the result is not that of the votes and the rule')]
+  const isOldTie = outcomes[0]?.tied !== by('deciding')[0]?.tied
+  return [
+    found(true, `counted, and ${verdictOf(answers, outcome)}`),
+    ...(isOldTie
+      ? [found(null, 'held under the rule of plenum-minutes-1 on ties: equal votes are one')]
+      : []),
+  ]
+}
+
+function areElectors({ electors, votes, voters, present }: MinutesPoll, outcome: Outcome): boolean {
+  if (present !== outcome.electors || voters > present) return false
+  if (!electors) return true
+  const names = new Map(electors.map(({ id, name }) => [id, name]))
+  return (
+    names.size === present &&
+    (votes ?? []).every(({ id = 0, name }) => names.get(id) === name && names.delete(id))
+  )
+}
+
+/** The outcome at the end of the vote, and after each casting vote or lot that the rules allow. */
+function outcomesOf(
+  { answers }: MinutesPoll,
+  decision: Decision,
+  { electors: size, tiebreak, election: elected }: Outcome,
+  { choices, ties, facts }: { choices: readonly Read[]; ties: Ties; facts: MinutesFacts },
+): Outcome[] {
+  const { election, majority, roles } = decision
+  const terms = { ...decision, electors: { size } }
+  const read: (Choice | null)[] = choices.filter((choice) => choice !== 'unread')
+  const unread = choices.length - read.length
+  if (!election) {
+    const { tally, blank } = countBallots({ answers }, read)
+    const first = withUnread(outcomeOf(terms, tally, blank, ties), unread)
+    const isAllowed =
+      tiebreak?.by === majority?.tie && ['yes', 'no'].includes(roles?.[tiebreak?.answer ?? -1] ?? '')
+    return tiebreak && first.tied && isAllowed ? [first, breakTie(first, decision, tiebreak)] : [first]
+  }
+  const counted = electionOutcome(terms, election, countMarks(answers.length, read), ties)
+  let last = shownOutcome(markWithheld(withUnread(counted, unread), facts.rules))
+  const outcomes = [last]
+  for (const name of elected?.drawn ?? [])
+    if (last.tied && last.election?.runOff.includes(name))
+      outcomes.push((last = drawFor(last, election, name)))
+  return outcomes
+}
+
+function verdictOf(answers: readonly string[], outcome: Outcome): string {
+  const { carried, election, winner, tiebreak, yes, of } = outcome
+  const named = (answer: number): string => printable(answers[answer] ?? '')
+  if (election) {
+    const names = election.elected.map(
+      (one) => `${named(one)}${election.drawn.includes(one) ? ' (by lot)' : ''}`,
+    )
+    if (names.length === 0) return 'nobody is elected'
+    return `elected by its rule: ${names.join(', ')}${carried ? '' : '; not every seat is filled'}`
+  }
+  if (winner !== null) return `chosen by its rule: ${named(winner)}`
+  const result = carried === null ? 'tied' : carried ? 'carried' : 'not carried'
+  const tie = tiebreak ? `, the tie decided by ${tiebreak.by === 'lot' ? 'lot' : 'the chair'}` : ''
+  return `${result} by its rule: ${yes} of ${of}${tie}`
+}
+
+/** Checks the ballots as "plenum verify" does with their own list, and that they were cast on this question. */
+export async function checkSecret(poll: MinutesPoll, { meeting }: MinutesFacts): Promise<MinutesCheck> {
+  const { id, question, answers, ballots, decision, present, electors } = poll
+  const check = 'ballots'
+  const checked = await checkBallots(JSON.stringify(ballots))
+  const wrong = checked?.checks.filter(({ ok }) => ok === false).map(({ text }) => text) ?? ['there are none']
+  const words = [ballots?.question ?? '', ...(ballots?.answers ?? [])].map(withoutDirections)
+  const mayVote = new Set(electors?.map((one) => one.id))
+  const isThis =
+    isSame(
+      [ballots?.meeting, ballots?.poll, words, ballots?.election ?? null, ballots?.electors],
+      [meeting.id, id, [question, ...answers], decision?.election ?? null, present],
+    ) &&
+    (!electors || ballots?.papers.every((paper) => mayVote.has(paper.id)))
+  if (!isThis) wrong.push('they are not those of this question and its voters')
+  return wrong.length === 0
+    ? { check, ok: true, text: `${printable(question)}: each ballot is right` }
+    : { check, ok: false, text: `${printable(question)}: ballots ${['are wrong', ...wrong].join('; ')}` }
+}

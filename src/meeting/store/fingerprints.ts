@@ -1,0 +1,70 @@
+import type { TransactionSql } from 'postgres'
+import { closingLine, openingLine, pollLines } from '../minutes/fingerprints.ts'
+import { canonical } from '../minutes/sign.ts'
+import { readHead } from '../record/record.ts'
+import { type LineDraft, systemLine, type Write } from '../rules/facts.ts'
+import { readBasis, readFacts, readPoll } from './minutes-facts.ts'
+
+/** Whether an assembly's write decides something of which the record gets a fingerprint. */
+export const isFingerprinted = ({ endPoll, assembly, state }: Write): boolean =>
+  Boolean(endPoll ?? assembly?.outcome ?? assembly?.opening) || state?.to === 'finished'
+
+/**
+ * Stores a write's `changes`, and returns its lines with the fingerprints of what was stored. They are committed
+ * together, so that there is no moment at which a decision could be changed unnoticed.
+ */
+export async function withFingerprints<Changed>(
+  tx: TransactionSql,
+  meeting: number,
+  { lines, endPoll, assembly, state }: Write,
+  changes: () => Promise<Changed>,
+): Promise<[LineDraft[], Changed]> {
+  if (assembly?.outcome)
+    await tx`
+      update plenum.poll set superseded = superseded || jsonb_build_array(outcome)
+      where id = ${assembly.outcome.poll} and standing is not null`
+  const changed = await changes()
+  await keepNames(tx, meeting)
+  if (endPoll) await keepStanding(tx, endPoll.id)
+  const basis = await readBasis(tx, meeting)
+  if (!basis) return [lines, changed]
+  const added = assembly?.opening ? [openingLine(basis)] : []
+  for (const id of [assembly?.outcome?.poll, endPoll?.id]) {
+    const poll = id === undefined ? null : await readPoll(tx, basis, id)
+    if (poll) added.push(...pollLines(basis, poll).slice(-1))
+  }
+  if (state?.to !== 'finished') return [[...lines, ...added.map(systemLine)], changed]
+  added.push(...(await close(tx, meeting)))
+  // The record ends with the line that the meeting is finished.
+  return [[...lines.slice(0, -1), ...added.map(systemLine), ...lines.slice(-1)], changed]
+}
+
+/** The site may rename or delete a guest, whose name a fingerprint covers. The roll keeps its own names. */
+async function keepNames(tx: TransactionSql, meeting: number): Promise<void> {
+  await tx`
+    insert into plenum.guest (meeting_id, member_id, name)
+    select ${meeting}::bigint, s.member_id, coalesce((select fullname from membership_member where user_id = s.member_id), '')
+    from (
+      select member_id from plenum.attendance where meeting_id = ${meeting}
+      union select unnest(array[principal_id, holder_id]) from plenum.mandate where meeting_id = ${meeting}
+      except select member_id from plenum.roll where meeting_id = ${meeting}) s
+    on conflict do nothing`
+}
+
+async function keepStanding(tx: TransactionSql, poll: number): Promise<void> {
+  await tx`
+    update plenum.poll o set standing = jsonb_build_object(
+      'change', (select coalesce(max(id), 0) from plenum.roll_change where meeting_id = o.meeting_id),
+      'mandates', array(select id from plenum.mandate where meeting_id = o.meeting_id and ended_at is null order by id),
+      'text', coalesce((select text from plenum.item where meeting_id = o.meeting_id and id = o.item_id), ''))
+    where id = ${poll}`
+}
+
+/** Keeps the facts as they are at the end: members go on leaving, and the secretary writing, before they are signed. */
+async function close(tx: TransactionSql, meeting: number): Promise<string[]> {
+  const found = await readHead(tx, meeting)
+  const facts = found && (await readFacts(tx, (work) => work(), { ...found.head, finished: null }))
+  if (!facts) return []
+  await tx`update plenum.assembly set closing = ${canonical(facts)} where meeting_id = ${meeting}`
+  return [closingLine(facts)]
+}

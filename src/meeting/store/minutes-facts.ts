@@ -1,0 +1,187 @@
+import type { ISql, PendingQuery, Row } from 'postgres'
+import type { Retry } from '../../db/contention.ts'
+import { withoutDirections } from '../../hub/text.ts'
+import type { Outcome } from '../assembly/data.ts'
+import { readBallots } from '../ballot/list.ts'
+import { shownOutcome } from '../election/withheld.ts'
+import type { MinutesFacts, MinutesPoll, Standing } from '../minutes/facts.ts'
+import { type RollHistory, type RollMark, rollMarks } from '../minutes/roll.ts'
+import { moment, readPolls, type RecordHead, type RecordPoll } from '../record/record.ts'
+import { readSeals } from './seals.ts'
+
+type PeopleRow = Pick<
+  MinutesFacts,
+  'entitled' | 'chairs' | 'officers' | 'offices' | 'items' | 'rollChanges' | 'attendance' | 'mandates'
+>
+
+/** SQL for a member's name as on the day, else from the site, else '' for a deleted member. */
+const nameOf = (sql: ISql, member: PendingQuery<Row[]>): PendingQuery<Row[]> => sql`
+  coalesce((select g.name from plenum.guest g where g.meeting_id = y.meeting_id and g.member_id = ${member}),
+    (select r.name from plenum.roll r where r.meeting_id = y.meeting_id and r.member_id = ${member}),
+    (select p.fullname from membership_member p where p.user_id = ${member}), '')`
+
+/** A copy without direction marks, which a name could use to reverse the neighbouring text. */
+const bare = <T>(value: T): T => JSON.parse(withoutDirections(JSON.stringify(value))) as T
+
+/** Reads the attendance, the offices, the agenda and the mandates. Returns null if the meeting has no rules. */
+async function readPeople(
+  sql: ISql,
+  meeting: number,
+  opened: string,
+  finished: string | null,
+): Promise<PeopleRow | null> {
+  const end = sql`coalesce(${finished}::text::timestamptz + interval '1 second', 'infinity')`
+  const heldSince = sql`coalesce(f.to_at, 'infinity') >= ${opened}::text::timestamptz`
+  const [row] = await sql<PeopleRow[]>`
+    select
+      (select count(*)::int from plenum.roll r where r.meeting_id = y.meeting_id and not r.struck) entitled,
+      coalesce(
+        (select json_agg(c.name order by c.first) from (select f.name, min(f.from_at) as first from plenum.office f
+          where f.meeting_id = y.meeting_id and f.role = 'chair' and ${heldSince} group by f.member_id, f.name) c),
+        (select json_agg(c.name order by c.name) from (select distinct ${nameOf(sql, sql`o.opened_by`)} as name
+          from plenum.poll o where o.meeting_id = y.meeting_id) c),
+        (select json_agg(c.name order by c.name) from (
+          select distinct ${nameOf(sql, sql`a.member_id`)} as name from membership_meeting_meetingadmins a
+            join plenum.stay s on s.meeting_id = a.meeting_id and s.member_id = a.member_id
+          where a.meeting_id = y.meeting_id) c), '[]') chairs,
+      coalesce((select json_agg(json_build_object('name', f.name, 'role', f.role, 'from', ${moment(sql, 'f.from_at')},
+          'to', ${moment(sql, 'f.to_at')}) order by f.from_at, f.member_id)
+        from plenum.office f where f.meeting_id = y.meeting_id and ${heldSince}), '[]') offices,
+      coalesce((select json_agg(json_build_object('name', f.name, 'role', f.role) order by f.role, f.from_at, f.member_id)
+        from plenum.office f where f.meeting_id = y.meeting_id and f.to_at is null), '[]') officers,
+      coalesce((select json_agg(json_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'title', i.title,
+          'text', i.text, 'mover', i.mover, 'state', i.state, 'notes', i.notes, 'parent', i.parent_id,
+          'moved', i.moved_text, 'isProposal', i.proposed_by is not null) order by i.position)
+        from plenum.item i where i.meeting_id = y.meeting_id and not i.proposed), '[]') items,
+      coalesce((select json_agg(json_build_object('id', c.member_id, 'name', ${nameOf(sql, sql`c.member_id`)},
+          'isEntitled', c.entitled, 'reason', c.reason, 'at', ${moment(sql, 'c.changed_at')}) order by c.id)
+        from plenum.roll_change c where c.meeting_id = y.meeting_id), '[]') "rollChanges",
+      coalesce((select json_agg(json_build_object('id', a.id, 'name', a.name, 'isEntitled', exists (
+            select from plenum.roll r where r.meeting_id = y.meeting_id and r.member_id = a.id and not r.struck),
+          'stays', a.stays) order by a.name, a.id)
+        from (select s.member_id id, ${nameOf(sql, sql`s.member_id`)} as name,
+            json_agg(json_build_object('came', ${moment(sql, 's.came')},
+              'went', case when s.went < ${end} then ${moment(sql, 's.went')} end, 'via', s.via)
+              order by s.came) stays
+          from plenum.stay s
+          where s.meeting_id = y.meeting_id and s.came < ${end}
+            and coalesce(s.went, 'infinity') >= ${opened}::text::timestamptz
+          group by s.member_id) a), '[]') attendance,
+      coalesce((select json_agg(json_build_object('principal', ${nameOf(sql, sql`d.principal_id`)},
+          'holder', ${nameOf(sql, sql`d.holder_id`)}, 'source', d.source, 'note', d.note,
+          'given', ${moment(sql, 'd.granted_at')}, 'ended', ${moment(sql, 'd.ended_at')}) order by d.id)
+        from plenum.mandate d where d.meeting_id = y.meeting_id), '[]') mandates
+    from plenum.assembly y where y.meeting_id = ${meeting}`
+  return row ? bare(row) : null
+}
+
+/** What the meeting was opened with. `rollAfter` gives the roll as it was after a change. */
+export type Basis = Pick<MinutesFacts, 'rules' | 'opening'> & {
+  meeting: { id: number }
+  roll: RollMark
+  rollAfter: (change: number) => RollMark
+}
+
+/** Returns null if the meeting has no rules. */
+export async function readBasis(sql: ISql, meeting: number): Promise<Basis | null> {
+  const [row] = await sql<(Pick<Basis, 'rules' | 'opening'> & RollHistory)[]>`
+    select y.rules, y.opening,
+      coalesce((select json_agg(json_build_object('id', member_id, 'name', name, 'struck', struck) order by member_id)
+        from plenum.roll where meeting_id = y.meeting_id), '[]') members,
+      coalesce((select json_agg(json_build_object('change', id, 'id', member_id, 'isEntitled', entitled) order by id)
+        from plenum.roll_change where meeting_id = y.meeting_id), '[]') changes
+    from plenum.assembly y where y.meeting_id = ${meeting}`
+  if (!row) return null
+  const rollAfter = rollMarks(row)
+  return {
+    meeting: { id: meeting },
+    rules: bare(row.rules),
+    opening: row.opening,
+    roll: rollAfter(0),
+    rollAfter,
+  }
+}
+
+type VotesRow = Required<Pick<MinutesPoll, 'votes' | 'item' | 'electors'>> & {
+  opener: string
+  barred: string[]
+  repeats: number | null
+  superseded: Outcome[]
+  standing: (Omit<Standing, 'roll'> & { change: number }) | null
+}
+
+/** Reads individual votes: never for a secret vote, and for a hidden one only after its end. */
+const readVotes = (sql: ISql, poll: number): PendingQuery<VotesRow[]> => sql<VotesRow[]>`
+  select o.repeats, o.item_id item, o.superseded, ${nameOf(sql, sql`o.opened_by`)} opener,
+    case when o.ended_at is not null and o.ending <> 'aborted' and o.mode <> 'secret' then coalesce((
+      select json_agg(json_build_object('id', v.member_id, 'name', ${nameOf(sql, sql`v.member_id`)},
+        'answer', coalesce(to_json(v.answer), to_json(v.choices)),
+        'by', case when v.by_id is not null then ${nameOf(sql, sql`v.by_id`)} end) order by v.answer, v.member_id)
+      from plenum.vote v where v.poll_id = o.id), '[]') end votes,
+    coalesce((select json_agg(${nameOf(sql, sql`e.member_id`)} order by e.member_id)
+      from plenum.elector e where e.poll_id = o.id and e.barred), '[]') barred,
+    coalesce((select json_agg(json_build_object('id', e.member_id, 'name', ${nameOf(sql, sql`e.member_id`)},
+        'holder', case when e.holder_id is not null then ${nameOf(sql, sql`e.holder_id`)} end) order by e.member_id)
+      from plenum.elector e where e.poll_id = o.id and not e.barred), '[]') electors,
+    case when o.standing is not null then json_build_object('change', o.standing -> 'change', 'text', o.standing -> 'text',
+      'proxies', coalesce((select json_agg(json_build_object('principal', ${nameOf(sql, sql`d.principal_id`)},
+          'holder', ${nameOf(sql, sql`d.holder_id`)}, 'isBarred',
+          exists (select from plenum.elector e where e.poll_id = o.id and e.member_id = d.holder_id and e.barred)
+            and not exists (select from plenum.elector e where e.poll_id = o.id and e.member_id = d.principal_id))
+          order by d.id)
+        from jsonb_array_elements_text(o.standing -> 'mandates') valid(id)
+          join plenum.mandate d on d.id = valid.id::bigint), '[]')) end standing
+  from plenum.poll o join plenum.assembly y on y.meeting_id = o.meeting_id
+  where o.id = ${poll}`
+
+async function completePoll(
+  sql: ISql,
+  basis: Basis,
+  { decision, ...poll }: RecordPoll,
+): Promise<MinutesPoll> {
+  const [row] = await readVotes(sql, poll.id)
+  if (!row) throw new Error('a poll was deleted while the minutes were read')
+  const { votes, barred, repeats, item, electors, opener, superseded, standing } = bare(row)
+  return {
+    ...{ ...poll, item, votes },
+    by: { id: poll.by.id, name: opener || null },
+    ...(decision && { decision: { ...decision, repeats, barred }, electors }),
+    ...(standing && {
+      standing: { roll: basis.rollAfter(standing.change), proxies: standing.proxies, text: standing.text },
+      superseded: superseded.map(shownOutcome),
+    }),
+    ballots: decision?.mode === 'secret' ? await readBallots(sql, basis.meeting.id, poll.id) : null,
+  }
+}
+
+/** Reads one poll as the minutes have it. */
+export async function readPoll(sql: ISql, basis: Basis, id: number): Promise<MinutesPoll | null> {
+  const [poll] = await readPolls(sql, basis.meeting.id, id - 1)
+  return poll?.id === id ? await completePoll(sql, basis, poll) : null
+}
+
+export const sealsOf = async (sql: ISql, meeting: number): Promise<MinutesFacts['seals']> =>
+  (await readSeals(sql, meeting)).map(({ id: line, hash, isChanged }) => ({ line, hash, isChanged }))
+
+/** Reads the data for an assembly's minutes; null if the meeting has no rules or was never opened. */
+export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promise<MinutesFacts | null> {
+  const { meeting: id, name, scheduled, timezone, opened, finished } = head
+  if (opened === null) return null
+  // Read first, so that the sealed record tells of no poll that is missing here.
+  const seals = await read(() => sealsOf(sql, id))
+  const basis = await read(() => readBasis(sql, id))
+  const people = await read(() => readPeople(sql, id, opened, finished))
+  if (!basis || !people) return null
+  const polls: MinutesPoll[] = []
+  for (;;) {
+    const page = await read(() => readPolls(sql, id, polls.at(-1)?.id ?? 0))
+    if (page.length === 0) break
+    for (const poll of page) polls.push(await read(() => completePoll(sql, basis, poll)))
+  }
+  const { rules, opening, roll } = basis
+  return {
+    ...{ format: 'plenum-minutes-2', version: 1, previous: null, key: null },
+    meeting: { id, name, scheduled, timezone },
+    ...{ opened, finished, rules, opening, roll, ...people, polls, seals },
+  }
+}

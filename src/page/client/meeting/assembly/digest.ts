@@ -1,0 +1,56 @@
+import type { LogLine } from '../../kit/talk/log.ts'
+import type { Seal } from './protocol.ts'
+
+/** A line as it is sealed (docs/member/verify.md). `t` is more exact than the time that a page is sent. */
+export type SealedLine = Readonly<{ id: number; t: number; sender: number | null; text: string }>
+
+/** `same`: the digest is that of the record, which has the `lines` that this page was sent. */
+export type Computed = { type: 'same'; lines: number } | { type: 'other' | 'unknown' }
+
+type Shown = Pick<LogLine, 'id' | 'from' | 'text'>
+
+const utf8 = (text: string): Uint8Array<ArrayBuffer> => Uint8Array.from(new TextEncoder().encode(text))
+const sha256 = async (bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array<ArrayBuffer>> =>
+  new Uint8Array(await crypto.subtle.digest('SHA-256', bytes))
+const field = (value: string | number): string => `${utf8(`${value}`).length}:${value}`
+const plain = (text: string): string => text.replace(/\p{Bidi_Control}/gu, '')
+
+/** These lines name a vote's keys and terms. Everybody gets them, also in a crowd. */
+const isOfQuestion = (from: number | string, text: string): boolean =>
+  from === -1 && /^Question \d/.test(text)
+
+/**
+ * Computes the record's digest, and compares the record with the lines that this page was sent. A server that has told
+ * members different things cannot give them all one digest that passes.
+ */
+export async function computeDigest(
+  meeting: number,
+  seal: Seal,
+  record: readonly SealedLine[],
+  shown: readonly Shown[],
+): Promise<Computed> {
+  const lines = record.slice(0, record.findIndex(({ id }) => id === seal.line) + 1)
+  const [first] = lines
+  if (!first) return { type: 'other' }
+  let hash = await sha256(utf8(`plenum-record-1\n${meeting}\n${first.id}`))
+  for (const { id, t, sender, text } of lines) {
+    const own = await sha256(utf8([id, t, sender ?? -1, text].map(field).join('')))
+    hash = await sha256(Uint8Array.from([...hash, ...own]))
+  }
+  const sealed = new Map(lines.map((line) => [line.id, line]))
+  const isSealed = ({ id, from, text }: Shown): boolean => {
+    const line = sealed.get(id)
+    return line !== undefined && (line.sender ?? -1) === from && plain(line.text) === plain(text)
+  }
+  const own = shown.filter(
+    ({ id, from, text }) => id <= seal.line && (id >= first.id || isOfQuestion(from, text)),
+  )
+  const known = new Set(own.map(({ id }) => id))
+  const [from = Infinity, to = 0] = [shown[0]?.id, shown.at(-1)?.id]
+  const isWithheld = ({ id, sender, text }: SealedLine): boolean =>
+    id >= from && id <= to && isOfQuestion(sender ?? -1, text) && !known.has(id)
+  const hex = Array.from(hash, (byte) => byte.toString(16).padStart(2, '0')).join('')
+  if (hex !== seal.hash || !own.every(isSealed) || lines.some(isWithheld)) return { type: 'other' }
+  const isBehind = shown.some(({ id, from, text }) => id > seal.line && isOfQuestion(from, text))
+  return own.length === 0 || isBehind ? { type: 'unknown' } : { type: 'same', lines: own.length }
+}

@@ -11,6 +11,7 @@ import { attacks } from './scenarios/attacks.ts'
 import { burst } from './scenarios/burst.ts'
 import { chat, chatHistory } from './scenarios/chat.ts'
 import { clusterSize } from './scenarios/cluster-size.ts'
+import { count } from './scenarios/count.ts'
 import { document, documentRate, documentSize, stressAt, defaultStress } from './scenarios/document.ts'
 import { bigRoom, busyRoom, fanOut, slowReaders } from './scenarios/fan-out.ts'
 import { growth } from './scenarios/growth.ts'
@@ -104,6 +105,7 @@ const all: Scenario[] = [
   presenceSocketIo,
   quorum,
   secretVote,
+  count,
   takeover,
   ...nodes,
   nodesHotRoom,

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+import { eventsDocument } from './events.ts'
 import { flagsDocument } from './flags.ts'
 
 // Writes the pages of docs/ that are made from tables in the code.
-writeFileSync(fileURLToPath(new URL('../docs/reference/flags.md', import.meta.url)), flagsDocument())
+writeFileSync(new URL('../docs/reference/flags.md', import.meta.url), flagsDocument())
+writeFileSync(new URL('../docs/reference/events.md', import.meta.url), eventsDocument())

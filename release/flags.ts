@@ -40,7 +40,7 @@ ${entries.join('\n')}`
 const widest = 110
 
 /** Formats a text as a paragraph of a list item. Text in backticks stays on one line. */
-function indented(text: string): string {
+export function indented(text: string): string {
   const lines: string[] = []
   let line = ' '
   for (const word of text.match(/(?:`[^`]*`|\S)+/g) ?? []) {

@@ -4,12 +4,21 @@ import { metricTable } from '../edge/metric-table.ts'
 
 /** What the chat door logs. */
 export const chatEvents = {
-  chatServing: info({ schema: 'text' }),
-  chatEntered: info({ room: 'number', address: 'text', request: 'text' }),
-  chatEnded: info({ room: 'number', address: 'text', request: 'text', how: 'text' }),
-  chatRefused: info({ address: 'text', request: 'text' }),
-  chatNotStored: warn({ room: 'number', lines: 'number', error: 'text' }),
-  chatReadFailed: warn({ room: 'number', error: 'text' }),
+  chatServing: info('this process is serving the chat, from the tables in this schema', { schema: 'text' }),
+  chatEntered: info('somebody joined a room', { room: 'number', address: 'text', request: 'text' }),
+  chatEnded: info(
+    'the connection to a room ended: `left`, `lost`, `the session was deleted`, `dismissed` (the server is stopping)',
+    { room: 'number', address: 'text', request: 'text', how: 'text' },
+  ),
+  chatRefused: info('an unknown key, or one that was deleted', { address: 'text', request: 'text' }),
+  chatNotStored: warn(
+    'the number of lines in a room that could not be stored, or were refused, since the last such line (at least 10 s); their senders were notified',
+    { room: 'number', lines: 'number', error: 'text' },
+  ),
+  chatReadFailed: warn("a room's history could not be read; the read is retried", {
+    room: 'number',
+    error: 'text',
+  }),
 } as const satisfies EventTable
 
 export type ChatEntry = EntryOf<typeof chatEvents>

@@ -19,9 +19,11 @@ type KindsOf = Readonly<Record<string, Kind | `${Kind}?`>>
 
 /**
  * Log events by name, with the names and kinds of their values. A kind ending in ? is optional. Log calls are
- * type-checked against this table.
+ * type-checked against this table. `meaning` is the event's entry in docs/reference/events.md, in Markdown.
  */
-export type EventTable = Readonly<Record<string, Readonly<{ levels: readonly LogLevel[]; values: KindsOf }>>>
+export type EventTable = Readonly<
+  Record<string, Readonly<{ levels: readonly LogLevel[]; meaning: string; values: KindsOf }>>
+>
 
 type ValuesOf<V extends KindsOf> = {
   readonly [Name in keyof V as V[Name] extends Kind ? Name : never]: V[Name] extends Kind
@@ -41,11 +43,19 @@ export type EntryOf<Table extends EventTable> = {
   } & ValuesOf<Table[Event]['values']>
 }[keyof Table & string]
 
-type Definition<Level extends LogLevel, V extends KindsOf> = { levels: readonly Level[]; values: V }
+type Definition<Level extends LogLevel, V extends KindsOf> = {
+  levels: readonly Level[]
+  meaning: string
+  values: V
+}
 
 const define =
   <Level extends LogLevel>(level: Level) =>
-  <const V extends KindsOf>(values: V): Definition<Level, V> => ({ levels: [level], values })
+  <const V extends KindsOf>(meaning: string, values: V): Definition<Level, V> => ({
+    levels: [level],
+    meaning,
+    values,
+  })
 
 export const debug = define('debug')
 export const info = define('info')
@@ -58,50 +68,113 @@ export const error = define('error')
  */
 export const serverEvents = {
   // Each listener's addresses, comma-separated.
-  started: info({
-    version: 'text',
-    runtime: 'text',
-    listen: 'text',
-    adminlisten: 'text?',
-    profilelisten: 'text?',
-    database: 'text',
+  started: info(
+    'the process is listening at `listen`, and at `adminlisten`, `profilelisten` and `topic-listen` if it has them. The values show the port that the system chose if a flag has port 0, and the sockets that systemd passed',
+    {
+      version: 'text',
+      runtime: 'text',
+      listen: 'text',
+      adminlisten: 'text?',
+      profilelisten: 'text?',
+      database: 'text',
+    },
+  ),
+  migrated: info('the schema `plenum` has been brought up to date', { steps: 'number' }),
+  stopping: info('a signal was received, and the server is shutting down', { signal: 'text' }),
+  stopped: info('everything has been stored and sent', {}),
+  waiting: warn(
+    'this process is not serving the meetings; gives what it is waiting for. Logged once for each reason',
+    { reason: 'text' },
+  ),
+  leaseLost: error('another process now serves the meetings; connections to this one were closed', {}),
+  listening: info('notifications of new lines are being received', { channel: 'text' }),
+  listenLost: warn(
+    'notifications are not being received; until they resume, the chat log is polled every `-poll` seconds, so lines arrive late',
+    { channel: 'text', reason: 'text' },
+  ),
+  doorNotServed: warn(
+    "the database has none of pgeu-system's tables, so the other doors are served without the meetings, until a restart finds the tables",
+    { reason: 'text' },
+  ),
+  indexRecommended: warn('the chat works without this index, but reads histories slowly', {
+    statement: 'text',
   }),
-  migrated: info({ steps: 'number' }),
-  stopping: info({ signal: 'text' }),
-  stopped: info({}),
-  waiting: warn({ reason: 'text' }),
-  leaseLost: error({}),
-  listening: info({ channel: 'text' }),
-  listenLost: warn({ channel: 'text', reason: 'text' }),
-  doorNotServed: warn({ reason: 'text' }),
-  indexRecommended: warn({ statement: 'text' }),
-  // `node`: the number of this process among the nodes.
-  busJoined: info({ node: 'number' }),
-  busLost: warn({ reason: 'text' }),
-  nodesUnknown: warn({ error: 'text' }),
-  databaseLost: warn({ door: 'text', error: 'text' }),
-  databaseBack: info({ door: 'text' }),
-  commandsNotForgotten: warn({ door: 'text', count: 'number?', error: 'text' }),
-  entryFailed: warn({ error: 'text' }),
-  reloaded: info({ settings: 'settings', certificate: 'text?' }),
-  nothingToReload: info({ reason: 'text' }),
-  restartNeeded: warn({ settings: 'texts', reason: 'text' }),
-  reloadFailed: error({ error: 'text' }),
-  logIncomplete: warn({ lost: 'number', reason: 'text' }),
-  notifyFailed: warn({ error: 'text' }),
-  statusPublic: warn({ reason: 'text' }),
-  guessing: warn({ secret: 'text', address: 'text' }),
+  busJoined: info('this node is receiving messages from the others; `node` is its number', {
+    node: 'number',
+  }),
+  busLost: warn('this node is not receiving messages from the others', { reason: 'text' }),
+  nodesUnknown: warn('the database query for live nodes failed; it is retried', { error: 'text' }),
+  databaseLost: warn(
+    'the database does not respond when a door polls for changes (`door`: `meetings` or `chat`)',
+    { door: 'text', error: 'text' },
+  ),
+  databaseBack: info('the database responds again', { door: 'text' }),
+  commandsNotForgotten: warn(
+    'the database refuses to delete expired command ids; if others were deleted, `count` is the number that remain. Retried in an hour',
+    { door: 'text', count: 'number?', error: 'text' },
+  ),
+  entryFailed: warn(
+    'the database query for who may join failed, and pages retry; or the database refused the query, and the clients trying to join get an error',
+    { error: 'text' },
+  ),
+  reloaded: info("after SIGHUP, the settings that have changed, and the certificate's expiry date", {
+    settings: 'settings',
+    certificate: 'text?',
+  }),
+  nothingToReload: info('SIGHUP was received, but none of `-config`, `-tlscert` and `-brand` is set', {
+    reason: 'text',
+  }),
+  restartNeeded: warn('after SIGHUP, the settings that have changed but take effect at the next start', {
+    settings: 'texts',
+    reason: 'text',
+  }),
+  reloadFailed: error('after SIGHUP, nothing has changed; gives the reason', { error: 'text' }),
+  logIncomplete: warn(
+    'the number of entries before this one that could not be written (`lost`), and why the last of them failed',
+    { lost: 'number', reason: 'text' },
+  ),
+  notifyFailed: warn(
+    '`systemd-notify` could not be run, or did not exit; if this continues, the watchdog kills the process. Logged once, and again only after it has worked in between',
+    { error: 'text' },
+  ),
+  statusPublic: warn(
+    'TLS is used without a proxy and without `-adminlisten`, so anybody can read who is in which meeting',
+    { reason: 'text' },
+  ),
+  guessing: warn(
+    'one address sent so many wrong secrets in a minute that further ones are not checked; keys and JWTs are still checked, but refusals are delayed',
+    { secret: 'text', address: 'text' },
+  ),
   // `peer` is the TCP peer, possibly a proxy. `times` counts refusals since the last such entry.
   requestRefused: {
     levels: ['info', 'warn'],
+    meaning:
+      'a request to this listener was refused before it reached any route ([the reasons](../operator/monitoring.md#requests-refused-early))',
     values: { reason: 'text', listener: 'text', peer: 'text?', host: 'text?', times: 'number' },
   },
-  settingDoubtful: warn({ reason: 'text' }),
-  homeUnreadable: warn({ count: 'number', error: 'text' }),
-  originRefused: warn({ origin: 'text', address: 'text', request: 'text' }),
-  connectionRefused: warn({ address: 'text', request: 'text', reason: 'text' }),
-  slowReader: warn({ address: 'text', request: 'text' }),
-  request: debug({
+  settingDoubtful: warn(
+    'a value in the `-config` file seems to end in a comment, which is part of it. `reason` names the line',
+    { reason: 'text' },
+  ),
+  homeUnreadable: warn(
+    'the `-home` file cannot be read, and `/` is shown without it. Logged at most once a minute, with the number of affected requests (`count`)',
+    { count: 'number', error: 'text' },
+  ),
+  originRefused: warn('a page from a foreign origin was refused; gives the origin. Is `-origin` complete?', {
+    origin: 'text',
+    address: 'text',
+    request: 'text',
+  }),
+  connectionRefused: warn('`-maxconnections` or `-maxperaddress` was exceeded', {
+    address: 'text',
+    request: 'text',
+    reason: 'text',
+  }),
+  slowReader: warn('a client did not read what it was sent, and was disconnected; its page reconnects', {
+    address: 'text',
+    request: 'text',
+  }),
+  request: debug('a plain HTTP request, or a refused upgrade', {
     method: 'text',
     path: 'text',
     status: 'number',
@@ -109,7 +182,7 @@ export const serverEvents = {
     address: 'text',
     request: 'text',
   }),
-  unexpected: error({ where: 'text', error: 'text', request: 'text?' }),
+  unexpected: error('a bug in Plenum. Please report it', { where: 'text', error: 'text', request: 'text?' }),
 } as const satisfies EventTable
 
 export type ServerEntry = EntryOf<typeof serverEvents>

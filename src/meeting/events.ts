@@ -4,33 +4,79 @@ import { metricTable } from '../edge/metric-table.ts'
 
 /** What the meeting door logs. */
 export const meetingEvents = {
-  serving: info({ meetings: 'number' }),
-  entered: info({
+  serving: info('this process is serving the meetings; `meetings` is the number that were in progress', {
+    meetings: 'number',
+  }),
+  entered: info(
+    'a member has joined; `arrival` is `joined`, `rejoined`, `returned` (within the grace period), `tookOver` (from another tab), or `screen` (a big screen shows the meeting using their key, and they need not be present)',
+    {
+      meeting: 'number',
+      member: 'number',
+      address: 'text',
+      request: 'text',
+      arrival: 'text',
+    },
+  ),
+  ended: info("a member's connection ended: `left`, `lost`, or the message that they were sent", {
     meeting: 'number',
     member: 'number',
     address: 'text',
     request: 'text',
-    arrival: 'text',
+    how: 'text',
   }),
-  ended: info({ meeting: 'number', member: 'number', address: 'text', request: 'text', how: 'text' }),
-  refused: info({ meeting: 'number', address: 'text', request: 'text', reason: 'text' }),
-  stateChanged: info({ meeting: 'number', state: 'text' }),
-  recordFailed: warn({ meeting: 'number', error: 'text' }),
-  recordChanged: error({ meeting: 'number', line: 'number' }),
-  minutesRefused: error({ meeting: 'number', reason: 'text' }),
-  notSealed: warn({ meeting: 'number', error: 'text' }),
-  viewDistrusted: warn({ meeting: 'number', reason: 'text' }),
-  viewReadAnew: info({ meeting: 'number' }),
-  notStored: warn({
+  refused: info('somebody was not allowed to join; gives the message that they were sent', {
     meeting: 'number',
-    count: 'number',
-    error: 'text',
-    table: 'text',
-    constraint: 'text',
+    address: 'text',
+    request: 'text',
+    reason: 'text',
   }),
-  readFailed: warn({ meeting: 'number', error: 'text' }),
-  notFollowed: warn({ meeting: 'number', count: 'number', error: 'text' }),
-  roomFailed: error({ meeting: 'number', error: 'text' }),
+  stateChanged: info(
+    'a meeting was opened, finished or closed. A finished meeting closes when it is empty; if its people lost their connections, only once it has been empty for `-closeafter`',
+    { meeting: 'number', state: 'text' },
+  ),
+  recordFailed: warn(
+    'a record could not be read; the client got 503, or its connection broke partway through',
+    { meeting: 'number', error: 'text' },
+  ),
+  recordChanged: error(
+    "lines of an assembly's record have changed since it was sealed up to this `line`; see [verify.md](../member/verify.md#when-a-record-was-changed)",
+    { meeting: 'number', line: 'number' },
+  ),
+  minutesRefused: error(
+    "an assembly's tables contradict its sealed record, so its minutes were not signed; see [verify.md](../member/verify.md#when-the-tables-were-changed)",
+    { meeting: 'number', reason: 'text' },
+  ),
+  notSealed: warn(
+    "an assembly's record could not be sealed, or its minutes could not be written. Retried with the next seal, and when somebody requests the minutes",
+    { meeting: 'number', error: 'text' },
+  ),
+  viewDistrusted: warn(
+    'a commit failed or something was changed elsewhere, so the meeting has to be reloaded from the database',
+    { meeting: 'number', reason: 'text' },
+  ),
+  viewReadAnew: info('the meeting has been reloaded from the database', { meeting: 'number' }),
+  notStored: warn(
+    'the database refused a write for a meeting, and the sender was notified. Gives the SQLSTATE, `table` and `constraint`; `count` is the number since the last such line (at least 10 s)',
+    {
+      meeting: 'number',
+      count: 'number',
+      error: 'text',
+      table: 'text',
+      constraint: 'text',
+    },
+  ),
+  readFailed: warn(
+    'a history could not be read, and the read is retried; or a query for who is present or absent failed with a schema or privilege error',
+    { meeting: 'number', error: 'text' },
+  ),
+  notFollowed: warn(
+    "the database refuses the query for the site's changes to this meeting. The meeting continues, and changes to other meetings are still picked up. `count` is the number since the last such line (at least 1 min)",
+    { meeting: 'number', count: 'number', error: 'text' },
+  ),
+  roomFailed: error(
+    'a bug in Plenum affected one meeting; its pages reconnect to a freshly loaded meeting. Please report it',
+    { meeting: 'number', error: 'text' },
+  ),
 } as const satisfies EventTable
 
 export type MeetingEntry = EntryOf<typeof meetingEvents>

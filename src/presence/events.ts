@@ -4,16 +4,45 @@ import { metricTable } from '../edge/metric-table.ts'
 
 /** The presence door's log events. `address` is the client's address, and `request` their request id. */
 export const presenceEvents = {
-  presenceServing: info({}),
-  presenceRefused: info({ address: 'text', request: 'text', reason: 'text' }),
-  presenceUnauthorized: warn({ address: 'text', request: 'text' }),
-  presenceRequestFailed: warn({ error: 'text', address: 'text', request: 'text' }),
-  presenceNotStored: warn({ count: 'number', error: 'text' }),
-  presenceStale: warn({ count: 'number', error: 'text' }),
-  presenceKeysFailed: warn({ reason: 'text' }),
-  presenceKeySkipped: warn({ kid: 'text', reason: 'text' }),
-  presenceAnyAudience: warn({ reason: 'text' }),
-  presenceHookFailed: warn({ hook: 'text', count: 'number', error: 'text' }),
+  presenceServing: info('this process is serving presence', {}),
+  presenceRefused: info('a token or a session was refused; gives the check that it has failed', {
+    address: 'text',
+    request: 'text',
+    reason: 'text',
+  }),
+  presenceUnauthorized: warn('an application sent a request with a wrong key', {
+    address: 'text',
+    request: 'text',
+  }),
+  presenceRequestFailed: warn("the database failed or refused an application's request", {
+    error: 'text',
+    address: 'text',
+    request: 'text',
+  }),
+  presenceNotStored: warn(
+    'arrivals or departures could not be stored, `count` times since the last such line. Arriving clients are disconnected and reconnect; the other changes are stored as soon as possible',
+    { count: 'number', error: 'text' },
+  ),
+  presenceStale: warn(
+    'a database query failed, such as the one for events to send to the application, or for who was logged out; `count` times since the last such line. It is retried',
+    { count: 'number', error: 'text' },
+  ),
+  presenceKeysFailed: warn(
+    'the `-presence-jwks` keys could not be fetched; gives the reason. The keys fetched earlier stay in use, and clients whose JWT uses another key have to retry',
+    { reason: 'text' },
+  ),
+  presenceKeySkipped: warn('a key of `-presence-jwks` cannot be used; gives its `kid` and the reason', {
+    kid: 'text',
+    reason: 'text',
+  }),
+  presenceAnyAudience: warn(
+    'at the start: `-presence-jwks` is set without `-presence-audience`, so tokens that were issued for other applications are accepted',
+    { reason: 'text' },
+  ),
+  presenceHookFailed: warn(
+    'the application did not respond to a call correctly; `count` times since the last such line',
+    { hook: 'text', count: 'number', error: 'text' },
+  ),
 } as const satisfies EventTable
 
 export type PresenceEntry = EntryOf<typeof presenceEvents>

@@ -5,13 +5,27 @@ import type { TopicStats } from './reader.ts'
 
 /** What the topic door logs. */
 export const topicEvents = {
-  topicsServing: info({ source: 'text' }),
-  topicSourceUp: info({}),
-  topicSourceDown: warn({ reason: 'text' }),
-  topicSourceTrouble: warn({ endpoint: 'text', reason: 'text' }),
-  topicTokenRefused: info({ reason: 'text', count: 'number' }),
-  topicGap: warn({}),
-  topicDropped: warn({ reason: 'text', count: 'number' }),
+  topicsServing: info('this process is serving the topics of the message bus `source`', { source: 'text' }),
+  topicSourceUp: info('the message bus is responding, or responding again', {}),
+  topicSourceDown: warn('there is no connection to the message bus; the server keeps retrying', {
+    reason: 'text',
+  }),
+  topicSourceTrouble: warn('one of several addresses is not responding, or not responding correctly', {
+    endpoint: 'text',
+    reason: 'text',
+  }),
+  topicTokenRefused: info(
+    'a JWT was refused; gives the check that it has failed, and how many tokens failed it since the last such entry',
+    { reason: 'text', count: 'number' },
+  ),
+  topicGap: warn(
+    'messages may be permanently missing: the connection was lost, and the bus does not retain messages',
+    {},
+  ),
+  topicDropped: warn(
+    'undeliverable messages from the bus were dropped; gives the reason, and the number in a minute',
+    { reason: 'text', count: 'number' },
+  ),
 } as const satisfies EventTable
 
 export type TopicEntry = EntryOf<typeof topicEvents>

@@ -18,16 +18,16 @@ const run = promisify(execFile)
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /**
- * Copies the server's source to a separate folder, adds the door from docs/contributor/architecture.md, and builds it.
+ * Copies the server's source to a separate folder, adds the door of echo-door.ts, and builds it.
  */
 async function buildWithDoor(folder: string): Promise<string> {
   for (const part of ['src', 'build', 'patches', 'package.json'])
     await cp(join(root, part), join(folder, part), { recursive: true })
   await symlink(join(root, 'node_modules'), join(folder, 'node_modules'))
-  const guide = await readFile(join(root, 'docs/contributor/architecture.md'), 'utf8')
-  const [, door = ''] = /## How to add a door\n.*?\n```ts\n(.*?)^```$/ms.exec(guide) ?? []
+  const example = await readFile(join(root, 'test/operations/echo-door.ts'), 'utf8')
+  const door = example.replaceAll("'../../src/", "'../")
   await mkdir(join(folder, 'src/echo'))
-  // The guide tells its reader to take the next free version, so its own number may fall behind.
+  // The example tells its reader to take the next free version, so its own number may fall behind.
   const version = inOrder([ownMigrations, ...doors.map(({ schema }) => schema.migrations)]).length + 1
   await writeFile(join(folder, 'src/echo/door.ts'), door.replace(/\d+(?=: 'create table)/, String(version)))
   const list = join(folder, 'src/doors.ts')

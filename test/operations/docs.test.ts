@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join as joinPath } from 'node:path'
 import { after, before, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
+import { eventsDocument } from '../../release/events.ts'
 import { flagsDocument } from '../../release/flags.ts'
 import { refusalTexts } from '../../src/db/failure.ts'
 import { isRejection } from '../../src/hub/rejection.ts'
@@ -54,6 +55,10 @@ const blocks = (text: string, language: string): string[] =>
 
 test('docs/reference/flags.md matches the flag tables (npm run docs generates it)', () => {
   assert.equal(read('docs/reference/flags.md'), flagsDocument())
+})
+
+test('docs/reference/events.md matches the tables of log events (npm run docs generates it)', () => {
+  assert.equal(read('docs/reference/events.md'), eventsDocument())
 })
 
 test('links between pages point to existing files and headings', () => {

@@ -7,9 +7,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { suite, test } from 'node:test'
 import type { TestContext } from 'node:test'
-import { fileURLToPath } from 'node:url'
-import { doors } from '../../src/doors.ts'
-import { serverEvents } from '../../src/edge/events.ts'
 import { createMeetingFixture, settle } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
@@ -218,16 +215,5 @@ suite('log', { concurrency: 3 }, () => {
       stdout: '',
       stderr: 'plenum: the answer cannot be written: ENOSPC',
     })
-  })
-
-  test('every log event is documented, and no other', () => {
-    const read = (path: string): string =>
-      readFileSync(fileURLToPath(new URL(`../../${path}`, import.meta.url)), 'utf8')
-    const events = [serverEvents, ...doors.map(({ events }) => events)].flatMap((table) => Object.keys(table))
-    const list = read('docs/reference/events.md')
-    const names = Array.from(list.matchAll(/^- (`[^(]*)\(/gm), ([, entry = '']) => entry)
-    const explained = names.flatMap((entry) => Array.from(entry.matchAll(/`(\w+)`/g), ([, event]) => event))
-    assert.deepEqual(new Set(explained), new Set(events))
-    assert.equal(explained.length, events.length)
   })
 })

@@ -31,7 +31,7 @@ function explain({ doubt, lines }: Doubt): string {
     case 'several':
       return `is ambiguous: the agenda may begin in line ${lines.join(' or ')}. Give a file with only the agenda, numbered from 1 to its end`
     case 'none':
-      return 'has no items that are clearly an agenda. Put a line "Agenda" above them, and number them'
+      return 'has no items that are clearly an agenda. Put a line "Agenda" above them, and number them, one to a line'
     case 'source':
       return 'is the source of a document, a web page or an e-mail. Copy the text that it shows into a file'
     case 'long':

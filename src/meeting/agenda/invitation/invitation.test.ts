@@ -145,6 +145,16 @@ Notes
   for (const [expected, letter] of Object.entries(letters)) assert.equal(read(letter), expected)
 })
 
+test('invitations as secretaries write them are read rightly or refused', () => {
+  // Each begins with a line that holds the expected result.
+  const [, ...parts] = readFileSync('test/files/saved/invitations.txt', 'utf8').split(/^=== (.*)\n/m)
+  assert.ok(parts.length > 0)
+  for (let at = 0; at < parts.length; at += 2) {
+    const [expected = '', text = ''] = parts.slice(at)
+    assert.equal(read(text), JSON.parse(expected), text)
+  }
+})
+
 test('sub-items and sections leave the numbers as the invitation has them', () => {
   for (const [text, expected] of [
     ['I. Formal\n1. One\n2. Two\nII. Money\n3. Three\n4. Four', /^One \| Two.* \| Three \| Four$/s],

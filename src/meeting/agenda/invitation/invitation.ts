@@ -2,7 +2,16 @@
 import { type Found, fromHeadings, fromLines, fromList, type Invited, maxTitle, numberedOf } from './items.ts'
 import { type Line, linesOf } from './lines.ts'
 import { isWrapped, type List, listsOf } from './lists.ts'
-import { isAnnex, isBusiness, isGreeting, isLabel, mentionsAgenda, namesMeeting } from './words.ts'
+import { isCrowded, nestedAgenda } from './misread.ts'
+import {
+  isAnnex,
+  isBusiness,
+  isTableHead,
+  isGreeting,
+  isLabel,
+  mentionsAgenda,
+  namesMeeting,
+} from './words.ts'
 
 export const maxInvitationBytes = 1024 * 1024
 export const maxInvitationLines = 10_000
@@ -65,12 +74,25 @@ function captioned(text: Text): List[] {
   })
 }
 
+/** The first of the lines between a list and its caption, if they may be an agenda without numbers. */
+function plainAbove(text: Text, list: List): Line | undefined {
+  const lead = leadOf(text, text.lists.indexOf(list))
+  const plain = lead
+    .slice(lead.findLastIndex(isCaption) + 1)
+    .filter((line) => !isProse(line) && !line.text.includes(': '))
+  const isRival = businessIn(plain) > 1 || (businessIn(list.entries) === 0 && lead.at(-1)?.text.endsWith(':'))
+  return plain.length > 1 && isRival ? plain[0] : undefined
+}
+
 /** The lists that a sentence about the agenda leads to. */
 const announced = (text: Text): List[] =>
-  text.lists.filter((_, at) => {
+  text.lists.filter(({ entries }, at) => {
     const [before, last] = [-2, -1].map((back) => leadOf(text, at).at(back))
     if (!last || last.level > 0) return false
-    return mentionsAgenda(before && isWrapped(before, last) ? `${before.text} ${last.text}` : last.text)
+    const words = before && isWrapped(before, last) ? `${before.text} ${last.text}` : last.text
+    if (businessIn(entries) > 0) return mentionsAgenda(words)
+    // "The agenda is attached. Please bring:" leads to something else.
+    return !/[.!]$/.test(words) && mentionsAgenda(words.split(/(?<=\p{Ll}{3})[.!] /u).at(-1) ?? '')
   })
 
 /** Takes the only list, unless the agenda seems to go on in the next one, which then counts anew. */
@@ -98,9 +120,9 @@ function fromLists(text: Text): Found | Doubt {
       text,
       lists.filter((list) => isNumbered(list) || usual.includes(list)),
     )
-  if (numbered.length > 0) return fromOnly(text, numbered)
-  // Bullets in a letter may list anything.
-  return leadOf(text, 0).some(isProse) ? doubt('none') : fromOnly(text, lists)
+  // A letter may list anything.
+  if (leadOf(text, 0).some(isProse)) return doubt('none')
+  return fromOnly(text, numbered.length > 0 ? numbered : lists)
 }
 
 const isProse = ({ text }: Line): boolean => /[.!:,]$/.test(text) || isGreeting(text)
@@ -121,7 +143,7 @@ function headingsOf(lines: readonly Line[]): { headings: Line[]; end: number; is
 
 /** Takes lines without numbers or bullets: those under a caption, or all if they are no letter. */
 function fromPlain(lines: readonly Line[]): Found | Doubt {
-  const written = lines.filter(({ text }) => text !== '')
+  const written = lines.filter(({ text }) => text !== '' && !isTableHead(text))
   if (written.length === 1 && (written[0]?.text.length ?? 0) <= maxTitle) return fromLines(written)
   const start = written.findIndex(isCaption)
   const [first, second] = written
@@ -161,6 +183,8 @@ function find(lines: readonly Line[]): Found | Doubt {
   )
   if (named && first && businessIn(above) > 0 && above.some(isCaption) && businessIn(named.entries) === 0)
     return doubt('several', [first, named.first])
+  const plain = named && plainAbove(text, named)
+  if (plain) return doubt('several', [plain, named.first])
   if (named) return fromOnly(text, underCaption)
   const [list] = text.lists
   const inSentence = announced(text)
@@ -201,6 +225,12 @@ export function readInvitation(text: string): Invitation | Doubt {
   const found = find(lines)
   if ('doubt' in found) return found
   const from = found.items[0]?.line ?? 1
+  if (isCrowded(found.items)) return doubt('none')
+  const nested = nestedAgenda(found.items)
+  if (nested) {
+    const inner = lines.slice(nested.line).filter((line) => line.text !== '')
+    return doubt('several', [...lines.slice(from - 1, from), ...inner.slice(0, 1)])
+  }
   const to = lines.slice(0, found.end).findLast((line) => line.text !== '')?.number ?? from
   const leftOut = lines.filter((line) => line.text !== '' && (line.number < from || line.number > to)).length
   return { items: found.items, from, to, leftOut }

@@ -95,7 +95,13 @@ function numberOf(text: string): Marker | null {
   }
 }
 
+const clock = /^\d\d?[:.h]\d\d(?: ?(?:uhr|h|[ap]m))?\s/i
+
 function markerOf(text: string): Marker | null {
+  const [time] = clock.exec(text) ?? []
+  const timed = time && numberOf(text.slice(time.length))
+  if (timed && timed.isArabic && timed.style !== '1')
+    return { ...timed, rest: `${time.trim()}\t${timed.rest}` }
   for (const [style, pattern] of bullets) {
     const [bullet] = pattern.exec(text) ?? []
     if (bullet === undefined) continue

@@ -1,5 +1,5 @@
 import type { Line, Marker } from './lines.ts'
-import { isUnfinished } from './words.ts'
+import { isGreeting, isSignature, isUnfinished } from './words.ts'
 
 export type Entry = Line & { marker: Marker }
 
@@ -11,6 +11,8 @@ const maxOpen = 8
 
 const isEntry = (line: Line): line is Entry => line.marker !== null && line.level === 0
 
+const isClosing = ({ text }: Line): boolean => isGreeting(text) || isSignature(text)
+
 /** Numbers may be aligned at their right. */
 const isLevelWith = (one: Line, other: Line): boolean =>
   Math.abs(one.indent - other.indent) <=
@@ -21,6 +23,7 @@ export function isWrapped(before: Line, line: Line): boolean {
   if (line.text === '' || line.marker || line.level > 0 || /^(?:https?:|www\.)/.test(line.text)) return false
   if (/^\p{Ll}/u.test(line.text) || before.text.endsWith(',') || isUnfinished(before.text))
     return !before.text.endsWith(':')
+  if (isClosing(line)) return false
   const width = before.indent + before.text.length
   const [word = ''] = line.text.split(' ', 1)
   return !/[.:!?)]$/.test(before.text) && width <= 100 && width + word.length >= 68
@@ -63,6 +66,8 @@ function endOf(lines: readonly Line[], entry: Entry): number {
     if (!line || line.level > 0) break
     if (line.text === '') continue
     const isBelow = end.number === at
+    // A signature may be centred, or stand at the right.
+    if (!isBelow && !line.marker && (isClosing(line) || line.indent > entry.indent + 12)) break
     const isOther = line.marker !== null && line.marker.style !== entry.marker.style
     const isTitle = end === entry && entry.marker.rest === ''
     const isPart = isOther && (isBelow || (entry.marker.value !== null && !line.marker?.isArabic))

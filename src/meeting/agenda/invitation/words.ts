@@ -18,11 +18,15 @@ const meeting =
   /invitation|notice of|general meeting|assembly|\bagm\b|einladung|versammlung|kallelse|inbjudan|årsmöte|stämma|convocation|assemblée/u
 const greeting =
   /^(?:dear|hello|hi|liebe[rs]?|sehr geehrte[rs]?|hallo|hej|kära|bästa|ch[eè]re?s?|bonjour|madame|mesdames|yours|regards|(?:kind|best) (?:regards|wishes)|mit \S+ grü(?:ß|ss)en|(?:viele|beste|herzliche) grü(?:ß|ss)e|med vänlig\S* hälsning\S*|(?:bien )?cordialement)(?:[ ,!]|$)/u
+const signature =
+  /^(?:(?:für den|der) vorstand|gez\.|styrelsen|l[ea] (?:présidente?|secrétaire|bureau)|by order|p\.?-? ?s\b)/u
+const tableHead =
+  /^(?:time|zeit|uhrzeit|tid|heure|horaire|nr|no|n°|top|punkt|item|point|thema|topic)\.?\t\D+$/u
 const date =
   /^(?:januar|februar|märz|april|mai|juni|juli|august|september|oktober|november|dezember)(?: \d{4}|[:,-]|$)/u
 
 const unfinished =
-  / (?:the|of|and|to|for|der|des|die|und|zum|zur|für|von|av|och|för|om|till|de|du|la|le|les|et|à)$/u
+  / (?:the|of|and|to|for|der|des|die|und|zum|zur|am|im|vom|den|dem|für|von|av|och|för|om|till|de|du|la|le|les|et|à)$/u
 
 const says = (pattern: RegExp) => (text: string) => pattern.test(text.toLowerCase())
 
@@ -35,6 +39,9 @@ export const isAnnex = says(annex)
 /** Whether a line is the title of the whole invitation. */
 export const namesMeeting = (text: string): boolean => says(meeting)(text) && !isBusiness(text)
 export const isGreeting = says(greeting)
+/** Whether a line signs a letter, or begins its postscript. */
+export const isSignature = says(signature)
+export const isTableHead = says(tableHead)
 /** Whether the text behind a number and its dot makes a German date of them. */
 export const isMonth = says(date)
 /** Whether a line ends in a word that no title ends in. */

@@ -68,7 +68,7 @@ export const de: AgendaTexts = {
   several: (starts: string) =>
     `Es ist unklar, wo die Tagesordnung beginnt: ${starts}. Bitte fügen Sie nur die Tagesordnung ein, von 1 an durchnummeriert.`,
   noAgenda:
-    'In diesem Text wurde keine Tagesordnung gefunden. Bitte schreiben Sie eine Zeile „Tagesordnung“ über die Punkte, und nummerieren Sie sie.',
+    'In diesem Text wurde keine Tagesordnung gefunden. Bitte schreiben Sie eine Zeile „Tagesordnung“ über die Punkte, und nummerieren Sie sie, einen pro Zeile.',
   tooMuch: 'Das ist zu viel auf einmal. Bitte fügen Sie es in Teilen ein.',
   instead: 'Anstelle der bisherigen Tagesordnung',
   replace: 'Tagesordnung ersetzen',

@@ -64,7 +64,8 @@ export const en = {
   quoted: (text: string) => `“${text}”`,
   several: (starts: string) =>
     `It is not clear where the agenda begins: ${starts}. Please paste only the agenda, numbered from 1 to its end.`,
-  noAgenda: 'No agenda was found in this text. Please put a line “Agenda” above the items, and number them.',
+  noAgenda:
+    'No agenda was found in this text. Please put a line “Agenda” above the items, and number them, one to a line.',
   tooMuch: 'This is too much at once. Please paste it in parts.',
   instead: 'Instead of the present agenda',
   replace: 'Replace the agenda',

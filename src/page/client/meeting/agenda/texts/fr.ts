@@ -67,7 +67,7 @@ export const fr: AgendaTexts = {
   several: (starts: string) =>
     `Le début de l’ordre du jour est ambigu : ${starts}. Collez seulement l’ordre du jour, numéroté de 1 jusqu’à la fin.`,
   noAgenda:
-    'Aucun ordre du jour n’a été trouvé dans ce texte. Écrivez une ligne « Ordre du jour » au-dessus des points, et numérotez-les.',
+    'Aucun ordre du jour n’a été trouvé dans ce texte. Écrivez une ligne « Ordre du jour » au-dessus des points, et numérotez-les, un par ligne.',
   tooMuch: 'C’est trop à la fois. Collez le texte en plusieurs parties.',
   instead: 'À la place de l’ordre du jour actuel',
   replace: 'Remplacer l’ordre du jour',

@@ -67,7 +67,7 @@ export const sv: AgendaTexts = {
   several: (starts: string) =>
     `Det är oklart var dagordningen börjar: ${starts}. Klistra bara in dagordningen, numrerad från 1 till slutet.`,
   noAgenda:
-    'Ingen dagordning hittades i texten. Skriv en rad ”Dagordning” ovanför punkterna och numrera dem.',
+    'Ingen dagordning hittades i texten. Skriv en rad ”Dagordning” ovanför punkterna och numrera dem, en per rad.',
   tooMuch: 'Det är för mycket på en gång. Klistra in det i delar.',
   instead: 'I stället för den nuvarande dagordningen',
   replace: 'Ersätt dagordningen',

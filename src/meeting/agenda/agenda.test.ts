@@ -135,7 +135,7 @@ test('amendments are put to the vote before their motion, whose text is confirme
   assert.deepEqual(ask({ type: 'item', item: 1, notes: 'Discussed at length' }), [])
 })
 
-test('a question belongs to the current item by default, unless that waits for an amendment', () => {
+test('a question belongs to the current item by default, unless that item is a motion', () => {
   const { meeting, ask } = agendaOf('pending')
   ask(add('Accounts', { kind: 'report' }))
   ask(add('Fees', { kind: 'motion' }))
@@ -145,8 +145,6 @@ test('a question belongs to the current item by default, unless that waits for a
   ask({ type: 'goto', item: 1 })
   assert.equal(usual(), 1)
   ask({ type: 'goto', item: 2 })
-  assert.equal(usual(), 2)
-  ask(add('Higher fees', { kind: 'amendment', parent: 2 }))
   assert.equal(usual(), null)
 })
 

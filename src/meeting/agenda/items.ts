@@ -210,12 +210,12 @@ export function goTo(agenda: Agenda, id: number | null, isAsking: boolean): Agen
 }
 
 /**
- * Returns the item for a question that names none: the one under way. A motion that waits for its amendments, or for
- * its amended text, cannot be what is asked; the question is then a side question.
+ * Returns the item for a question that names none: the current one, unless it is a motion or amendment. A side
+ * question, such as one about a break, must not count as the vote on those.
  */
 export function defaultItem(agenda: Agenda): number | null {
   const now = itemNow(agenda)
-  return now && putRefusal(agenda, now.id) === null ? now.id : null
+  return !now || now.kind === 'motion' || now.kind === 'amendment' ? null : now.id
 }
 
 /**

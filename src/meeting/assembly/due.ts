@@ -7,7 +7,7 @@ import { changeOf } from './facts.ts'
 import { heldVotes, listLines, rollLine } from './lines.ts'
 import { endInvalid } from './mandate.ts'
 import { dueInParts } from './parts.ts'
-import { operatorsMandates } from './site.ts'
+import { operatorsMandates, planOf } from './site.ts'
 import { expelProxies } from './site-proxies.ts'
 import type { Assembly } from './state.ts'
 
@@ -29,7 +29,14 @@ export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
   const { roll, isFixed, census, recorded, crossedAt, standings, valid } = assembly
   const unsaid = operatorsMandates(assembly.unsaid)
   if (unsaid) return unsaid
-  if (state === 'open' && !isFixed) return changeOf({ lines: [], assembly: { readRoll: 'fixed' } })
+  if (state === 'open' && !isFixed) {
+    const planned = planOf({
+      rules: assembly.rules,
+      mandates: Array.from(assembly.mandates.values()),
+      agenda: assembly.parts.agenda,
+    })
+    return changeOf({ lines: [], assembly: { readRoll: 'fixed', planned } })
+  }
   if (!roll || !census) return changeOf({ lines: [], assembly: { readRoll: 'forecast' } })
   if (state === 'open') {
     const ended = endInvalid(assembly)

@@ -58,6 +58,8 @@ export type AssemblyWrite = {
   /** New rules; the roll is read along with them. */
   rules?: { rules: Rules; by: MemberId }
   readRoll?: 'forecast' | 'fixed'
+  /** What the meeting is being opened with, by `planOf`. The operator may just have changed it. */
+  planned?: string
   quorate?: boolean
   /** The attendance when the meeting was opened. */
   opening?: Census

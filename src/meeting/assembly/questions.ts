@@ -124,5 +124,6 @@ export function endQuestion(
   const outcome = markWithheld(withUnread(counted, unread), rules)
   const nameOf = (member: MemberId): string => roll?.get(member)?.name ?? `member ${member}`
   const disclosed = question.mode === 'hidden' ? disclosureLines({ answers, votes }, question, nameOf) : []
-  return { outcome, lines: [...disclosed, ...resultLines(question, answers, outcome)] }
+  const blanks = outcome.blank ? [`Question ${question.number}: blank papers: ${outcome.blank}`] : []
+  return { outcome, lines: [...disclosed, ...blanks, ...resultLines(question, answers, outcome)] }
 }

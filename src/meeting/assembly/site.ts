@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Agenda, difference, itemOf } from '../agenda/items.ts'
+import { canonical } from '../minutes/sign.ts'
 import type { Mandate } from './data.ts'
 import { both, type Change, systemLine } from '../rules/facts.ts'
 import type { Meeting } from '../rules/view.ts'
@@ -15,6 +16,14 @@ export type SiteAssembly = {
   /** The agenda is included only before the opening. */
   agenda?: Agenda | null
 }
+
+/** All that the operator can change, in a form that is equal wherever they have changed nothing. */
+export const planOf = ({ rules, mandates, agenda }: SiteAssembly): string =>
+  canonical({
+    rules,
+    mandates: mandates.map(({ principal, holder }) => `${principal} ${holder}`).toSorted(),
+    agenda: (agenda ?? []).map(({ id, title, text, label, state }) => [id, title, text, label, state]),
+  })
 
 /** The operator adds, removes and moves items, and changes no more of one than an import says. */
 function followAgenda(planned: Agenda, stored: Agenda): Change | null {

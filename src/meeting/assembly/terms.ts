@@ -27,7 +27,7 @@ export const decisionFields = {
   ),
   /** The poll that this vote repeats. */
   repeats: v.optional(v.nullable(idField('Invalid repeats')), null),
-  /** The agenda item. Null means none; if it is left out, the question belongs to the item under way. */
+  /** The agenda item. Null means none; if it is left out, `defaultItem` decides. */
   item: v.exactOptional(v.nullable(idField('Invalid item'))),
   /** Set for a secret vote whose ballots the tellers must open. */
   seal: v.exactOptional(v.picklist(['tellers'], 'Invalid seal')),

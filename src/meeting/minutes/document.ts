@@ -115,14 +115,14 @@ const itemHeading = ({ label, kind, title }: MinutesItem, { own }: Language): Bl
   title,
 })
 
-/** Returns the blocks for the questions put on an item, or on no item if it is null. */
+/** Returns the blocks for the questions put on an item or during it, or for all others if it is null. */
 const questions = (facts: MinutesFacts, item: number | null, language: Style): Block[] =>
   facts.polls.flatMap((poll, index) =>
-    poll.item === item
+    (poll.item ?? poll.standing?.during ?? null) === item
       ? question(
           poll,
           index,
-          facts.items.find(({ id }) => id === item),
+          facts.items.find(({ id }) => id === poll.item),
           language,
         )
       : [],

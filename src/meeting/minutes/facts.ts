@@ -40,6 +40,8 @@ export type Standing = {
   /** `isBarred`: the vote could not be cast, because its holder was barred. */
   proxies: { principal: string; holder: string; isBarred: boolean }[]
   text: string
+  /** The item that was under way, if the poll belongs to none. */
+  during?: number
 }
 
 /**

@@ -79,6 +79,7 @@ const ofAssembly = [
   "The urn of question 3 is closed; it waits for a teller's key",
   'The urn of question 3 was opened with the key of Ada',
   "The urn cannot be opened: no teller's key is left",
+  'Question 3: blank papers: 2',
   'Question 3: void ballots, which no key can open: 2',
   'Minutes by which this poll lasts longer: 5',
   'Votes for Yes: Ada, Bob (for Eve)',

@@ -7,6 +7,7 @@ import type { AssemblyWrite, Elector, MandateWrite } from '../assembly/facts.ts'
 import type { PackedQuestion } from '../assembly/question.ts'
 import type { Put } from '../assembly/questions.ts'
 import type { PackedRoll } from '../assembly/roll.ts'
+import { planOf } from '../assembly/site.ts'
 import type { StoredAssembly } from '../assembly/state.ts'
 import { storedParts } from './parts.ts'
 import { secretFrom, storedSecret, type StoredSecret } from './ballot.ts'
@@ -30,7 +31,9 @@ export async function writeAssembly(
     outcome,
     extension,
     readRoll,
+    planned,
   } = write
+  if (planned !== undefined) await requirePlan(tx, meeting, planned)
   if (rules && !(await storeRules(tx, meeting, rules.rules, rules.by)))
     throw new Conflict('the roll was fixed elsewhere')
   if (quorate !== undefined)
@@ -74,6 +77,14 @@ export async function writeAssembly(
     )
   if (extension) await extendPoll(tx, extension.poll, extension.minutes, extension.isLastCall)
   return readRoll && (await takeRoll(tx, meeting, readRoll === 'fixed'))
+}
+
+/** Rules and agenda are not followed after the opening, and the record begins with the proxies. */
+async function requirePlan(tx: TransactionSql, meeting: number, planned: string): Promise<void> {
+  await tx`select from plenum.assembly where meeting_id = ${meeting} for update`
+  const stored = await readAssembly(tx, meeting)
+  if (stored && planOf({ ...stored, agenda: stored.parts?.agenda ?? null }) !== planned)
+    throw new Conflict('the rules, the proxies or the agenda were changed elsewhere')
 }
 
 async function requireOne(tx: ISql, table: string, { count }: { count: number }): Promise<void> {

@@ -56,6 +56,7 @@ async function keepStanding(tx: TransactionSql, poll: number): Promise<void> {
     update plenum.poll o set standing = jsonb_build_object(
       'change', (select coalesce(max(id), 0) from plenum.roll_change where meeting_id = o.meeting_id),
       'mandates', array(select id from plenum.mandate where meeting_id = o.meeting_id and ended_at is null order by id),
+      'during', (select min(id) from plenum.item where meeting_id = o.meeting_id and state = 'now' and o.item_id is null),
       'text', coalesce((select text from plenum.item where meeting_id = o.meeting_id and id = o.item_id), ''))
     where id = ${poll}`
 }

@@ -38,10 +38,10 @@ async function readPeople(
       coalesce(
         (select json_agg(c.name order by c.first) from (select f.name, min(f.from_at) as first from plenum.office f
           where f.meeting_id = y.meeting_id and f.role = 'chair' and ${heldSince} group by f.member_id, f.name) c),
-        (select json_agg(c.name order by c.name) from (select distinct ${nameOf(sql, sql`o.opened_by`)} as name
+        (select json_agg(c.name order by c.name) from (select distinct o.opened_by, ${nameOf(sql, sql`o.opened_by`)} as name
           from plenum.poll o where o.meeting_id = y.meeting_id) c),
         (select json_agg(c.name order by c.name) from (
-          select distinct ${nameOf(sql, sql`a.member_id`)} as name from membership_meeting_meetingadmins a
+          select distinct a.member_id, ${nameOf(sql, sql`a.member_id`)} as name from membership_meeting_meetingadmins a
             join plenum.stay s on s.meeting_id = a.meeting_id and s.member_id = a.member_id
           where a.meeting_id = y.meeting_id) c), '[]') chairs,
       coalesce((select json_agg(json_build_object('name', f.name, 'role', f.role, 'from', ${moment(sql, 'f.from_at')},
@@ -107,7 +107,7 @@ type VotesRow = Required<Pick<MinutesPoll, 'votes' | 'item' | 'electors'>> & {
   barred: string[]
   repeats: number | null
   superseded: Outcome[]
-  standing: (Omit<Standing, 'roll'> & { change: number }) | null
+  standing: (Omit<Standing, 'roll' | 'during'> & { change: number; during: number | null }) | null
 }
 
 /** Reads individual votes: never for a secret vote, and for a hidden one only after its end. */
@@ -124,6 +124,7 @@ const readVotes = (sql: ISql, poll: number): PendingQuery<VotesRow[]> => sql<Vot
         'holder', case when e.holder_id is not null then ${nameOf(sql, sql`e.holder_id`)} end) order by e.member_id)
       from plenum.elector e where e.poll_id = o.id and not e.barred), '[]') electors,
     case when o.standing is not null then json_build_object('change', o.standing -> 'change', 'text', o.standing -> 'text',
+      'during', o.standing -> 'during',
       'proxies', coalesce((select json_agg(json_build_object('principal', ${nameOf(sql, sql`d.principal_id`)},
           'holder', ${nameOf(sql, sql`d.holder_id`)}, 'isBarred',
           exists (select from plenum.elector e where e.poll_id = o.id and e.member_id = d.holder_id and e.barred)
@@ -147,7 +148,12 @@ async function completePoll(
     by: { id: poll.by.id, name: opener || null },
     ...(decision && { decision: { ...decision, repeats, barred }, electors }),
     ...(standing && {
-      standing: { roll: basis.rollAfter(standing.change), proxies: standing.proxies, text: standing.text },
+      standing: {
+        roll: basis.rollAfter(standing.change),
+        proxies: standing.proxies,
+        text: standing.text,
+        ...(standing.during !== null && { during: standing.during }),
+      },
       superseded: superseded.map(shownOutcome),
     }),
     ballots: decision?.mode === 'secret' ? await readBallots(sql, basis.meeting.id, poll.id) : null,

@@ -158,6 +158,11 @@ export const assemblyLines: Translations = {
     fr: 'L’urne ne peut pas être ouverte : il ne reste aucune clé de scrutateur',
     sv: 'Urnan kan inte öppnas: ingen rösträknares nyckel finns kvar',
   },
+  'Question #: blank papers: #': {
+    de: 'Frage #: leere Stimmzettel: #',
+    fr: 'Question # : bulletins blancs : #',
+    sv: 'Fråga #: blanka röstsedlar: #',
+  },
   'Question #: void ballots, which no key can open: #': {
     de: 'Frage #: ungültige Stimmzettel, die kein Schlüssel öffnet: #',
     fr: 'Question # : bulletins nuls, qu’aucune clé n’ouvre : #',

@@ -58,6 +58,7 @@ function strongestPaths(pairs: Table): Table {
 
 export const schulze: RankedMethod = {
   equalRanks: true,
+  byPairs: true,
   *count(terms, papers) {
     const pairs = yield* countPairs(terms, papers)
     const paths = strongestPaths(pairs)

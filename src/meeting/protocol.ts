@@ -16,7 +16,7 @@ import type {
 import { ofPoll, parseDraft, parseV1, parseVoteFor } from './assembly/protocol.ts'
 import { questionData, shownTally } from './assembly/frames.ts'
 import { whereToVote } from './ballot/state.ts'
-import { maxNames } from './election/marks.ts'
+import { MarksField } from './election/fields.ts'
 import { atMost, idField, textField } from './fields.ts'
 import { maxAnswer, maxAnswers, maxMinutes, maxQuestion, PollFields } from './poll-fields.ts'
 import type { Command, V1Command } from './rules/commands.ts'
@@ -48,15 +48,7 @@ const Vote = v.object({
 /** A vote in the v1 format, which can mark several names in an election. */
 const V1Vote = v.object({
   ...Vote.entries,
-  vote: v.fallback(
-    v.nullable(
-      v.union([
-        v.pipe(v.number(), v.safeInteger()),
-        v.pipe(v.array(v.unknown()), v.maxLength(maxNames), v.array(v.picklist([1, 0, -1]))),
-      ]),
-    ),
-    null,
-  ),
+  vote: v.fallback(v.nullable(v.union([v.pipe(v.number(), v.safeInteger()), MarksField])), null),
 })
 
 const VoteInPoll = v.object({

@@ -8,6 +8,7 @@ import { censusLine, tieLine } from './lines.ts'
 import { changeMandate } from './mandate.ts'
 import { breakTie } from './outcome.ts'
 import { drawFor } from '../election/outcome.ts'
+import { rankedLines } from '../election/ranked-lines.ts'
 import type { Rules } from './rules.ts'
 import type { Assembly } from './state.ts'
 
@@ -155,9 +156,11 @@ function typeLot(
   if (how !== 'lot') return reject('By the rules the lot decides this tie')
   if (!outcome.election?.runOff.includes(answer)) return reject('Invalid vote')
   const decided = drawFor(outcome, election, answer)
+  const ranked = decided.election?.ranked
+  const further = ranked ? rankedLines(election, answers, ranked, outcome.election.ranked) : []
   return changeOf(
     {
-      lines: [systemLine(tieLine({ answer, by: how, name: by.name }, answers))],
+      lines: [tieLine({ answer, by: how, name: by.name }, answers), ...further].map(systemLine),
       assembly: { outcome: { poll, outcome: decided } },
     },
     { type: 'tieBroken', outcome: decided },

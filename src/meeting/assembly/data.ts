@@ -1,6 +1,8 @@
 // The assembly data sent to `plenum.v1` clients (docs/clients/assembly-protocol.md). Pages import these types, so this file
 // must import nothing server-only.
 
+import type { RankedCount } from '../../counting/ranked.ts'
+import type { RankedMethodName } from '../../counting/ranked-methods.ts'
 import type { MemberId } from '../rules/member.ts'
 import type { AgendaData } from '../agenda/data.ts'
 import type { FloorData } from '../floor/data.ts'
@@ -79,10 +81,21 @@ export type Outcome = {
  */
 export type Method = (typeof methods)[number]
 
-export type Election = { method: Method; seats: number }
+export type Election = {
+  method: Method | RankedMethodName
+  seats: number
+  /** For a count by pairs: whether an unranked name is below all ranked ones, the default, or is not compared. */
+  unranked?: 'last' | 'no-opinion'
+}
 
-/** One mark per name on the paper: 1 if marked, otherwise 0. In the method `each`, -1 means no. */
-export type Marks = (1 | 0 | -1)[]
+/**
+ * One mark per name on the paper: 1 if marked, otherwise 0. In the method `each`, -1 means no. In a ranked method it is
+ * the name's rank from 1, or 0.
+ */
+export type Marks = number[]
+
+/** Ranked papers, equal ones together. */
+export type Piles = { ranks: Marks; times: number }[]
 
 /** A vote: the index of an answer, or the marks in an election. */
 export type Choice = number | Marks
@@ -99,6 +112,10 @@ export type Elected = {
   counts: ({ yes: number; no: number; of: number; needed: number } | null)[]
   /** The candidates whose counts the rules withhold. It is omitted if there are none. */
   withheld?: number[]
+  /** The count of a ranked method. `runOff` then has those of its tie, and `counts` the first preferences. */
+  ranked?: RankedCount
+  /** The papers of a ranked count that waits for a lot. They are stored, and never sent. */
+  piles?: Piles
 }
 
 export type Role = 'yes' | 'no' | 'abstain'

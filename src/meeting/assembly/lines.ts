@@ -1,5 +1,6 @@
-import type { Census, Choice, Mandate, Outcome, Tiebreak } from './data.ts'
+import type { Census, Choice, Election, Mandate, Outcome, Tiebreak } from './data.ts'
 import { markedIn } from '../election/marks.ts'
+import { isRanked, rankingText } from '../election/ranks.ts'
 import type { MemberId } from '../rules/member.ts'
 import type { Poll } from '../rules/poll.ts'
 import { countedIn } from './census.ts'
@@ -108,14 +109,21 @@ export const heldVotes = (mandates: Iterable<Pick<Mandate, 'holderName' | 'princ
 export function votersLines(
   answers: readonly string[],
   votes: readonly { name: string; answer: Choice; by: string | null }[],
+  election?: Election,
 ): string[] {
+  const voterOf = ({ name, by }: (typeof votes)[number]): string =>
+    by === null ? name : `${by} (for ${name})`
   const list = (begin: string, isOne: (choice: Choice) => boolean): string[] =>
-    listLines(
-      `${begin}: `,
-      votes.flatMap(({ name, answer, by }) =>
-        isOne(answer) ? [by === null ? name : `${by} (for ${name})`] : [],
-      ),
-    )
+    listLines(`${begin}: `, votes.filter(({ answer }) => isOne(answer)).map(voterOf))
+  const blank = list('Blank papers', (choice) => typeof choice !== 'number' && markedIn(choice) === 0)
+  if (isRanked(election?.method)) {
+    const rankings = new Map<string, string[]>()
+    for (const vote of votes) {
+      const text = typeof vote.answer === 'number' ? '' : rankingText(answers, vote.answer)
+      if (text !== '' && !rankings.get(text)?.push(voterOf(vote))) rankings.set(text, [voterOf(vote)])
+    }
+    return [...[...rankings].flatMap(([text, voters]) => listLines(`Ranking ${text}: `, voters)), ...blank]
+  }
   const has = (choice: Choice, index: number, mark: 1 | -1): boolean =>
     typeof choice === 'number' ? choice === index && mark === 1 : choice[index] === mark
   return [
@@ -123,19 +131,19 @@ export function votersLines(
       ...list(`Votes for ${answer}`, (choice) => has(choice, index, 1)),
       ...list(`Votes against ${answer}`, (choice) => has(choice, index, -1)),
     ]),
-    ...list('Blank papers', (choice) => typeof choice !== 'number' && markedIn(choice) === 0),
+    ...blank,
   ]
 }
 
 /** The same lines as `votersLines`, for a hidden vote that has ended. */
 export function disclosureLines(
   { answers, votes }: Pick<Poll, 'answers' | 'votes'>,
-  { casters }: Question,
+  { casters, election }: Question,
   nameOf: (member: MemberId) => string,
 ): string[] {
   const named = Array.from(votes, ([member, answer]) => {
     const caster = casters.get(member)
     return { name: nameOf(member), answer, by: caster === undefined ? null : nameOf(caster) }
   })
-  return votersLines(answers, named)
+  return votersLines(answers, named, election)
 }

@@ -6,9 +6,8 @@ import { putSecretly, signingLines } from '../ballot/put.ts'
 import { uncountedIn } from '../ballot/state.ts'
 import { type LineDraft, systemLine } from '../rules/facts.ts'
 import { choicesIn, type Poll, type PollDraft } from '../rules/poll.ts'
-import { countMarks } from '../election/marks.ts'
 import { resultLines, rulesOf } from '../election/lines.ts'
-import { electionOutcome } from '../election/outcome.ts'
+import { countElection } from '../election/outcome.ts'
 import { markWithheld } from '../election/withheld.ts'
 import type { Attendee, Meeting } from '../rules/view.ts'
 import { countedIn, peopleIn } from './census.ts'
@@ -119,7 +118,7 @@ export function endQuestion(
   const { answers, votes } = poll
   const { blank, unread } = uncountedIn(question.secret)
   const counted = question.election
-    ? electionOutcome(question, question.election, countMarks(answers.length, choicesIn(poll)))
+    ? countElection(question, question.election, answers.length, choicesIn(poll))
     : outcomeOf(question, tally, blank)
   const outcome = markWithheld(withUnread(counted, unread), rules)
   const nameOf = (member: MemberId): string => roll?.get(member)?.name ?? `member ${member}`

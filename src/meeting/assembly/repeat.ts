@@ -31,7 +31,9 @@ export const repeatOf = (terms: Terms, poll: number): Terms => ({ ...terms, repe
 /** The terms for a run-off after `poll`, for the seats that are left. Null if its outcome calls for none. */
 export function runOffOf(terms: Terms, poll: number, outcome: Outcome): Terms | null {
   const { kind, answers, election } = terms
-  const { runOff = [], elected = [] } = outcome.election ?? {}
+  const { runOff = [], elected = [], ranked } = outcome.election ?? {}
+  // Those who are level in a ranked count need not be the only ones who can still win.
+  if (ranked) return null
   const left = kind === 'choice' && !outcome.carried ? leadersIn(outcome.tally) : runOff
   if (left.length === 0) return null
   return {

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { reject, type Rejection } from '../../hub/rejection.ts'
-import { methods } from '../election/marks.ts'
+import { allMethods } from '../election/marks.ts'
 import { FloorRules } from '../floor/rules.ts'
 
 /** An exact fraction: numerator and denominator. */
@@ -108,7 +108,7 @@ export const RulesFields = v.strictObject({
   /** The default election method, and the order of names on the paper. */
   elections: v.optional(
     v.strictObject({
-      method: v.picklist(methods),
+      method: v.picklist(allMethods),
       order: v.picklist(['name', 'drawn']),
       /**
        * Whether results show the counts of unelected candidates, or the minimum share of papers for a count

@@ -4,7 +4,8 @@
 import * as v from 'valibot'
 import { readFields } from '../../hub/json.ts'
 import type { Rejection } from '../../hub/rejection.ts'
-import { methods } from '../election/marks.ts'
+import { allMethods, unrankedReadings } from '../election/marks.ts'
+import { isByPairs, isRanked } from '../election/ranks.ts'
 import { idField } from '../fields.ts'
 import { ElectionFields, PollFields } from '../poll-fields.ts'
 import { MajorityChoice } from './rules.ts'
@@ -36,8 +37,9 @@ export const decisionFields = {
   election: v.exactOptional(
     v.object(
       {
-        method: v.picklist(methods, badElection),
+        method: v.picklist(allMethods, badElection),
         seats: v.pipe(v.number(badElection), v.integer(badElection), v.minValue(1, badElection)),
+        unranked: v.exactOptional(v.picklist(unrankedReadings, badElection)),
       },
       badElection,
     ),
@@ -52,6 +54,14 @@ const termsWith = ({ entries }: typeof PollFields) =>
         (kind === 'election') === (election !== undefined) &&
         (election?.method !== 'single' || election.seats === 1),
       badElection,
+    ),
+    v.check(
+      ({ election }) => !election?.unranked || isByPairs(election.method),
+      'This method has no choice of what an unranked name means',
+    ),
+    v.check(
+      ({ election, majority }) => majority === null || !isRanked(election?.method),
+      'A ranked election is decided by its count, and takes no majority',
     ),
     v.check(({ mode, seal }) => seal === undefined || mode === 'secret', 'Invalid seal'),
     v.check(({ signers, seal }) => !signers || seal !== undefined, 'Invalid signers'),

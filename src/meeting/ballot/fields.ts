@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { maxNames } from '../election/marks.ts'
+import { MarksField } from '../election/fields.ts'
 import { maxTellers } from './sealed.ts'
 import { fromBase64url, toBase64url } from './texts.ts'
 
@@ -27,7 +27,7 @@ export const BallotFields = {
   choice: v.nullable(
     v.union([
       v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
-      v.pipe(v.array(v.picklist([1, 0, -1])), v.minLength(1), v.maxLength(maxNames)),
+      v.pipe(MarksField, v.minLength(1)),
       v.pipe(v.string(), v.minLength(1), isCanonical),
     ]),
   ),

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { printable } from '../../edge/printable.ts'
 import { type Checker, hexOf, isPaper, isSigned, isStamped, openChecker, sha256 } from './check.ts'
 import type { Election } from '../assembly/data.ts'
-import { countMarks, methods } from '../election/marks.ts'
+import { allMethods, countMarks, unrankedReadings } from '../election/marks.ts'
 import { BallotFields, bytes, der } from './fields.ts'
 import { choiceIn, isPair, mayBeChoice, openAll, type Read } from './sealed.ts'
 import { codeOf, digestText, tellerText } from './texts.ts'
@@ -31,8 +31,9 @@ const PublishedFields = v.object({
   /** Set for an election, with the votes against each name. */
   election: v.exactOptional(
     v.strictObject({
-      method: v.picklist(methods),
+      method: v.picklist(allMethods),
       seats: v.pipe(count, v.minValue(1)),
+      unranked: v.exactOptional(v.picklist(unrankedReadings)),
     }),
   ),
   against: v.exactOptional(v.array(count)),

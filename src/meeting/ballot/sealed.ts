@@ -9,7 +9,7 @@ const { subtle } = crypto
 const curve = { name: 'ECDH', namedCurve: 'P-256' }
 const pointLength = 65
 const scalarLength = 32
-/** Choices are padded, so that their length reveals nothing. Marks for thirty names need 89 bytes. */
+/** Choices are padded, so that their length reveals nothing. Marks for thirty names need 89 bytes, ranks 80. */
 const choiceLength = 96
 const tagLength = 16
 const partLength = choiceLength + scalarLength + tagLength
@@ -154,8 +154,8 @@ function readChoice(vote: SealedVote, padded: string): Read {
   const text = padded.trimEnd()
   const numbers = text.split(',').map(Number)
   const choice = text === 'blank' ? null : vote.election ? numbers : (numbers[0] ?? null)
-  const isRight = isChoice(vote, choice as Choice | null) && choiceOnPaper(choice as Choice | null) === text
-  return isRight && text.padEnd(choiceLength) === padded ? (choice as Choice | null) : 'unread'
+  const isRight = isChoice(vote, choice) && choiceOnPaper(choice) === text
+  return isRight && text.padEnd(choiceLength) === padded ? choice : 'unread'
 }
 
 /** Decrypts all ballots in batches, because a large vote has thousands. */

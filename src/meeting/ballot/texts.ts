@@ -57,10 +57,12 @@ export function ballotText(
   { pk, choice }: Pick<Ballot, 'pk' | 'choice'>,
 ): string {
   const paper = election
-    ? ['plenum-election-1', meeting, poll, pk, choiceOnPaper(choice), election.method, election.seats]
+    ? ['plenum-election-1', meeting, poll, pk, choiceOnPaper(choice), methodText(election), election.seats]
     : ['plenum-ballot-1', meeting, poll, pk, choiceOnPaper(choice)]
   return [...paper, question, ...answers].join('\n')
 }
+
+const methodText = ({ method, unranked }: Election): string => (unranked ? `${method} ${unranked}` : method)
 
 /** The text that the server signs to confirm that a ballot is in the urn. */
 export const stampText = ({ meeting, poll }: Pick<Vote, 'meeting' | 'poll'>, ballot: Ballot): string => {

@@ -50,7 +50,7 @@ function parse(args: readonly string[]): Input {
     throw new UsageError('-seats takes a number from 1')
   if (unranked !== 'last' && unranked !== 'no-opinion')
     throw new UsageError('-unranked takes last or no-opinion')
-  if (values.unranked !== undefined && !rankedMethods[method].equalRanks)
+  if (values.unranked !== undefined && !rankedMethods[method].byPairs)
     throw new UsageError(`-unranked does not apply to ${method}: a paper ends with its last rank`)
   if (lots !== undefined && !/^\d+(?:,\d+)*$/.test(lots))
     throw new UsageError("-lots takes candidates' numbers with commas between them, one for each lot")

@@ -1,9 +1,11 @@
-import type { Election, Majority, Outcome } from '../assembly/data.ts'
+import type { Election, Majority, Method, Outcome } from '../assembly/data.ts'
 import { bases, listLines, outcomeLines, partText, percent, ruleLines } from '../assembly/lines.ts'
 import type { Question } from '../assembly/question.ts'
+import { countingLines, rankedLines } from './ranked-lines.ts'
+import { isRanked } from './ranks.ts'
 
 /** The descriptions of the methods. Pages translate these phrases themselves. */
-const papers: Readonly<Record<Election['method'], string>> = {
+const papers: Readonly<Record<Method, string>> = {
   single: 'one name a paper',
   limited: 'up to one name for each seat',
   approval: 'any number of names',
@@ -26,8 +28,16 @@ export function rulesOf(
   const { number, election, majority, electors } = question
   if (!election) return ruleLines(question)
   const voters = `may vote: ${electors.size}`
+  const { method, seats } = election
+  const elects = (paper: string): string =>
+    `Question ${number} elects ${seats} of ${names}, with ${paper}; votes are cast on Plenum's page`
+  if (isRanked(method))
+    return [
+      elects('names in order of preference'),
+      ...countingLines(number, { ...election, method }, electors.size),
+    ]
   return [
-    `Question ${number} elects ${election.seats} of ${names}, with ${papers[election.method]}; votes are cast on Plenum's page`,
+    elects(papers[method]),
     majority
       ? `Question ${number} needs ${partText(majority)} of ${baseText(election, majority.base)}; ${voters}`
       : `Question ${number} is decided by the most votes; ${voters}`,
@@ -49,7 +59,14 @@ function decisionLines(question: Decided, answers: readonly string[], outcome: O
   const { election, majority, number } = question
   const { election: result, tied, notVoted, electors } = outcome
   if (!election || !result) return outcomeLines(question, answers, outcome)
-  const { elected, runOff, counts, drawn, withheld } = result
+  const { elected, runOff, counts, drawn, withheld, ranked } = result
+  const turnout = `Question ${number}: ${notVoted} of ${electors} did not vote`
+  if (ranked)
+    return [
+      turnout,
+      `Question ${number}: ${withheld ? 'the numbers of the count are not shown' : 'the votes for each name are its first preferences'}`,
+      ...rankedLines(election, answers, ranked),
+    ]
   const sumOf = (name: number): string => {
     const { yes = 0, of = 0, needed = 0 } = counts[name] ?? {}
     const share = `${yes} of ${of} (${percent(yes, of)})`
@@ -59,7 +76,7 @@ function decisionLines(question: Decided, answers: readonly string[], outcome: O
   const empty = election.seats - elected.length
   const best = runOff.map((name) => answers[name] ?? '')
   return [
-    `Question ${number}: ${notVoted} of ${electors} did not vote`,
+    turnout,
     ...elected.map(
       (name) => `${drawn.includes(name) ? 'Elected by lot' : 'Elected'}: ${answers[name]}, by ${sumOf(name)}`,
     ),

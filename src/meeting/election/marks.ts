@@ -1,6 +1,12 @@
 import type { Choice, Election, Marks } from '../assembly/data.ts'
+import { faultIn, isRanked, rankedMethodNames, rankingText } from './ranks.ts'
 
 export const methods = ['single', 'limited', 'approval', 'each'] as const
+
+export const allMethods = [...methods, ...rankedMethodNames]
+
+/** What an unranked name may mean. */
+export const unrankedReadings = ['last', 'no-opinion'] as const
 
 /** The maximum number of names on a ballot paper. */
 export const maxNames = 30
@@ -13,8 +19,10 @@ export function maxMarks({ method, seats }: Election, names: number): number {
 
 /** Whether each name has a mark that is valid for the method. See `maxMarks` for the limit on their number. */
 export const areMarks = ({ method }: Election, names: number, marks: Marks): boolean =>
-  marks.length === names &&
-  marks.every((mark) => mark === 0 || mark === 1 || (mark === -1 && method === 'each'))
+  isRanked(method)
+    ? faultIn(method, names, marks) === null
+    : marks.length === names &&
+      marks.every((mark) => mark === 0 || mark === 1 || (mark === -1 && method === 'each'))
 
 /** How many names are marked. */
 export const markedIn = (marks: Marks): number => marks.filter((mark) => mark !== 0).length
@@ -31,7 +39,7 @@ export function isChoice(
   return areMarks(election, names, choice) && markedIn(choice) <= maxMarks(election, names)
 }
 
-/** The votes for and against each name, and the number of unmarked papers. */
+/** The votes for and against each name, of which a ranked paper gives only its first preference, and the number of unmarked papers. */
 export type Counted = { yes: number[]; no: number[]; papers: number; blank: number }
 
 export function countMarks(names: number, choices: readonly (Choice | null)[]): Counted {
@@ -51,6 +59,7 @@ export function choiceText(
   if (typeof choice === 'number') return answers[choice]
   const marked = choice.flatMap((mark, name) => (mark === 0 ? [] : [[answers[name], mark] as const]))
   if (marked.length === 0) return 'blank'
+  if (isRanked(method)) return rankingText(answers, choice)
   return marked
     .map(([name, mark]) => (method === 'each' ? `${name} (${mark === 1 ? 'yes' : 'no'})` : name))
     .join(', ')

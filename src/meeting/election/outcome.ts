@@ -1,9 +1,27 @@
-import type { Election, Outcome } from '../assembly/data.ts'
+import type { Choice, Elected, Election, Outcome } from '../assembly/data.ts'
 import type { DecidingTerms, Ties } from '../assembly/outcome.ts'
 import { draw, elect } from './elect.ts'
-import type { Counted } from './marks.ts'
+import { type Counted, countMarks } from './marks.ts'
+import { electByRanks, pilesOf } from './ranked-count.ts'
+import { isRanked, lotsIn } from './ranks.ts'
 
-/** Returns an election's outcome in the form common to all questions. `yes` counts the papers with a mark. */
+/** Counts an election's papers, marked or ranked, and decides it. */
+export function countElection(
+  question: DecidingTerms,
+  election: Election,
+  names: number,
+  choices: readonly (Choice | null)[],
+  ties: Ties = 'deciding',
+): Outcome {
+  const { method } = election
+  const counted = countMarks(names, choices)
+  if (!isRanked(method)) return electionOutcome(question, election, counted, ties)
+  const counts = counted.yes.map((yes) => ({ yes, no: 0, of: counted.papers - counted.blank, needed: 0 }))
+  const elected = electByRanks({ ...election, method }, names, pilesOf(choices))
+  return outcomeWith(question, election, counted, { ...elected, counts })
+}
+
+/** Decides an election in which names are marked. */
 export function electionOutcome(
   question: DecidingTerms,
   election: Election,
@@ -12,7 +30,16 @@ export function electionOutcome(
 ): Outcome {
   const { majority, census, barred, electors } = question
   const basis = { electors: electors.size, entitled: census.entitled - barred.length }
-  const { tied, ...elected } = elect(election, majority, counted, basis, ties)
+  return outcomeWith(question, election, counted, elect(election, majority, counted, basis, ties))
+}
+
+/** Returns an election's outcome in the form common to all questions. `yes` counts the papers with a mark. */
+function outcomeWith(
+  { majority, electors }: DecidingTerms,
+  election: Election,
+  counted: Counted,
+  { tied, ...elected }: Elected & { tied: boolean },
+): Outcome {
   const { papers, blank } = counted
   return {
     carried: elected.elected.length === election.seats,
@@ -35,6 +62,15 @@ export function electionOutcome(
 /** The outcome after a lot has picked `name`, one of the tied candidates. */
 export function drawFor(outcome: Outcome, election: Election, name: number): Outcome {
   if (!outcome.election) return outcome
-  const { tied, ...elected } = draw(election, outcome.election, name)
-  return { ...outcome, tied, carried: !tied, election: elected }
+  const { method, seats } = election
+  const { piles, ...before } = outcome.election
+  const { ranked, counts } = before
+  const { tied, ...elected } =
+    isRanked(method) && ranked && piles
+      ? {
+          ...before,
+          ...electByRanks({ ...election, method }, counts.length, piles, [...lotsIn(ranked), name]),
+        }
+      : draw(election, before, name)
+  return { ...outcome, tied, carried: elected.elected.length === seats, election: elected }
 }

@@ -1,3 +1,4 @@
+import type { RankedCount } from '../../counting/ranked.ts'
 import type { Outcome } from '../assembly/data.ts'
 import { neededOf } from '../assembly/needed.ts'
 import type { Rules } from '../assembly/rules.ts'
@@ -25,11 +26,24 @@ export const shownOf = <T>(all: readonly T[], outcome: Outcome | null | undefine
 
 /** An outcome in its published form. */
 export function shownOutcome(outcome: Outcome): Outcome {
-  const { election, tally } = outcome
-  if (!election?.withheld) return outcome
+  if (!outcome.election?.withheld && !outcome.election?.piles) return outcome
+  const { piles: _, ...election } = outcome.election
+  const { withheld, counts, ranked } = election
   return {
     ...outcome,
-    tally: shownOf(tally, outcome),
-    election: { ...election, counts: shownOf(election.counts, outcome) },
+    tally: shownOf(outcome.tally, outcome),
+    election: {
+      ...election,
+      counts: shownOf(counts, outcome),
+      ...(withheld && ranked && { ranked: withoutNumbers(ranked) }),
+    },
   }
 }
+
+/** A withheld number would follow from the others of a stage or a pair, so none of them is shown. */
+const withoutNumbers = ({ elected, settled, tie }: RankedCount): RankedCount => ({
+  elected,
+  stages: [],
+  settled: settled.filter(({ by }) => by === 'lot'),
+  tie,
+})

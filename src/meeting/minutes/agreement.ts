@@ -1,6 +1,7 @@
 import { printable } from '../../edge/printable.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { digestText, tellerText } from '../ballot/texts.ts'
+import { lotsIn } from '../election/ranks.ts'
 import { marks } from '../rules/marks.ts'
 import type { ChainLine } from './chain.ts'
 import type { MinutesFacts, MinutesPoll } from './facts.ts'
@@ -135,6 +136,18 @@ function wordsOf(poll: MinutesPoll): Test[] {
     (line) =>
       line.endsWith(` decided the tie ${how}: ${answers[answer]}`)
   told.push(is(`Question ${decision.number}: ${notVoted} of ${electors} did not vote`))
+  if (election?.ranked) {
+    const lots = lotsIn(election.ranked)
+    const electedAt = [...(poll.superseded ?? []), decision.outcome].map((one) => one.election?.elected ?? [])
+    return told.concat(
+      electedAt.flatMap((elected, n) => [
+        ...(n > 0 ? [decidedBy('by lot', lots[n - 1] ?? -1)] : []),
+        ...elected
+          .slice(electedAt[n - 1]?.length)
+          .map((name) => is(`Elected: ${answers[name]}, by the ranks`)),
+      ]),
+    )
+  }
   if (election)
     return told.concat(
       election.elected.map((name) =>

@@ -219,7 +219,7 @@ const namedVotes = ({ polls }: MinutesFacts, language: Language): Block[] =>
       answer,
       by: null,
     }))
-    const named = votersLines(poll.answers, votes).map((line) => say(line, language))
+    const named = votersLines(poll.answers, votes, poll.decision?.election).map((line) => say(line, language))
     const voters = new Set(poll.votes?.map(({ id }) => id))
     const silent = poll.votes && poll.electors?.flatMap(({ id, name }) => (voters.has(id) ? [] : [name]))
     named.push(...listLines(`${language.own.notVoted}${language.own.colon}`, silent ?? []))

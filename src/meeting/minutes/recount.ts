@@ -4,8 +4,9 @@ import type { Choice, Outcome } from '../assembly/data.ts'
 import { breakTie, outcomeOf, type Ties, withUnread } from '../assembly/outcome.ts'
 import { checkBallots, countBallots, readChoices } from '../ballot/published.ts'
 import type { Read } from '../ballot/sealed.ts'
-import { countMarks, isChoice } from '../election/marks.ts'
-import { drawFor, electionOutcome } from '../election/outcome.ts'
+import { isChoice } from '../election/marks.ts'
+import { countElection, drawFor } from '../election/outcome.ts'
+import { lotsIn } from '../election/ranks.ts'
 import { markWithheld, shownOf, shownOutcome } from '../election/withheld.ts'
 import type { MinutesCheck, MinutesFacts, MinutesPoll } from './facts.ts'
 import { canonical } from './sign.ts'
@@ -82,13 +83,13 @@ function outcomesOf(
       tiebreak?.by === majority?.tie && ['yes', 'no'].includes(roles?.[tiebreak?.answer ?? -1] ?? '')
     return tiebreak && first.tied && isAllowed ? [first, breakTie(first, decision, tiebreak)] : [first]
   }
-  const counted = electionOutcome(terms, election, countMarks(answers.length, read), ties)
-  let last = shownOutcome(markWithheld(withUnread(counted, unread), facts.rules))
+  const counted = countElection(terms, election, answers.length, read, ties)
+  let last = markWithheld(withUnread(counted, unread), facts.rules)
   const outcomes = [last]
-  for (const name of elected?.drawn ?? [])
+  for (const name of elected?.ranked ? lotsIn(elected.ranked) : (elected?.drawn ?? []))
     if (last.tied && last.election?.runOff.includes(name))
       outcomes.push((last = drawFor(last, election, name)))
-  return outcomes
+  return outcomes.map(shownOutcome)
 }
 
 function verdictOf(answers: readonly string[], outcome: Outcome): string {

@@ -58,6 +58,43 @@ export const electionLines: Translations = {
     fr: 'En tête, pour un second tour : {}',
     sv: 'Främst, för en ny omgång: {}',
   },
+  'Question # is counted by []; may vote: #': {
+    de: 'Frage # wird ausgezählt nach []; stimmberechtigt: #',
+    fr: 'La question # est dépouillée selon [] ; peuvent voter : #',
+    sv: 'Fråga # räknas enligt []; får rösta: #',
+  },
+  'Question #: a name without a rank []': {
+    de: 'Frage #: ein Name ohne Rang []',
+    fr: 'Question # : un nom sans rang []',
+    sv: 'Fråga #: ett namn utan rang []',
+  },
+  'Question #: the votes for each name are its first preferences': {
+    de: 'Frage #: die Stimmen bei jedem Namen sind seine Erstpräferenzen',
+    fr: 'Question # : les voix de chaque nom sont ses premières préférences',
+    sv: 'Fråga #: rösterna för varje namn är dess förstahandsröster',
+  },
+  'Question #: the numbers of the count are not shown': {
+    de: 'Frage #: die Zahlen der Auszählung werden nicht genannt',
+    fr: 'Question # : les chiffres du dépouillement ne sont pas indiqués',
+    sv: 'Fråga #: sammanräkningens siffror redovisas inte',
+  },
+  'Ranking {}: {}': { de: 'Rangfolge {}: {}', fr: 'Classement {} : {}', sv: 'Rangordning {}: {}' },
+  'Elected: {}, by the ranks': {
+    de: 'Gewählt ist {}, nach den Rangfolgen',
+    fr: 'Élection de {}, d’après les classements',
+    sv: 'Vald är {}, enligt rangordningarna',
+  },
+  'Not elected: {}': { de: 'Nicht gewählt ist {}', fr: 'Pas d’élection de {}', sv: 'Inte vald är {}' },
+  'The count waits for a lot; whoever is drawn []: {}': {
+    de: 'Die Auszählung wartet auf das Los; wer gezogen wird, []: {}',
+    fr: 'Le dépouillement attend un tirage au sort ; la personne tirée [] : {}',
+    sv: 'Sammanräkningen väntar på lottning; den som dras []: {}',
+  },
+  'A tie is settled []: {} []': {
+    de: 'Ein Gleichstand ist entschieden []: {} []',
+    fr: 'Une égalité est départagée [] : {} []',
+    sv: 'Lika röstetal avgörs []: {} []',
+  },
   'Seats that nobody has: #': {
     de: 'Unbesetzte Plätze: #',
     fr: 'Sièges vacants : #',
@@ -71,6 +108,59 @@ export const electionPhrases: Translations = {
     de: 'Stimmzettel mit Namen',
     fr: 'bulletins avec un nom',
     sv: 'valsedlar med namn',
+  },
+  'names in order of preference': {
+    de: 'Namen in eine Rangfolge gebracht',
+    fr: 'noms classés par ordre de préférence',
+    sv: 'namnen rangordnas',
+  },
+  'the single transferable vote, Scottish rules of 2007': {
+    de: 'der übertragbaren Einzelstimme, schottische Regeln von 2007',
+    fr: 'le vote unique transférable, règles écossaises de 2007',
+    sv: 'enkel överförbar röst, skotska regler från 2007',
+  },
+  "the single transferable vote, Meek's method": {
+    de: 'der übertragbaren Einzelstimme, Methode von Meek',
+    fr: 'le vote unique transférable, méthode de Meek',
+    sv: 'enkel överförbar röst, Meeks metod',
+  },
+  'the Schulze method, with winning votes': {
+    de: 'der Schulze-Methode, mit Gewinnstimmen',
+    fr: 'la méthode de Schulze, par voix gagnantes',
+    sv: 'Schulzemetoden, med vinnande röster',
+  },
+  'is below all ranked names': {
+    de: 'steht hinter allen Namen mit Rang',
+    fr: 'vient après tous les noms classés',
+    sv: 'kommer efter alla rangordnade namn',
+  },
+  'is not compared with other names': {
+    de: 'wird nicht mit anderen Namen verglichen',
+    fr: 'n’est pas comparé aux autres noms',
+    sv: 'jämförs inte med andra namn',
+  },
+  'gets no part of that vote': {
+    de: 'erhält nichts von dieser Stimme',
+    fr: 'ne reçoit rien de cette voix',
+    sv: 'får ingen del av den rösten',
+  },
+  'is excluded': { de: 'scheidet aus', fr: 'quitte la course', sv: 'utesluts' },
+  'passes on their surplus first': {
+    de: 'gibt den Überschuss zuerst weiter',
+    fr: 'transfère son excédent en premier',
+    sv: 'för över sitt överskott först',
+  },
+  'is elected': { de: 'ist gewählt', fr: 'obtient le siège', sv: 'är vald' },
+  'by an earlier stage': {
+    de: 'durch eine frühere Runde',
+    fr: 'par une étape antérieure',
+    sv: 'av en tidigare omgång',
+  },
+  'by lot': { de: 'durch das Los', fr: 'par tirage au sort', sv: 'genom lottning' },
+  'by the order of the paper, which changes no seat': {
+    de: 'durch die Reihenfolge auf dem Stimmzettel, was keinen Platz ändert',
+    fr: 'par l’ordre du bulletin, ce qui ne change aucun siège',
+    sv: 'av ordningen på valsedeln, vilket inte ändrar någon plats',
   },
   'all papers': { de: 'alle Stimmzettel', fr: 'tous les bulletins', sv: 'alla valsedlar' },
   'one name a paper': {

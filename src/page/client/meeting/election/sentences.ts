@@ -1,4 +1,5 @@
 import { markedIn, maxMarks } from '../../../../meeting/election/marks.ts'
+import { isRanked } from '../../../../meeting/election/ranks.ts'
 import type { Answers, Election, Marks, Outcome, QuestionRules } from '../assembly/protocol.ts'
 import type { AssemblyTexts } from '../assembly/texts/texts.ts'
 import type { ElectionTexts } from './texts/en.ts'
@@ -22,6 +23,7 @@ export function electionRule(
   shared: AssemblyTexts,
 ): string {
   const { method, seats } = election
+  if (isRanked(method)) return texts.seatsOf(seats)
   return [
     texts.howTo[method](seats),
     texts.seatsOf(seats),
@@ -50,7 +52,7 @@ export const excessOf = (election: Election, marks: Marks): number =>
 
 /** Describes the number of marks made or left. */
 export function marksText(election: Election, marks: Marks | null, texts: ElectionTexts): string {
-  if (!marks) return ''
+  if (!marks || isRanked(election.method)) return ''
   const sum = (wanted: number): number => marks.filter((mark) => mark === wanted).length
   switch (election.method) {
     case 'single':

@@ -72,6 +72,10 @@ async function packageEntries(contents: PackageContents): Promise<Entry[]> {
   return [
     { path: program, content: bundle, mode: 0o755 },
     ...verifiers.map(({ name, content }) => ({ path: `usr/share/plenum/${name}`, content })),
+    {
+      path: 'usr/share/plenum/nginx.conf',
+      content: await readFile(new URL('../nginx.conf', deploy), 'utf8'),
+    },
     { ...settings, content: await readFile(new URL('plenum.default', deploy), 'utf8') },
     { path: 'usr/lib/systemd/system/plenum.service', content: await unit('plenum.service') },
     { path: 'usr/lib/systemd/system/plenum.socket', content: await unit('plenum.socket') },

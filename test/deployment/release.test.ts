@@ -293,6 +293,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
         ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/copyright'],
         ['-rw-r--r--', 'root/root', './usr/share/lintian/overrides/plenum'],
         ['-rw-r--r--', 'root/root', './usr/share/man/man1/plenum.1.gz'],
+        ['-rw-r--r--', 'root/root', './usr/share/plenum/nginx.conf'],
         ['-rwxr-xr-x', 'root/root', './usr/share/plenum/plenum.js'],
         ['-rw-r--r--', 'root/root', './usr/share/plenum/verify-ballots.mjs'],
         ['-rw-r--r--', 'root/root', './usr/share/plenum/verify-minutes.mjs'],

@@ -25,13 +25,13 @@ export function checkList(text, code, key) {
     checkSums(list, choices)
     need(key === undefined || isKey(list.key, key), `the papers are not signed by the key ${key}`)
     const found = code === undefined ? [] : [findBallot([{ list, choices }], code)]
-    return { status: 0, lines: [...describe(list, key), ...found], choices }
+    return { status: 0, lines: [...describe(list, choices, key), ...found], choices }
   } catch (error) {
     return { status: 1, lines: [`WRONG: ${error.message}`] }
   }
 }
 
-function describe(list, expected) {
+function describe(list, choices, expected) {
   const { ballots, papers, electors, answers, tally, blank, against, tellers = [], unread } = list
   const short = (hash) => hash.slice(0, 32).replace(/(.{4})(?=.)/g, '$1-')
   return [
@@ -42,6 +42,7 @@ function describe(list, expected) {
     }),
     `${blank}  blank`,
     ...(unread ? [`${unread}  void: they cannot be read`] : []),
+    ...(isRanked(list.election) ? [describeRanks(list, choices)] : []),
     `The papers were signed by key ${short(keyHash(list))}${expected ? ', as expected' : ': is it that of the record?'}`,
     ...tellers.map(
       ({ name, key, signs }) =>
@@ -56,7 +57,7 @@ export function findBallot(lists, code) {
   const letters = code.toUpperCase().replace(/[^A-Z2-7]/g, '')
   for (const { list, choices } of lists) {
     const found = list.ballots.findIndex(({ pk }) => codeOf(pk) === letters)
-    if (found >= 0) return `Ballot ${code}: ${words(list.answers, choices[found])}`
+    if (found >= 0) return `Ballot ${code}: ${words(list, choices[found])}`
   }
   throw new Error(`there is no ballot ${code}`)
 }
@@ -68,12 +69,11 @@ export function isKey(key, expected) {
   return bytes(key).equals(Buffer.from(expected.replace(/-----[A-Z ]+-----|\s/g, ''), 'base64'))
 }
 
-function words(answers, choice) {
+function words({ answers, election }, choice) {
   if (choice === undefined) return 'void'
   if (!Array.isArray(choice)) return choice === null ? 'blank' : JSON.stringify(answers[choice])
-  const marked = answers.flatMap((name, n) =>
-    choice[n] ? `${JSON.stringify(name)}${choice[n] < 0 ? ' no' : ''}` : [],
-  )
+  const how = (mark) => (isRanked(election) ? ` rank ${mark}` : mark < 0 ? ' no' : '')
+  const marked = answers.flatMap((name, n) => (choice[n] ? `${JSON.stringify(name)}${how(choice[n])}` : []))
   return marked.join(', ') || 'blank'
 }
 
@@ -103,7 +103,10 @@ function checkForm(list) {
   need(Array.isArray(answers) && answers.length > 0 && answers.every(isLine), 'the answers are missing')
   need(Array.isArray(tally) && tally.every(isCount), 'the result is missing')
   need(Array.isArray(papers) && Array.isArray(ballots), 'papers or ballots are missing')
-  const isElection = methods.includes(election?.method) && isCount(election.seats) && election.seats > 0
+  const isKnown = methods.includes(election?.method) || isRanked(election)
+  const readings = [undefined, 'last', 'no-opinion']
+  const isElection =
+    isKnown && isCount(election.seats) && election.seats > 0 && readings.includes(election.unranked)
   need(election === undefined || isElection, 'it is not said how persons are elected')
   const isTeller = ({ name, key, opens }) =>
     typeof name === 'string' && bytes(key, 65)[0] === 4 && (opens === null || bytes(opens, 32))
@@ -131,12 +134,13 @@ function codeOf(pk) {
   return [7, 6, 5, 4, 3, 2, 1, 0].map(letter).join('')
 }
 
-/** An election's choice has a number per name: 1 is a mark, 0 none, and -1 a no if each name is voted on. */
+/** An election's choice has a number per name: its rank, or 1 for a mark, 0 for none, and -1 for a no. */
 export function isChoice({ answers, election }, choice) {
   if (typeof choice === 'string') return false
   if (!election) return choice === null || (isCount(choice) && choice < answers.length)
   if (!Array.isArray(choice) || choice.length !== answers.length) return false
   const { method, seats } = election
+  if (isRanked(election)) return areRanks(method, choice)
   const maxMarks = { single: 1, limited: seats, approval: answers.length, each: answers.length }[method]
   const known = method === 'each' ? [1, 0, -1] : [1, 0]
   return (
@@ -168,7 +172,7 @@ function checkBallots(list) {
 
     const chosen = choice === null ? 'blank' : choice
     const begin = [election ? 'plenum-election-1' : 'plenum-ballot-1', meeting, poll, pk, chosen]
-    const how = election ? [election.method, election.seats] : []
+    const how = election ? [[election.method, election.unranked ?? []].flat().join(' '), election.seats] : []
     const cast = Buffer.from([...begin, ...how, question, ...answers].join('\n'))
     const [x, y] = [point.toString('base64url', 1, 33), point.toString('base64url', 33)]
     const own = createPublicKey({ key: { kty: 'EC', crv: 'P-256', x, y }, format: 'jwk' })
@@ -262,6 +266,205 @@ function checkSums(list, choices) {
   need(isRight(tally, yes), 'the result is not that of the ballots')
   need(no ? isRight(against, no) : against === undefined, 'the votes against are not those of the ballots')
   need(count(none) === blank, 'the blank ballots are not as many as the result says')
+}
+
+// Ranked counts, as docs/chair/counting.md describes them. Votes are whole numbers of their last decimal.
+
+const total = (numbers) => numbers.reduce((sum, one) => sum + one, 0n)
+const least = (numbers) => numbers.reduce((one, other) => (other < one ? other : one))
+const most = (numbers) => numbers.reduce((one, other) => (other > one ? other : one))
+const having = (best, among, votes) => {
+  const wanted = best(among.map((n) => votes[n]))
+  return among.filter((n) => votes[n] === wanted)
+}
+
+/** Counts the ranks in `choices`, as far as `lots` settle the ties. */
+export function countRanks({ answers, election }, choices, lots = []) {
+  const piles = new Map()
+  for (const ranks of choices.filter((choice) => choice?.some(Boolean)))
+    piles.set(String(ranks), { ranks, times: (piles.get(String(ranks))?.times ?? 0n) + 1n })
+  const names = answers.map((_, n) => n)
+  const papers = [...piles.values()].map(({ ranks, times }) => {
+    const order = names.filter((n) => ranks[n] > 0).sort((one, other) => ranks[one] - ranks[other])
+    return { ranks, times, order }
+  })
+  const count = (supposed) => {
+    const found = { elected: [], stages: [], settled: [], tie: null }
+    const picks = [...lots.map((n) => ['lot', n]), ...supposed.map((n) => ['order', n])]
+    rankedCounts[election.method]({ ...election, names, papers, found, picks })
+    return found
+  }
+  const stopped = count([])
+  if (!stopped.tie || election.method === 'schulze') return stopped
+  // No lot is needed if each way in which the lots could fall elects the same people.
+  let trials = Math.min(500, Math.max(8, Math.floor(200_000 / papers.length)))
+  const endsOf = (supposed, { among }) =>
+    among.flatMap((n) => {
+      if (trials-- <= 0) return []
+      const tried = count([...supposed, n])
+      return tried.tie ? endsOf([...supposed, n], tried.tie) : [tried]
+    })
+  const ends = endsOf([], stopped.tie)
+  const isIdle = trials >= 0 && ends.every(({ elected }) => ends[0].elected.every((n) => elected.includes(n)))
+  return isIdle ? ends[0] : stopped
+}
+
+/** Picks one of those who are level, by the latest stage at which they differed or by the next lot; else null. */
+function pick({ found, picks }, what, among, history = []) {
+  if (among.length === 1) return among[0]
+  let level = among
+  for (const votes of [...history].reverse())
+    level = having(what === 'exclusion' ? least : most, level, votes)
+  const [by, picked = null] = level.length === 1 ? ['earlier-stage', level[0]] : (picks.shift() ?? [])
+  if (picked === null) found.tie = { for: what, among: level }
+  else found.settled.push({ for: what, among: level.length === 1 ? among : level, by, picked })
+  return picked
+}
+
+/** Picks whom to exclude. Those without votes go in the order of the paper, if all of them have to go. */
+function pickLast(count, among, hopeful, history) {
+  const spare = hopeful.length - (count.seats - count.found.elected.length)
+  if (among.length < 2 || among.length > spare || among.some((n) => history.at(-1)[n] > 0n))
+    return pick(count, 'exclusion', among, history)
+  count.found.settled.push({ for: 'exclusion', among, by: 'order', picked: among[0] })
+  return among[0]
+}
+
+/** Elects who has the quota, or all if no more stand than there are seats. Notes the stage, and returns who is left. */
+function endStage({ found, seats, papers }, hopeful, { votes, quota, places, ...step }) {
+  const areLast = papers.length > 0 && hopeful.length <= seats - found.elected.length
+  const elected = hopeful.filter((n) => areLast || votes[n] >= quota)
+  elected.sort((one, other) => Number(votes[other] > votes[one]) - Number(votes[other] < votes[one]))
+  const whole = 10n ** BigInt(places)
+  const written = (amount) => `${amount / whole}.${String(amount % whole).padStart(places, '0')}`
+  const exhausted = written(total(papers.map(({ times }) => times)) * whole - total(votes))
+  found.stages.push({ ...step, votes: votes.map(written), exhausted, quota: written(quota), elected })
+  found.elected.push(...elected)
+  return hopeful.filter((n) => !elected.includes(n))
+}
+
+function scottish(count) {
+  const { names, seats, found } = count
+  const whole = 100_000n
+  const papers = count.papers.map((paper) => ({ ...paper, value: whole, holder: paper.order[0] }))
+  const quota = (total(papers.map(({ times }) => times)) / BigInt(seats + 1) + 1n) * whole
+  const history = []
+  const kept = names.map(() => 0n)
+  let [hopeful, step, candidate] = [names, 'first', null]
+  for (;;) {
+    const votes = [...kept]
+    for (const { holder, value, times } of papers) if (holder !== undefined) votes[holder] += value * times
+    history.push(votes)
+    hopeful = endStage(count, hopeful, { step, candidate, votes, quota, places: 5 })
+    if (papers.length === 0 || found.elected.length >= seats || hopeful.length === 0) return
+    const over = names.filter((n) => votes[n] > quota)
+    step = over.length > 0 ? 'surplus' : 'exclusion'
+    const giver =
+      step === 'surplus'
+        ? pick(count, step, having(most, over, votes), history)
+        : pickLast(count, having(least, hopeful, votes), hopeful, history)
+    if (giver === null) return
+    const left = hopeful.filter((n) => n !== giver)
+    if (step === 'surplus') kept[giver] = quota
+    for (const paper of papers.filter(({ holder }) => holder === giver)) {
+      paper.holder = paper.order.find((n) => left.includes(n))
+      if (step === 'surplus') paper.value = (paper.value * (votes[giver] - quota)) / votes[giver]
+    }
+    hopeful = left
+    candidate = giver
+  }
+}
+
+function meek(count) {
+  const { names, seats, papers, found } = count
+  const whole = 1_000_000_000n
+  const up = (amount, by) => (amount + by - 1n) / by
+  const keep = names.map(() => whole)
+  const shareOut = () => {
+    const votes = names.map(() => 0n)
+    for (const { order, times } of papers)
+      for (let [at, left] = [0, whole]; at < order.length && left > 0n; at++) {
+        const share = up(left * keep[order[at]], whole)
+        votes[order[at]] += share * times
+        left -= share
+      }
+    return votes
+  }
+  const balance = (hopeful) => {
+    for (let before = Infinity; ;) {
+      const votes = shareOut()
+      const quota = total(votes) / BigInt(seats + 1) + 1n
+      const surplus = most([0n, total(found.elected.map((n) => votes[n] - quota))])
+      if (surplus < 1000n || surplus >= before || hopeful.some((n) => votes[n] >= quota))
+        return { votes, quota, surplus }
+      for (const n of found.elected)
+        keep[n] = least([whole, up(up(keep[n] * quota, whole) * whole, votes[n])])
+      before = surplus
+    }
+  }
+  const history = []
+  let [hopeful, step] = [names, { step: 'first', candidate: null }]
+  for (;;) {
+    const { votes, quota, surplus } = balance(hopeful)
+    hopeful = endStage(count, hopeful, { ...step, votes, quota, places: 9 })
+    if (papers.length === 0 || found.elected.length === seats || hopeful.length === 0) return
+    if (found.stages.at(-1).elected.length > 0) {
+      history.push(votes)
+      step = { step: 'balance', candidate: null }
+      continue
+    }
+    // Whoever is within the remaining surplus of the last is level with them.
+    const fewest = least(hopeful.map((n) => votes[n]))
+    const last = hopeful.filter((n) => votes[n] <= fewest + surplus)
+    history.push(votes.map((amount, n) => (last.includes(n) && fewest > 0n ? fewest : amount)))
+    const candidate = pickLast(count, last, hopeful, history)
+    if (candidate === null) return
+    keep[candidate] = 0n
+    hopeful = hopeful.filter((n) => n !== candidate)
+    step = { step: 'exclusion', candidate }
+  }
+}
+
+function schulze(count) {
+  const { names, seats, unranked = 'last', papers, found } = count
+  const prefers = (one, other) => one > 0 && (other > 0 ? one < other : unranked === 'last')
+  const pairs = names.map((a) =>
+    names.map((b) => total(papers.map(({ ranks, times }) => (prefers(ranks[a], ranks[b]) ? times : 0n)))),
+  )
+  const paths = names.map((a) => names.map((b) => (pairs[a][b] > pairs[b][a] ? pairs[a][b] : 0n)))
+  for (const via of names)
+    for (const a of names)
+      for (const b of names) paths[a][b] = most([paths[a][b], least([paths[a][via], paths[via][b]])])
+  const beats = (a, b) => paths[a][b] > paths[b][a]
+  const wins = (a) => names.filter((b) => beats(a, b)).length
+  found.pairs = pairs.map((row) => row.map(String))
+  found.order = [...names].sort((a, b) => wins(b) - wins(a))
+  for (let open = Math.min(seats, names.length); open > 0 && papers.length > 0; open--) {
+    const left = found.order.filter((n) => !found.elected.includes(n))
+    const safe = left.find((a) => left.filter((b) => !beats(a, b)).length <= open)
+    const unbeaten = names.filter((a) => left.includes(a) && !left.some((b) => beats(b, a)))
+    const next = safe ?? pick(count, 'seat', unbeaten)
+    if (next === null) return
+    found.elected.push(next)
+  }
+}
+
+const rankedCounts = { scottish, meek, schulze }
+export const isRanked = (election) => Object.keys(rankedCounts).includes(election?.method)
+
+/** Ranks count from 1 without a gap, and 0 is none. Only Schulze's method allows equal ones. */
+function areRanks(method, ranks) {
+  const given = ranks.filter((rank) => rank !== 0)
+  const different = new Set(given).size
+  const isInRange = (rank) => isCount(rank) && rank <= different
+  return given.every(isInRange) && (method === 'schulze' || different === given.length)
+}
+
+function describeRanks(list, choices) {
+  const { elected, tie } = countRanks(list, choices)
+  const named = (some) => some.map((n) => JSON.stringify(list.answers[n])).join(', ') || 'nobody'
+  const lot = tie ? `; the count then needs a lot between ${named(tie.among)}` : ''
+  return `Those are first preferences. Elected by the ranks (${list.election.method}): ${named(elected)}${lot}`
 }
 
 /**

@@ -7,7 +7,7 @@ import { createHash, createPublicKey, verify } from 'node:crypto'
 import { realpathSync } from 'node:fs'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
-import { checkList, findBallot, isChoice, isKey, run } from './verify-ballots.mjs'
+import { checkList, countRanks, findBallot, isChoice, isKey, isRanked, run } from './verify-ballots.mjs'
 
 /** Returns the report on minutes and the exit status. `digest` is a digest that somebody has kept, `key`
  * the expected key, and `code` that of a ballot to look for. */
@@ -197,7 +197,7 @@ function checkWords({ facts, lines }, covered) {
   }
 }
 
-function wordsOf({ answers, tally, decision }) {
+function wordsOf({ answers, tally, decision, superseded = [] }) {
   const counts = tally === null || tally.includes(null) ? [] : tally
   const told = counts.map((votes, n) => `Answer "${answers[n]}": ${votes} vote${votes === 1 ? '' : 's'}`)
   if (!decision?.outcome) return told
@@ -206,7 +206,13 @@ function wordsOf({ answers, tally, decision }) {
   const tie = (by, n) => (line) =>
     line.endsWith(` decided the tie ${by === 'lot' ? 'by lot' : 'as the chair'}: ${answers[n]}`)
   told.push(`Question ${decision.number}: ${notVoted} of ${electors} did not vote`)
-  if (election)
+  if (election?.ranked)
+    [...superseded, decision.outcome].forEach(({ election: { elected } }, n) => {
+      if (n > 0) told.push(tie('lot', lotsOf(election)[n - 1]))
+      const added = elected.slice(superseded[n - 1]?.election.elected.length)
+      told.push(...added.map((name) => `Elected: ${answers[name]}, by the ranks`))
+    })
+  else if (election)
     told.push(
       ...election.elected.map((n) =>
         election.drawn.includes(n) ? tie('lot', n) : begins(`Elected: ${answers[n]}, by `),
@@ -328,6 +334,7 @@ function decide({ answers, decision, present: electors }, choices, rules, isLeve
     ...(read.length < choices.length && { unread: choices.length - read.length }),
   }
   const count = { answers, read, weigh, common, isLevel }
+  if (isRanked(election)) return electByRanks(decision, count, rules)
   return election ? elect(decision, count, rules) : decideQuestion(decision, count)
 }
 
@@ -380,11 +387,7 @@ function elect(
       (n) => yes[n] * runOff.length === marked && (isLevel || weighed[n].isOneShort === true),
     )
   }
-  const showAll = rules.elections?.showAll ?? true
-  const limit = showAll === true ? 0 : showAll ? neededOf(read.length, showAll) : Infinity
-  const withheld = ranked
-    .filter((n) => !elected.includes(n) && !runOff.includes(n) && yes[n] < limit)
-    .sort((a, b) => a - b)
+  const withheld = withheldOf(rules, yes, read.length, [...elected, ...runOff])
   const shown = (all) => all.map((one, n) => (withheld.includes(n) ? null : one))
   const counts = shown(weighed.map(({ of, needed }, n) => ({ yes: yes[n], no: no[n], of, needed })))
   const stage = (drawn) => ({
@@ -401,6 +404,56 @@ function elect(
     stages.push(stage([...stages.at(-1).election.drawn, name]))
   }
   return stages
+}
+
+/** The names whose votes the rules keep out of the result. `ahead`: those who are elected or level. */
+function withheldOf(rules, yes, papers, ahead) {
+  const showAll = rules.elections?.showAll ?? true
+  const limit = showAll === true ? 0 : showAll ? neededOf(papers, showAll) : Infinity
+  return yes.flatMap((votes, n) => (ahead.includes(n) || votes >= limit ? [] : [n]))
+}
+
+const byLot = ({ settled }) => settled.filter(({ by }) => by === 'lot')
+const lotsOf = ({ ranked }) => byLot(ranked).map(({ picked }) => picked)
+
+function electByRanks({ election, outcome }, { answers, read, common }, rules) {
+  const lots = lotsOf(outcome.election)
+  const counts = [countRanks({ answers, election }, read)]
+  for (const [n, name] of lots.entries()) {
+    if (!counts[n].tie?.among.includes(name)) break
+    counts.push(countRanks({ answers, election }, read, lots.slice(0, n + 1)))
+  }
+  const firsts = sums(answers, read, 1)
+  const marked = read.filter((ranks) => ranks.some(Boolean)).length
+  const withheld = withheldOf(rules, firsts, read.length, [
+    ...counts[0].elected,
+    ...(counts[0].tie?.among ?? []),
+  ])
+  const shown = (all) => all.map((one, n) => (withheld.includes(n) ? null : one))
+  return counts.map((ranked) => {
+    const { elected, tie } = ranked
+    return {
+      ...{ ...common, tied: tie !== null, carried: elected.length === election.seats, tally: shown(firsts) },
+      ...{
+        of: read.length,
+        yes: marked,
+        no: 0,
+        abstain: 0,
+        blank: read.length - marked,
+        needed: 0,
+        minimum: null,
+      },
+      election: {
+        ...{ elected, runOff: tie?.among ?? [], ranked },
+        drawn: byLot(ranked).flatMap((lot) => (lot.for === 'seat' ? [lot.picked] : [])),
+        counts: shown(firsts.map((yes) => ({ yes, no: 0, of: marked, needed: 0 }))),
+        ...(withheld.length > 0 && {
+          withheld,
+          ranked: { elected, stages: [], settled: byLot(ranked), tie },
+        }),
+      },
+    }
+  })
 }
 
 function verdictOf(answers, { election, winner, carried, tiebreak, yes, of }) {

@@ -7,6 +7,8 @@ import type { LocalCommand } from '../hub/door.ts'
 import { parseObject } from '../hub/json.ts'
 import { isRejection } from '../hub/rejection.ts'
 import { choiceText } from './election/marks.ts'
+import { electByRanks, pilesOf } from './election/ranked-count.ts'
+import { isRanked } from './election/ranks.ts'
 import { digestText } from './ballot/texts.ts'
 import { checkBallots, type Checked } from './ballot/published.ts'
 import type { MinutesFacts } from './minutes/facts.ts'
@@ -117,6 +119,19 @@ function limitsOf({ list }: Checked, expected: string | null): (Finding & { chec
   ]
 }
 
+/** Whom a list's ranks elect, up to the first lot: the minutes have the lots. */
+function countRanks({ list, ballots, checks }: Checked): (Finding & { check: string })[] {
+  const method = list?.election?.method
+  if (!list?.election || !isRanked(method) || checks.some(({ ok }) => ok === false)) return []
+  const piles = pilesOf(Array.from(ballots.values(), ({ says }) => (says === 'unread' ? null : says)))
+  const { elected, runOff, tied } = electByRanks({ ...list.election, method }, list.answers.length, piles)
+  const named = (some: number[]): string =>
+    some.map((n) => printable(list.answers[n] ?? '')).join(', ') || 'nobody'
+  const lot = tied ? `; the count then needs a lot between ${named(runOff)}` : ''
+  const text = `Those are first preferences. Elected by the ranks (${method}): ${named(elected)}${lot}`
+  return [{ check: 'ranks', ok: true, text }]
+}
+
 /** Checks a file and returns the findings, or why it cannot be checked. */
 async function check(
   { text, json }: JsonFile,
@@ -137,6 +152,7 @@ async function check(
     ...checked.checks.slice(0, -2),
     ...limitsOf(checked, key),
     ...checked.checks.slice(-2),
+    ...countRanks(checked),
     ...(code === null ? [] : [findCode([checked], code)]),
   ]
 }

@@ -114,7 +114,7 @@ export type Elected = {
   withheld?: number[]
   /** The count of a ranked method. `runOff` then has those of its tie, and `counts` the first preferences. */
   ranked?: RankedCount
-  /** The papers of a ranked count that waits for a lot. They are stored, and never sent. */
+  /** The papers of a ranked count, for its lots and its BLT file. They are stored, and left out of results. */
   piles?: Piles
 }
 

@@ -1,4 +1,4 @@
-import { Hono } from 'hono'
+import { type Context, Hono } from 'hono'
 import { bodyLimit } from 'hono/body-limit'
 import type { Sql } from 'postgres'
 import { suppressLogging } from '../../edge/unlogged.ts'
@@ -6,6 +6,7 @@ import { parseObject } from '../../hub/json.ts'
 import type { Retry } from '../../db/contention.ts'
 import { address, denyReader, type Readers, readerHeaders as headers } from '../record/readers.ts'
 import type { CastJob, OpenJob } from '../rules/jobs.ts'
+import { readRankedPapers } from '../store/ranked-papers.ts'
 import { BallotBox, type Receipt } from './box.ts'
 import { BallotFields, bytes } from './fields.ts'
 import { readBallots } from './list.ts'
@@ -70,8 +71,19 @@ export function ballotRoutes(deps: Deps): Hono {
     const [status, text] = refusals[opening === 'foreign' ? 'noKey' : opening]
     return c.text(`${text}\n`, status, headers)
   })
-  app.get(`${address}/ballots/:file{[0-9]{1,9}\\.json}`, async (c) => {
-    const poll = Number.parseInt(c.req.param('file'), 10)
+  const savePapers = async (c: Context, poll: number): Promise<Response> => {
+    const file = await readers.open(c, ({ meeting }) =>
+      readers.read(() => readRankedPapers(sql, meeting, poll)),
+    )
+    if (typeof file === 'string')
+      return denyReader(c, file, 'No ranked election of this number has been counted')
+    return c.text(file.blt, 200, { ...headers, 'content-disposition': `attachment; filename="${poll}.blt"` })
+  }
+  // Two patterns in one place would make Hono choose its slow router for all routes.
+  app.get(`${address}/ballots/:file{[0-9]{1,9}\\.(?:json|blt)}`, async (c) => {
+    const file = c.req.param('file')
+    const poll = Number.parseInt(file, 10)
+    if (file.endsWith('.blt')) return await savePapers(c, poll)
     const list = await readers.open(c, ({ meeting }) => readers.read(() => readBallots(sql, meeting, poll)))
     return typeof list === 'string' ? denyReader(c, list, refusals.unknown[1]) : c.json(list, 200, headers)
   })

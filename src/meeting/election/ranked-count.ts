@@ -31,6 +31,6 @@ export function electByRanks(
     runOff: [...(tie?.among ?? [])],
     tied: tie !== null,
     ranked,
-    ...(tie && { piles }),
+    piles,
   }
 }

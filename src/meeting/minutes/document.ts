@@ -1,11 +1,14 @@
 import { censusLine, heldVotes, listLines, tieLine, votersLines } from '../assembly/lines.ts'
 import { resultLines, rulesOf } from '../election/lines.ts'
+import { settledLine } from '../election/ranked-lines.ts'
+import { isRanked } from '../election/ranks.ts'
 import { digestText, shortHash } from '../ballot/texts.ts'
 import type { Formats } from '../record/formats.ts'
 import { translate } from '../record/lines/all.ts'
 import type { Moment } from '../record/record.ts'
 import type { Words } from '../record/words.ts'
 import type { Attendee, Minutes, MinutesFacts, MinutesItem, MinutesPoll } from './facts.ts'
+import { rankedBlocks } from './ranked.ts'
 import { rulesInForce, sourceOf } from './rules-in-force.ts'
 import { hashOfKey, sha256 } from './sign.ts'
 import { type Times, timesOf } from './times.ts'
@@ -21,7 +24,10 @@ export type Block =
   | { type: 'item' | 'question'; number: string; title: string }
   /** `isResult` marks a question's outcome. */
   | { type: 'lines'; texts: string[]; isResult?: true }
-  | { type: 'table'; head: string[]; rows: string[][] }
+  /** `isWide` marks columns of numbers, which must not be broken to fit a narrow screen. */
+  | { type: 'table'; head: string[]; rows: string[][]; isWide?: true }
+  /** A file beside the minutes, and the command that reads it. */
+  | { type: 'download'; path: string; label: string; command: string }
   | { type: 'signatures'; roles: string[] }
 
 type Signatory = keyof MinutesWords['roles']
@@ -230,6 +236,8 @@ function question(poll: MinutesPoll, index: number, item: MinutesItem | undefine
   const { words, own, times } = language
   const { tally, by, opened, ended, ending, decision, standing, ballots } = poll
   const notCast = ballots ? ballots.papers.length - ballots.ballots.length : 0
+  // Lots are part of the result.
+  const settled = decision?.outcome?.election?.ranked?.settled ?? []
   const [before, after] = words.startedBy
   const when =
     ended === null
@@ -248,6 +256,10 @@ function question(poll: MinutesPoll, index: number, item: MinutesItem | undefine
         : []),
     ]),
     ...counts(poll, language),
+    ...rankedBlocks(poll, own.ranked),
+    ...lines(
+      settled.flatMap((tie) => (tie.by === 'lot' ? [] : [say(settledLine(poll.answers, tie), language)])),
+    ),
     ...lines([how, ...(notCast > 0 ? [`${own.notCast}${own.colon}${notCast}`] : [])]),
     ...resultOf(poll, language),
   ]
@@ -258,7 +270,11 @@ function counts({ answers, tally, decision }: MinutesPoll, { words, own, formats
   const number = (votes: number | null = null): string => (votes === null ? '–' : formats.number(votes))
   const against = (cell: string): string[] => (decision?.election?.method === 'each' ? [cell] : [])
   return table(
-    [words.answer, words.votes, ...against(own.against)],
+    [
+      words.answer,
+      isRanked(decision?.election?.method) ? own.ranked.firsts : words.votes,
+      ...against(own.against),
+    ],
     [
       ...answers.map((answer, n) => [
         answer,
@@ -294,8 +310,8 @@ function resultOf({ decision, answers }: MinutesPoll, language: Language): Block
   if (!decision || !outcome) return []
   const { tiebreak } = outcome
   const sums = resultLines(decision, answers, outcome)
-  // The turnout comes first. In an election, all remaining lines are the result.
-  const last = decision.election ? 1 : -1
+  // The turnout comes first, and for ranks what the numbers are. In an election, all remaining lines are the result.
+  const last = outcome.election?.ranked ? 2 : decision.election ? 1 : -1
   const result = [...sums.slice(last), ...(tiebreak ? [tieLine(tiebreak, answers)] : [])]
   return [...lines(said(sums.slice(0, last))), { type: 'lines', texts: said(result), isResult: true }]
 }

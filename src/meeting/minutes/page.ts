@@ -72,13 +72,17 @@ function blockMarkup(block: Block): Markup {
       const result = new Markup(block.isResult ? ' class="decision"' : '')
       return markup`${block.texts.map((text) => markup`<p dir="auto"${result}>${text}</p>\n`)}`
     }
-    case 'table':
-      return markup`<table>
+    case 'table': {
+      const table = markup`<table>
 <thead><tr>${block.head.map((cell) => markup`<th scope="col">${cell}</th>`)}</tr></thead>
 <tbody>
 ${block.rows.map(([first = '', ...cells]) => markup`<tr><th scope="row" lang="" dir="auto">${first}</th>${cells.map((cell) => markup`<td dir="auto">${cell}</td>`)}</tr>\n`)}</tbody>
 </table>
 `
+      return block.isWide ? markup`<div class="wide" tabindex="0">${table}</div>\n` : table
+    }
+    case 'download':
+      return markup`<p class="download"><a href="${block.path}" download>${block.label}</a> <code lang="en">${block.command}</code></p>\n`
     case 'signatures':
       return markup`<ul class="signatures">${block.roles.map((role) => markup`<li>${role}</li>\n`)}</ul>\n`
   }

@@ -16,7 +16,7 @@ const yesOrNo = (isSo: boolean | null = null): string => (isSo === null ? '' : i
 
 /**
  * Returns the questions as CSV, with one row per answer. In an election `carried` and `needed` are about that row's
- * candidate. `warning` is empty unless the minutes are not valid.
+ * candidate; in a ranked one `votes` are first preferences. `warning` is empty unless the minutes are not valid.
  */
 export const questionTable = ({ facts, wrong }: Minutes): string =>
   [
@@ -52,7 +52,7 @@ export const questionTable = ({ facts, wrong }: Minutes): string =>
             yesOrNo(isElected ?? outcome?.carried),
           ],
           ...[
-            (election ? count : outcome)?.needed ?? '',
+            election?.ranked ? '' : ((election ? count : outcome)?.needed ?? ''),
             outcome?.electors ?? present ?? '',
             answer,
             tally?.[n] ?? '',

@@ -24,6 +24,8 @@ function blockText(block: Block, colon: string): string {
       return block.texts.map((text) => `${text}\n`).join('')
     case 'table':
       return tableText([block.head, ...block.rows])
+    case 'download':
+      return ''
     case 'signatures':
       return block.roles.map((role) => `\n\n${blank}\n${role}\n`).join('')
   }

@@ -1,4 +1,21 @@
+import type { Stage } from '../../counting/ranked.ts'
 import type { Mode } from '../assembly/data.ts'
+
+/** The texts for the stages or the pairs of a ranked count. */
+export type RankedWords = {
+  name: string
+  firsts: string
+  /** What stands before decimals. */
+  point: string
+  stage: (number: number) => string
+  steps: Record<Stage['step'], (name: string) => string>
+  /** The end of a stage's line, if somebody is elected at it. */
+  elected: (names: string) => string
+  exhausted: string
+  quota: string
+  pairs: string
+  papers: string
+}
 
 /** The texts that minutes need in addition to the record's (record/words.ts), in one language. */
 export type MinutesWords = {
@@ -55,6 +72,7 @@ export type MinutesWords = {
   declined: string
   blank: string
   against: string
+  ranked: RankedWords
   notVoted: string
   notCast: string
   signatures: string
@@ -114,6 +132,23 @@ const english: MinutesWords = {
   declined: 'It was not put on the agenda.',
   blank: 'Blank papers',
   against: 'Against',
+  ranked: {
+    name: 'Name',
+    firsts: 'First preferences',
+    point: '.',
+    stage: (number) => `Stage ${number}`,
+    steps: {
+      first: () => 'first preferences',
+      surplus: (name) => `the surplus of ${name} is transferred`,
+      exclusion: (name) => `${name} is excluded`,
+      balance: () => 'the elected pass on what they do not need',
+    },
+    elected: (names) => `; elected: ${names}`,
+    exhausted: 'With nobody',
+    quota: 'Quota',
+    pairs: 'Each cell has the votes that prefer the name of its row to the name of its column.',
+    papers: 'The papers (BLT)',
+  },
   notVoted: 'Did not vote',
   notCast: 'Papers given out, but not cast',
   signatures: 'Signatures',
@@ -185,6 +220,23 @@ const german: MinutesWords = {
   declined: 'Er wurde nicht auf die Tagesordnung gesetzt.',
   blank: 'Leere Stimmzettel',
   against: 'Gegenstimmen',
+  ranked: {
+    name: 'Name',
+    firsts: 'Erstpräferenzen',
+    point: ',',
+    stage: (number) => `Runde ${number}`,
+    steps: {
+      first: () => 'Erstpräferenzen',
+      surplus: (name) => `der Überschuss von ${name} wird übertragen`,
+      exclusion: (name) => `${name} scheidet aus`,
+      balance: () => 'die Gewählten geben weiter, was sie nicht brauchen',
+    },
+    elected: (names) => `; gewählt: ${names}`,
+    exhausted: 'Bei niemandem',
+    quota: 'Quote',
+    pairs: 'Jedes Feld nennt die Stimmen, die den Namen der Zeile dem Namen der Spalte vorziehen.',
+    papers: 'Die Stimmzettel (BLT)',
+  },
   notVoted: 'Nicht abgestimmt',
   notCast: 'Ausgegebene, aber nicht abgegebene Stimmzettel',
   signatures: 'Unterschriften',
@@ -261,6 +313,23 @@ const french: MinutesWords = {
   declined: 'Elle n’a pas été inscrite à l’ordre du jour.',
   blank: 'Bulletins blancs',
   against: 'Contre',
+  ranked: {
+    name: 'Nom',
+    firsts: 'Premières préférences',
+    point: ',',
+    stage: (number) => `Étape ${number}`,
+    steps: {
+      first: () => 'premières préférences',
+      surplus: (name) => `l’excédent de ${name} est transféré`,
+      exclusion: (name) => `${name} quitte la course`,
+      balance: () => 'les personnes élues transfèrent ce dont elles n’ont pas besoin',
+    },
+    elected: (names) => ` ; élection de ${names}`,
+    exhausted: 'Non attribuées',
+    quota: 'Quota',
+    pairs: 'Chaque case indique les voix qui préfèrent le nom de sa ligne à celui de sa colonne.',
+    papers: 'Les bulletins (BLT)',
+  },
   notVoted: 'N’ont pas voté',
   notCast: 'Bulletins remis, mais non déposés',
   signatures: 'Signatures',
@@ -332,6 +401,23 @@ const swedish: MinutesWords = {
   declined: 'Det togs inte upp på dagordningen.',
   blank: 'Blanka röstsedlar',
   against: 'Emot',
+  ranked: {
+    name: 'Namn',
+    firsts: 'Förstahandsröster',
+    point: ',',
+    stage: (number) => `Omgång ${number}`,
+    steps: {
+      first: () => 'förstahandsröster',
+      surplus: (name) => `överskottet för ${name} förs över`,
+      exclusion: (name) => `${name} utesluts`,
+      balance: () => 'de valda för över det de inte behöver',
+    },
+    elected: (names) => `; valda: ${names}`,
+    exhausted: 'Hos ingen',
+    quota: 'Kvot',
+    pairs: 'Varje ruta visar rösterna som föredrar radens namn framför kolumnens.',
+    papers: 'Valsedlarna (BLT)',
+  },
   notVoted: 'Röstade inte',
   notCast: 'Utlämnade men inte avgivna röstsedlar',
   signatures: 'Underskrifter',

@@ -75,6 +75,11 @@ li b { font-weight: 680; margin-inline-end: .2em; }
 .minutes thead th + th, .minutes td { width: auto; padding-inline-start: 1rem; text-align: start; white-space: normal; }
 .minutes tbody th, .minutes td { padding: .3rem 0; border-top: 1px solid var(--line); }
 .minutes td { padding-inline-start: 1rem; font-variant-numeric: tabular-nums; }
+.wide { overflow-x: auto; }
+.minutes .wide tbody th { min-width: 7rem; }
+.minutes .wide thead th + th, .minutes .wide td { color: inherit; text-align: end; white-space: nowrap; }
+.download { margin-bottom: .6rem; }
+.download code { display: block; color: var(--soft); font-size: .8125rem; }
 .minutes dl + p { margin-top: 1rem; font-weight: 600; }
 .signatures { display: grid; grid-template-columns: repeat(auto-fill, minmax(15rem, 1fr)); gap: 3.5rem 2rem; margin-top: 3.5rem; }
 .signatures li { padding-top: .3rem; border-top: 1px solid currentcolor; color: var(--soft); font-size: .875rem; }
@@ -105,7 +110,7 @@ footer { margin-top: 3.5rem; padding-block: 1.2rem 4rem; border-top: 1px solid v
     padding: 18mm 20mm 20mm; -webkit-box-decoration-break: clone; box-decoration-break: clone; font-size: 10.5pt; line-height: 1.42; overflow-wrap: break-word;
   }
   main { max-width: none; padding: 0; }
-  .top .tools, .top .mark, nav, footer, form { display: none; }
+  .top .tools, .top .mark, nav, footer, form, .download { display: none; }
   .passage:has(h3, .signatures), .minutes tr, .signatures li { break-inside: avoid; }
   .passage:has(.signatures) + .passage { break-before: page; }
   .top { padding: 0 0 9pt; }

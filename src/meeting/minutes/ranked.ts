@@ -1,0 +1,75 @@
+import type { RankedCount, Stage } from '../../counting/ranked.ts'
+import type { Election } from '../assembly/data.ts'
+import { lotsIn } from '../election/ranks.ts'
+import type { Block } from './document.ts'
+import type { MinutesPoll } from './facts.ts'
+import type { RankedWords } from './words.ts'
+
+/** How many columns of numbers fit on a sheet beside the names. */
+const columns = { stages: 4, pairs: 10 }
+
+type Column = { head: string; cells: readonly string[] }
+
+/** Sets columns of numbers beside their rows' names, in as many tables as their width needs. */
+const tablesOf = (corner: string, rows: readonly string[], all: readonly Column[], width: number): Block[] =>
+  Array.from({ length: Math.ceil(all.length / width) }, (_, n) => all.slice(n * width, (n + 1) * width)).map(
+    (some) => ({
+      type: 'table',
+      head: [corner, ...some.map(({ head }) => head)],
+      rows: rows.map((row, n) => [row, ...some.map(({ cells }) => cells[n] ?? '')]),
+      isWide: true,
+    }),
+  )
+
+function stageBlocks(names: readonly string[], stages: readonly Stage[], words: RankedWords): Block[] {
+  const texts = stages.map(({ step, candidate, elected }, n) => {
+    const done = words.steps[step](names[candidate ?? -1] ?? '')
+    const reached = elected.length > 0 ? words.elected(elected.map((one) => names[one]).join(', ')) : ''
+    return `${words.stage(n + 1)} – ${done}${reached}`
+  })
+  const all = stages.map(({ votes, exhausted, quota }, n) => ({
+    head: words.stage(n + 1),
+    cells: [...votes, exhausted, quota].map((number) => number.replace('.', words.point)),
+  }))
+  const rows = [...names, words.exhausted, words.quota]
+  return [{ type: 'lines', texts }, ...tablesOf(words.name, rows, all, columns.stages)]
+}
+
+function pairBlocks(
+  names: readonly string[],
+  { pairs = [], order = [] }: RankedCount,
+  words: RankedWords,
+): Block[] {
+  const rows = order.map((name, n) => `(${n + 1}) ${names[name]}`)
+  const all = order.map((column, n) => ({
+    head: `(${n + 1})`,
+    cells: order.map((row) => (row === column ? '–' : (pairs[row]?.[column] ?? ''))),
+  }))
+  return [{ type: 'lines', texts: [words.pairs] }, ...tablesOf(words.name, rows, all, columns.pairs)]
+}
+
+/** The command that counts the saved papers to the same result. */
+function commandFor(poll: number, { method, unranked }: Election, ranked: RankedCount): string {
+  const lots = lotsIn(ranked).map((name) => name + 1)
+  return [
+    `plenum count ${poll}.blt -method ${method}`,
+    ...(unranked ? [`-unranked ${unranked}`] : []),
+    ...(lots.length > 0 ? [`-lots ${lots.join()}`] : []),
+  ].join(' ')
+}
+
+/** A ranked count's stages or its table of pairs, and where its papers are. Other polls have no such blocks. */
+export function rankedBlocks({ id, answers, decision }: MinutesPoll, words: RankedWords): Block[] {
+  const ranked = decision?.outcome?.election?.ranked
+  if (!ranked || !decision.election) return []
+  return [
+    ...(ranked.stages.length > 0 ? stageBlocks(answers, ranked.stages, words) : []),
+    ...(ranked.pairs ? pairBlocks(answers, ranked, words) : []),
+    {
+      type: 'download',
+      path: `ballots/${id}.blt`,
+      label: words.papers,
+      command: commandFor(id, decision.election, ranked),
+    },
+  ]
+}

@@ -1,0 +1,23 @@
+import type { ISql } from 'postgres'
+import { writeBlt } from '../../counting/blt.ts'
+import { withoutDirections } from '../../hub/text.ts'
+import type { Piles } from '../assembly/data.ts'
+import { papersIn } from '../election/ranked-count.ts'
+
+type Row = { question: string; answers: string[]; seats: number; piles: Piles | null }
+
+/** Reads the papers of a ranked election as a BLT file; null unless the meeting has counted such a poll. */
+export async function readRankedPapers(
+  sql: ISql,
+  meeting: number,
+  poll: number,
+): Promise<{ blt: string } | null> {
+  const [row] = await sql<Row[]>`
+    select question, answers, election -> 'seats' seats, outcome -> 'election' -> 'piles' piles
+    from plenum.poll where id = ${poll} and meeting_id = ${meeting}`
+  if (!row?.piles) return null
+  const [title, names] = [withoutDirections(row.question), row.answers.map(withoutDirections)]
+  return {
+    blt: writeBlt({ title, names, seats: row.seats, withdrawn: [], places: 0, papers: papersIn(row.piles) }),
+  }
+}

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core'
 import { ask, enroll } from '../support/assembly.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { createDatabase } from '../support/database.ts'
-import { putBallotAside } from '../support/in-sight.ts'
+import { assertInSight, press, putBallotAside } from '../support/in-sight.ts'
 import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
 import { checkerOf, draw, secretMotion, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
@@ -67,6 +67,35 @@ suite('accidents of an assembly in the browser', { skip }, async () => {
     await chair.getByRole('button', { name: 'One more is at the door' }).waitFor()
   })
 
+  test('a chair with a ballot in front still sees the door, and the desk names who has gone without voting', async (t) => {
+    const meeting = await createMeetingFixture(db.sql, plenum, 4)
+    await enroll(db.sql, meeting, [0, 1, 2, 3])
+    const [opener, lost] = [await meeting.join(0, v1), await meeting.join(1, v1)]
+    await meeting.join(2, v1)
+    for (const command of [
+      { type: 'rules', rules: { ...secretRules, latecomersVote: false } },
+      { type: 'open' },
+      { type: 'newpoll', question: 'Tea?', kind: 'motion', minutes: 5 },
+    ])
+      assert.equal(await ask(opener, command), 'done')
+    const chair = await visit(t, meeting, 0)
+    await chair.locator('.poll.front').waitFor()
+    await meeting.connect(3, v1)
+    const admit = chair.getByRole('button', { name: `Let in: ${meeting.name(3)}` })
+    await assertInSight(admit, chair.getByRole('radio', { name: 'Abstain' }), chair.getByRole('timer'))
+    await picture(chair, 'lobby-ballot')
+    await assertAccessible(chair, 'the door above a ballot')
+    await press(admit)
+    await chair.locator('.lobby').waitFor({ state: 'detached' })
+    await putBallotAside(chair)
+    await lost.close()
+    await press(chair.getByRole('tab', { name: /desk/i }))
+    await chair
+      .locator('details', { hasText: 'Gone without having voted: 1' })
+      .getByText(meeting.name(1))
+      .waitFor()
+  })
+
   test('a holder casts the paper of a giver who has arrived, and pages that are reopened later check their ballots', async (t) => {
     const meeting = await createMeetingFixture(db.sql, plenum, 6)
     await enroll(db.sql, meeting, [0, 1, 2, 3, 4, 5])
@@ -87,6 +116,7 @@ suite('accidents of an assembly in the browser', { skip }, async () => {
     const giver = await visit(t, meeting, 5)
     await giver.getByText(`${meeting.name(3)} has drawn your ballot paper as your proxy`).waitFor()
     await picture(giver, 'paper-with-proxy')
+    await assertInSight(giver.getByRole('tab', { name: /^Present/ }))
     const papers = await Promise.all(scripts.map((one, n) => draw(one, checker, meeting.user(n))))
     assert.match(await ask(chair, { type: 'openurn' }), /^done$|^The urn is open$/)
 
@@ -111,8 +141,13 @@ suite('accidents of an assembly in the browser', { skip }, async () => {
     const keeps = (page: Page): Promise<boolean> =>
       page.evaluate('Object.keys(localStorage).some((name) => /:(ballot|vote)\\./.test(name))')
     await until('the ballots are forgotten', async () => !(await keeps(holder)))
-    assert.equal(await ask(chair, { type: 'finish' }), 'done')
     await db.sql`delete from plenum.ballot where hash = ${taken?.hash ?? ''}`
+    await robbed.goto(addresses[1])
+    await robbed.locator('.poll.front').waitFor()
+    await assertInSight(robbed.locator('.recount.wrong strong'), robbed.getByRole('radio', { name: 'No' }))
+    await picture(robbed, 'recount-ballot')
+    await robbed.goto('about:blank')
+    assert.equal(await ask(chair, { type: 'finish' }), 'done')
     await robbed.goto(addresses[1])
     await robbed.getByText(/^This page has found a mistake in the count/).waitFor()
     await robbed.getByRole('link', { name: 'What proves it' }).waitFor()

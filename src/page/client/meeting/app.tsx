@@ -107,7 +107,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   )
 
   return (
-    <div class={`page${state.wasIn ? '' : ' outside'}`}>
+    <div class={`page${state.wasIn ? '' : ' outside'}${chair && isWide ? ' with-desk' : ''}`}>
       {canWrite && (isWide || shown === 'talk') && (
         <a
           class="skip"

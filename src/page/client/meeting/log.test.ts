@@ -174,6 +174,27 @@ test('votes are grouped, and so are the totals of a poll', () => {
   ])
 })
 
+test('summaries count two people of one name as two, and a proxy holder as one', () => {
+  const lines = (...texts: string[]) =>
+    all(
+      add(
+        emptyLog,
+        texts.map((text, index) => line(index + 1, text, -1)),
+      ),
+    )
+  assert.deepEqual(
+    votersOf(
+      lines('A voted Yes', 'B voted for C: No', 'A voted No', 'B voted No', 'A changed their vote to No'),
+    ),
+    ['A', 'A', 'B'],
+  )
+  const comings = (...verbs: string[]) =>
+    comingsOf(lines(...verbs.map((verb) => `Member A ${verb} the meeting`)))
+  assert.deepEqual(comings('joined', 'joined', 'left'), { came: ['A'], went: ['A'] })
+  assert.deepEqual(comings('left', 'left', 'joined'), { came: ['A'], went: ['A', 'A'] })
+  assert.deepEqual(comings('joined', 're-joined', 'left', 're-joined'), { came: ['A'], went: [] })
+})
+
 test('wherever a record is split, its lines are the same when the earlier part arrives last', () => {
   // The night when clocks go back, with one speaker throughout.
   const lines = ['23:59', '00:01', '02:10', '02:50', '02:05', '02:06', '02:55', '03:10'].map((time, index) =>

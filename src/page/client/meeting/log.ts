@@ -65,19 +65,35 @@ export const talliesOf = (lines: readonly LogLine[]): { answer: string; votes: n
     return { answer, votes: Number(votes) }
   })
 
-/** The names of the voters in these lines. */
-export const votersOf = (lines: readonly LogLine[]): string[] => [
-  ...new Set(lines.map(({ text }) => text.replace(/ (voted|changed their vote (to|for)) .*/s, ''))),
-]
+/** The names of the voters in these lines. Nobody casts their own first vote twice, so two such lines are two people. */
+export function votersOf(lines: readonly LogLine[]): string[] {
+  const firstVotes = new Map<string, number>()
+  for (const { text } of lines) {
+    const [, name = text, verb, rest = ''] =
+      /^(.*?) (voted|changed their vote (?:to|for)) (.*)/s.exec(text) ?? []
+    const isOwnFirst = verb === 'voted' && !/^for .*: /s.test(rest)
+    firstVotes.set(name, (firstVotes.get(name) ?? 0) + Number(isOwnFirst))
+  }
+  return Array.from(firstVotes).flatMap(([name, people]) => Array<string>(Math.max(1, people)).fill(name))
+}
 
-/** The names of those who arrived and those who left, according to each person's last line. */
+/**
+ * The names of those who arrived and those who left, according to each person's last line. Nobody joins for the first
+ * time twice, or leaves twice in a row, so such lines are about namesakes.
+ */
 export function comingsOf(lines: readonly LogLine[]): { came: string[]; went: string[] } {
-  const last = new Map<string, boolean>()
+  const byName = new Map<string, { came: number; went: number }>()
   for (const { text } of lines) {
     const [, name, verb] = /^Member (.*) (joined|re-joined|left) the meeting/s.exec(text) ?? []
-    if (name !== undefined) last.set(name, verb !== 'left')
+    if (name === undefined) continue
+    const { came, went } = byName.get(name) ?? { came: 0, went: 0 }
+    if (verb === 'left') byName.set(name, { came: Math.max(0, came - 1), went: went + 1 })
+    else if (verb === 'joined') byName.set(name, { came: came + 1, went })
+    else if (went > 0) byName.set(name, { came: came + 1, went: went - 1 })
+    // A change of device is a re-join too.
+    else byName.set(name, { came: Math.max(1, came), went })
   }
-  const namesOf = (isIn: boolean): string[] =>
-    Array.from(last).flatMap(([name, here]) => (here === isIn ? [name] : []))
-  return { came: namesOf(true), went: namesOf(false) }
+  const namesOf = (way: 'came' | 'went'): string[] =>
+    Array.from(byName).flatMap(([name, people]) => Array<string>(people[way]).fill(name))
+  return { came: namesOf('came'), went: namesOf('went') }
 }

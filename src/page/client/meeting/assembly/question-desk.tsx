@@ -3,7 +3,7 @@ import type { Ask } from '../desk-view.tsx'
 import { useTools } from '../hooks.ts'
 import type { Poll } from '../protocol.ts'
 import { MissingView } from '../missing-view.tsx'
-import { isUnderWay } from '../state.ts'
+import { goneVoters, isUnderWay } from '../state.ts'
 import type { State } from '../state.ts'
 import { AwaitedView, tellersOf } from './teller-view.tsx'
 import { words } from './words.ts'
@@ -23,9 +23,11 @@ export function QuestionDesk({ state, onAsk }: DeskProps): JSX.Element | null {
   const canExtend = isConnected && !isUnderWay(state, 'extendpoll')
   if (poll.phase === 'papers') return <PapersDesk state={state} onAsk={onAsk} />
   if (poll.phase === 'closed') return <ClosedDesk state={state} poll={poll} onAsk={onAsk} />
+  const gone = goneVoters(state)
   return (
     <>
       <p>{words.votedSoFar(cast, electors)}</p>
+      {gone.length > 0 && <MissingView summary={words.goneUnvoted(gone.length)} people={gone} />}
       {poll.mode !== 'secret' && <p class="hint">{words.waitsForLost}</p>}
       <div class="row">
         {moreMinutes.map((minutes) => (

@@ -24,6 +24,10 @@ type QuestionProps = {
 /** The user's own vote or one held as proxy. `current` is the submitted choice, `choice` the selected one. */
 export type Row = Vote & { current: Choice | null; isPending: boolean; choice: Choice | null }
 
+/** Not if somebody else has used the vote, nor if the urn has opened before its paper was drawn. */
+const isCastable = ({ state }: Vote, { mode, phase }: Poll): boolean =>
+  state !== 'taken' && !(mode === 'secret' && phase !== 'papers' && state === 'open')
+
 /** Shows an assembly's current question: its rule, and a row of answers for each of the user's votes. */
 export function QuestionView({ state, poll, showsSums, isStuck }: QuestionProps): JSX.Element {
   const { texts } = useTools()
@@ -31,7 +35,8 @@ export function QuestionView({ state, poll, showsSums, isStuck }: QuestionProps)
   const { rows, choose, changed, cast } = useVotes(state, poll)
   const [isReviewing, review] = useState(false)
   const you = state.you?.id ?? null
-  const isOpen = rows.some(({ current }) => current === null)
+  const own = rows.filter((row) => isCastable(row, poll))
+  const isOpen = own.some(({ current }) => current === null)
   const isPending = rows.some((row) => row.isPending)
   const isSecret = poll.mode === 'secret'
   const standing =
@@ -41,10 +46,12 @@ export function QuestionView({ state, poll, showsSums, isStuck }: QuestionProps)
         ? words.secret.phases[poll.phase ?? 'urn']
         : isOpen
           ? words.asked
-          : words.done
+          : own.length > 0
+            ? words.done
+            : words.notAsked
   // While papers are given out the chair is needed at the desk, and has nothing to mark.
   const isAtDesk = poll.phase === 'papers' && isChair(state)
-  const takesScreen = rows.length > 0 && poll.phase !== 'closed' && !isAtDesk
+  const takesScreen = own.length > 0 && poll.phase !== 'closed' && !isAtDesk
   // Refusals are listed in the talk, which the ballot hides.
   const refused =
     isOpen &&
@@ -56,10 +63,10 @@ export function QuestionView({ state, poll, showsSums, isStuck }: QuestionProps)
       : isStuck
         ? texts.voteStuck
         : texts.voteSending
-    : rows.length > 0 && !isOpen
+    : own.length > 0 && !isOpen
       ? election
         ? ofElections.stored
-        : words.stored(rows.map(({ current }) => poll.answers[answerOf(current) ?? -1] ?? ''))
+        : words.stored(own.map(({ current }) => poll.answers[answerOf(current) ?? -1] ?? ''))
       : takesScreen && state.phase.type !== 'in'
         ? texts.lost
         : ''
@@ -69,12 +76,12 @@ export function QuestionView({ state, poll, showsSums, isStuck }: QuestionProps)
       eyebrow={`${words.numbered(poll.number ?? 0)} – ${standing}`}
       endsAt={poll.phase === 'papers' || poll.phase === 'closed' ? null : state.pollEndsAt}
       isOpen={isOpen}
-      isDone={rows.length > 0 && !isOpen && !isPending}
+      isDone={own.length > 0 && !isOpen && !isPending}
       takesScreen={takesScreen}
-      stage={`${poll.phase} ${rows.length}`}
+      stage={`${poll.phase} ${own.length}`}
       status={refused ? (words.refusal(refused.text) ?? texts.refusal(refused.text)) : status}
       onVote={election ? () => review(changed.length > 0) : cast}
-      button={rows.length > 0 && !isSecret ? <CastButton poll={poll} rows={rows} changed={changed} /> : null}
+      button={own.length > 0 && !isSecret ? <CastButton poll={poll} rows={own} changed={changed} /> : null}
     >
       <Rule poll={poll} />
       {isSecret ? (

@@ -33,8 +33,11 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
       return { ...state, lobby: frame.data }
     case 'offices':
       return { ...state, offices: frame.data }
-    case 'floor':
-      return { ...state, floor: { ...frame.data, toldAt: now } }
+    case 'floor': {
+      const { speaker } = frame.data
+      const spoke = speaker ? new Map(state.spoke).set(speaker.user, state.log.last) : state.spoke
+      return { ...state, spoke, floor: { ...frame.data, toldAt: now } }
+    }
   }
 }
 

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { NoteField } from '../assembly/note-field.tsx'
-import { PersonField } from '../assembly/person-field.tsx'
+import { nameIn, PersonField } from '../assembly/person-field.tsx'
 import { Cross } from '../../kit/icons.tsx'
 import { useTools } from '../hooks.ts'
 import { isUnderWay } from '../state.ts'
@@ -120,7 +120,12 @@ function Written({ state, floor }: DeskProps): JSX.Element | null {
     .slice(-lastLines)
   const isKnown = (id: number): boolean =>
     !state.people.has(id) || floor.speaker?.user === id || floor.queue.some(({ user }) => user === id)
-  const people = handsWritten(lines, isKnown)
+  const isShared = (name: string): boolean =>
+    [...state.people.values()].filter((one) => one.name === name).length > 1
+  const people = handsWritten(lines, isKnown, { spoke: state.spoke, isShared }).map((id) => ({
+    id,
+    name: nameIn(state, id),
+  }))
   if (people.length === 0) return null
   return (
     <>

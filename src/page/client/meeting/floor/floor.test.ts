@@ -35,8 +35,9 @@ test('the 30-second mark and the end of time are each announced once, and not to
   assert.deepEqual(heard([null, 30, 29]), [])
 })
 
+const line = (from: number, name: string, text: string) => ({ id: 5, from, name, text })
+
 test('a member who writes "hand" counts as wanting to speak, until they have spoken', () => {
-  const line = (from: number, name: string, text: string) => ({ from, name, text })
   const lines = [
     line(1, 'Ada', 'Hand!'),
     line(2, 'Ben', 'on the other hand'),
@@ -45,7 +46,15 @@ test('a member who writes "hand" counts as wanting to speak, until they have spo
     line(-1, '', 'Ada has the floor'),
   ]
   assert.deepEqual(
-    handsWritten(lines, (user) => user === 4),
-    [{ id: 3, name: 'Cleo' }],
+    handsWritten(lines, (user) => user === 4, { spoke: new Map(), isShared: () => false }),
+    [3],
+  )
+})
+
+test('a written hand stays up when a namesake gets the floor', () => {
+  const lines = [line(1, 'Ada', 'hand'), line(2, 'Ada', 'hand'), line(-1, '', 'Ada has the floor')]
+  assert.deepEqual(
+    handsWritten(lines, () => false, { spoke: new Map([[1, 6]]), isShared: () => true }),
+    [2],
   )
 })

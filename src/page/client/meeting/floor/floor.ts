@@ -42,18 +42,27 @@ export function markPassed(before: number | null, left: number | null): Mark | n
   return marks.find((mark) => before > mark && left <= mark && left > mark - 5) ?? null
 }
 
+type Heard = {
+  /** For each member whom the page saw on the floor, the id of the last line at that time. */
+  spoke: ReadonlyMap<number, number>
+  /** Whether several people go by this name, so that a line with it does not say who is meant. */
+  isShared: (name: string) => boolean
+}
+
 /** The members who asked for the floor in a line, have not spoken since, and are not in the queue. */
 export function handsWritten(
-  lines: readonly { from: number | string; name: string; text: string }[],
+  lines: readonly { id: number; from: number | string; name: string; text: string }[],
   isKnown: (user: number) => boolean,
-): { id: number; name: string }[] {
+  { spoke, isShared }: Heard,
+): number[] {
   const found = new Map<number, string>()
-  for (const { from, name, text } of lines) {
+  for (const { id, from, name, text } of lines) {
     if (typeof from !== 'number') continue
-    if (handInWords.test(text) && !isKnown(from)) found.set(from, name)
-    // A system line says that they got the floor.
+    if (handInWords.test(text) && !isKnown(from) && id > (spoke.get(from) ?? 0)) found.set(from, name)
+    // A system line says that they got the floor, perhaps before the page was opened.
     else if (name === '')
-      for (const [id, called] of found) if (text === `${called} has the floor`) found.delete(id)
+      for (const [user, called] of found)
+        if (text === `${called} has the floor` && !isShared(called)) found.delete(user)
   }
-  return Array.from(found, ([id, name]) => ({ id, name }))
+  return Array.from(found.keys())
 }

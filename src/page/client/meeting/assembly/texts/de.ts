@@ -148,6 +148,7 @@ export const de: AssemblyTexts = {
   changeVotes: (n) => plural(n, 'Stimme ändern', '# Stimmen ändern'),
   stored: (answers) =>
     `Gespeichert: ${list(answers.map((answer) => `„${answer}“`))}. Solange die Abstimmung läuft, können Sie das ändern.`,
+  goneUnvoted: (n) => `Nicht mehr da, ohne abgestimmt zu haben: ${number(n)}`,
   waitsForLost:
     'Die Abstimmung wartet auf Mitglieder, deren Verbindung abgerissen ist, bis die Zeit um ist oder Sie sie beenden.',
   votedSoFar: (n, all) => `${number(n)} von ${number(all)} haben abgestimmt.`,

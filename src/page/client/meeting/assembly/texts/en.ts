@@ -149,6 +149,7 @@ export const en = {
   changeVotes: (n: number) => plural(n, 'Change the vote', 'Change # votes'),
   stored: (answers: readonly string[]) =>
     `Stored: ${list(answers.map((answer) => `“${answer}”`))}. You can change it while the vote lasts.`,
+  goneUnvoted: (n: number) => `Gone without having voted: ${number(n)}`,
   waitsForLost:
     'The vote waits for members who have lost their connection, until its time is up or you end it.',
   votedSoFar: (n: number, all: number) => `${number(n)} of ${number(all)} have voted.`,

@@ -151,6 +151,7 @@ export const fr: AssemblyTexts = {
   changeVotes: (n) => plural(n, 'Modifier la voix', 'Modifier # voix'),
   stored: (answers) =>
     `Enregistré : ${list(answers.map((answer) => `« ${answer} »`))}. Vous pouvez changer tant que le vote dure.`,
+  goneUnvoted: (n) => `Ne sont plus là et n’ont pas voté : ${number(n)}`,
   waitsForLost:
     'Le vote attend les membres qui ont perdu leur connexion, jusqu’à la fin du temps ou jusqu’à ce que vous y mettiez fin.',
   votedSoFar: (n, all) => `${number(n)} sur ${number(all)} ont voté.`,

@@ -142,6 +142,7 @@ export const sv: AssemblyTexts = {
   changeVotes: (n) => plural(n, 'Ändra rösten', 'Ändra # röster'),
   stored: (answers) =>
     `Sparat: ${list(answers.map((answer) => `”${answer}”`))}. Du kan ändra dig så länge omröstningen pågår.`,
+  goneUnvoted: (n) => `Borta utan att ha röstat: ${number(n)}`,
   waitsForLost:
     'Omröstningen väntar på medlemmar som har tappat anslutningen, tills tiden är ute eller du avslutar den.',
   votedSoFar: (n, all) => `${number(n)} av ${number(all)} har röstat.`,

@@ -142,6 +142,7 @@ const migrations: Migrations = {
   21: countersignedPapers,
   22: lastCalls,
   24: minutesHistory,
+  25: 'alter table plenum.poll add column minutes integer',
 }
 
 const site: ForeignTables = {

@@ -167,6 +167,10 @@ suite('questions and their ballots in the browser', { skip }, async () => {
     assert.deepEqual(termsOf(first), terms)
 
     await clickAndConfirm(chair, /^Abort/, 'Abort the poll')
+    // As on another device, which did not start the question.
+    await chair.evaluate('localStorage.clear()')
+    await chair.reload()
+    await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
     await button(chair, 'Prepare the question once more').click()
     const form = chair.locator('.poll-form')
     await button(form, 'Cancel').waitFor()

@@ -137,6 +137,8 @@ export type QuestionTerms = {
   repeats: number | null
   barred: MemberId[]
   census: Census
+  /** The time for which it was put, without extensions. Questions stored under schema 24 or before lack it. */
+  minutes?: number
   /** The agenda item that the question belongs to. */
   item?: number
   /** Set only for an election. */

@@ -45,6 +45,7 @@ export const termsOf = (question: QuestionTerms): QuestionTerms => {
     question
   return {
     ...{ number, kind, mode, roles, majority, repeats, barred, census },
+    ...(question.minutes !== undefined && { minutes: question.minutes }),
     ...(item !== undefined && { item }),
     ...(election && { election }),
     ...(seal && { seal }),

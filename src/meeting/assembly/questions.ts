@@ -80,7 +80,7 @@ export function putQuestion(
   if (isRejection(ofSecret)) return ofSecret
   const number = questions.size + 1
   const terms = {
-    ...{ number, kind, mode, roles, majority, repeats, barred, census: asked },
+    ...{ number, kind, mode, roles, majority, repeats, barred, minutes, census: asked },
     ...(item !== null && { item }),
     ...(election && { election }),
     ...ofSecret,

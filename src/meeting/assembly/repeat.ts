@@ -17,12 +17,12 @@ type Ended = QuestionTerms &
 
 /**
  * The terms on which a question was put: its result, less what came of it. The majority is spelled out, so that no
- * default can replace it. A result does not say for how many `minutes` it was put.
+ * default can replace it. `minutes` serves for a result that does not say for how long it was put.
  */
 export function termsPut(result: Ended, minutes: number): Terms {
   const { id: _id, number: _number, census: _census, outcome: _outcome, ...rest } = result
   const { tally: _tally, ending: _ending, present: _present, item = null, signers, ...terms } = rest
-  return { ...terms, minutes, item, ...(signers && { signers: true }) }
+  return { minutes, ...terms, item, ...(signers && { signers: true }) }
 }
 
 /** The terms for voting once more on what `poll` asked. */

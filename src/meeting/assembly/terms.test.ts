@@ -99,7 +99,7 @@ test('random terms go through an item, a repeat and a run-off, and every one is 
     assert.deepEqual(draft, terms)
     const first = put(meeting, terms).question.terms
     const { question, answers, minutes, election } = terms
-    const known = termsPut({ ...first, id: 7, question, answers, tally: null, ending: 'aborted' }, minutes)
+    const known = termsPut({ ...first, id: 7, question, answers, tally: null, ending: 'aborted' }, 0)
     const repeat = repeatOf(known, 7)
     assert.deepEqual(put(meeting, repeat).question.terms, { ...first, repeats: 7 })
     assert.deepEqual([repeat.question, repeat.answers, repeat.minutes], [question, answers, minutes])

@@ -157,6 +157,7 @@ export async function writeQuestion(tx: ISql, poll: number, { terms, electors }:
     repeats,
     census,
     item = null,
+    minutes = null,
     election,
     seal = null,
     signers,
@@ -167,7 +168,7 @@ export async function writeQuestion(tx: ISql, poll: number, { terms, electors }:
     await tx`
       update plenum.poll set number = ${number}, kind = ${kind}, mode = ${mode}, roles = ${roles}::text[],
         majority = ${majority && json(majority)}::text::jsonb, repeats = ${repeats}::int,
-        census = ${json(census)}::text::jsonb, item_id = ${item}::int,
+        census = ${json(census)}::text::jsonb, item_id = ${item}::int, minutes = ${minutes}::int,
         election = ${election ? json(election) : null}::text::jsonb, seal = ${seal}::text,
         signers = ${signers ? json(signers) : null}::text::jsonb
       where id = ${poll}`,
@@ -257,7 +258,7 @@ export async function readAssembly(sql: ISql, meeting: number): Promise<StoredAs
 export const storedTerms = (sql: ISql): PendingQuery<Row[]> => sql`
   json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode, 'roles', o.roles, 'majority', o.majority,
     'repeats', o.repeats, 'census', o.census, 'outcome', o.outcome, 'item', o.item_id, 'election', o.election, 'seal', o.seal, 'signers', o.signers,
-    'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
+    'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
 
 /** SQL for the running question: its terms, its electors, and who has voted for others. */
 export const storedQuestion = (sql: ISql): PendingQuery<Row[]> => sql`
@@ -276,15 +277,24 @@ export type StoredQuestion = {
 }
 
 /** A question's terms as stored: the optional fields are null rather than absent. */
-export type StoredTerms = Omit<QuestionResult, 'item' | 'election' | 'seal' | 'signers'> & {
+export type StoredTerms = Omit<QuestionResult, 'item' | 'election' | 'seal' | 'signers' | 'minutes'> & {
+  minutes: number | null
   signers: QuestionResult['signers'] | null
   item: number | null
   election: Election | null
   seal: 'tellers' | null
 }
 
-export const termsFrom = ({ item, election, seal, signers, ...terms }: StoredTerms): QuestionResult => ({
+export const termsFrom = ({
+  item,
+  election,
+  seal,
+  signers,
+  minutes,
+  ...terms
+}: StoredTerms): QuestionResult => ({
   ...terms,
+  ...(minutes !== null && { minutes }),
   ...(seal && { seal }),
   ...(signers && { signers }),
   ...(item !== null && { item }),

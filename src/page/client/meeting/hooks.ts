@@ -78,11 +78,8 @@ export function useKey(key: string, pressed: () => void): void {
 export const useKept = <Value>(name: string, first: Value): [Value, (value: Value) => void] =>
   useKeptIn(useTools().vault, name, first)
 
-/** Returns the function that starts a poll. It keeps the poll's minutes for a repeat, as no result states them. */
+/** Returns the function that starts a poll. */
 export function useStart(): (draft: Draft) => void {
-  const { client, vault } = useTools()
-  return (draft) => {
-    vault.write('lastMinutes', draft.minutes)
-    client.give({ type: 'newpoll', ...draftOf(draft) })
-  }
+  const { client } = useTools()
+  return (draft) => void client.give({ type: 'newpoll', ...draftOf(draft) })
 }

@@ -16,14 +16,13 @@ const isOfQuestion = (result: Result | null): result is Result & QuestionResult 
 
 /** What the chair can do after a question: decide its tie, prepare its run-off, or prepare it once more. */
 export function ResultDesk({ state, onAsk, onPrepare }: ResultDeskProps): JSX.Element | null {
-  const { vault } = useTools()
   const { result, poll } = state
   if (poll || !isOfQuestion(result)) return null
   const { id, outcome, election, question, majority } = result
   const isTied = outcome?.tied === true && !outcome.tiebreak
   // A tie stays at the desk until it is decided, whatever item is under way.
   if (!isTied && !currentResult(state)) return null
-  const terms = termsPut(result, vault.read('lastMinutes', 5))
+  const terms = termsPut(result, 5)
   const runOff = outcome && runOffOf(terms, id, outcome)
   if (!isTied && !runOff)
     return (

@@ -89,7 +89,7 @@ suite('accidents of an assembly in the browser', { skip }, async () => {
     await chair.locator('.lobby').waitFor({ state: 'detached' })
     await putBallotAside(chair)
     await lost.close()
-    await press(chair.getByRole('tab', { name: /desk/i }))
+    await press(chair.getByRole('tab').last())
     await chair
       .locator('details', { hasText: 'Gone without having voted: 1' })
       .getByText(meeting.name(1))

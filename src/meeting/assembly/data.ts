@@ -1,7 +1,7 @@
 // The assembly data sent to `plenum.v1` clients (docs/clients/assembly-protocol.md). Pages import these types, so this file
 // must import nothing server-only.
 
-import type { RankedCount } from '../../counting/ranked.ts'
+import type { RankedCount, SettledTie, Stage } from '../../counting/ranked.ts'
 import type { RankedMethodName } from '../../counting/ranked-methods.ts'
 import type { MemberId } from '../rules/member.ts'
 import type { AgendaData } from '../agenda/data.ts'
@@ -12,7 +12,7 @@ import type { methods } from '../election/marks.ts'
 import type { OfficesData } from '../office/data.ts'
 import type { Fraction, Majority, Rules } from './rules.ts'
 
-export type { Fraction, Majority, Rules, SealData }
+export type { Fraction, Majority, RankedCount, Rules, SealData, SettledTie, Stage }
 
 /** Counts of the people who could vote at one moment; each person on the roll counts once. */
 export type Census = {

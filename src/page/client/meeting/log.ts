@@ -44,7 +44,7 @@ function kindOf(from: number, message: string): LineKind {
       message,
     ) ||
     // An assembly's lines, whose content the page presents itself.
-    /^(Question \d|Carried: |Not carried: |Tied: |Chosen: |No answer has the |(Not e|E)lected|Equal votes |Seats that |Votes (for|against) |Present or represented: \d)/.test(
+    /^(Question \d|Carried: |Not carried: |Tied: |Chosen: |No answer has the |(Not e|E)lected|Equal votes |The count waits for a lot|A tie is settled |Seats that |Votes (for|against) |Present or represented: \d)/.test(
       message,
     )
   )

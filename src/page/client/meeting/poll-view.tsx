@@ -315,15 +315,19 @@ export function ResultView({ result, spoken, Verdict, onClose }: ResultViewProps
   const { question, answers, tally, ending, present, outcome } = result
   const [isSmall, setSmall] = useState(false)
   const spokenBefore = useRef(spoken)
+  const section = useRef<HTMLElement>(null)
+  const foldUnlessRead = (): void => {
+    if (!section.current?.querySelector('details[open]')) setSmall(true)
+  }
   useEffect(() => {
-    if (spoken !== spokenBefore.current) setSmall(true)
+    if (spoken !== spokenBefore.current) foldUnlessRead()
   }, [spoken])
   useEffect(() => {
-    const timer = setTimeout(() => setSmall(true), shownMs)
+    const timer = setTimeout(foldUnlessRead, shownMs)
     return () => clearTimeout(timer)
   }, [])
   return (
-    <section class={`poll result${isSmall ? ' small' : ''}`} aria-labelledby="result-eyebrow">
+    <section class={`poll result${isSmall ? ' small' : ''}`} aria-labelledby="result-eyebrow" ref={section}>
       <div class="poll-head">
         <p class={isSmall ? 'hidden' : 'eyebrow'} id="result-eyebrow">
           {texts.result}

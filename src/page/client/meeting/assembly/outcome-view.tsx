@@ -4,6 +4,7 @@ import { Meter } from './meter.tsx'
 import type { Outcome } from './protocol.ts'
 import { RecountView } from './recount-view.tsx'
 import { Elected } from '../election/elected.tsx'
+import { RankedResult } from '../election/ranked-result.tsx'
 import { verdictSentence } from '../election/rule.ts'
 import { words } from './words.ts'
 
@@ -31,11 +32,13 @@ export function OutcomeView({ result, isSmall }: OutcomeProps): JSX.Element | nu
   const { kind, answers, outcome, election } = result
   if (!kind || !outcome) return null
   const { yes, of, needed, base, tally } = outcome
+  const ranked = outcome.election?.ranked
   const isMotion = kind === 'motion'
   return (
     <div class="outcome">
       <p class="verdict">{verdictSentence(result)}</p>
-      {!isSmall && election && <Elected answers={answers} election={election} outcome={outcome} />}
+      {!isSmall && ranked && <RankedResult poll={result.id} answers={answers} count={ranked} />}
+      {!isSmall && election && !ranked && <Elected answers={answers} election={election} outcome={outcome} />}
       {!isSmall && isMotion && base && of > 0 && <Meter value={yes} of={of} mark={needed} />}
       {!isSmall && (
         <p>

@@ -1,9 +1,10 @@
 import type { JSX } from 'preact'
+import { isRanked } from '../../../../meeting/election/ranks.ts'
 import { nameOf, nowAndNext } from '../agenda/strip.tsx'
 import type { Draft } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { Cross } from '../../kit/icons.tsx'
-import { ElectionFields } from '../election/fields.tsx'
+import { ElectionFields, withMethod } from '../election/fields.tsx'
 import { useTools } from '../hooks.ts'
 import { MajorityField } from './majority-field.tsx'
 import { MemberField, nameIn } from './person-field.tsx'
@@ -80,7 +81,9 @@ export function DecisionFields({
   return (
     <>
       {kind === 'election' && <ElectionFields id={id} draft={draft} onChange={onChange} />}
-      <MajorityField id={`${id}-majority`} rules={rules} draft={draft} onChange={onChange} />
+      {!isRanked(draft.election?.method) && (
+        <MajorityField id={`${id}-majority`} rules={rules} draft={draft} onChange={onChange} />
+      )}
       <Select
         id={`${id}-mode`}
         label={words.mode}
@@ -152,8 +155,8 @@ export function withKind(draft: Draft, kind: string, rules: Rules, defaults: rea
   const isElection = kind === 'election'
   const answers = isElection ? [] : draft.kind === 'election' ? [...defaults] : draft.answers
   if (kind !== 'motion' && kind !== 'choice' && !isElection) return { ...terms, answers, kind: 'plain' }
-  const election = { method: rules.elections?.method ?? 'limited', seats: 1 } as const
-  return { ...firstQuestion, ...terms, answers, kind, roles: null, ...(isElection && { election }) }
+  const converted: Draft = { ...firstQuestion, ...terms, answers, kind, roles: null }
+  return isElection ? withMethod(converted, rules.elections?.method ?? 'limited', 1) : converted
 }
 
 type BarredProps = {

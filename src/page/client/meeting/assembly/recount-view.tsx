@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
+import { isRanked } from '../../../../meeting/election/ranks.ts'
 import { Cross } from '../../kit/icons.tsx'
 import { loadPart } from '../../kit/part.ts'
 import type { Vault } from '../../kit/vault.ts'
@@ -43,6 +44,17 @@ function forget(vault: Vault, poll: number): void {
   redrawSecretViews()
 }
 
+/** Marks a count as wrong if a ranked election's result does not follow from its ballots. Returns whether it did so. */
+function compareRanks(count: Count, result: Result | null): boolean {
+  const { found, vote } = count
+  if (found === null || typeof found === 'string' || !found.isRight) return false
+  if (result?.id !== vote.poll || !isRanked(vote.election?.method)) return false
+  const ranked = result.outcome?.election?.ranked
+  if (ranked && found.gives(ranked)) return false
+  count.found = { ...found, isRight: false }
+  return true
+}
+
 /** What shows a fault stays in the browser until the user has dismissed it. `result` is null if it is not known. */
 async function countAgain(
   vault: Vault,
@@ -62,6 +74,7 @@ async function countAgain(
     )
   }
   count.found = found
+  compareRanks(count, result)
   if (isAlarming(count)) redrawSecretViews()
   else forget(vault, vote.poll)
 }
@@ -84,6 +97,11 @@ export function Recounts({ state }: { state: State }): JSX.Element {
       else void countAgain(vault, vote, result, result === null || state.poll !== null)
     }
   }, [ended, changes])
+  // Each lot takes the count on, and brings a new result.
+  const last = counts.get(state.result?.id ?? 0)
+  useEffect(() => {
+    if (last && compareRanks(last, state.result)) redrawSecretViews()
+  }, [state.result, last?.found])
   const dismiss = (count: Count): void => {
     count.isDismissed = true
     forget(vault, count.vote.poll)

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { useEffect, useRef } from 'preact/hooks'
 import { repeatOf, runOffOf, termsPut } from '../../../../meeting/assembly/repeat.ts'
 import type { Ask } from '../desk-view.tsx'
 import { words as ofElections } from '../election/words.ts'
@@ -33,7 +34,14 @@ export function ResultDesk({ state, onAsk, onPrepare }: ResultDeskProps): JSX.El
       </section>
     )
   const by = election || majority?.tie === 'lot' ? 'lot' : 'chair'
-  const howToDecide = election ? ofElections.typeLot : by === 'lot' ? words.typeLot : words.decideTie
+  const tie = outcome?.election?.ranked?.tie
+  const howToDecide = tie
+    ? `${ofElections.ranked.tie[tie.for](tie.among.map((name) => result.answers[name] ?? ''))} ${ofElections.ranked.typeLot}`
+    : election
+      ? ofElections.typeLot
+      : by === 'lot'
+        ? words.typeLot
+        : words.decideTie
   return (
     <section aria-labelledby="desk-tie">
       <h3 id="desk-tie">{election ? ofElections.undecided : isTied ? words.tied : words.noWinner}</h3>
@@ -52,10 +60,16 @@ type TieProps = Pick<ResultDeskProps, 'onAsk'> & { result: Result; by: 'chair' |
 
 function TieButtons({ result: { id, answers, roles, outcome }, by, onAsk }: TieProps): JSX.Element {
   const { client } = useTools()
+  const tie = outcome?.election?.ranked?.tie
+  const row = useRef<HTMLDivElement>(null)
+  // The result takes room from the desk, and nothing goes on until the tie is decided.
+  useEffect(() => {
+    row.current?.scrollIntoView({ block: 'nearest' })
+  }, [id])
   const isInTie = (answer: number): boolean =>
     outcome?.election?.runOff.includes(answer) ?? roles?.[answer] !== 'abstain'
   return (
-    <div class="row">
+    <div class="row" ref={row}>
       {answers.map(
         (text, answer) =>
           isInTie(answer) && (
@@ -65,7 +79,9 @@ function TieButtons({ result: { id, answers, roles, outcome }, by, onAsk }: TieP
               onClick={() =>
                 onAsk({
                   type: 'act',
-                  title: words.ask.tie(text),
+                  title: tie
+                    ? ofElections.ranked.drawn(ofElections.ranked.picked[tie.for](text))
+                    : words.ask.tie(text),
                   more: words.ask.tieMore,
                   yes: words.ask.tieYes,
                   onYes: () => client.give({ type: 'tiebreak', poll: id, answer, by }),

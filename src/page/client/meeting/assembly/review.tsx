@@ -116,7 +116,7 @@ function Review({ state, given, isOfItem, onStart, onClose }: ReviewProps): JSX.
   const { election } = named
   const draft: Draft =
     election && isUnopposed(named) && asksEach
-      ? { ...named, election: { ...election, method: 'each' } }
+      ? { ...named, election: { method: 'each', seats: election.seats } }
       : named
   const [short, silent] = [shortOf(state, draft), silentIn(state, draft)]
   return (

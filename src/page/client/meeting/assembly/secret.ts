@@ -55,6 +55,9 @@ export function useSpentSecrets(state: State): void {
 /** The address of the ballot list, which is published when the vote ends. */
 export const listAddress = (poll: number): string => `${pagePath}/ballots/${poll}.json`
 
+/** The address of the papers of a ranked election that has ended. */
+export const bltAddress = (poll: number): string => `${pagePath}/ballots/${poll}.blt`
+
 /** The address to which ballots are posted. */
 export const urnAddress = (poll: number): string => `${pagePath.replace(/\/meeting\/.*$/, '')}/ballot/${poll}`
 

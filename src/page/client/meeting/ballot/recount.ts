@@ -1,6 +1,10 @@
+import type { Election, RankedCount } from '../../../../meeting/assembly/data.ts'
 import { sha256 } from '../../../../meeting/ballot/check.ts'
 import { checkBallots, signersOf } from '../../../../meeting/ballot/published.ts'
 import { type Ballot, codeOf } from '../../../../meeting/ballot/texts.ts'
+import { electByRanks, pilesOf } from '../../../../meeting/election/ranked-count.ts'
+import { isRanked, lotsIn } from '../../../../meeting/election/ranks.ts'
+import type { Read } from '../../../../meeting/ballot/sealed.ts'
 import { type Announced, ballotsPrefix, type KeptVote, type Recount, type Vault } from './types.ts'
 import type { Kept } from './ballots.ts'
 import { signedFor } from './teller.ts'
@@ -42,6 +46,7 @@ export async function recountKept(
     list.question === question &&
     list.election?.method === election?.method &&
     list.election?.seats === election?.seats &&
+    list.election?.unranked === election?.unranked &&
     list.answers.join('\n') === answers.join('\n') &&
     signersOf(list).join() === signers.join()
   // A server could publish the true ballots, and announce different sums to the meeting.
@@ -68,6 +73,13 @@ export async function recountKept(
     isRight:
       isThis && isAnnounced && isNamed && missing.length === 0 && checks.every(({ ok }) => ok !== false),
     checks,
+    gives: (count) =>
+      isCountOf(
+        count,
+        election,
+        answers.length,
+        Array.from(found?.ballots.values() ?? [], ({ says }) => says),
+      ),
     isStray: named.has(`${member}`) && hasNoPaper(kept[member]),
     isUnsent: own.some((one) => one.stamp === null && !isThere(one)),
     ballots: found?.ballots.size ?? 0,
@@ -82,6 +94,23 @@ export async function recountKept(
             2,
           ),
   }
+}
+
+/** Counts ranked ballots again. Stages and pairs are compared unless the rules withhold them. */
+export function isCountOf(
+  told: RankedCount,
+  election: Election | undefined,
+  names: number,
+  read: readonly Read[],
+): boolean {
+  if (!election || !isRanked(election.method)) return false
+  const piles = pilesOf(read.filter((choice) => choice !== 'unread'))
+  const { ranked } = electByRanks({ ...election, method: election.method }, names, piles, lotsIn(told))
+  const hasNumbers = told.stages.length > 0 || told.pairs !== undefined
+  // The order of an object's keys does not survive the database.
+  const textOf = ({ elected, tie, stages, pairs }: RankedCount): string =>
+    JSON.stringify([elected, tie?.for, tie?.among, hasNumbers && [stages.map(({ votes }) => votes), pairs]])
+  return ranked !== undefined && textOf(ranked) === textOf(told)
 }
 
 const hasNoPaper = (kept: Kept | undefined): boolean =>

@@ -1,6 +1,12 @@
 // The types of the module that is loaded when a secret vote begins: keys, paper, urn and list, without markup.
 
-import type { Choice, CountersignData, Election, PaperData } from '../../../../meeting/assembly/data.ts'
+import type {
+  Choice,
+  CountersignData,
+  Election,
+  PaperData,
+  RankedCount,
+} from '../../../../meeting/assembly/data.ts'
 
 /** The storage name for a teller's keys to a sealed urn. The browser keeps them until the vote is over. */
 export const tellerKeys = 'seal'
@@ -80,6 +86,8 @@ export interface Recount {
   isUnsent: boolean
   /** Whether the list has a paper for this page's member which neither the page nor a proxy got: it may be forged. */
   isStray: boolean
+  /** Whether the list's ballots, with the lots of this count, give this count. */
+  gives: (count: RankedCount) => boolean
 }
 
 export interface Options {

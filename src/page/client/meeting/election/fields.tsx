@@ -1,7 +1,8 @@
 import type { JSX } from 'preact'
 import { maxNames } from '../../../../meeting/election/marks.ts'
+import { isByPairs, isRanked } from '../../../../meeting/election/ranks.ts'
 import { Select } from '../assembly/select.tsx'
-import type { Method } from '../assembly/protocol.ts'
+import type { Election } from '../assembly/protocol.ts'
 import { excess } from '../prepared.ts'
 import type { Fault } from '../prepared.ts'
 import type { Draft } from '../protocol.ts'
@@ -45,6 +46,13 @@ export function NamesField({ state, draft, fault, onChange }: NamesProps): JSX.E
   )
 }
 
+/** A ranked count takes no majority. */
+export const withMethod = (draft: Draft, method: Election['method'], seats: number): Draft => ({
+  ...draft,
+  election: { method, seats },
+  ...(isRanked(method) && { majority: null }),
+})
+
 type FieldsProps = { id: string; draft: Draft; onChange: (draft: Draft) => void }
 
 /** The fields for an election's seats and method. `id` is the prefix of their ids. */
@@ -67,7 +75,7 @@ export function ElectionFields({ id, draft, onChange }: FieldsProps): JSX.Elemen
             const wanted = Math.min(maxNames, Math.max(1, Math.trunc(currentTarget.valueAsNumber) || 1))
             // One mark per paper could fill only one seat.
             const possible = method === 'single' && wanted > 1 ? 'limited' : method
-            onChange({ ...draft, election: { method: possible, seats: wanted } })
+            onChange({ ...draft, election: { ...election, method: possible, seats: wanted } })
           }}
         />
       </div>
@@ -76,8 +84,20 @@ export function ElectionFields({ id, draft, onChange }: FieldsProps): JSX.Elemen
         label={words.method}
         chosen={method}
         options={Object.entries(words.methods).filter(([one]) => one !== 'single' || seats === 1)}
-        onChoose={(chosen) => onChange({ ...draft, election: { method: chosen as Method, seats } })}
+        onChoose={(chosen) => onChange(withMethod(draft, chosen as Election['method'], seats))}
       />
+      {isRanked(method) && <p class="hint">{words.ranked.about[method]}</p>}
+      {isByPairs(method) && (
+        <Select
+          id={`${id}-unranked`}
+          label={words.ranked.unranked}
+          chosen={election.unranked ?? 'last'}
+          options={Object.entries(words.ranked.unrankedIs)}
+          onChoose={(chosen) =>
+            onChange({ ...draft, election: { ...election, unranked: chosen as 'last' | 'no-opinion' } })
+          }
+        />
+      )}
       {mode === 'secret' && method !== 'single' && <p class="hint">{words.pattern}</p>}
     </>
   )

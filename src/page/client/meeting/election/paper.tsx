@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { markedIn } from '../../../../meeting/election/marks.ts'
+import { isRanked, withoutGaps } from '../../../../meeting/election/ranks.ts'
 import type { Election, Marks } from '../assembly/protocol.ts'
 import { marksText } from './sentences.ts'
 import { words } from './words.ts'
@@ -17,6 +18,7 @@ type PaperProps = {
 /** A ballot paper with names, marked according to the election's method. It is placed in its vote's fieldset. */
 export function ElectionPaper(props: PaperProps): JSX.Element {
   const { election, marks } = props
+  if (isRanked(election.method)) return <RankedNames {...props} />
   return (
     <>
       {election.method === 'each' ? <EachName {...props} /> : <Names {...props} />}
@@ -32,7 +34,6 @@ function Names({ name, answers, election, marks, onMark }: PaperProps): JSX.Elem
   const isSingle = election.method === 'single'
   const none: Marks = answers.map(() => 0)
   const type = isSingle ? 'radio' : 'checkbox'
-  const isBlank = marks !== null && markedIn(marks) === 0
   return (
     <div class="answers rows names">
       {answers.map((answer, index) => (
@@ -51,16 +52,58 @@ function Names({ name, answers, election, marks, onMark }: PaperProps): JSX.Elem
           </span>
         </label>
       ))}
-      <label class="answer">
-        <input
-          type={type}
-          name={name}
-          checked={isBlank}
-          onChange={({ currentTarget: { checked } }) => onMark(checked ? none : null)}
-        />
-        <span class="answer-text">{words.blank}</span>
-      </label>
+      <Blank type={type} name={name} answers={answers} marks={marks} onMark={onMark} />
     </div>
+  )
+}
+
+type BlankProps = Omit<PaperProps, 'election'> & { type: 'radio' | 'checkbox' }
+
+const Blank = ({ type, name, answers, marks, onMark }: BlankProps): JSX.Element => (
+  <label class="answer">
+    <input
+      type={type}
+      name={name}
+      checked={marks !== null && markedIn(marks) === 0}
+      onChange={({ currentTarget: { checked } }) => onMark(checked ? answers.map(() => 0) : null)}
+    />
+    <span class="answer-text">{words.blank}</span>
+  </label>
+)
+
+/** A name that is checked takes the next rank. The names stay in place, so that none moves from under a finger. */
+function RankedNames({ name, answers, marks, onMark }: PaperProps): JSX.Element {
+  const ranks = marks ?? answers.map(() => 0)
+  const last = Math.max(...ranks)
+  return (
+    <>
+      <div class="answers rows names">
+        {answers.map((answer, index) => {
+          const rank = ranks[index] ?? 0
+          return (
+            <label key={index} class="answer">
+              <input
+                type="checkbox"
+                name={name}
+                checked={rank > 0}
+                onChange={() => {
+                  const ranked = withoutGaps(ranks.with(index, rank > 0 ? 0 : last + 1))
+                  onMark(markedIn(ranked) === 0 ? null : ranked)
+                }}
+              />
+              <span class="answer-text" dir="auto">
+                {answer}
+              </span>{' '}
+              {rank > 0 && <span class="rank">{words.ranked.rank(rank)}</span>}
+            </label>
+          )
+        })}
+        <Blank type="checkbox" name={name} answers={answers} marks={marks} onMark={onMark} />
+      </div>
+      <p class="marks" role="status">
+        {last > 0 && words.ranked.lastRanked(answers[ranks.indexOf(last)] ?? '', last)}
+      </p>
+    </>
   )
 }
 

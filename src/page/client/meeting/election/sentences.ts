@@ -1,5 +1,6 @@
+import type { SettledTie } from '../../../../meeting/assembly/data.ts'
 import { markedIn, maxMarks } from '../../../../meeting/election/marks.ts'
-import { isRanked } from '../../../../meeting/election/ranks.ts'
+import { isByPairs, isRanked, rankingText } from '../../../../meeting/election/ranks.ts'
 import type { Answers, Election, Marks, Outcome, QuestionRules } from '../assembly/protocol.ts'
 import type { AssemblyTexts } from '../assembly/texts/texts.ts'
 import type { ElectionTexts } from './texts/en.ts'
@@ -23,7 +24,14 @@ export function electionRule(
   shared: AssemblyTexts,
 ): string {
   const { method, seats } = election
-  if (isRanked(method)) return texts.seatsOf(seats)
+  const { ranked } = texts
+  if (isRanked(method))
+    return [
+      ranked.howTo,
+      texts.seatsOf(seats),
+      ...(isByPairs(method) ? [ranked.unrankedRule[election.unranked ?? 'last']] : []),
+      ranked.countedBy[method],
+    ].join(' ')
   return [
     texts.howTo[method](seats),
     texts.seatsOf(seats),
@@ -38,6 +46,7 @@ export function paperText(
   marks: Marks,
   { list, marks: words, blankPaper }: ElectionTexts,
 ): string {
+  if (isRanked(method)) return rankingText(answers, marks) || blankPaper
   const marked = answers.flatMap((name, index) => {
     const mark = marks[index] ?? 0
     if (mark === 0) return []
@@ -68,6 +77,13 @@ export function marksText(election: Election, marks: Marks | null, texts: Electi
   }
 }
 
+/** Says whom the settling of a tie has picked, for what, and how. */
+export const pickSentence = (
+  answers: readonly string[],
+  tie: SettledTie,
+  { ranked }: ElectionTexts,
+): string => `${ranked.picked[tie.for](answers[tie.picked] ?? '')} (${ranked.settledBy[tie.by]}).`
+
 /** Names the elected with their votes, and what is left to decide. */
 export function electedSentence(
   { answers }: Answers,
@@ -76,8 +92,19 @@ export function electedSentence(
   texts: ElectionTexts,
 ): string {
   if (!election) return ''
-  const { elected, drawn, runOff, counts } = election
+  const { elected, drawn, runOff, counts, ranked } = election
   const nameOf = (index: number): string => answers[index] ?? ''
+  const emptySeats = elected.length < seats ? [texts.empty(seats - elected.length)] : []
+  if (ranked) {
+    const { tie, settled } = ranked
+    return [
+      ...(elected.length > 0 ? [texts.elected(elected.map(nameOf))] : tie ? [] : [texts.nobody]),
+      ...settled.flatMap((one) =>
+        one.by === 'lot' ? [texts.ranked.lot(texts.ranked.picked[one.for](nameOf(one.picked)))] : [],
+      ),
+      ...(tie ? [texts.ranked.tie[tie.for](tie.among.map(nameOf))] : emptySeats),
+    ].join(' ')
+  }
   const people = elected.map((index) => {
     const { yes = 0, no = 0 } = counts[index] ?? {}
     return `${nameOf(index)} (${texts.voted(yes, method === 'each' ? no : null)})`
@@ -87,6 +114,6 @@ export function electedSentence(
     ...(people.length > 0 ? [texts.elected(people)] : tied ? [] : [texts.nobody]),
     ...(drawn.length > 0 ? [texts.byLot(drawn.map(nameOf))] : []),
     ...(runOff.length > 0 ? [(tied ? texts.equal : texts.runOffOf)(runOff.map(nameOf))] : []),
-    ...(elected.length < seats ? [texts.empty(seats - elected.length)] : []),
+    ...emptySeats,
   ].join(' ')
 }

@@ -58,6 +58,9 @@ export const de: ElectionTexts = {
     limited: 'höchstens so viele Namen wie Plätze',
     approval: 'beliebig viele Namen',
     each: 'Ja oder Nein zu jedem Namen',
+    scottish: 'Rangfolge: schottisches STV',
+    schulze: 'Rangfolge: Schulze',
+    meek: 'Rangfolge: STV nach Meek',
   },
   seats: 'Plätze',
   half: 'mehr als die Hälfte der Stimmzettel mit Namen',
@@ -73,6 +76,61 @@ export const de: ElectionTexts = {
   typeLot:
     'Halten Sie eine Stichwahl ab; oder losen Sie vor aller Augen, und sagen Sie hier, wer gezogen wurde:',
   runOff: 'Stichwahl zwischen ihnen vorbereiten',
+
+  ranked: {
+    howTo: 'Tippen Sie die Namen in der Reihenfolge an, in der Sie sie wünschen, so viele Sie möchten.',
+    countedBy: {
+      scottish: 'Gezählt wird nach schottischem STV.',
+      schulze: 'Gezählt wird nach Schulze.',
+      meek: 'Gezählt wird nach Meeks STV.',
+    },
+    about: {
+      scottish:
+        'Gezählt wird nach der schottischen übertragbaren Einzelstimme: proportional und von Hand nachzurechnen.',
+      schulze:
+        'Gezählt wird nach Schulze: Die Namen werden paarweise verglichen, und eine Mehrheit kann alle Plätze besetzen.',
+      meek: 'Gezählt wird nach Meeks übertragbarer Einzelstimme: proportional und genauer, aber nur mit dem Computer nachzurechnen.',
+    },
+    unranked: 'Ein Name ohne Rang',
+    unrankedIs: { last: 'steht hinter allen Namen mit Rang', 'no-opinion': 'wird nicht verglichen' },
+    unrankedRule: {
+      last: 'Namen, die Sie auslassen, kommen zuletzt.',
+      'no-opinion': 'Namen, die Sie auslassen, werden nicht verglichen: Auslassen ist keine Gegenstimme.',
+    },
+    rank: (rank) => `Rang ${number(rank)}`,
+    lastRanked: (name, rank) =>
+      `${name} hat Rang ${number(rank)}. Erneutes Antippen nimmt einen Namen heraus.`,
+    tie: {
+      exclusion: (people) => `${list(people)} liegen gleichauf: Das Los entscheidet, wer ausscheidet.`,
+      surplus: (people) =>
+        `${list(people)} liegen gleichauf: Das Los entscheidet, wessen Überschuss zuerst übertragen wird.`,
+      seat: (people) => `${list(people)} liegen gleichauf: Das Los entscheidet, wer gewählt ist.`,
+    },
+    typeLot:
+      'Losen Sie vor aller Augen, und sagen Sie hier, wer gezogen wurde. Dann geht die Zählung weiter.',
+    drawn: (pick) => `Durch das Los: ${pick}?`,
+    lot: (pick) => `Durch das Los: ${pick}.`,
+    picked: {
+      exclusion: (name) => `${name} scheidet aus`,
+      surplus: (name) => `Der Überschuss von ${name} wird übertragen`,
+      seat: (name) => `${name} ist gewählt`,
+    },
+    settledBy: {
+      lot: 'durch das Los',
+      'earlier-stage': 'nach den Stimmen einer früheren Runde',
+      order: 'nach der Reihenfolge auf dem Stimmzettel, da jedes Los dieselben wählen würde',
+    },
+    level: (people) => `${list(people)} lagen gleichauf.`,
+    stages: 'Die Runden der Zählung',
+    first: 'Erste Präferenzen',
+    balance: 'Überschüsse werden übertragen',
+    decimalPoint: ',',
+    quota: 'Quote',
+    exhausted: 'Bei niemandem',
+    pairs: 'Die Tabelle der Paare',
+    pairsMore: 'Jede Zahl sagt, wie viele den Namen ihrer Zeile vor den Namen ihrer Spalte setzen.',
+    blt: 'Stimmzettel speichern (BLT)',
+  },
 
   candidates: {
     title: 'Kandidaturen',

@@ -1,4 +1,4 @@
-import type { Base, Method } from '../../assembly/protocol.ts'
+import type { Base, Election, Method } from '../../assembly/protocol.ts'
 import { speak } from '../../../kit/language.ts'
 
 const { number, plural, list } = speak('en')
@@ -65,7 +65,10 @@ export const en = {
     limited: 'up to as many names as seats',
     approval: 'any number of names',
     each: 'yes or no for each name',
-  } satisfies Record<Method, string>,
+    scottish: 'ranked: Scottish STV',
+    schulze: 'ranked: Schulze',
+    meek: 'ranked: Meek STV',
+  } satisfies Record<Election['method'], string>,
   seats: 'Seats',
   half: 'more than half of the papers with a name',
   names: 'Names, one a line',
@@ -79,6 +82,60 @@ export const en = {
   undecided: 'Seats are left',
   typeLot: 'Hold a run-off; or draw lots in sight of all, and say here who was drawn:',
   runOff: 'Prepare a run-off between them',
+
+  ranked: {
+    howTo: 'Tap the names in the order in which you want them, as many as you like.',
+    countedBy: {
+      scottish: 'Counted by Scottish STV.',
+      schulze: 'Counted by the Schulze method.',
+      meek: 'Counted by Meek’s STV.',
+    },
+    about: {
+      scottish:
+        'Counted by the Scottish single transferable vote: proportional, and it can be followed by hand.',
+      schulze:
+        'Counted by the Schulze method: names are compared in pairs, and a majority can take all seats.',
+      meek: 'Counted by Meek’s single transferable vote: proportional and more exact, but only a computer can follow it.',
+    },
+    unranked: 'A name without a rank',
+    unrankedIs: { last: 'is below all ranked names', 'no-opinion': 'is not compared' },
+    unrankedRule: {
+      last: 'Names that you leave out come last.',
+      'no-opinion': 'Names that you leave out are not compared, so leaving one out is no vote against it.',
+    },
+    rank: (rank: number) => `rank ${number(rank)}`,
+    lastRanked: (name: string, rank: number) =>
+      `${name} has rank ${number(rank)}. Tap a name again to take it out.`,
+    tie: {
+      exclusion: (people: readonly string[]) => `${list(people)} are level: the lot decides who is excluded.`,
+      surplus: (people: readonly string[]) =>
+        `${list(people)} are level: the lot decides whose surplus is passed on first.`,
+      seat: (people: readonly string[]) => `${list(people)} are level: the lot decides who is elected.`,
+    },
+    typeLot: 'Draw lots in sight of all, and say here who was drawn. The count then goes on.',
+    drawn: (pick: string) => `By lot: ${pick}?`,
+    lot: (pick: string) => `By lot: ${pick}.`,
+    picked: {
+      exclusion: (name: string) => `${name} is excluded`,
+      surplus: (name: string) => `The surplus of ${name} is passed on`,
+      seat: (name: string) => `${name} is elected`,
+    },
+    settledBy: {
+      lot: 'by lot',
+      'earlier-stage': 'by the votes at an earlier stage',
+      order: 'by the order on the paper, as every lot would elect the same',
+    },
+    level: (people: readonly string[]) => `${list(people)} were level.`,
+    stages: 'The stages of the count',
+    first: 'First choices',
+    balance: 'Surpluses are passed on',
+    decimalPoint: '.',
+    quota: 'Quota',
+    exhausted: 'With nobody',
+    pairs: 'The table of pairs',
+    pairsMore: 'Each number says how many rank the name of its row above the name of its column.',
+    blt: 'Save the papers (BLT)',
+  },
 
   candidates: {
     title: 'Candidates',

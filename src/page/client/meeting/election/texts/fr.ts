@@ -53,6 +53,9 @@ export const fr: ElectionTexts = {
     limited: 'au plus autant de noms que de sièges',
     approval: 'autant de noms que l’on veut',
     each: 'oui ou non pour chaque nom',
+    scottish: 'classement : VUT écossais',
+    schulze: 'classement : Schulze',
+    meek: 'classement : VUT de Meek',
   },
   seats: 'Sièges',
   half: 'plus de la moitié des bulletins avec un nom',
@@ -68,6 +71,60 @@ export const fr: ElectionTexts = {
   typeLot:
     'Organisez un second tour ; ou tirez au sort devant tout le monde, et indiquez ici qui a été tiré :',
   runOff: 'Préparer un second tour entre ces personnes',
+
+  ranked: {
+    howTo: 'Touchez les noms dans l’ordre de votre préférence, autant que vous voulez.',
+    countedBy: {
+      scottish: 'Décompte par VUT écossais.',
+      schulze: 'Décompte par la méthode de Schulze.',
+      meek: 'Décompte par VUT de Meek.',
+    },
+    about: {
+      scottish: 'Décompte par vote unique transférable écossais : proportionnel, et vérifiable à la main.',
+      schulze:
+        'Décompte par la méthode de Schulze : les noms sont comparés deux à deux, et une majorité peut prendre tous les sièges.',
+      meek: 'Décompte par vote unique transférable de Meek : proportionnel et plus exact, mais vérifiable seulement par ordinateur.',
+    },
+    unranked: 'Un nom non classé',
+    unrankedIs: { last: 'vient après tous les noms classés', 'no-opinion': 'n’est pas comparé' },
+    unrankedRule: {
+      last: 'Les noms que vous omettez viennent en dernier.',
+      'no-opinion': 'Les noms que vous omettez ne sont pas comparés : en omettre un n’est pas voter contre.',
+    },
+    rank: (rank) => `rang ${number(rank)}`,
+    lastRanked: (name, rank) =>
+      `${name} a le rang ${number(rank)}. Touchez de nouveau un nom pour le retirer.`,
+    tie: {
+      exclusion: (people) => `${list(people)} sont à égalité : le sort désigne la personne éliminée.`,
+      surplus: (people) =>
+        `${list(people)} sont à égalité : le sort désigne l’excédent à transférer en premier.`,
+      seat: (people) => `${list(people)} sont à égalité : le sort désigne la personne élue.`,
+    },
+    typeLot:
+      'Tirez au sort devant tout le monde, et indiquez ici qui a été tiré. Le décompte reprend ensuite.',
+    drawn: (pick) => `Par tirage au sort : ${pick} ?`,
+    lot: (pick) => `Par tirage au sort : ${pick}.`,
+    picked: {
+      exclusion: (name) => `Élimination de ${name}`,
+      surplus: (name) => `Transfert de l’excédent de ${name}`,
+      seat: (name) => `Élection de ${name}`,
+    },
+    settledBy: {
+      lot: 'par tirage au sort',
+      'earlier-stage': 'd’après les voix d’une étape précédente',
+      order: 'd’après l’ordre du bulletin, tout tirage élisant les mêmes personnes',
+    },
+    level: (people) => `${list(people)} étaient à égalité.`,
+    stages: 'Les étapes du décompte',
+    first: 'Premiers choix',
+    balance: 'Transfert des excédents',
+    decimalPoint: ',',
+    quota: 'Quotient',
+    exhausted: 'Non attribuées',
+    pairs: 'Le tableau des duels',
+    pairsMore: 'Chaque nombre dit combien de bulletins placent le nom de sa ligne avant celui de sa colonne.',
+    blt: 'Enregistrer les bulletins (BLT)',
+  },
 
   candidates: {
     title: 'Candidatures',

@@ -56,6 +56,9 @@ export const sv: ElectionTexts = {
     limited: 'högst så många namn som platser',
     approval: 'hur många namn som helst',
     each: 'ja eller nej till varje namn',
+    scottish: 'rangordning: skotsk STV',
+    schulze: 'rangordning: Schulze',
+    meek: 'rangordning: Meeks STV',
   },
   seats: 'Platser',
   half: 'mer än hälften av valsedlarna med namn',
@@ -70,6 +73,57 @@ export const sv: ElectionTexts = {
   undecided: 'Platser är kvar att tillsätta',
   typeLot: 'Håll en ny omgång; eller dra lott inför alla, och säg här vem som drogs:',
   runOff: 'Förbered en ny omgång mellan dem',
+
+  ranked: {
+    howTo: 'Tryck på namnen i den ordning du vill ha dem, så många du vill.',
+    countedBy: {
+      scottish: 'Räknas med skotsk STV.',
+      schulze: 'Räknas med Schulzes metod.',
+      meek: 'Räknas med Meeks STV.',
+    },
+    about: {
+      scottish: 'Räknas med skotsk enkel överförbar röst: proportionellt, och går att följa för hand.',
+      schulze: 'Räknas med Schulzes metod: namnen jämförs parvis, och en majoritet kan ta alla platser.',
+      meek: 'Räknas med Meeks enkla överförbara röst: proportionellt och mer exakt, men går bara att följa med dator.',
+    },
+    unranked: 'Ett namn utan rang',
+    unrankedIs: { last: 'kommer efter alla rangordnade namn', 'no-opinion': 'jämförs inte' },
+    unrankedRule: {
+      last: 'Namn som du utelämnar kommer sist.',
+      'no-opinion': 'Namn som du utelämnar jämförs inte: att utelämna ett är ingen röst emot.',
+    },
+    rank: (rank) => `rang ${number(rank)}`,
+    lastRanked: (name, rank) =>
+      `${name} har rang ${number(rank)}. Tryck på ett namn igen för att ta bort det.`,
+    tie: {
+      exclusion: (people) => `${list(people)} står lika: lotten avgör vem som faller bort.`,
+      surplus: (people) => `${list(people)} står lika: lotten avgör vems överskott som förs över först.`,
+      seat: (people) => `${list(people)} står lika: lotten avgör vem som blir vald.`,
+    },
+    typeLot: 'Dra lott inför alla, och säg här vem som drogs. Sedan fortsätter räkningen.',
+    drawn: (pick) => `Genom lottning: ${pick}?`,
+    lot: (pick) => `Genom lottning: ${pick}.`,
+    picked: {
+      exclusion: (name) => `${name} faller bort`,
+      surplus: (name) => `Överskottet för ${name} förs över`,
+      seat: (name) => `${name} är vald`,
+    },
+    settledBy: {
+      lot: 'genom lottning',
+      'earlier-stage': 'efter rösterna i ett tidigare steg',
+      order: 'efter ordningen på valsedeln, eftersom varje lott skulle välja samma personer',
+    },
+    level: (people) => `${list(people)} stod lika.`,
+    stages: 'Räkningens steg',
+    first: 'Förstahandsval',
+    balance: 'Överskott förs över',
+    decimalPoint: ',',
+    quota: 'Kvot',
+    exhausted: 'Hos ingen',
+    pairs: 'Tabellen över par',
+    pairsMore: 'Varje tal anger hur många som sätter radens namn före kolumnens.',
+    blt: 'Spara valsedlarna (BLT)',
+  },
 
   candidates: {
     title: 'Kandidater',

@@ -65,6 +65,20 @@ test('a new client is authenticated before more than the start of its init messa
   assert.equal(budget.bytes, 0)
 })
 
+test('a client that sends no init message, or half of one, for 30 seconds gets an error', (t) => {
+  mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'] })
+  t.after(() => mock.timers.reset())
+  const [silent, half] = [play(), play()]
+  half.client.frame(Buffer.from('01010003', 'hex'))
+  mock.timers.tick(29_999)
+  assert.deepEqual([silent.told, half.told], [[], []])
+  mock.timers.tick(1)
+  for (const { told, seen } of [silent, half]) {
+    assert.match(told.join(), /no init message/)
+    assert.ok(seen.ended)
+  }
+})
+
 test('a message may take a minute, plus a minute per MiB; reading pauses above the rate limit', (t) => {
   mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'] })
   t.after(() => mock.timers.reset())

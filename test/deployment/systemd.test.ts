@@ -7,7 +7,6 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { suite, test } from 'node:test'
 import type { TestContext } from 'node:test'
-import { setTimeout as wait } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { WebSocket } from 'ws'
 import { createDatabase } from '../support/database.ts'
@@ -109,6 +108,17 @@ const cannotSpeak =
   !(has('systemd-notify', '--version') && has('python3', '--version')) &&
   'there is no systemd-notify, or no python3'
 
+/** Starts another server. The result waits for its heartbeats, which show when one under test was due to send its own. */
+async function startWitness(t: TestContext, microseconds: string): Promise<(beats: number) => Promise<void>> {
+  const { socket, messages } = await supervise(t)
+  await start(t, { NOTIFY_SOCKET: socket, WATCHDOG_USEC: microseconds })
+  const count = (): number => messages.filter((message) => message.includes('WATCHDOG=1')).length
+  return async (beats) => {
+    const goal = count() + beats
+    await until('the witness has sent heartbeats', () => count() >= goal)
+  }
+}
+
 suite('under systemd', { concurrency: 3 }, () => {
   test('the server reports readiness, status, liveness and shutdown', { skip: cannotSpeak }, async (t) => {
     const { socket, messages } = await supervise(t)
@@ -119,9 +129,10 @@ suite('under systemd', { concurrency: 3 }, () => {
     await until('it lives', () => count('WATCHDOG=1') >= 3)
     // A suspended server sends no watchdog messages, so systemd would restart it.
     plenum.signal('SIGSTOP')
-    await wait(500)
+    const beats = await startWitness(t, '600000')
+    await beats(2)
     const lived = count('WATCHDOG=1')
-    await wait(1000)
+    await beats(3)
     assert.equal(count('WATCHDOG=1'), lived)
     plenum.signal('SIGCONT')
     await until('it lives again', () => count('WATCHDOG=1') > lived)
@@ -182,17 +193,23 @@ suite('under systemd', { concurrency: 3 }, () => {
     const { socket, messages } = await supervise(t)
     await start(t, { NOTIFY_SOCKET: socket, WATCHDOG_USEC: '100000', WATCHDOG_PID: '1' })
     await until('it is ready', () => messages.some((message) => message.includes('READY=1')))
-    await wait(500)
+    const beats = await startWitness(t, '100000')
+    await beats(5)
     assert.ok(!messages.some((message) => message.includes('WATCHDOG=1')))
   })
 
-  test('if systemd cannot be notified, the server logs that once and keeps serving', async (t) => {
-    const plenum = await start(t, { NOTIFY_SOCKET: '/nowhere/notify', WATCHDOG_USEC: '100000' })
-    await plenum.logged(({ event }) => event === 'notifyFailed')
-    await wait(500)
-    assert.equal(plenum.logs.filter(({ event }) => event === 'notifyFailed').length, 1)
-    assert.equal((await plenum.get('/readyz')).status, 200)
-  })
+  test(
+    'if systemd cannot be notified, the server logs that once and keeps serving',
+    { skip: cannotSpeak },
+    async (t) => {
+      const plenum = await start(t, { NOTIFY_SOCKET: '/nowhere/notify', WATCHDOG_USEC: '100000' })
+      await plenum.logged(({ event }) => event === 'notifyFailed')
+      const beats = await startWitness(t, '100000')
+      await beats(5)
+      assert.equal(plenum.logs.filter(({ event }) => event === 'notifyFailed').length, 1)
+      assert.equal((await plenum.get('/readyz')).status, 200)
+    },
+  )
 
   test(
     'the units are well-formed, and the service is tightly restricted',

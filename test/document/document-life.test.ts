@@ -4,7 +4,6 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { suite, test } from 'node:test'
-import { setTimeout as wait } from 'node:timers/promises'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { manage } from '../support/manage.ts'
 import { refuseWrites } from '../support/refused-writes.ts'
@@ -107,12 +106,15 @@ suite('document lifecycle', { concurrency: true }, () => {
     cid.leave()
     const known = async (): Promise<string[]> =>
       (await sql<{ id: string }[]>`select id from plenum.document`).map(({ id }) => id)
-    for (let n = 0; n < 3; n++) {
-      await wait(900)
-      const again = await open(plenum, written, { mode: 1 })
-      again.leave()
-    }
-    await until('it is gone', async () => !(await known()).includes(left))
+    await until(
+      'it is gone',
+      async () => {
+        const again = await open(plenum, written, { mode: 1 })
+        again.leave()
+        return !(await known()).includes(left)
+      },
+      15_000,
+    )
     assert.deepEqual((await known()).sort(), [used, written, kept].sort())
     const { error } = await plenum.logged(({ event }) => event === 'documentPurgeRefused')
     assert.match(String(error), /^P0001/)
@@ -169,14 +171,18 @@ suite('document lifecycle', { concurrency: true }, () => {
     a?.leave()
     b?.leave()
     e?.leave()
-    await wait(300)
+    const areStored = (used: number, idle: number) => async () => {
+      const sessions = await fixture.db.sql`select due_at from plenum.document_session`
+      return sessions.length === used + idle && sessions.filter(({ due_at }) => due_at).length === idle
+    }
+    await until('three calls are planned', areStored(2, 3))
     await manage(
       first,
       { method: 'deleteDocument', documentID: removed },
       { user: 'app', password: 'pass:word of the app' },
     )
-    await wait(1200)
     const back = await open(first, kept)
+    await until('one call is planned', areStored(3, 1))
     // One document's client leaves while the server is down; another's reconnects.
     const dies = Date.now()
     await first.kill()
@@ -221,21 +227,5 @@ suite('document lifecycle', { concurrency: true }, () => {
     const [append] = again.all('append')
     assert.ok(acknowledged + (append?.data.length ?? 0) <= 50)
     again.leave()
-  })
-
-  test('a client that sends no init message for 30 seconds gets an error', async (t) => {
-    const fixture = await openServerFixture(t, { flags: ['-document'] })
-    const plenum = await fixture.start()
-    const begun = performance.now()
-    const [silent, half] = [
-      await new DocumentClient(plenum).opened(),
-      await new DocumentClient(plenum).opened(),
-    ]
-    half.send('01 01 0003')
-    for (const client of [silent, half]) {
-      assert.match((await client.hears('error', 1, 35_000)).text, /no init message/)
-      assert.ok(performance.now() - begun > 29_000, 'it came too early')
-      assert.equal(await client.ended(), 1006)
-    }
   })
 })

@@ -17,6 +17,7 @@ import type { ServerFixture } from '../support/server-fixture.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { Random, seed } from '../support/random.ts'
 import type { Plenum } from '../support/server.ts'
+import { shortenPolls } from '../support/short-polls.ts'
 import { serverStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
 import { openRaw } from '../support/raw-connection.ts'
@@ -169,6 +170,8 @@ suite('process faults', { concurrency: 3 }, () => {
     }, 50)
     t.after(() => clearInterval(watch))
 
+    // Long enough for the first poll to see both changes of the clock.
+    await shortenPolls(sql, 'Shall we?', 15)
     const beginPoll = async (): Promise<{ meeting: MeetingFixture; chair: Member }> => {
       const meeting = await createMeetingFixture(sql, server, 2, open)
       const [chair] = await meeting.joinAll(0, 1)
@@ -191,7 +194,7 @@ suite('process faults', { concurrency: 3 }, () => {
     talk.script.pause()
 
     for (const { meeting, chair } of [before, ahead, behind]) {
-      await chair.next('poll', ({ data }) => data === null, 65_000)
+      await chair.next('poll', ({ data }) => data === null, 20_000)
       await chair.line('Poll has completed')
       const [late] = await sql<{ seconds: number; minutes: number; ending: string }[]>`
         select extract(epoch from l.t - p.closes_at)::float8 seconds, p.ending,
@@ -202,7 +205,7 @@ suite('process faults', { concurrency: 3 }, () => {
         late && late.seconds > -0.1 - setBack,
         `${late?.seconds} seconds late, clock set back by ${setBack}`,
       )
-      assert.deepEqual({ minutes: late.minutes, ending: late.ending }, { minutes: 1, ending: 'time' })
+      assert.deepEqual({ minutes: late.minutes, ending: late.ending }, { minutes: 0.25, ending: 'time' })
     }
     await assertUnharmed(t, talk)
     await before.chair.pinged(1)

@@ -143,23 +143,29 @@ test('text that was deleted or corrected in a record is not sent to members who 
     update membership_meetingmessagelog set message = 'corrected'
     where message in ('old 101', 'correct me')`
   await sql`delete from chat.log where message in ('delete me', 'old 100')`
-  await wait(5100)
-  for (const meeting of [long, short]) {
-    const later = await meeting.join(2)
-    await later.line('corrected')
-    await settle(later)
-    const wrong = ['old 100', 'old 101', 'delete me', 'correct me']
-    assert.deepEqual(
-      later.texts().filter((text) => wrong.includes(text)),
-      [],
-    )
-  }
-  const reader = await new ChatClient(plenum, await invite(sql, 'Bea', 1)).joined()
-  await until('the history has come', () => reader.messages.length > 0)
-  assert.deepEqual(reader.messages, ['keep me'])
-  const second = await new ChatClient(plenum, await invite(sql, 'Bea', 2)).joined()
-  await second.hears('old 2500')
-  assert.deepEqual([first.messages.includes('old 100'), second.messages.includes('old 100')], [true, false])
+  // What is in memory is served for a few seconds more.
+  const wrong = ['old 100', 'old 101', 'delete me', 'correct me']
+  const expires = (what: string, isFresh: () => Promise<boolean>) =>
+    until(what, async () => (await isFresh()) || (await wait(250, false)), 15_000)
+  for (const meeting of [long, short])
+    await expires('a member gets the record as it is stored', async () => {
+      const later = await meeting.join(2)
+      await later.line(`Member ${meeting.name(1)} joined the meeting`)
+      await settle(later)
+      await later.close()
+      return later.texts().includes('corrected') && !later.texts().some((text) => wrong.includes(text))
+    })
+  await expires('a reader gets the newest lines as they are stored', async () => {
+    const reader = await new ChatClient(plenum, await invite(sql, 'Bea', 1)).joined()
+    await reader.hears('keep me')
+    return reader.messages.join() === 'keep me'
+  })
+  await expires('a reader gets a whole page as it is stored', async () => {
+    const second = await new ChatClient(plenum, await invite(sql, 'Bea', 2)).joined()
+    await second.hears('old 2500')
+    return !second.messages.includes('old 100')
+  })
+  assert.ok(first.messages.includes('old 100'))
 })
 
 test('record pages cached before a meeting is reloaded are not served after the reload', async (t) => {

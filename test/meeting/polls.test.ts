@@ -8,6 +8,7 @@ import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { type HeldTransaction, holdTransaction } from '../support/held-transaction.ts'
 import type { Frame, Line, Member, PollState, Target } from '../support/meeting-client.ts'
 import { startPlenum } from '../support/server.ts'
+import { shortenPolls } from '../support/short-polls.ts'
 import { meetingStatus } from '../support/status.ts'
 import { scaledTimeout, slowness } from '../support/timeouts.ts'
 import { until } from '../support/until.ts'
@@ -22,6 +23,9 @@ after(async () => {
 })
 
 const report = { question: 'Accept the report?', answers: ['Yes', 'No'], minutes: 10 }
+const briefly = { question: 'Be brief?', minutes: 1 }
+const briefSeconds = Math.min(30, Math.ceil(scaledTimeout(4000) / 1000))
+await shortenPolls(db.sql, briefly.question, briefSeconds)
 const posted = `A new poll has been posted for ${report.question}`
 const allVoted = 'All attendees have voted, poll has completed.'
 const completed = 'Poll has completed'
@@ -112,31 +116,30 @@ suite('polls', { concurrency: 8 }, () => {
       openMeeting(2),
     ])
     const [abortingChair, abortingMember] = await abortedFirst.joinAll(0, 1)
-    await post(abortingChair, [abortingMember], { minutes: 1 })
+    await post(abortingChair, [abortingMember], briefly)
     abortingChair.send({ type: 'abortpoll' })
     await ended(abortingMember)
     await post(abortingChair, [abortingMember], { question: 'Another one?' })
 
     const [votingChair, votingMember] = await votedFirst.joinAll(0, 1)
-    await post(votingChair, [votingMember], { minutes: 1 })
-    vote(votingChair, 0)
-    vote(votingMember, 0)
+    await post(votingChair, [votingMember], briefly)
+    vote(votingChair, 0, briefly.question)
+    vote(votingMember, 0, briefly.question)
     await ended(votingMember)
     await post(votingChair, [votingMember], { question: 'Another one?' })
 
     const [chair, member] = await timed.joinAll(0, 1)
-    await post(chair, [member], { minutes: 1 })
-    vote(member, 1)
-    await member.line(completed, 75_000)
+    await post(chair, [member], briefly)
+    vote(member, 1, briefly.question)
+    await member.line(completed, 45_000)
     await member.line('Answer "No": 1 vote')
     await ended(member)
     assert.deepEqual(await result(timed), [completed, 'Answer "Yes": 0 votes', 'Answer "No": 1 vote'])
     assert.equal(await ending(timed), 'time')
     const [length] = await db.sql<{ seconds: number }[]>`
       select extract(epoch from ended_at - opened_at)::float8 seconds from plenum.poll where meeting_id = ${timed.id}`
-    // The process uses its own clock, from when it sends the query; a busy database runs the query a little later.
     const { seconds = 0 } = length ?? {}
-    assert.ok(60 - seconds < scaledTimeout(100) / 1000, `it ended after ${seconds} s`)
+    assert.ok(briefSeconds - seconds < scaledTimeout(100) / 1000, `it ended after ${seconds} s`)
 
     for (const [meeting, speaker] of [
       [abortedFirst, abortingChair],

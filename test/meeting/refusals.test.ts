@@ -236,16 +236,21 @@ suite('a write that the database refuses for one member', () => {
   test('a refused departure is retried later, and others can still leave', async () => {
     const meeting = await createMeetingFixture(sql, plenum, 4, open)
     const [chair, stays, goes] = await meeting.joinAll(0, 1, 2)
+    // A sequence counts on when its transaction is refused.
+    await sql`create sequence departures`
+    const attempts = async () => Number((await sql`select last_value from departures`)[0]?.['last_value'])
     const allow = await refuseWrites(
       sql,
       'update on plenum.attendance',
-      `new.member_id = ${meeting.user(1)} and new.left_at is not null`,
+      `case when new.member_id = ${meeting.user(1)} and new.left_at is not null then nextval('departures') > 0 end`,
     )
     await Promise.all([stays.close(), goes.close()])
     await chair.line(`Member ${meeting.name(2)} left the meeting`)
     const from = chair.frames.length
     await settle(chair)
-    await chair.quiet(1200, 'users', 'removeuser', 'error')
+    const before = await attempts()
+    await until('it is tried again', async () => (await attempts()) > before, 15_000)
+    await settle(chair)
     assert.ok(chair.frames.slice(from).every(({ type }) => type === 'message'))
     // A member who is still listed returns as if they had been away.
     const back = await meeting.join(1)

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
-import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { checkBallots } from '../../src/meeting/ballot/published.ts'
 import { ask, enroll } from '../support/assembly.ts'
@@ -266,11 +265,13 @@ suite('a secret vote in the browser', { skip }, async () => {
     const others = await Promise.all([2, 3, 4, 5].map((index) => meeting.connect(index, v1)))
     const visit = (index: number): Promise<Page> =>
       openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(index)}`)
+    let held: (() => void)[] | null = null
     let sayNoPoll = (): void => undefined
     const teller = await openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(1)}`, {
       async beforehand(page) {
         await page.routeWebSocket(/./, (socket) => {
-          socket.connectToServer()
+          const server = socket.connectToServer()
+          server.onMessage((message) => (held ? held.push(() => socket.send(message)) : socket.send(message)))
           sayNoPoll = () => socket.send('{"type":"poll","data":null}')
         })
       },
@@ -290,10 +291,16 @@ suite('a secret vote in the browser', { skip }, async () => {
       teller.evaluate('Object.keys(localStorage).some((name) => name.endsWith(":seal"))')
     // After reloading the meeting, a server first sends "no poll" and then the current poll.
     await teller.getByText(/^Your page has signed 2 /).waitFor()
-    await wait(1000)
+    held = []
     sayNoPoll()
-    await wait(500)
+    await teller.getByText(/^Your page has signed 2 /).waitFor({ state: 'hidden' })
+    // Effects run after the next paint.
+    await teller.evaluate(
+      'new Promise((done) => requestAnimationFrame(() => setTimeout(() => setTimeout(done))))',
+    )
     assert.ok(await hasKey())
+    for (const send of held) send()
+    held = null
     assert.equal(await ask(chair, { type: 'abortpoll' }), 'done')
     await until('the key is forgotten', async () => !(await hasKey()))
   })

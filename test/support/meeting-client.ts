@@ -1,6 +1,5 @@
 import type { IncomingMessage } from 'node:http'
 import type { Socket } from 'node:net'
-import { setTimeout as wait } from 'node:timers/promises'
 import { WebSocket } from 'ws'
 import type { RawData } from 'ws'
 import type {
@@ -206,14 +205,6 @@ export class Member {
   async pinged(times: number, milliseconds = 15_000): Promise<void> {
     const signal = AbortSignal.timeout(scaledTimeout(milliseconds))
     for (let n = 0; n < times; n++) await once(this.ws, 'ping', { signal })
-  }
-
-  /** Waits, and fails if any frame (of these types) arrives meanwhile. */
-  async quiet(milliseconds: number, ...types: Frame['type'][]): Promise<void> {
-    const from = this.frames.length
-    await wait(milliseconds)
-    const came = this.frames.slice(from).filter(({ type }) => types.length === 0 || types.includes(type))
-    if (came.length > 0) throw new Error(`expected quiet, but there came ${JSON.stringify(came)}`)
   }
 
   /**

@@ -129,15 +129,15 @@ async function insertPoll(
   clock: () => Millis,
   keys: BallotKeys | null,
 ): Promise<{ id: number; endsAt: Millis }> {
-  const [row] = await tx<{ id: number; ageMs: number }[]>`
+  const [row] = await tx<{ id: number; leftMs: number }[]>`
     insert into plenum.poll (meeting_id, question, answers, opened_by, closes_at)
     values (${meeting}, ${poll.question}, ${poll.answers}::text[], ${poll.by},
       now() + ${poll.minutes} * interval '1 minute')
     on conflict (meeting_id) where ended_at is null do nothing
-    returning id, extract(epoch from clock_timestamp() - now())::float8 * 1000 as "ageMs"`
+    returning id, extract(epoch from closes_at - clock_timestamp())::float8 * 1000 as "leftMs"`
   if (row) {
     // The database's deadline, later by at most the response time, and never earlier.
-    const endsAt = clock() - row.ageMs + poll.minutes * 60_000
+    const endsAt = clock() + row.leftMs
     if (poll.assembly) await writeQuestion(tx, row.id, poll.assembly)
     if (keys) await insertBallotKeys(tx, row.id, keys)
     return { id: row.id, endsAt }

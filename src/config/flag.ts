@@ -10,8 +10,8 @@ export class Reason extends Error {}
 /** The variables from the -config file. The real environment takes precedence. */
 export type SettingsFile = Readonly<{ path: string; variables: ReadonlyMap<string, string> }>
 
-/** The context available to a flag's parser. */
-export type FlagContext = Readonly<{ env: Env; host: Host; file: SettingsFile | null }>
+/** The context available to a flag's parser. It may add to `doubts`: warnings that quote no value. */
+export type FlagContext = Readonly<{ env: Env; host: Host; file: SettingsFile | null; doubts: string[] }>
 
 /**
  * A command-line flag. The usage text, manual page, docs/reference/flags.md and environment variable are derived from
@@ -117,24 +117,31 @@ export const file = {
   },
 } as const
 
-function readContents(text: string, host: Host, as?: 'secret'): string | null {
+function readContents(text: string, { host, doubts }: FlagContext, as?: 'secret'): string | null {
   const path = file.parse(text)
   if (path === null) return null
   const found = withReason(() => host.readFile(path, as))
   if (found === null) throw new Reason(cannotRead(path, host))
+  if (found.trim() === '') doubts.push(`${path} is empty`)
+  else if (
+    as === 'secret' &&
+    !found.includes('-----BEGIN') &&
+    /\s/.test(found.replace(/\r?\n$/, '').slice(-1))
+  )
+    doubts.push(`the secret in ${path} ends in a space or an empty line, which is part of it`)
   return found
 }
 
 /** A file's text; null if unset. */
 export const contents = {
   ...file,
-  parse: (text: string, { host }: FlagContext): string | null => readContents(text, host),
+  parse: (text: string, context: FlagContext): string | null => readContents(text, context),
 } as const
 
 /** Like `contents`, for a file that is one secret: its line ends and bytes are taken as they are. */
 export const secretContents = {
   ...file,
-  parse: (text: string, { host }: FlagContext): string | null => readContents(text, host, 'secret'),
+  parse: (text: string, context: FlagContext): string | null => readContents(text, context, 'secret'),
 } as const
 
 /** A URL that the server calls; null if unset. It may contain a secret, but no user name or password. */

@@ -153,7 +153,7 @@ export const serverEvents = {
     values: { reason: 'text', listener: 'text', peer: 'text?', host: 'text?', times: 'number' },
   },
   settingDoubtful: warn(
-    'a value in the `-config` file seems to end in a comment, which is part of it. `reason` names the line',
+    'a value in the `-config` file seems to end in a comment, or a secret in white space, which is part of it; or a file is empty. `reason` names the place',
     { reason: 'text' },
   ),
   homeUnreadable: warn(

@@ -22,6 +22,12 @@ export type NatsOptions = Readonly<{
 
 const dialMs = 10_000
 
+/** Takes the text of a credentials file. The library wants each line ended, and no spaces at its end. */
+export function authenticatorOf(credentials: string): ReturnType<typeof credsAuthenticator> {
+  const lines = credentials.split('\n').map((line) => `${line.trim()}\n`)
+  return credsAuthenticator(new TextEncoder().encode(lines.join('')))
+}
+
 /**
  * Opens one connection for publishing and subscribing. Automatic reconnection is off: the library would
  * discard messages published meanwhile, and leak memory on each attempt.
@@ -43,9 +49,7 @@ export async function dialNats(options: NatsOptions): Promise<NatsConnection> {
         pingInterval: pingMs,
         maxPingOut: 2,
         ...login,
-        ...(credentials !== null && {
-          authenticator: credsAuthenticator(new TextEncoder().encode(credentials)),
-        }),
+        ...(credentials !== null && { authenticator: authenticatorOf(credentials) }),
         ...(tls !== null && { tls }),
       })
     } catch (error) {

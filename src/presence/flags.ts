@@ -283,7 +283,7 @@ const trimEnd = (text: string): string => text.replace(/\r?\n$/, '')
 
 function readTokenKey(text: string): TokenKey {
   if (text.includes('-----BEGIN')) {
-    const key = readPublicKey(text)
+    const key = readPublicKey(text.replace(/\r\n?/g, '\n'))
     if (!key || text.includes('PRIVATE KEY'))
       throw new Reason(
         'this is no public key of Ed25519, of P-256, P-384 or P-521, or of RSA with 2048 bits or more',
@@ -298,7 +298,7 @@ function readTokenKey(text: string): TokenKey {
 function readApiKeys(text: string): ApiKey[] {
   return text.split('\n').flatMap((line, index) => {
     if (/^\s*(?:#|$)/.test(line)) return []
-    const [, name, secret = '', domain = null] = /^\s*([^:\s]+):([^:\s]+)(?::(.+)|\s*)$/.exec(line) ?? []
+    const [, name, secret = '', domain = null] = /^([^:\s]+):([^:\s]+)(?::(.+))?$/.exec(line.trim()) ?? []
     if (name === undefined) throw new Reason(`line ${index + 1} of this one has no such form`)
     if (secret.length < minSecretLength)
       throw new Reason(`the secret in line ${index + 1} of this one has ${secret.length}`)

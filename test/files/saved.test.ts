@@ -1,13 +1,16 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
+import { generateKeyPairSync } from 'node:crypto'
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
+import { nkeys } from '@nats-io/transport-node'
 import { Hono } from 'hono'
 import { parseInvocation } from '../../src/server/settings/config.ts'
 import { readBrand } from '../../src/edge/brand.ts'
 import { checkHome, homePage } from '../../src/edge/home.ts'
+import { authenticatorOf } from '../../src/edge/nats.ts'
 import { readSetting } from '../../src/edge/read-file.ts'
 import { createDatabase } from '../support/database.ts'
 import { runPlenum } from '../support/server.ts'
@@ -101,6 +104,45 @@ test('a byte order mark is no part of the files of presence', () => {
     const valueOf = (file: string) => settingsOf('-origin', '*', `-${flag}`, file)[flag]?.value
     assert.deepEqual(valueOf(saved(name)), valueOf(written(name, readFileSync(saved(name)).subarray(3))))
   }
+})
+
+test('spaces at the end of a line are no part of a domain or of NATS credentials, and a PEM key has any line ends', () => {
+  const valueOf = (flag: string, text: string) =>
+    settingsOf('-origin', '*', `-${flag}`, written(flag, text))[flag]?.value
+  const secret = 's'.repeat(32)
+  assert.deepEqual(valueOf('presence-keys', `shop:${secret}:north \n`), [
+    { name: 'shop', secret, domain: 'north' },
+  ])
+  const { publicKey } = generateKeyPairSync('ed25519')
+  const pem = publicKey.export({ type: 'spki', format: 'pem' }).toString()
+  assert.deepEqual(valueOf('presence-jwtkey', pem.replaceAll('\n', '\r')), {
+    type: 'public',
+    key: publicKey.export({ format: 'jwk' }),
+  })
+  const user = nkeys.createUser()
+  const block = (name: string, text: string) => [`-----BEGIN ${name}-----`, text, `------END ${name}------`]
+  const lines = [
+    ...block('NATS USER JWT', 'a.b.c'),
+    '',
+    ...block('USER NKEY SEED', Buffer.from(user.getSeed()).toString()),
+  ]
+  for (const text of [lines.join('\n'), `${lines.join(' \n')} \n`]) {
+    const { jwt, nkey } = authenticatorOf(text)('nonce') as { jwt: string; nkey: string }
+    assert.deepEqual([jwt, nkey], ['a.b.c', user.getPublicKey()])
+  }
+})
+
+test('an empty file, and a secret that ends in white space, are taken with a warning', () => {
+  const doubts = (flag: string, text: string) =>
+    settingsOf('-origin', '*', `-${flag}`, written('doubtful', text)).config.doubts?.join()
+  const secret = 's'.repeat(32)
+  for (const flag of ['presence-jwtkey', 'presence-webhook-secret']) {
+    for (const end of [' \n', '\n\n', '\r'])
+      assert.match(doubts(flag, secret + end) ?? '', /^the secret in .*doubtful ends in/)
+    for (const end of ['', '\n', '\r\n']) assert.equal(doubts(flag, secret + end), '')
+  }
+  for (const flag of ['topic-ca', 'topic-creds', 'presence-keys'])
+    assert.match(doubts(flag, '') ?? '', /doubtful is empty$/)
 })
 
 test('settings that are too large, too deep or malformed are refused with the cause, and without the secret', () => {

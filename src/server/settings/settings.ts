@@ -49,7 +49,7 @@ export function readOwnFlags(
   texts: ReadonlyMap<string, string>,
   host: Host,
 ): Readonly<Record<string, unknown>> {
-  const context = { env: {}, host, file: null }
+  const context = { env: {}, host, file: null, doubts: [] }
   const read = (flag: readonly [string, OwnFlag]) => readSetting(flag, texts.get(flag[0]), context).value
   return Object.fromEntries(Object.entries(flags).map((flag) => [flag[0], read(flag)]))
 }
@@ -60,7 +60,7 @@ export function databaseEnvironment(texts: ReadonlyMap<string, string>, env: Env
   return Object.fromEntries(databaseVariables.map((name) => [name, merged[name]]))
 }
 
-function withFile(given: string | undefined, env: Env, host: Host): FlagContext & { doubts: string[] } {
+function withFile(given: string | undefined, env: Env, host: Host): FlagContext {
   const doubts: string[] = []
   const none = { env, host, file: null, doubts }
   const { value: path } = readSetting(['config', lastFlags.config], given, none)

@@ -1,12 +1,13 @@
 import { meek } from './meek.ts'
+import type { RankedMethod } from './ranked.ts'
+import type { RankedMethodName } from './ranked-names.ts'
 import { schulze } from './schulze.ts'
 import { scottishStv } from './scottish-stv.ts'
 
-/** The methods for ranked papers, by their names in terms and on the command line. */
+export type { RankedMethodName }
+
 export const rankedMethods = {
   scottish: scottishStv,
   schulze,
   meek,
-} as const
-
-export type RankedMethodName = keyof typeof rankedMethods
+} as const satisfies Record<RankedMethodName, RankedMethod>

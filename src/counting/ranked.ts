@@ -59,8 +59,6 @@ export type Steps<Result> = Generator<void, Result, void>
 export type RankedMethod = Readonly<{
   /** Whether a paper may give several candidates one rank. */
   equalRanks: boolean
-  /** Whether it counts by pairs, and so heeds `unranked`. Otherwise it counts in stages. */
-  byPairs: boolean
   count(terms: RankedTerms, papers: readonly RankedPaper[]): Steps<RankedCount>
 }>
 

@@ -58,7 +58,6 @@ function strongestPaths(pairs: Table): Table {
 
 export const schulze: RankedMethod = {
   equalRanks: true,
-  byPairs: true,
   *count(terms, papers) {
     const pairs = yield* countPairs(terms, papers)
     const paths = strongestPaths(pairs)

@@ -94,7 +94,6 @@ function* count(terms: RankedTerms, papers: readonly Preferences[], ties: Ties):
 
 export const scottishStv: RankedMethod = {
   equalRanks: false,
-  byPairs: false,
   *count(terms, papers) {
     const valid = yield* preferencesOf(terms, papers)
     return yield* countPastIdleTies((ties) => count(terms, valid, ties), terms.lots ?? [], valid.length)

@@ -22,7 +22,7 @@ function pollOf({ id, question, answers, cast, ...changes }: Asked): MinutesPoll
     ...changes,
   } satisfies Partial<QuestionTerms>
   const tally = answers.map((_, answer) => cast.filter((one) => one === answer).length)
-  const decided = outcomeOf({ ...terms, barred: [], electors: { size: 5 } }, tally)
+  const decided = outcomeOf({ ...terms, answers, barred: [], electors: { size: 5 } }, cast)
   return {
     ...{ id, question, answers, tally, voters: cast.length, present: 5, by: { id: 1, name: 'Ada' } },
     ...{ opened: at(`19:1${id}:00`), closes: at(`19:3${id}:00`), ended: at(`19:1${id}:40`), ending: 'ended' },

@@ -2,17 +2,18 @@
 // must import nothing server-only.
 
 import type { RankedCount, SettledTie, Stage } from '../../counting/ranked.ts'
+import type { Marking } from '../../counting/marks.ts'
+import type { Elected } from '../../counting/method.ts'
 import type { RankedMethodName } from '../../counting/ranked-methods.ts'
 import type { MemberId } from '../rules/member.ts'
 import type { AgendaData } from '../agenda/data.ts'
 import type { FloorData } from '../floor/data.ts'
 import type { LobbyData } from '../lobby/data.ts'
 import type { SealData } from '../minutes/data.ts'
-import type { methods } from '../election/marks.ts'
 import type { OfficesData } from '../office/data.ts'
 import type { Fraction, Majority, Rules } from './rules.ts'
 
-export type { Fraction, Majority, RankedCount, Rules, SealData, SettledTie, Stage }
+export type { Elected, Fraction, Majority, RankedCount, Rules, SealData, SettledTie, Stage }
 
 /** Counts of the people who could vote at one moment; each person on the roll counts once. */
 export type Census = {
@@ -79,7 +80,7 @@ export type Outcome = {
  * The election method, which determines how a paper is marked: `single` with one name, `limited` with as many
  * as there are seats, `approval` with any number, `each` with yes or no for every name.
  */
-export type Method = (typeof methods)[number]
+export type Method = Marking
 
 export type Election = {
   method: Method | RankedMethodName
@@ -94,29 +95,8 @@ export type Election = {
  */
 export type Marks = number[]
 
-/** Ranked papers, equal ones together. */
-export type Piles = { ranks: Marks; times: number }[]
-
 /** A vote: the index of an answer, or the marks in an election. */
 export type Choice = number | Marks
-
-/** The result of an election; candidates are given by their indexes. */
-export type Elected = {
-  /** The elected candidates, most votes first. */
-  elected: number[]
-  /** The candidates elected by lot. */
-  drawn: number[]
-  /** The run-off candidates: those tied for the last seat, or the leaders if none has enough votes. */
-  runOff: number[]
-  /** Each candidate's votes for and against, base and required number; null if they are withheld. */
-  counts: ({ yes: number; no: number; of: number; needed: number } | null)[]
-  /** The candidates whose counts the rules withhold. It is omitted if there are none. */
-  withheld?: number[]
-  /** The count of a ranked method. `runOff` then has those of its tie, and `counts` the first preferences. */
-  ranked?: RankedCount
-  /** The papers of a ranked count, for its lots and its BLT file. They are stored, and left out of results. */
-  piles?: Piles
-}
 
 export type Role = 'yes' | 'no' | 'abstain'
 

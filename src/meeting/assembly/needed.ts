@@ -1,15 +1,10 @@
 // What a question needs: its majority and its quorum. The desk imports this file to judge as the server does, so it
 // must import nothing server-only.
 
+import { neededOf } from '../../counting/majority.ts'
 import type { Census } from './data.ts'
-import type { Majority, Rules, Threshold } from './rules.ts'
+import type { Majority, Rules } from './rules.ts'
 import type { Terms } from './terms.ts'
-
-/** The smallest number that reaches this share of `of`. */
-export function neededOf(of: number, { need: [numerator, denominator], atLeast }: Threshold): number {
-  const share = numerator * of
-  return atLeast ? Math.ceil(share / denominator) : Math.floor(share / denominator) + 1
-}
 
 /** More than half of the papers that name somebody. */
 const moreThanHalf: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' }

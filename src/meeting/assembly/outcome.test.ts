@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { decideMotion, neededOf, type Ties } from '../../counting/majority.ts'
 import { outcomeLines } from './lines.ts'
-import { breakTie, decideMotion, outcomeOf } from './outcome.ts'
+import { breakTie, outcomeOf as outcomeOfChoices } from './outcome.ts'
 import type { Question } from './question.ts'
-import { neededOf } from './needed.ts'
 import type { Majority } from './rules.ts'
 
 const bases = ['decided', 'cast', 'present', 'entitled'] as const
@@ -65,6 +65,15 @@ const question = (changes: Partial<Question> = {}): Question => ({
   casters: new Map(),
   ...changes,
 })
+
+function outcomeOf(asked: Question, tally: number[], blank = 0, ties?: Ties) {
+  const times = (length: number, choice: number | null) => Array.from({ length }, () => choice)
+  return outcomeOfChoices(
+    { ...asked, answers: tally },
+    [...tally.flatMap(times), ...times(blank, null)],
+    ties,
+  )
+}
 
 test('exactly half of the votes is a tie if the rules have somebody break it, and fails otherwise', () => {
   const tied = outcomeOf(question(), [4, 4, 1])

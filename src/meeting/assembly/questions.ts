@@ -3,11 +3,10 @@ import type { MemberId } from '../rules/member.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import { putRefusal, defaultItem } from '../agenda/items.ts'
 import { putSecretly, signingLines } from '../ballot/put.ts'
-import { uncountedIn } from '../ballot/state.ts'
+import { unreadIn } from '../ballot/state.ts'
 import { type LineDraft, systemLine } from '../rules/facts.ts'
 import { choicesIn, type Poll, type PollDraft } from '../rules/poll.ts'
 import { resultLines, rulesOf } from '../election/lines.ts'
-import { countElection } from '../election/outcome.ts'
 import { markWithheld } from '../election/withheld.ts'
 import type { Attendee, Meeting } from '../rules/view.ts'
 import { countedIn, peopleIn } from './census.ts'
@@ -112,15 +111,11 @@ export function putQuestion(
 export function endQuestion(
   poll: Pick<Poll, 'answers' | 'votes' | 'assembly'>,
   question: Question,
-  tally: readonly number[],
   { roll, rules }: Partial<Pick<Assembly, 'roll' | 'rules'>> = {},
 ): { outcome: Outcome; lines: string[] } {
   const { answers, votes } = poll
-  const { blank, unread } = uncountedIn(question.secret)
-  const counted = question.election
-    ? countElection(question, question.election, answers.length, choicesIn(poll))
-    : outcomeOf(question, tally, blank)
-  const outcome = markWithheld(withUnread(counted, unread), rules)
+  const counted = outcomeOf({ ...question, answers }, choicesIn(poll))
+  const outcome = markWithheld(withUnread(counted, unreadIn(question.secret)), rules)
   const nameOf = (member: MemberId): string => roll?.get(member)?.name ?? `member ${member}`
   const disclosed = question.mode === 'hidden' ? disclosureLines({ answers, votes }, question, nameOf) : []
   const blanks = outcome.blank ? [`Question ${question.number}: blank papers: ${outcome.blank}`] : []

@@ -7,8 +7,7 @@ import { ada, assemblyWith, attendeeOf, meetingOf } from '../../../test/support/
 import { isRejection } from '../../hub/rejection.ts'
 import { addItem } from '../agenda/items.ts'
 import { ItemFields } from '../agenda/protocol.ts'
-import { countMarks, methods } from '../election/marks.ts'
-import { electionOutcome } from '../election/outcome.ts'
+import { methods } from '../election/marks.ts'
 import type { Meeting } from '../rules/view.ts'
 import type { Marks } from './data.ts'
 import { outcomeOf } from './outcome.ts'
@@ -106,8 +105,7 @@ test('random terms go through an item, a repeat and a run-off, and every one is 
 
     const votes = Array.from({ length: 10 }, () => random.below(4))
     const papers = votes.map((vote): Marks => answers.map((_, name) => (name === vote ? 1 : 0)))
-    const [counted, deciding] = [countMarks(4, papers), { ...first, electors: { size: 10 } }]
-    const outcome = election ? electionOutcome(deciding, election, counted) : outcomeOf(deciding, counted.yes)
+    const outcome = outcomeOf({ ...first, answers, electors: { size: 10 } }, election ? papers : votes)
     const runOff = runOffOf(known, 7, outcome)
     if (!runOff) continue
     runOffs++
@@ -115,8 +113,9 @@ test('random terms go through an item, a repeat and a run-off, and every one is 
     const left = election && { election: { ...election, seats: election.seats - elected.length } }
     assert.deepEqual(put(meeting, runOff).question.terms, { ...first, repeats: 7, ...left })
     // Nobody is left out who has as many votes as somebody in the run-off, unless they are elected.
-    const fewest = Math.min(...counted.yes.filter((_, name) => runOff.answers.includes(answers[name] ?? '')))
-    const due = answers.filter((_, name) => (counted.yes[name] ?? 0) >= fewest && !elected.includes(name))
+    const tally = answers.map((_, name) => votes.filter((vote) => vote === name).length)
+    const fewest = Math.min(...tally.filter((_, name) => runOff.answers.includes(answers[name] ?? '')))
+    const due = answers.filter((_, name) => (tally[name] ?? 0) >= fewest && !elected.includes(name))
     assert.deepEqual(runOff.answers, due)
   }
   assert.ok(runOffs > 50, String(runOffs))

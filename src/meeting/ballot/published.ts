@@ -1,8 +1,8 @@
 import * as v from 'valibot'
 import { printable } from '../../edge/printable.ts'
 import { type Checker, hexOf, isPaper, isSigned, isStamped, openChecker, sha256 } from './check.ts'
-import type { Election } from '../assembly/data.ts'
-import { allMethods, countMarks, unrankedReadings } from '../election/marks.ts'
+import { type Asked, countChoices } from '../assembly/method.ts'
+import { allMethods, unrankedReadings } from '../election/marks.ts'
 import { BallotFields, bytes, der } from './fields.ts'
 import { choiceIn, isPair, mayBeChoice, openAll, type Read } from './sealed.ts'
 import { codeOf, digestText, tellerText } from './texts.ts'
@@ -211,18 +211,14 @@ const orderCheck = (ok: boolean): Check => ({
 })
 
 export function countBallots(
-  { answers, election }: { answers: readonly string[]; election?: Election },
+  asked: Asked,
   read: readonly Read[],
 ): Pick<Published, 'tally' | 'blank' | 'against'> {
-  const choices = read.filter((choice) => choice !== 'unread')
-  if (election) {
-    const { yes, no, blank } = countMarks(answers.length, choices)
-    return { tally: yes, blank, against: no }
-  }
-  return {
-    tally: answers.map((_, answer) => choices.filter((choice) => choice === answer).length),
-    blank: choices.filter((choice) => choice === null).length,
-  }
+  const { yes, no, blank } = countChoices(
+    asked,
+    read.filter((choice) => choice !== 'unread'),
+  )
+  return { tally: yes, blank, ...(asked.election && { against: no }) }
 }
 
 function countAll(list: Published, read: readonly Read[]): Check[] {

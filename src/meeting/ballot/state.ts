@@ -141,14 +141,9 @@ export const keyLines = (number: number, hashes?: KeyHashes): string[] => [
   `Ballots of question ${number} are stamped by key ${named(hashes?.stamps)}`,
 ]
 
-/** Counts the blank and the unreadable ballots. */
-export function uncountedIn(secret: SecretVote | undefined): { blank: number; unread: number } {
-  const choices = Array.from(secret?.urn.values() ?? [], ({ choice }) => choice)
-  return {
-    blank: choices.filter((choice) => choice === null).length,
-    unread: choices.filter((choice) => choice === 'unread').length,
-  }
-}
+/** Counts the unreadable ballots. */
+export const unreadIn = (secret: SecretVote | undefined): number =>
+  Array.from(secret?.urn.values() ?? []).filter(({ choice }) => choice === 'unread').length
 
 /** Inserts the keys' hashes into the lines that open the secret vote on question `number`. */
 export const withKeys = <Line extends { text: string }>(

@@ -4,6 +4,7 @@ import { type BallotFile, BrokenFile } from '../../counting/ballot-file.ts'
 import { isBlt, readBlt } from '../../counting/blt.ts'
 import { atOnce, hasEqualRanks, type RankedTerms } from '../../counting/ranked.ts'
 import { type RankedMethodName, rankedMethods } from '../../counting/ranked-methods.ts'
+import { countedBy } from '../../counting/ranked-names.ts'
 import { WrongLot } from '../../counting/ties.ts'
 import { printable } from '../../edge/printable.ts'
 import { decodeText, FileError, mib } from '../../edge/text-file.ts'
@@ -50,7 +51,7 @@ function parse(args: readonly string[]): Input {
     throw new UsageError('-seats takes a number from 1')
   if (unranked !== 'last' && unranked !== 'no-opinion')
     throw new UsageError('-unranked takes last or no-opinion')
-  if (values.unranked !== undefined && !rankedMethods[method].byPairs)
+  if (values.unranked !== undefined && countedBy[method] !== 'pairs')
     throw new UsageError(`-unranked does not apply to ${method}: a paper ends with its last rank`)
   if (lots !== undefined && !/^\d+(?:,\d+)*$/.test(lots))
     throw new UsageError("-lots takes candidates' numbers with commas between them, one for each lot")

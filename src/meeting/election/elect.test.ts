@@ -1,14 +1,33 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Random } from '../../../test/support/random.ts'
+import type { Ties } from '../../counting/majority.ts'
+import { draw } from '../../counting/marks.ts'
+import { addUp, type Sums } from '../../counting/method.ts'
+import { faultIn, methodOf, papersOf } from '../assembly/method.ts'
 import type { Election, Marks } from '../assembly/data.ts'
 import type { Majority } from '../assembly/rules.ts'
-import { draw, elect } from './elect.ts'
-import { areMarks, choiceText, countMarks, methods, maxMarks } from './marks.ts'
+import { choiceText, methods, maxMarks } from './marks.ts'
 import { marksRefusal } from './vote.ts'
 
 const half: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' }
 const basis = { electors: 20, entitled: 30 }
+
+const countMarks = (names: number, cast: Marks[]) => addUp({ answers: names, seats: 1 }, papersOf(cast))
+const areMarks = (election: Election, length: number, marks: Marks) =>
+  faultIn({ answers: { length }, election }, marks) !== 'form'
+
+function elect(
+  election: Election,
+  majority: Majority | null,
+  sums: Sums,
+  of: typeof basis,
+  ties: Ties = 'deciding',
+) {
+  const terms = { answers: sums.yes.length, seats: election.seats, majority, ties }
+  const decided = methodOf({ answers: sums.yes, election }).decide(terms, sums, of)
+  return { ...(decided.election ?? assert.fail()), tied: decided.tied }
+}
 
 /** Papers with these names marked; a minus means no. */
 const papers = (names: number, ...marked: string[]): Marks[] =>
@@ -210,7 +229,7 @@ test('a paper has a mark for each name, of a kind that its method allows', () =>
     [2, 0, 0],
     [0.5, 0, 0],
   ])
-    assert.ok(!areMarks(limited, 3, marks as Marks), String(marks))
+    assert.ok(!areMarks(limited, 3, marks), String(marks))
   assert.deepEqual([maxMarks(limited, 3), maxMarks(limited, 1), maxMarks(each, 3)], [2, 1, 3])
   const names = ['Ada', 'Ben', 'Cy']
   assert.equal(choiceText(names, [1, 0, 1], limited), 'Ada, Cy')

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { rankedMethods } from '../../counting/ranked-methods.ts'
+import { isChoice } from '../assembly/method.ts'
 import { makeSealKey, openChoice, sealChoice } from '../ballot/sealed.ts'
-import { isChoice, maxNames } from './marks.ts'
+import { maxNames } from './marks.ts'
 import { electByRanks, pilesOf } from './ranked-count.ts'
-import { rankedMethodNames, withoutGaps } from './ranks.ts'
+import { isByPairs, rankedMethodNames, withoutGaps } from './ranks.ts'
 
 const second = await import(new URL('../../../release/verify-ballots.mjs', import.meta.url).href)
 
@@ -30,7 +31,7 @@ for (const method of rankedMethodNames) {
         lots.push(runOff[below(runOff.length)] ?? 0)
       }
     }
-    const ways = rankedMethods[method].byPairs ? ['lot'] : ['earlier-stage', 'lot', 'order']
+    const ways = isByPairs(method) ? ['lot'] : ['earlier-stage', 'lot', 'order']
     assert.deepEqual([...settled].sort(), ways)
   })
 

@@ -1,36 +1,17 @@
-import { atOnce, type RankedPaper } from '../../counting/ranked.ts'
+import type { Piles } from '../../counting/method.ts'
 import { type RankedMethodName, rankedMethods } from '../../counting/ranked-methods.ts'
-import type { Choice, Elected, Election, Piles } from '../assembly/data.ts'
+import { countPiles, pile } from '../../counting/ranks.ts'
+import type { Choice, Election } from '../assembly/data.ts'
+import { papersOf } from '../assembly/method.ts'
 
-/** Puts equal papers together, in an order that does not tell when they were cast. */
-export function pilesOf(choices: readonly (Choice | null)[]): Piles {
-  const piles = new Map<string, Piles[number]>()
-  for (const ranks of choices) {
-    if (ranks === null || typeof ranks === 'number') continue
-    const key = ranks.join()
-    piles.set(key, { ranks, times: (piles.get(key)?.times ?? 0) + 1 })
-  }
-  return [...piles].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, pile]) => pile)
-}
+export const pilesOf = (choices: readonly (Choice | null)[]): Piles =>
+  pile(papersOf(choices.filter((one) => Array.isArray(one))))
 
-export const papersIn = (piles: Piles): RankedPaper[] =>
-  piles.map(({ ranks, times }) => ({ paper: ranks, weight: BigInt(times) }))
-
-/** Counts ranked papers as far as `lots` settle their ties. */
-export function electByRanks(
-  { method, seats, unranked = 'last' }: Election & { method: RankedMethodName },
-  candidates: number,
+/** Counts a ranked election from its papers alone, as far as `lots` settle its ties. */
+export const electByRanks = (
+  election: Election & { method: RankedMethodName },
+  names: number,
   piles: Piles,
   lots: readonly number[] = [],
-): Omit<Elected, 'counts'> & { tied: boolean } {
-  const ranked = atOnce(rankedMethods[method].count({ candidates, seats, unranked, lots }, papersIn(piles)))
-  const { elected, settled, tie } = ranked
-  return {
-    elected: [...elected],
-    drawn: settled.flatMap((one) => (one.by === 'lot' && one.for === 'seat' ? [one.picked] : [])),
-    runOff: [...(tie?.among ?? [])],
-    tied: tie !== null,
-    ranked,
-    piles,
-  }
-}
+): ReturnType<typeof countPiles> =>
+  countPiles(rankedMethods[election.method], { ...election, answers: names, lots }, piles)

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Threshold } from '../assembly/rules.ts'
-import { electionOutcome } from './outcome.ts'
+import { outcomeOf } from '../assembly/outcome.ts'
 import { markWithheld, shownOutcome } from './withheld.ts'
 
 /** Returns the visible counts of an election with one seat and ten papers. */
@@ -15,11 +15,8 @@ function shown(yes: number[], showAll?: boolean | Threshold): (number | null)[] 
     barred: [],
     electors: { size: 10 },
   }
-  const outcome = electionOutcome(
-    terms,
-    { method: 'approval', seats: 1 },
-    { yes, no: [], papers: 10, blank: 0 },
-  )
+  const papers = Array.from({ length: 10 }, (_, n) => yes.map((votes) => Number(n < votes)))
+  const outcome = outcomeOf({ ...terms, answers: yes, election: { method: 'approval', seats: 1 } }, papers)
   return shownOutcome(markWithheld(outcome, { elections: { method: 'approval', order: 'name', showAll } }))
     .tally
 }

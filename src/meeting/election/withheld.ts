@@ -1,6 +1,6 @@
+import { neededOf } from '../../counting/majority.ts'
 import type { RankedCount } from '../../counting/ranked.ts'
 import type { Outcome } from '../assembly/data.ts'
-import { neededOf } from '../assembly/needed.ts'
 import type { Rules } from '../assembly/rules.ts'
 
 /**

@@ -1,11 +1,12 @@
+import type { Ties } from '../../counting/majority.ts'
 import { printable } from '../../edge/printable.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Choice, Outcome } from '../assembly/data.ts'
-import { breakTie, outcomeOf, type Ties, withUnread } from '../assembly/outcome.ts'
+import { isChoice } from '../assembly/method.ts'
+import { breakTie, outcomeOf, withUnread } from '../assembly/outcome.ts'
 import { checkBallots, countBallots, readChoices } from '../ballot/published.ts'
 import type { Read } from '../ballot/sealed.ts'
-import { isChoice } from '../election/marks.ts'
-import { countElection, drawFor } from '../election/outcome.ts'
+import { drawFor } from '../election/outcome.ts'
 import { lotsIn } from '../election/ranks.ts'
 import { markWithheld, shownOf, shownOutcome } from '../election/withheld.ts'
 import type { MinutesCheck, MinutesFacts, MinutesPoll } from './facts.ts'
@@ -73,18 +74,15 @@ function outcomesOf(
   { choices, ties, facts }: { choices: readonly Read[]; ties: Ties; facts: MinutesFacts },
 ): Outcome[] {
   const { election, majority, roles } = decision
-  const terms = { ...decision, electors: { size } }
+  const terms = { ...decision, answers, electors: { size } }
   const read: (Choice | null)[] = choices.filter((choice) => choice !== 'unread')
-  const unread = choices.length - read.length
+  const first = withUnread(outcomeOf(terms, read, ties), choices.length - read.length)
   if (!election) {
-    const { tally, blank } = countBallots({ answers }, read)
-    const first = withUnread(outcomeOf(terms, tally, blank, ties), unread)
     const isAllowed =
       tiebreak?.by === majority?.tie && ['yes', 'no'].includes(roles?.[tiebreak?.answer ?? -1] ?? '')
     return tiebreak && first.tied && isAllowed ? [first, breakTie(first, decision, tiebreak)] : [first]
   }
-  const counted = countElection(terms, election, answers.length, read, ties)
-  let last = markWithheld(withUnread(counted, unread), facts.rules)
+  let last = markWithheld(first, facts.rules)
   const outcomes = [last]
   for (const name of elected?.ranked ? lotsIn(elected.ranked) : (elected?.drawn ?? []))
     if (last.tied && last.election?.runOff.includes(name))

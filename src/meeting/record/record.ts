@@ -1,6 +1,8 @@
 import type { ISql, PendingQuery, Row, Sql } from 'postgres'
 import type { Election, QuestionResult } from '../assembly/data.ts'
+import { countChoices } from '../assembly/method.ts'
 import { shownOf, shownOutcome } from '../election/withheld.ts'
+import { type StoredChoices, storedChoices } from '../store/votes.ts'
 import type { Retry } from '../../db/contention.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { marks } from '../rules/marks.ts'
@@ -290,10 +292,10 @@ const decisionFrom = ({ election, ...decision }: StoredDecision): Decision => ({
 /** Reads a page of the polls whose ids are above `after`. */
 export async function readPolls(sql: ISql, meeting: number, after: number): Promise<RecordPoll[]> {
   const rows = await sql<
-    (Omit<RecordPoll, 'by' | 'decision'> & {
+    (Omit<RecordPoll, 'by' | 'decision' | 'tally'> & {
       opened_by: number
       opener: string | null
-      tally: number[]
+      choices: StoredChoices
       decision: StoredDecision | null
     })[]
   >`
@@ -303,32 +305,32 @@ export async function readPolls(sql: ISql, meeting: number, after: number): Prom
         + (select count(*)::int from plenum.urn u where u.poll_id = o.id)
         + (select count(*)::int from plenum.ballot b where b.poll_id = o.id) voters,
       case when o.ended_at is null then plenum.electorate(o.id) else o.present end present,
-      (select json_agg((select count(*) from plenum.vote v
-          where v.poll_id = o.id and (v.answer = a.n - 1 or v.choices[a.n] = 1)) order by a.n)
-        from unnest(o.answers) with ordinality a(text, n)) tally,
+      ${storedChoices(sql)} choices,
       case when o.number is not null then json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode,
         'roles', o.roles, 'majority', o.majority, 'census', o.census, 'outcome', o.outcome,
         'election', o.election) end decision
     from plenum.poll o left join membership_member p on p.user_id = o.opened_by
     where o.meeting_id = ${meeting} and o.id > ${after} order by o.id limit ${page.polls}`
-  return rows.map(({ opened_by: id, opener: name, tally, decision, ...poll }) => ({
+  return rows.map(({ opened_by: id, opener: name, choices, decision, ...poll }) => ({
     ...poll,
     question: withoutDirections(poll.question),
     answers: poll.answers.map(withoutDirections),
     by: { id, name: name && withoutDirections(name) },
-    tally: toldTally(poll, decision, tally),
+    tally: toldTally(poll, decision, choices),
     ...(decision && { decision: decisionFrom(decision) }),
   }))
 }
 
 /** The tally that may be published: null for an aborted poll, and for a running hidden or secret one. */
 function toldTally(
-  { ended, ending }: Pick<RecordPoll, 'ended' | 'ending'>,
-  decision: Pick<Decision, 'mode' | 'outcome'> | null,
-  tally: number[],
+  { answers, ended, ending }: Pick<RecordPoll, 'answers' | 'ended' | 'ending'>,
+  decision: StoredDecision | null,
+  choices: StoredChoices,
 ): RecordPoll['tally'] {
   const isHidden = ended === null && (decision?.mode ?? 'named') !== 'named'
-  return ending === 'aborted' || isHidden
-    ? null
-    : shownOf(decision?.outcome?.tally ?? tally, decision?.outcome)
+  if (ending === 'aborted' || isHidden) return null
+  const { outcome, election } = decision ?? {}
+  return outcome
+    ? shownOf(outcome.tally, outcome)
+    : countChoices({ answers, election: election ?? undefined }, choices ?? []).yes
 }

@@ -24,7 +24,6 @@ import {
   type PollDraft,
   type PollEnding,
   sameQuestionMs,
-  tally,
   type Vote,
 } from './poll.ts'
 import type { Attendee, Meeting } from './view.ts'
@@ -282,7 +281,7 @@ function countPoll(poll: Poll, ending: PollEnding, assembly?: Assembly): Change 
       { lines: endingLines(poll, ending).map(systemLine), endPoll: { id: poll.id, ending, ...isSecret } },
       { type: 'pollEnded', ending },
     )
-  const decided = endQuestion(poll, poll.assembly, tally(poll), assembly)
+  const decided = endQuestion(poll, poll.assembly, assembly)
   const { outcome } = decided
   return change(
     {

@@ -1,7 +1,8 @@
 import type { MemberId } from './member.ts'
 import type { Choice, Outcome, QuestionResult } from '../assembly/data.ts'
+import { countChoices } from '../assembly/method.ts'
 import { type Question, type QuestionDraft, termsOf } from '../assembly/question.ts'
-import { choiceText, countMarks } from '../election/marks.ts'
+import { choiceText } from '../election/marks.ts'
 import { marksRefusal } from '../election/vote.ts'
 import { shownOutcome } from '../election/withheld.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
@@ -118,13 +119,8 @@ export const choicesIn = ({ votes, assembly }: Pick<Poll, 'votes' | 'assembly'>)
     : Array.from(votes.values())
 
 /** The number of votes for each of the poll's answers. */
-export function tally(poll: Poll): number[] {
-  const cast = choicesIn(poll)
-  if (poll.assembly?.election) return countMarks(poll.answers.length, cast).yes
-  const counts = poll.answers.map(() => 0)
-  for (const answer of cast) if (typeof answer === 'number') counts[answer] = (counts[answer] ?? 0) + 1
-  return counts
-}
+export const tally = (poll: Poll): number[] =>
+  countChoices({ answers: poll.answers, election: poll.assembly?.election }, choicesIn(poll)).yes
 
 /** `outcome` is given if the assembly's rules decided the poll. */
 export function resultOf(poll: Poll, ending: PollEnding, outcome?: Outcome): PollResult {

@@ -1,5 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
+import { countChoices } from '../assembly/method.ts'
 import type { StoredAssembly } from '../assembly/state.ts'
 import { foldText, sameQuestionMs } from '../rules/poll.ts'
 import { rememberedMs, type StoredMeeting } from '../rules/view.ts'
@@ -14,6 +15,7 @@ import {
   termsFrom,
 } from './assembly.ts'
 import { stateOf } from './states.ts'
+import { type StoredChoices, storedChoices } from './votes.ts'
 
 /**
  * A write's fencing token: the lease's epoch, the generation of the view that it was decided on, and the
@@ -51,10 +53,7 @@ export async function nextGeneration(
   return { epoch, meeting, ...row }
 }
 
-type LastPoll = Pick<
-  Exclude<StoredMeeting['lastPoll'], null>,
-  'id' | 'question' | 'answers' | 'ending' | 'tally'
->
+type LastPoll = Pick<Exclude<StoredMeeting['lastPoll'], null>, 'id' | 'question' | 'answers' | 'ending'>
 
 type MeetingRow = {
   name: string
@@ -65,7 +64,7 @@ type MeetingRow = {
   banned: number[] | null
   poll: (Omit<Exclude<StoredMeeting['poll'], null>, 'assembly'> & { asked: StoredQuestion | null }) | null
   ended_polls: StoredMeeting['endedPolls'] | null
-  last_poll: (LastPoll & { terms: StoredTerms | null }) | null
+  last_poll: (LastPoll & { terms: StoredTerms | null; choices: StoredChoices }) | null
   done: StoredMeeting['done'] | null
   assembly: StoredAssembly | null
 }
@@ -93,9 +92,7 @@ export async function readMeeting(sql: ISql, meeting: number): Promise<StoredMee
         from plenum.poll o
         where o.meeting_id = m.id and o.ended_at > now() - ${sameQuestionMs} * interval '1 ms') ended_polls,
       (select json_build_object('id', o.id, 'question', o.question, 'answers', o.answers, 'ending', o.ending,
-          'tally', (select json_agg((select count(*) from plenum.vote v
-              where v.poll_id = o.id and (v.answer = a.n - 1 or v.choices[a.n] = 1)) order by a.n)
-            from unnest(o.answers) with ordinality a(text, n)),
+          'choices', ${storedChoices(sql)},
           'terms', case when o.number is not null then ${storedTerms(sql)} end)
         from plenum.poll o where o.meeting_id = m.id and o.ended_at is not null
         order by o.ended_at desc, o.id desc limit 1) last_poll,
@@ -141,12 +138,15 @@ const pollFrom = ({
 
 const lastPollFrom = ({
   terms,
+  choices,
   ...poll
 }: Exclude<MeetingRow['last_poll'], null>): StoredMeeting['lastPoll'] => ({
   ...folded(poll),
   ...(terms && termsFrom(terms)),
   // A secret vote has no vote rows: its tally comes from the ballots.
-  tally: terms?.outcome?.tally ?? poll.tally,
+  tally:
+    terms?.outcome?.tally ??
+    countChoices({ ...poll, election: terms?.election ?? undefined }, choices ?? []).yes,
 })
 
 /** Normalizes a stored poll's texts like those of a new poll. */

@@ -1,8 +1,8 @@
 import type { ISql } from 'postgres'
 import { writeBlt } from '../../counting/blt.ts'
+import type { Piles } from '../../counting/method.ts'
+import { papersIn } from '../../counting/ranks.ts'
 import { withoutDirections } from '../../hub/text.ts'
-import type { Piles } from '../assembly/data.ts'
-import { papersIn } from '../election/ranked-count.ts'
 
 type Row = { question: string; answers: string[]; seats: number; piles: Piles | null }
 

@@ -1,7 +1,46 @@
-import type { Elected, Election } from '../assembly/data.ts'
-import { type Basis, decideMotion, isOnThreshold, type Ties } from '../assembly/outcome.ts'
-import type { Majority } from '../assembly/rules.ts'
-import type { Counted } from './marks.ts'
+// Elections in which names are marked: 1 is a mark, 0 is none, and -1 is a no.
+import { type Basis, decideMotion, isOnThreshold } from './majority.ts'
+import {
+  addUp,
+  asDecision,
+  type Elected,
+  isForEachName,
+  type Layout,
+  type Method,
+  type Sums,
+  type Terms,
+} from './method.ts'
+
+type Way = Readonly<{
+  maxMarks: (layout: Layout) => number
+  /** Whether each name is voted on by itself, with yes or no. */
+  hasNo?: true
+  /** Whether the best two have a run-off if nobody has enough votes. */
+  hasRunOff?: true
+}>
+
+export type Marking = 'single' | 'limited' | 'approval' | 'each'
+
+export const markings: Readonly<Record<Marking, Way>> = {
+  single: { maxMarks: () => 1, hasRunOff: true },
+  limited: { maxMarks: ({ seats, answers }) => Math.min(seats, answers) },
+  approval: { maxMarks: ({ answers }) => answers },
+  each: { maxMarks: ({ answers }) => answers, hasNo: true },
+}
+
+/** How many names are marked. */
+export const markedIn = (marks: readonly number[]): number => marks.filter((mark) => mark !== 0).length
+
+export const byMarks = (way: Way): Method<readonly number[]> => ({
+  read(layout, input) {
+    const least = way.hasNo ? -1 : 0
+    if (!isForEachName(layout, input) || input.some((mark) => mark < least || mark > 1))
+      return { fault: 'form' }
+    return markedIn(input) > way.maxMarks(layout) ? { fault: 'many' } : { paper: input }
+  },
+  count: addUp,
+  decide: (terms, sums, basis) => asDecision(terms, sums, elect(way, terms, sums, basis)),
+})
 
 type Standing = { name: number; yes: number }
 
@@ -12,17 +51,16 @@ const byVotes = (one: Standing, other: Standing): number => other.yes - one.yes 
  * tied is elected: a new vote or a lot decides. `majority`: the minimum share of the marked papers, or in the method
  * `each` of the votes on that name; null if a plurality is enough.
  */
-export function elect(
-  { method, seats }: Election,
-  majority: Majority | null,
-  { yes, no, papers, blank }: Counted,
+function elect(
+  { hasNo, hasRunOff }: Way,
+  { seats, majority, ties = 'deciding' }: Terms,
+  { yes, no, papers, blank }: Sums,
   basis: Basis,
-  ties: Ties = 'deciding',
 ): Elected & { tied: boolean } {
   const decided = yes.map((votes, name) => {
     const marked = papers - blank
     if (!majority) return { name, yes: votes, carried: votes > 0, of: marked, needed: 1, minimum: null }
-    const against = method === 'each' ? (no[name] ?? 0) : marked - votes
+    const against = hasNo ? (no[name] ?? 0) : marked - votes
     const counted = { yes: votes, no: against, abstain: 0, blank: papers - votes - against }
     return { name, yes: votes, ...decideMotion({ ...majority, tie: 'fails' }, counted, basis) }
   })
@@ -32,7 +70,7 @@ export function elect(
   const namesOf = (some: readonly Standing[]): number[] => some.map(({ name }) => name)
   const elected = isTied ? enough.filter((one) => one.yes > last.yes) : enough.slice(0, seats)
   const equal = isTied ? enough.filter((one) => one.yes === last.yes) : []
-  const best = method === 'single' && enough.length === 0 ? bestTwo(decided) : []
+  const best = hasRunOff && enough.length === 0 ? bestTwo(decided) : []
   // The leaders share all votes equally, so a run-off between them might end the same way.
   const isDivided = best.length > 1 && best.every((one) => one.yes * best.length === papers - blank)
   // A lot stands in for one vote, so it cannot make up for a majority that is further away.
@@ -57,7 +95,7 @@ function bestTwo<One extends Standing>(standings: readonly One[]): One[] {
 
 /** The result after a lot has picked one of the tied candidates. */
 export function draw(
-  { seats }: Pick<Election, 'seats'>,
+  { seats }: Pick<Layout, 'seats'>,
   result: Elected,
   name: number,
 ): Elected & { tied: boolean } {

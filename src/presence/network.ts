@@ -47,6 +47,11 @@ export class Network<Message> {
     return this.#nodes?.number ?? 0
   }
 
+  /** Whether the bus is down, or some node is not heard. That one may be unknown here, so `ask` does not miss it. */
+  get isTroubled(): boolean {
+    return this.#nodes !== null && (!this.#nodes.isConnected || this.#nodes.trouble !== null)
+  }
+
   /** Whether that node is responsive. */
   hears(node: number): boolean {
     return this.#nodes?.isHeard(node) ?? false

@@ -343,6 +343,13 @@ const migrations: Migrations = {
         returning of_domain, 0::bigint, now(), null::text, null::text, null::text, null::text, l.token;
     end if;
   end $$`,
+  // What Socket.IO clients post while nodes do not hear each other. A row matters for seconds.
+  26: `
+  create unlogged table plenum.presence_posted (
+    name bytea not null,
+    sealed text not null,
+    at timestamptz not null default now()
+  )`,
 }
 
 /** The tables of the presence door. */

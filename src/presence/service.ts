@@ -16,9 +16,10 @@ import { Network } from './network.ts'
 import { Reach, type ReachMessage } from './reach.ts'
 import { Registrar } from './registrar.ts'
 import { Requests } from './requests.ts'
-import { Polls, type Posted } from './socketio/polls.ts'
+import { type Detour, Polls, type Posted } from './socketio/polls.ts'
 import { Tickets } from './socketio/ticket.ts'
 import { readBounds, readEvents, readOnline } from './store/log.ts'
+import { keepPosted, takePosted } from './store/posted.ts'
 import type { Changes } from './store/store.ts'
 import { Watchers } from './watchers.ts'
 import { Webhook } from './webhook.ts'
@@ -68,7 +69,15 @@ export class PresenceService implements DoorHub<PresenceStats> {
     this.#webhook = webhook
     this.#network = new Network<Message>(nodes, (message) => this.#hear(message))
     this.tickets = tickets
-    this.polls = new Polls(this.#network, clock)
+    const detour: Detour = {
+      keep: ({ ticket, messages }) => keepPosted(sql, ticket, messages).catch(onFailed),
+      take: (ticket) =>
+        takePosted(sql, ticket).catch((error: unknown) => {
+          onFailed(error)
+          return []
+        }),
+    }
+    this.polls = new Polls(this.#network, nodes && detour, clock)
     this.links = new Links(sql, endpoints, this.#network, clock)
     this.#registrar = new Registrar({
       ...{ sql, clock, retrier: node.retrier, log: this.#log },

@@ -4,6 +4,7 @@ import type { Endpoint, Endpoints } from './endpoint.ts'
 import type { PresenceConfig } from './flags.ts'
 import type { Links } from './links.ts'
 import { forgetEvents } from './store/log.ts'
+import { forgetPosted } from './store/posted.ts'
 import { findEnded, findRenewed, forgetSessions, touchSessions } from './store/sessions.ts'
 
 export type UpkeepDeps = Readonly<{
@@ -96,6 +97,7 @@ export class Upkeep {
     if (now - this.#forgotAt < forgetEveryMs) return
     this.#forgotAt = now
     await forgetSessions(sql)
+    await forgetPosted(sql)
     while ((await forgetEvents(sql, config.keepDays)) > 0 && !this.#closed);
   }
 }

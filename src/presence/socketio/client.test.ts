@@ -15,7 +15,7 @@ function join(revision: Revision, ticket: string | null = null) {
   const socket = new RecordingSocket()
   const requests: Request[] = []
   const endings: string[] = []
-  const polls = new Polls({ ask: async () => undefined }, () => 0)
+  const polls = new Polls({ ask: async () => ({ silent: 0 }) }, null, () => 0)
   const client = new SocketIoClient(
     socket,
     { revision, ticket, visit: { session: null, token: null }, domestic: 'd' },
@@ -74,7 +74,9 @@ test('a CONNECT may follow the upgrade, on the websocket or by a slow bus', () =
 
 test('strangers cannot make nodes store more than a client needs to send, nor message each other endlessly', async () => {
   let asked = 0
-  const polls = new Polls({ ask: async () => void asked++ }, () => 0)
+  let stored = 0
+  const detour = { keep: async () => void stored++, take: async () => [] }
+  const polls = new Polls({ ask: async () => ({ silent: ++asked }) }, detour, () => 0)
   assert.equal(await polls.post('many', Array<string>(8000).fill('')), false)
   assert.equal(await polls.post('few', Array<string>(20).fill('0')), true)
   assert.equal(await polls.post('few', ['0']), false)
@@ -82,7 +84,7 @@ test('strangers cannot make nodes store more than a client needs to send, nor me
   for (const ticket of ['many', 'few']) polls.follow(ticket, () => kept.push(ticket))
   assert.deepEqual([kept, asked], [Array(20).fill('few'), 1])
   for (let n = 0; n < 1000; n++) await polls.post(`ticket ${n}`, ['0'])
-  assert.equal(asked, 1000)
+  assert.deepEqual([asked, stored], [1000, 200])
 })
 
 test('submergence events map to the same commands that all other clients use', () => {
@@ -228,7 +230,7 @@ test('a client that may reconnect sees its connection break, and one that may no
 })
 
 test('a poll is answered immediately once the websocket has connected, and no client can poll forever', async () => {
-  const polls = new Polls({ ask: async () => undefined }, () => 0)
+  const polls = new Polls({ ask: async () => ({ silent: 0 }) }, null, () => 0)
   const first = polls.hold('a')
   polls.probed('a')
   assert.equal(await first, true)

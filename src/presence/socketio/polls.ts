@@ -13,11 +13,22 @@ const maxMessages = 20
 const overhead = 200
 /** Rate limit for all clients of a node together: anybody can post, and each post reaches all nodes. */
 const posts = { burst: 1000, perSecond: 500 }
+/** Rate limit of the posts that this node writes to the database. */
+const detours = { burst: 200, perSecond: 50 }
 
 type Poll = { count: number; isProbed: boolean; isRefused: boolean; answer: () => void }
 
 /** What a client has posted, for the node that gets its websocket. */
 export type Posted = Readonly<{ type: 'posted'; ticket: string; messages: readonly string[] }>
+
+/** The other nodes. `silent` counts those that did not confirm. */
+type Others = { ask: (posted: Posted) => Promise<{ silent: number }>; readonly isTroubled?: boolean }
+
+/** The way through the database, to nodes that the bus does not reach. Neither function rejects. */
+export type Detour = Readonly<{
+  keep: (posted: Posted) => Promise<void>
+  take: (ticket: string) => Promise<readonly string[]>
+}>
 
 /**
  * This node's state for polling clients, by ticket. Their next request may reach any node, so only the posted
@@ -32,11 +43,15 @@ export class Polls {
   })
   /** The websockets at this node that have taken over from polling, by ticket. */
   readonly #followers = new Map<string, (message: string) => void>()
-  readonly #others: { ask: (posted: Posted) => Promise<unknown> }
+  readonly #others: Others
+  readonly #detour: Detour | null
+  readonly #detourRate = new RateLimit(detours.burst, () => detours.perSecond)
   readonly #clock: () => number
   readonly #rate = new RateLimit(posts.burst, () => posts.perSecond)
 
-  constructor(others: { ask: (posted: Posted) => Promise<unknown> }, clock: () => number) {
+  /** `detour` is null for a node that serves alone. */
+  constructor(others: Others, detour: Detour | null, clock: () => number) {
+    this.#detour = detour
     this.#others = others
     this.#clock = clock
   }
@@ -81,7 +96,9 @@ export class Polls {
     if (count > maxMessages || !this.#rate.pass(this.#clock())) return false
     const posted = { type: 'posted', ticket, messages } as const
     this.hear(posted)
-    await this.#others.ask(posted)
+    const { silent } = await this.#others.ask(posted)
+    const mayBeMissed = silent > 0 || this.#others.isTroubled
+    if (mayBeMissed && this.#detourRate.pass(this.#clock())) await this.#detour?.keep(posted)
     return true
   }
 
@@ -92,7 +109,7 @@ export class Polls {
     else this.#posted.set(ticket, [...(this.#posted.get(ticket) ?? []), ...messages])
   }
 
-  /** Hands over the messages posted with this ticket, and those that a slow bus brings later. */
+  /** Hands over the messages posted with this ticket, and those that a slow bus or the database brings later. */
   follow(ticket: string, take: (message: string) => void): void {
     const messages = this.#posted.get(ticket) ?? []
     this.#posted.delete(ticket)
@@ -103,6 +120,13 @@ export class Polls {
       this.unfollow(ticket)
       take(message)
     })
+    void this.#followDetour(ticket)
+  }
+
+  /** One look is enough: a client upgrades only after its post was answered. */
+  async #followDetour(ticket: string): Promise<void> {
+    const messages = (await this.#detour?.take(ticket)) ?? []
+    if (this.#followers.has(ticket)) this.hear({ type: 'posted', ticket, messages })
   }
 
   unfollow(ticket: string): void {

@@ -31,9 +31,53 @@ export function checkList(text, code, key) {
   }
 }
 
+/** Like `checkList`, for the file that a page saves if its ballots are missing; null for any other file. `key` is the
+ * expected key of the stamps. */
+export function checkMissing(text, code, key) {
+  let ballots
+  try {
+    ballots = JSON.parse(text)
+    need(Array.isArray(ballots) && [ballots[0].stamp, ballots[0].stampKey].every(isLine))
+  } catch {
+    return null
+  }
+  try {
+    const lines = ballots.map((ballot) => {
+      const { meeting, poll, pk, stampKey } = ballot
+      const name = `ballot ${codeOf(pk)}`
+      need(isCount(meeting) && isCount(poll), 'a number is missing')
+      need(isStamped(ballot, ballot, publicKey(stampKey, 'ed25519')), `${name} has no stamp of the urn`)
+      need(key === undefined || isKey(stampKey, key), `${name} is not stamped by the key ${key}`)
+      const by = `${short(keyHash({ key: stampKey }))}${key ? ', as expected' : ': is it that of the record?'}`
+      return `Poll ${poll} of meeting ${meeting}: ${name} was stamped by key ${by}`
+    })
+    const letters = code?.toUpperCase().replace(/[^A-Z2-7]/g, '')
+    need(code === undefined || ballots.some(({ pk }) => codeOf(pk) === letters), `there is no ballot ${code}`)
+    return {
+      status: 0,
+      lines: [
+        ...lines,
+        'Not proven by this file alone: that a ballot is missing. Look for it in the minutes',
+      ],
+    }
+  } catch (error) {
+    return { status: 1, lines: [`WRONG: ${error.message}`] }
+  }
+}
+
+function isStamped(
+  { meeting, poll },
+  { pk, prefix, paper, countersigned = [], choice, signature, stamp },
+  key,
+) {
+  const cover = ['plenum-stamp-1', meeting, poll, pk, prefix, paper, choice ?? 'blank', signature]
+  return verify(null, sha256([...cover, ...countersigned].join('\n')), key, bytes(stamp, 64))
+}
+
+const short = (hash) => hash.slice(0, 32).replace(/(.{4})(?=.)/g, '$1-')
+
 function describe(list, choices, expected) {
   const { ballots, papers, electors, answers, tally, blank, against, tellers = [], unread } = list
-  const short = (hash) => hash.slice(0, 32).replace(/(.{4})(?=.)/g, '$1-')
   return [
     `${ballots.length} ballots are right; ${papers.length} had a paper, ${electors} could vote`,
     ...answers.map((answer, n) => {
@@ -155,7 +199,8 @@ function checkBallots(list) {
   const signing = [list.key, ...signers].map((key) => publicKey(key, 'rsa'))
   const hash = keyHash(list)
   let last = ''
-  for (const { pk, prefix, paper, countersigned = [], choice, signature, stamp } of ballots) {
+  for (const ballot of ballots) {
+    const { pk, prefix, paper, countersigned = [], choice, signature } = ballot
     const name = `ballot ${codeOf(pk)}`
     const point = bytes(pk, 65)
     need(point[0] === 4, `${name} has no key`)
@@ -179,9 +224,7 @@ function checkBallots(list) {
     const isSigned = verify('sha256', cast, { key: own, dsaEncoding: 'ieee-p1363' }, bytes(signature, 64))
     need(isSigned, `${name} was not signed by who had the paper`)
 
-    const cover = ['plenum-stamp-1', meeting, poll, pk, prefix, paper, chosen, signature]
-    const stamped = [...cover, ...countersigned].join('\n')
-    need(verify(null, sha256(stamped), stamps, bytes(stamp, 64)), `${name} has no stamp of the urn`)
+    need(isStamped(list, ballot, stamps), `${name} has no stamp of the urn`)
 
     const order = sha256(pk).toString('hex')
     need(order > last, `${name} is there twice, or not in its place`)
@@ -555,6 +598,8 @@ export function run(usage, names, check) {
 }
 
 if (process.argv[1] && import.meta.url === pathToFileURL(realpathSync(process.argv[1])).href)
-  run('node verify-ballots.mjs FILE [CODE] [--key KEY]', ['code', 'key'], (text, { code, key }) =>
-    checkList(text, code, key),
+  run(
+    'node verify-ballots.mjs FILE [CODE] [--key KEY]',
+    ['code', 'key'],
+    (text, { code, key }) => checkMissing(text, code, key) ?? checkList(text, code, key),
   )

@@ -11,6 +11,7 @@ import { electByRanks, pilesOf } from './election/ranked-count.ts'
 import { isRanked } from './election/ranks.ts'
 import { digestText } from './ballot/texts.ts'
 import { checkBallots, type Checked } from './ballot/published.ts'
+import { checkReceipts, isReceipts } from './ballot/receipts.ts'
 import type { MinutesFacts } from './minutes/facts.ts'
 import { hashOfKey } from './minutes/sign.ts'
 import { checkMinutes } from './minutes/verify.ts'
@@ -144,9 +145,11 @@ async function check(
     const lists = await Promise.all(polls.map(({ ballots }) => checkBallots(JSON.stringify(ballots ?? null))))
     return [...minutes, findCode(lists, code)]
   }
+  const noDigest = 'is a list of ballots, which has no digest: --digest is for minutes'
+  if (isReceipts(json)) return digest === null ? await checkReceipts(json, key, code) : noDigest
   const checked = Array.isArray(json) ? null : await checkBallots(text)
   if (!checked) return 'has neither minutes nor ballots'
-  if (digest !== null) return 'is a list of ballots, which has no digest: --digest is for minutes'
+  if (digest !== null) return noDigest
   // The numbers and the count stay at the end, where readers and scripts look for them.
   return [
     ...checked.checks.slice(0, -2),

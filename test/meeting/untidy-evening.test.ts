@@ -8,7 +8,9 @@ import { openAssembly } from '../support/decided-meeting.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { runPlenum } from '../support/server.ts'
-import { verifyBoth } from '../support/verifiers.ts'
+import { verify, verifyBoth } from '../support/verifiers.ts'
+
+const script = await import(new URL('../../release/verify-ballots.mjs', import.meta.url).href)
 
 const v1 = { protocols: ['plenum.v1'] }
 const motion = { kind: 'motion' }
@@ -47,6 +49,13 @@ test('an untidy evening', async (t) => {
     )
   })
 
+  await t.test('a plain poll and a question do not share a number in the minutes', async () => {
+    const { vote, read } = await openAssembly(server)
+    await vote('Tea?', { answers: ['Yes', 'No'] }, [])
+    await vote('Raise the fee?', motion, [])
+    assert.match(await read('minutes.txt'), /^Poll 1a: Tea\?$.*^Poll 1: Raise the fee\?$/ms)
+  })
+
   await t.test('the record counts blank papers', async () => {
     const { chair, vote, ballot } = await openAssembly(server)
     await vote('Treasurer', single, [
@@ -57,6 +66,33 @@ test('an untidy evening', async (t) => {
     await chair.line('Question 1: blank papers: 2')
     await ballot('Discharge?', motion, [0, 0, 0, 1, null])
     await chair.line('Question 2: blank papers: 1')
+  })
+
+  await t.test('both verifiers read the file that proves a missing ballot', async () => {
+    const { chair, ballot, read } = await openAssembly(server)
+    const id = await ballot(
+      'Treasurer',
+      single,
+      Array.from({ length: 5 }, () => [1, 0]),
+    )
+    const { meeting, poll, key, stampKey, ballots } = JSON.parse(await read(`ballots/${id}.json`))
+    const named = chair.lines().find(({ message }) => message.includes('are stamped by key'))
+    const recorded = named.message.split(' ').at(-1)
+    const statuses = async (changed: object, expected = recorded) => {
+      const file = [{ meeting, poll, key, stampKey, ...ballots[0], ...changed }]
+      const own = await verify(file, '--key', expected)
+      return [own.status, script.checkMissing(JSON.stringify(file), undefined, expected).status]
+    }
+    assert.deepEqual(await statuses({}), [0, 0])
+    assert.deepEqual(await statuses({}, '0000-1111-2222-3333'), [1, 1])
+    for (const changed of [
+      { choice: [0, 1] },
+      { poll: poll + 1 },
+      { stamp: ballots[1].stamp },
+      { stampKey: key },
+      { pk: 1 },
+    ])
+      assert.deepEqual(await statuses(changed), [1, 1], JSON.stringify(changed))
   })
 
   await t.test('two chairs of one name are two in the minutes', async () => {

@@ -123,11 +123,11 @@ const itemHeading = ({ label, kind, title }: MinutesItem, { own }: Language): Bl
 
 /** Returns the blocks for the questions put on an item or during it, or for all others if it is null. */
 const questions = (facts: MinutesFacts, item: number | null, language: Style): Block[] =>
-  facts.polls.flatMap((poll, index) =>
+  facts.polls.flatMap((poll) =>
     (poll.item ?? poll.standing?.during ?? null) === item
       ? question(
           poll,
-          index,
+          facts.polls,
           facts.items.find(({ id }) => id === poll.item),
           language,
         )
@@ -210,15 +210,22 @@ const rollChanges = ({ rollChanges }: MinutesFacts, { own, times }: Style): Bloc
     ]),
   )
 
-const headingOf = (poll: MinutesPoll, index: number, { words, formats }: Language): Block => ({
+/** A question has its number in the record. A plain poll has its place, with a letter if a question has that number. */
+function numberOf(poll: MinutesPoll, polls: readonly MinutesPoll[], { words, formats }: Language): string {
+  const number = poll.decision?.number ?? polls.indexOf(poll) + 1
+  const isTaken = !poll.decision && polls.some(({ decision }) => decision?.number === number)
+  return words.poll(`${formats.number(number)}${isTaken ? 'a' : ''}`)
+}
+
+const headingOf = (poll: MinutesPoll, polls: readonly MinutesPoll[], language: Language): Block => ({
   type: 'question',
-  number: words.poll(formats.number(poll.decision?.number ?? index + 1)),
+  number: numberOf(poll, polls, language),
   title: poll.question,
 })
 
 /** Lists who voted how. Printed under each question, hundreds of names would bury the decisions. */
 const namedVotes = ({ polls }: MinutesFacts, language: Language): Block[] =>
-  polls.flatMap((poll, index) => {
+  polls.flatMap((poll) => {
     // Translation leaves lists of names alone, so a proxy is worded here.
     const votes = (poll.votes ?? []).map(({ name, answer, by }) => ({
       name: by === null ? name : `${name} (${language.own.byProxy(by)})`,
@@ -229,10 +236,15 @@ const namedVotes = ({ polls }: MinutesFacts, language: Language): Block[] =>
     const voters = new Set(poll.votes?.map(({ id }) => id))
     const silent = poll.votes && poll.electors?.flatMap(({ id, name }) => (voters.has(id) ? [] : [name]))
     named.push(...listLines(`${language.own.notVoted}${language.own.colon}`, silent ?? []))
-    return named.length === 0 ? [] : [headingOf(poll, index, language), ...lines(named)]
+    return named.length === 0 ? [] : [headingOf(poll, polls, language), ...lines(named)]
   })
 
-function question(poll: MinutesPoll, index: number, item: MinutesItem | undefined, language: Style): Block[] {
+function question(
+  poll: MinutesPoll,
+  polls: readonly MinutesPoll[],
+  item: MinutesItem | undefined,
+  language: Style,
+): Block[] {
   const { words, own, times } = language
   const { tally, by, opened, ended, ending, decision, standing, ballots } = poll
   const notCast = ballots ? ballots.papers.length - ballots.ballots.length : 0
@@ -245,7 +257,7 @@ function question(poll: MinutesPoll, index: number, item: MinutesItem | undefine
       : words.fromTo(times.short(opened), times.short(ended, opened))
   const how = words.endings[ending ?? (tally === null ? 'hidden' : 'underWay')]
   return [
-    headingOf(poll, index, language),
+    headingOf(poll, polls, language),
     ...lines([
       `${when} ${before}${by.name ?? words.someone}${after}`,
       ...(item && standing && standing.text !== item.text
@@ -325,10 +337,11 @@ const notes = ({ notes }: Minutes, { own, formats }: Language): Block[] =>
     ),
   )
 
-function proof({ facts, text, signature, wrong }: Minutes, { words, own, formats }: Language): Block[] {
+function proof({ facts, text, signature, wrong }: Minutes, language: Language): Block[] {
+  const { words, own } = language
   if (wrong.length > 0) return lines([own.invalid])
-  const unproven = facts.polls.flatMap(({ standing, ending, decision }, index) =>
-    standing || ending === null ? [] : [words.poll(formats.number(decision?.number ?? index + 1))],
+  const unproven = facts.polls.flatMap((poll) =>
+    poll.standing || poll.ending === null ? [] : [numberOf(poll, facts.polls, language)],
   )
   const last = facts.seals.at(-1)
   return lines([

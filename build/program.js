@@ -16,6 +16,10 @@ if (Number.parseInt(runtime.slice(5), 10) < (globalThis.Deno ? 2 : ${oldestNode}
 const require = (await import('node:module')).createRequire('file:///')
 ;(() => {`
 
+/** One other character would double the memory that the script's text takes. esbuild escapes all but those in regular expressions. */
+const inAscii = (script) =>
+  script.replace(/[\u0080-\uffff]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`)
+
 /** Builds the server into one script. `metafile` is esbuild's word on what is in it. */
 export async function buildProgram({ define, oldestNode }) {
   const { outputFiles, metafile } = await build({
@@ -43,5 +47,5 @@ export async function buildProgram({ define, oldestNode }) {
     logLevel: 'warning',
   })
   const textOf = (end) => outputFiles.find(({ path }) => path.endsWith(end)).text
-  return { script: textOf('.js'), sourceMap: textOf('.map'), metafile }
+  return { script: inAscii(textOf('.js')), sourceMap: textOf('.map'), metafile }
 }

@@ -84,7 +84,6 @@ suite('monitoring', () => {
     // A labelled metric appears only after it has been counted.
     const stranger = new PresenceClient(plenum)
     stranger.say({ type: 'hello' })
-    await db.sql`select pg_notify('nodes', 'by another program')`
     assert.equal((await plenum.get('/topics/events', { origin: 'https://other.example.org' })).status, 403)
     const meeting = await createMeetingFixture(db.sql, plenum, 3, { state: 1, allowrejoin: true })
     const [chair, member] = await meeting.joinAll(0, 1)
@@ -96,6 +95,8 @@ suite('monitoring', () => {
     assert.equal(await answerTo(await meeting.connect(1)), 'refused')
     await chair.close()
     await until('all is counted', async () => {
+      // Only a node that already listens gets it.
+      await db.sql`select pg_notify('nodes', 'by another program')`
       metrics = read((await plenum.get('/metrics')).body)
       const last = [
         'plenum_disconnects_total',

@@ -67,6 +67,10 @@ test('a warm standby continues the chain: digests from both servers verify the m
   for (const digest of told) {
     const { stdout, stderr } = await runPlenum(['verify', file, '--digest', digest])
     assert.match(stdout, /^ok .* is the digest of the record/m)
-    assert.doesNotMatch(stdout + stderr, /^(?!ok )/m)
+    // An earlier digest does not cover what came after it, and no key was given to compare.
+    assert.doesNotMatch(
+      stdout + stderr,
+      /^(?!ok |\? +(?:That digest does not cover|Not checked: whether that is your))/m,
+    )
   }
 })

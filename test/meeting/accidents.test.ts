@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import type { Rules } from '../../src/meeting/assembly/rules.ts'
 import { disconnects } from '../../src/meeting/disconnects.ts'
+import { checkMinutes } from '../../src/meeting/minutes/verify.ts'
 import { ask, enroll } from '../support/assembly.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Member } from '../support/meeting-client.ts'
@@ -199,6 +200,23 @@ suite('accidents in an assembly', async () => {
     await sql`insert into plenum.assembly (meeting_id, rules, changed_by) values (${meeting.id}, ${sql.json(secretRules)}, 0)`
     await sql`update membership_meeting set state = 1 where id = ${meeting.id}`
     await (await meeting.join(1, v1)).line('Members on the roll: 9')
+  })
+
+  test('an assembly that was opened on the site has a record, and gets its minutes', async () => {
+    const meeting = await planned()
+    await sql`insert into plenum.assembly (meeting_id, rules, changed_by) values (${meeting.id}, ${sql.json(secretRules)}, 0)`
+    await sql`update membership_meeting set state = 1 where id = ${meeting.id}`
+    const chair = await meeting.join(0, v1)
+    await chair.line('Members on the roll: 9')
+    const poll = { type: 'newpoll', question: 'Before?', answers: ['Yes', 'No'], minutes: 5 }
+    await done(chair, poll, { type: 'endpoll' }, { type: 'finish' }, { type: 'open' }, { type: 'finish' })
+    const { body } = await plenum.get(`/meeting/${meeting.id}/${meeting.key(0)}/minutes.json`)
+    const checks = await checkMinutes(JSON.parse(body), null)
+    assert.deepEqual(
+      checks?.filter(({ ok }) => ok === false),
+      [],
+    )
+    assert.ok(checks?.some(({ ok, text }) => ok && text === 'The facts agree with the record'))
   })
 
   test('where the rules allow no proxies, one named on the site is disconnected before the count, and stays out', async () => {

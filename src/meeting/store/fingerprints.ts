@@ -3,6 +3,7 @@ import { closingLine, openingLine, pollLines } from '../minutes/fingerprints.ts'
 import { canonical } from '../minutes/sign.ts'
 import { readHead } from '../record/record.ts'
 import { type LineDraft, systemLine, type Write } from '../rules/facts.ts'
+import { marks } from '../rules/marks.ts'
 import { readBasis, readFacts, readPoll } from './minutes-facts.ts'
 
 /** Whether an assembly's write decides something of which the record gets a fingerprint. */
@@ -33,10 +34,18 @@ export async function withFingerprints<Changed>(
     const poll = id === undefined ? null : await readPoll(tx, basis, id)
     if (poll) added.push(...pollLines(basis, poll).slice(-1))
   }
-  if (state?.to !== 'finished') return [[...lines, ...added.map(systemLine)], changed]
+  const start = assembly?.opening && !(await hasRecord(tx, meeting)) ? [systemLine(marks.open)] : []
+  if (state?.to !== 'finished') return [[...start, ...lines, ...added.map(systemLine)], changed]
   added.push(...(await close(tx, meeting)))
   // The record ends with the line that the meeting is finished.
   return [[...lines.slice(0, -1), ...added.map(systemLine), ...lines.slice(-1)], changed]
+}
+
+/** A meeting whose state was set on the site lacks the line that begins its record, and so would get no minutes. */
+async function hasRecord(tx: TransactionSql, meeting: number): Promise<boolean> {
+  const found = await tx`
+    select from membership_meetingmessagelog where meeting_id = ${meeting} and message = ${marks.open} limit 1`
+  return found.count > 0
 }
 
 /** The site may rename or delete a guest, whose name a fingerprint covers. The roll keeps its own names. */

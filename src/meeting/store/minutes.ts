@@ -19,6 +19,13 @@ const readNewest = (sql: ISql, meeting: number): PendingQuery<Stored[]> => sql<S
   select version, line_id line, facts "text", key, signature from plenum.minutes
   where meeting_id = ${meeting} order by version desc limit 1`
 
+async function isFinishedAfter(sql: ISql, meeting: number, line: number): Promise<boolean> {
+  const later = await sql<{ text: string }[]>`
+    select message "text" from membership_meetingmessagelog
+    where meeting_id = ${meeting} and id > ${line} and sender_id is null and message like 'Fingerprint of %'`
+  return later.some((one) => isClosingLine(one.text))
+}
+
 /** The facts of a meeting that is over, and what the sealed record holds against them. */
 async function readFinal(
   sql: Sql,
@@ -62,6 +69,8 @@ export async function writeMinutes(
   if (!head?.final || line === undefined || last?.line === line) return null
   const { facts, wrong = [] } = (await readFinal(sql, read, head)) ?? {}
   if (!facts) return null
+  // The meeting was reopened and finished meanwhile, so the facts may be those of its later end, which is sealed next.
+  if (await read(() => isFinishedAfter(sql, meeting, line))) return null
   if (wrong.length > 0) return { facts, text: null, signature: null, notes: [], wrong }
   const version = (last?.version ?? 0) + 1
   const text = canonical({
@@ -120,12 +129,7 @@ export async function openMinutes(
     if (!facts || !isSameTime(facts.finished, finished)) return null
     const { text, version, line, key, signature } = newest
     // A meeting can be opened and finished again within the second that `finished` names.
-    const later = await read(
-      () => sql<{ text: string }[]>`
-      select message "text" from membership_meetingmessagelog
-      where meeting_id = ${meeting} and id > ${line} and sender_id is null and message like 'Fingerprint of %'`,
-    )
-    if (later.some((one) => isClosingLine(one.text))) return null
+    if (await read(() => isFinishedAfter(sql, meeting, line))) return null
     const notes = await read(() => readNotes(sql, meeting, version))
     const signed = key !== null && signature !== null ? { key, signature } : null
     const minutes = { facts, text, signature: signed, notes, wrong: [] }

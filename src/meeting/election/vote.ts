@@ -10,11 +10,12 @@ import { maxMarks } from './marks.ts'
 export function marksRefusal(election: Election, names: number, choice: Choice | null): Rejection | null {
   if (typeof choice === 'number')
     return reject('This is an election: open this meeting on the page of Plenum to vote')
+  const max = maxMarks(election, names)
   switch (faultIn({ answers: { length: names }, election }, choice)) {
     case 'form':
       return reject('Invalid vote')
     case 'many':
-      return reject(`Too many names are marked, at most ${maxMarks(election, names)}`)
+      return reject(`Too many names are marked, at most ${max}`)
     case 'equal':
       return reject('In this election two names cannot have the same rank')
     case 'gap':

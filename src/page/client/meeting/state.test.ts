@@ -168,6 +168,14 @@ test('an unsent vote that is too late is reported; for a sent one the server dec
   assert.equal(take(lose(over), ...entry(null)).queue.length, 1)
 })
 
+test('the refusal to open an urn goes once the urn is open', () => {
+  const papers = poll(8, { phase: 'papers' })
+  const asked = states.command(take(fresh(), ...entry(papers)), 'one', { type: 'openurn', poll: 8 }, now)
+  const refused = take(asked, { type: 'error', msg: 'Too few', id: 'one' }, { type: 'poll', data: papers })
+  assert.equal(refused.refusals.length, 1)
+  assert.deepEqual(take(refused, { type: 'poll', data: poll(8, { phase: 'urn' }) }).refusals, [])
+})
+
 test('a refusal names the refused command; a retryable command waits', () => {
   let state = take(fresh(), ...entry(null))
   state = states.command(state, 'one', { type: 'message', message: 'Hello' }, now)

@@ -287,18 +287,20 @@ function takePoll(state: State, poll: Poll | null, now: number): State {
   return timed.joining ? { ...timed, joining: { ...timed.joining, poll } } : showPoll(timed, poll)
 }
 
-/** Whether a question was refused before `poll` began, and its wording is not lost with the refusal. */
-function isOvertaken({ command }: Refusal, { agenda }: State, poll: Poll): boolean {
-  if (command?.type !== 'newpoll') return false
+/**
+ * Whether a refusal would only cover the ballot of `poll`: its urn is open after all, or a question was refused before
+ * it began, and its wording is not lost with the refusal.
+ */
+function isOvertaken({ command }: Refusal, { agenda, newestPoll }: State, poll: Poll): boolean {
+  if (command?.type === 'openurn') return poll.id !== command.poll || poll.phase !== 'papers'
+  if (command?.type !== 'newpoll' || poll.id <= newestPoll) return false
   const item = agenda.find(({ id }) => id === command.item)
   return [poll.question, item?.draft?.['question'] ?? item?.title].includes(command.question)
 }
 
 function showPoll(state: State, poll: Poll): State {
-  const refusals =
-    poll.id > state.newestPoll
-      ? state.refusals.filter((one) => !isOvertaken(one, state, poll))
-      : state.refusals
+  const left = state.refusals.filter((one) => !isOvertaken(one, state, poll))
+  const refusals = left.length < state.refusals.length ? left : state.refusals
   const gone = poll.id > state.newestPoll ? new Map() : state.gone
   const shown = { ...state, poll, refusals, gone, newestPoll: Math.max(state.newestPoll, poll.id) }
   return dropLateVotes(shown, poll.id)

@@ -1,10 +1,10 @@
+import type { Meeting } from '../../src/meeting/model/view.ts'
 import { houseRules } from '../../test/support/assembly.ts'
 import { attendeeOf, credentialOf, meetingOf } from '../../test/support/view.ts'
-import type { AssemblyFact } from '../../src/meeting/assembly/facts.ts'
 import { buildAssembly, countAssembly } from '../../src/meeting/assembly/state.ts'
 import { endConnections, join } from '../../src/meeting/rules/attendance.ts'
-import type { Fact } from '../../src/meeting/rules/facts.ts'
-import { apply, type Meeting } from '../../src/meeting/rules/view.ts'
+import type { AssemblyFact, Fact } from '../../src/meeting/model/facts.ts'
+import { apply } from '../../src/meeting/rules/view.ts'
 import { waitedForCoreMs } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
 

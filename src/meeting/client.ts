@@ -1,4 +1,4 @@
-import type { MemberId } from './rules/member.ts'
+import type { MemberId } from './model/member.ts'
 import { textOf } from '../edge/frame.ts'
 import type { Metrics } from '../edge/metrics.ts'
 import type { Ending, Socket, SocketHandlers } from '../edge/socket.ts'
@@ -9,6 +9,7 @@ import { withPage } from './ballot/state.ts'
 import type { Listening } from '../hub/telling.ts'
 import type { Format } from '../hub/subscriber.ts'
 import { closeCodeOf, closeCodes, type DisconnectWord, toldText } from './disconnects.ts'
+import type { Audience } from './model/telling.ts'
 import {
   ackFrame,
   disconnectFrame,
@@ -17,7 +18,6 @@ import {
   type Question,
   subprotocol,
 } from './protocol.ts'
-import type { Audience } from './rules/announce.ts'
 import type { Command, V1Command } from './rules/commands.ts'
 
 export type ClientDeps = { ratePerSecond: () => number; clock: () => number; metrics: Metrics }

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { cleanText, isAtMost } from '../hub/text.ts'
+import { cleanText, isAtMost, withoutDirections } from '../hub/text.ts'
 
 // Field validators shared by many commands. `invalid` is the rejection text for an invalid value.
 
@@ -12,3 +12,11 @@ export const textField = (invalid: string) => v.pipe(v.string(invalid), v.transf
 /** Refuses longer texts; `limit` in characters. */
 export const atMost = (limit: number, message = `Too long, at most ${limit} characters`) =>
   v.check<string, string>((text) => isAtMost(text, limit), message)
+
+/**
+ * Collapses and trims whitespace, because the stock page sends back the rendered text. Also removes
+ * bidirectional controls.
+ */
+export function foldText(text: string): string {
+  return withoutDirections(text).replace(/\s+/g, ' ').trim()
+}

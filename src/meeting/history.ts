@@ -1,10 +1,10 @@
 import pLimit from 'p-limit'
 import type { Page } from '../hub/page-cache.ts'
 import type { Client } from './client.ts'
+import type { Meeting } from './model/view.ts'
 import { earlierFrame, messagesFrame } from './protocol.ts'
 import type { MeetingRoomDeps } from './room-deps.ts'
 import { aboutOne, hearsOfEach } from './rules/crowd.ts'
-import type { Meeting } from './rules/view.ts'
 import { type PageQuery, readPage } from './store/page.ts'
 
 type HistoryDeps = Pick<MeetingRoomDeps, 'sql' | 'pages' | 'retryReading'> & {

@@ -8,12 +8,13 @@ import { assemblyWith, attendeeOf, meetingOf } from '../../test/support/view.ts'
 import { isRejection } from '../hub/rejection.ts'
 import { countAssembly } from './assembly/state.ts'
 import { toBase64url } from './ballot/texts.ts'
+import type { Meeting } from './model/view.ts'
 import { isQuestion, parseRequest } from './protocol.ts'
 import type { CommandJob } from './rules/jobs.ts'
 import { decideRun, type MeetingDecision, factsOf } from './rules/batch.ts'
 import type { Command, V1Command } from './rules/commands.ts'
 import { due } from './rules/due.ts'
-import { apply, type Meeting } from './rules/view.ts'
+import { apply } from './rules/view.ts'
 
 const meetings = isLong ? 40 : casesOf(3)
 const users = [1, 2, 3, 4, 5, 6]

@@ -8,9 +8,9 @@ import { BatchLimit } from '../hub/batch-limit.ts'
 import type { Log } from './events.ts'
 import type { Client } from './client.ts'
 import { closeCodes, disconnects } from './disconnects.ts'
+import type { Meeting } from './model/view.ts'
 import type { Joining } from './room.ts'
 import { type Credential, refusal, screenRefusal } from './rules/attendance.ts'
-import type { Meeting } from './rules/view.ts'
 import { findCredentials } from './store/credentials.ts'
 
 /** A request to join. `first` is the highest line id that the client already has. */

@@ -1,7 +1,7 @@
 // Finds the member whom an operator means by a name.
 import { nearest } from '../edge/nearest.ts'
 import { printable } from '../edge/printable.ts'
-import type { MemberId } from './rules/member.ts'
+import type { MemberId } from './model/member.ts'
 import { plain } from './search-text.ts'
 
 /** A member of a meeting, by their id or by their name. */

@@ -1,7 +1,6 @@
 import * as v from 'valibot'
 import { maxNames } from './election/marks.ts'
-import { atMost, textField } from './fields.ts'
-import { foldText } from './rules/poll.ts'
+import { atMost, foldText, textField } from './fields.ts'
 
 // The fields that every poll has, whether or not rules decide it.
 

@@ -4,6 +4,7 @@ import { casesOf } from '../../test/support/long-form.ts'
 import { ada, away, bob, eve, meetingOf, teaPoll } from '../../test/support/view.ts'
 import { isRejection, reject } from '../hub/rejection.ts'
 import { closeCodeOf, closeCodes, disconnects, kickedForGood, toldText } from './disconnects.ts'
+import type { Meeting } from './model/view.ts'
 import {
   ackFrame,
   addUserFrame,
@@ -24,7 +25,6 @@ import {
   usersFrame,
   welcomeFrame,
 } from './protocol.ts'
-import type { Meeting } from './rules/view.ts'
 import { fc } from '../../test/support/fast-check.ts'
 
 /** An unmasked text frame in one piece (RFC 6455, 5.2) of less than 64 KiB. */

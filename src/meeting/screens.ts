@@ -1,8 +1,8 @@
-import type { MemberId } from './rules/member.ts'
+import type { MemberId } from './model/member.ts'
 import type { Client } from './client.ts'
 import { type DisconnectWord, disconnects, kickedForGood } from './disconnects.ts'
+import type { Meeting } from './model/view.ts'
 import { type Credential, screenRefusal } from './rules/attendance.ts'
-import type { Meeting } from './rules/view.ts'
 
 /** Maximum number of screens per member: one for the hall, and some for other rooms. */
 const maxScreens = 4

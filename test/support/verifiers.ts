@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { noteText } from '../../src/meeting/minutes/notes.ts'
 import { canonical, readSigner, sha256 } from '../../src/meeting/minutes/sign.ts'
-import { verifyCommand } from '../../src/meeting/verify.ts'
+import { verifyCommand } from '../../src/meeting/cli/verify.ts'
 
 /** The script is imported at run time, uncompiled, exactly as it is released. */
 const script = await import(new URL('../../release/verify-minutes.mjs', import.meta.url).href)

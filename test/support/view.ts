@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict'
 import type { Rejection } from '../../src/hub/rejection.ts'
-import { type Assembly, buildAssembly, type StoredAssembly } from '../../src/meeting/assembly/state.ts'
+import { buildAssembly, type StoredAssembly } from '../../src/meeting/assembly/state.ts'
+import type { Assembly } from '../../src/meeting/model/assembly.ts'
+import type { Change } from '../../src/meeting/model/change.ts'
+import type { Poll } from '../../src/meeting/model/poll.ts'
+import type { Attendee, Meeting } from '../../src/meeting/model/view.ts'
 import type { Credential } from '../../src/meeting/rules/attendance.ts'
 import { withAwaited } from '../../src/meeting/rules/awaited.ts'
 import { crowdOf } from '../../src/meeting/rules/crowd.ts'
-import type { Change } from '../../src/meeting/rules/facts.ts'
-import type { Poll } from '../../src/meeting/rules/poll.ts'
-import type { Attendee, Meeting } from '../../src/meeting/rules/view.ts'
 
 /** Builds a connected attendee, identifiable by name. Only Ada is an admin. */
 export function attendeeOf(id: number, changes: Partial<Attendee> = {}): Attendee {

@@ -1,13 +1,14 @@
 import type * as v from 'valibot'
 import { reading } from '../../hub/json.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
-import { changeIn, type InAssembly, type Part, type PartTelling } from '../assembly/part.ts'
+import { both, type Change } from '../model/change.ts'
+import { changeIn, type Part, type PartTelling } from '../model/part.ts'
+import type { Attendee, InAssembly } from '../model/view.ts'
 import { hasOffice } from '../office/data.ts'
 import type { AgendaData } from './data.ts'
-import { both, type Change, type Fact } from '../rules/facts.ts'
-import type { MemberId } from '../rules/member.ts'
-import type { Attendee } from '../rules/view.ts'
-import { type CandidateCommand, changeCandidates } from './candidates.ts'
+import type { Fact } from '../model/facts.ts'
+import type { MemberId } from '../model/member.ts'
+import { changeCandidates } from './candidates.ts'
 import { appendItems, replaceItems } from './import.ts'
 import {
   GotoFields,
@@ -19,33 +20,18 @@ import {
 } from './protocol.ts'
 import {
   addItem,
-  type Agenda,
-  type Changed,
   changedBy,
   changeItem,
   deskData,
   difference,
   goTo,
-  type Item,
   itemData,
   itemNow,
   itemOf,
   proposeItem,
   votedOn,
 } from './items.ts'
-
-export type AgendaTypes = {
-  command:
-    | { type: 'item'; fields: v.InferOutput<typeof ItemFields> }
-    | ({ type: 'items' } & v.InferOutput<typeof ItemsFields>)
-    | { type: 'goto'; item: number | null }
-    | { type: 'propose'; title: string; text: string }
-    | CandidateCommand
-  fact: { type: 'itemsChanged' } & Changed
-  state: Agenda
-  stored: Agenda
-  write: Pick<Changed, 'known' | 'items' | 'order'>
-}
+import type { Agenda, Changed, Item } from './types.ts'
 
 const notOpen = reject('Meeting is not open')
 const noTitle = reject('An item needs a title')

@@ -1,20 +1,13 @@
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
-import type { InAssembly } from '../assembly/part.ts'
+import { foldText } from '../fields.ts'
 import { maxNames } from '../election/marks.ts'
+import type { Attendee, InAssembly } from '../model/view.ts'
 import { maxAnswer } from '../poll-fields.ts'
 import { notPermitted } from '../rejections.ts'
-import type { MemberId } from '../rules/member.ts'
-import { foldText } from '../rules/poll.ts'
-import type { Attendee } from '../rules/view.ts'
+import type { MemberId } from '../model/member.ts'
 import type { Candidate } from './data.ts'
-import { type Agenda, isOn, type Item, itemOf, noItem, underVote } from './items.ts'
-
-/** `user` or `name` identifies the candidate; without either it is the sender. */
-export type CandidateCommand = { item: number; user: MemberId | null; name: string | null } & (
-  | { type: 'nominate' }
-  /** Accepts, or declines and withdraws. */
-  | { type: 'stand'; accept: boolean }
-)
+import { isOn, itemOf, noItem, underVote } from './items.ts'
+import type { Agenda, CandidateCommand, Item } from './types.ts'
 
 type Candidates = readonly Candidate[]
 /** `hasNamesake`: another member has the same name. */

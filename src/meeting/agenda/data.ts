@@ -1,6 +1,6 @@
 // The agenda data sent to `plenum.v1` clients (docs/clients/assembly-protocol.md). Pages import these types.
 
-import type { MemberId } from '../rules/member.ts'
+import type { MemberId } from '../model/member.ts'
 
 /** An amendment belongs to a motion, and is put before it. */
 export type ItemKind = 'report' | 'motion' | 'amendment' | 'election' | 'other'

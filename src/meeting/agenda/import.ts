@@ -1,6 +1,7 @@
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
-import { addItem, type Agenda, changeItem, type Item } from './items.ts'
+import { addItem, changeItem } from './items.ts'
 import { isKept, pairUp } from './invitation/replace.ts'
+import type { Agenda, Item } from './types.ts'
 
 export type Imported = Readonly<{ title: string; text: string }>
 

@@ -1,13 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
-import type { MemberId } from '../rules/member.ts'
+import type { MemberId } from '../model/member.ts'
 import type { DeskData, ItemData, ItemNews, ItemState } from './data.ts'
-
-/** `by` is the member who proposed the item. */
-export type Item = ItemData & DeskData & { by: MemberId | null }
-
-/** All items in order. Amendments follow their motion. */
-export type Agenda = readonly Item[]
+import type { Agenda, Changed, Item } from './types.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
 export type Patch = Partial<
@@ -52,18 +47,6 @@ export const itemNow = (agenda: Agenda): Item | undefined => agenda.find(({ stat
 
 /** Whether the item is really on the agenda: neither merely proposed nor withdrawn. */
 export const isOn = ({ proposed, state }: Item): boolean => !proposed && state !== 'withdrawn'
-
-/** The changed items and the order of all items. */
-export type Changed = {
-  /** The previous order. */
-  known: readonly number[]
-  items: readonly Item[]
-  order: readonly number[]
-  isMoved: boolean
-  /** The updates for everybody, and the additional ones for chairs and secretaries. */
-  shown: readonly ItemNews[]
-  forDesk: readonly ItemNews[]
-}
 
 export function itemData(item: Item): ItemData {
   const { notes: _, draft: __, by: ___, ...shown } = item

@@ -1,5 +1,5 @@
 import { Conflict } from '../../hub/room-rules.ts'
-import type { PartStore } from '../store/parts.ts'
+import type { PartStore } from '../store/part-store.ts'
 
 export const agendaStore: PartStore<'agenda'> = {
   stored: (sql) => sql`coalesce((

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import type { Question } from '../model/question.ts'
+import type { Telling } from '../model/telling.ts'
+import type { Attendee, Meeting } from '../model/view.ts'
 import type { Mandate } from './data.ts'
-import type { MemberId } from '../rules/member.ts'
+import type { MemberId } from '../model/member.ts'
 import { houseRules } from '../../../test/support/assembly.ts'
 import {
   assemblyWith,
@@ -15,11 +18,10 @@ import {
   textsOf,
 } from '../../../test/support/view.ts'
 import { Tail } from '../../hub/tail.ts'
-import { announcer, type Telling } from '../rules/announce.ts'
-import type { Fact } from '../rules/facts.ts'
-import { apply, type Attendee, type Meeting } from '../rules/view.ts'
+import { announcer } from '../rules/announce.ts'
+import type { Fact } from '../model/facts.ts'
+import { apply } from '../rules/view.ts'
 import { assemblyDue, assemblyNextDue } from './due.ts'
-import type { Question } from './question.ts'
 import { countAssembly } from './state.ts'
 
 const now = 40_000

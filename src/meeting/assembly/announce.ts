@@ -1,4 +1,8 @@
-import type { MemberId } from '../rules/member.ts'
+import type { Assembly } from '../model/assembly.ts'
+import type { MemberId } from '../model/member.ts'
+import type { Paper } from '../model/secret.ts'
+import type { Member, Telling } from '../model/telling.ts'
+import type { Meeting } from '../model/view.ts'
 import {
   assemblyFrame,
   countersignFrame,
@@ -7,16 +11,12 @@ import {
   pollEndFrame,
   votesFrame,
 } from '../protocol.ts'
-import type { Member, Telling } from '../rules/announce.ts'
 import { unsignedFor } from '../ballot/frames.ts'
-import { isWhole, type Paper } from '../ballot/state.ts'
-import type { Fact } from '../rules/facts.ts'
-import type { Meeting } from '../rules/view.ts'
-import type { AssemblyFact, BallotFact } from './facts.ts'
+import { isWhole } from '../ballot/state.ts'
+import type { AssemblyFact, BallotFact, Fact } from '../model/facts.ts'
 import { assemblyData, mandatesIn, votesIn } from './frames.ts'
-import type { WallAt } from './part.ts'
+import type { WallAt } from '../model/part.ts'
 import { packParts } from './parts.ts'
-import type { Assembly } from './state.ts'
 import { greeterOfParts, tellOne, tellParts } from './tell-parts.ts'
 
 /** Sends these members, by default all attendees, their votes in the current question. */

@@ -1,6 +1,6 @@
+import type { Attendee, Meeting } from '../model/view.ts'
 import type { Census, Mandate } from './data.ts'
-import type { MemberId } from '../rules/member.ts'
-import type { Attendee, Meeting } from '../rules/view.ts'
+import type { MemberId } from '../model/member.ts'
 import { quorumOf } from './needed.ts'
 import type { Rules } from './rules.ts'
 

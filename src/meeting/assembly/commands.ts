@@ -1,16 +1,16 @@
+import type { Assembly } from '../model/assembly.ts'
+import { type Change, changeOf } from '../model/change.ts'
+import { systemLine } from '../model/lines.ts'
+import type { Attendee, Meeting } from '../model/view.ts'
 import type { Census, Election, Outcome, Tiebreak } from './data.ts'
-import type { MemberId } from '../rules/member.ts'
+import type { MemberId } from '../model/member.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
-import { type Change, systemLine } from '../rules/facts.ts'
-import type { Attendee, Meeting } from '../rules/view.ts'
-import { changeOf } from './facts.ts'
 import { censusLine, tieLine } from './lines.ts'
 import { changeMandate } from './mandate.ts'
 import { breakTie } from './outcome.ts'
 import { drawFor } from '../election/outcome.ts'
 import { rankedLines } from '../election/ranked-lines.ts'
 import type { Rules } from './rules.ts'
-import type { Assembly } from './state.ts'
 
 type Checked<Fields> = Fields | Rejection
 

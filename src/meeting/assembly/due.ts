@@ -1,15 +1,14 @@
 import type { Millis } from '../../hub/telling.ts'
-import type { Change } from '../rules/facts.ts'
-import type { Meeting } from '../rules/view.ts'
+import type { Assembly } from '../model/assembly.ts'
+import { type Change, changeOf } from '../model/change.ts'
+import type { Meeting } from '../model/view.ts'
 import { urnDue, urnDueAt } from '../ballot/rules.ts'
 import { recordCensus } from './commands.ts'
-import { changeOf } from './facts.ts'
 import { heldVotes, listLines, rollLine } from './lines.ts'
 import { endInvalid } from './mandate.ts'
 import { dueInParts } from './parts.ts'
 import { operatorsMandates, planOf } from './site.ts'
 import { expelProxies } from './site-proxies.ts'
-import type { Assembly } from './state.ts'
 
 /** How long a change of quorum must last to be recorded. */
 const steadyMs = 30_000

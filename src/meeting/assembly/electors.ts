@@ -1,10 +1,9 @@
-import type { MemberId } from '../rules/member.ts'
-import type { Meeting } from '../rules/view.ts'
+import type { Assembly, Roll, Standings } from '../model/assembly.ts'
+import type { MemberId } from '../model/member.ts'
+import type { Elector, Question } from '../model/question.ts'
+import type { Meeting } from '../model/view.ts'
 import { peopleIn, type People, standingOf } from './census.ts'
-import type { Elector } from './facts.ts'
-import type { Question } from './question.ts'
-import { entitledBy, isEntitled, type Roll } from './roll.ts'
-import type { Assembly } from './state.ts'
+import { entitledBy, isEntitled } from './roll.ts'
 
 /** The current electors apart from the given ones, each with the holder of their vote if they are absent. */
 export function electorsBut(
@@ -19,18 +18,6 @@ export function electorsBut(
       electors.push({ member, holder: standing === 'present' ? null : standing, barred: false })
   }
   return electors
-}
-
-/**
- * Which members of the roll are present, and whose votes a question still awaits. It is derived from the attendees and
- * kept up to date, because recounting at each join would cost time in proportion to the roll.
- */
-export type Standings = {
-  entitled: number
-  present: Set<MemberId>
-  represented: Set<MemberId>
-  /** Members who arrived after the current question was put and are due a vote. */
-  late: Map<MemberId, Elector>
 }
 
 export const noStandings = (): Standings => ({

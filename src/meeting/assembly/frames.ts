@@ -1,11 +1,13 @@
-import type { MemberId } from '../rules/member.ts'
-import { type Poll, tally } from '../rules/poll.ts'
-import type { Meeting } from '../rules/view.ts'
+import type { Assembly } from '../model/assembly.ts'
+import type { MemberId } from '../model/member.ts'
+import type { Poll } from '../model/poll.ts'
+import type { Question } from '../model/question.ts'
+import type { Meeting } from '../model/view.ts'
+import { tally } from '../rules/poll.ts'
 import { ballotData } from '../ballot/frames.ts'
 import { peopleIn, standingOf } from './census.ts'
 import type { AssemblyData, Mandate, MandatesData, QuestionData, VotesData } from './data.ts'
-import { type Question, termsOf } from './question.ts'
-import type { Assembly } from './state.ts'
+import { termsOf } from './question.ts'
 
 const none = { mandates: new Map<MemberId, Mandate>() }
 

@@ -1,10 +1,10 @@
+import type { Poll } from '../model/poll.ts'
+import type { Question } from '../model/question.ts'
 import type { Census, Choice, Election, Mandate, Outcome, Tiebreak } from './data.ts'
 import { markedIn } from '../election/marks.ts'
 import { isRanked, rankingText } from '../election/ranks.ts'
-import type { MemberId } from '../rules/member.ts'
-import type { Poll } from '../rules/poll.ts'
+import type { MemberId } from '../model/member.ts'
 import { countedIn } from './census.ts'
-import type { Question } from './question.ts'
 import type { Majority, Threshold } from './rules.ts'
 
 /** The wording of each base of a majority. Pages in other languages recognize these exact words. */

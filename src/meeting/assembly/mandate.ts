@@ -1,15 +1,16 @@
+import type { Assembly, Roll } from '../model/assembly.ts'
+import { type Change, changeOf } from '../model/change.ts'
+import { systemLine } from '../model/lines.ts'
+import type { Meeting } from '../model/view.ts'
+import type { MandateWrite } from '../model/writes.ts'
 import type { Mandate } from './data.ts'
-import type { MemberId } from '../rules/member.ts'
+import type { MemberId } from '../model/member.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
-import { type Change, systemLine } from '../rules/facts.ts'
-import type { Meeting } from '../rules/view.ts'
 import { representedBy } from './census.ts'
-import { changeOf, type MandateWrite } from './facts.ts'
 import { heldVotes, listLines } from './lines.ts'
 import { votesUsedBy } from './question.ts'
 import type { Rules } from './rules.ts'
-import { isEntitled, type Roll } from './roll.ts'
-import type { Assembly } from './state.ts'
+import { isEntitled } from './roll.ts'
 
 export const tooManyProxies = (holderName: string): Rejection =>
   reject(`${holderName} holds as many votes as the rules allow`, { reason: 'Too many proxies' })

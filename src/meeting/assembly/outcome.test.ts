@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { decideMotion, neededOf, type Ties } from '../../counting/majority.ts'
+import type { Question } from '../model/question.ts'
 import { outcomeLines } from './lines.ts'
 import { breakTie, outcomeOf as outcomeOfChoices } from './outcome.ts'
-import type { Question } from './question.ts'
 import type { Majority } from './rules.ts'
 
 const bases = ['decided', 'cast', 'present', 'entitled'] as const

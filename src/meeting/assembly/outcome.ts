@@ -1,7 +1,7 @@
 import type { Ties } from '../../counting/majority.ts'
+import type { Question } from '../model/question.ts'
 import type { Choice, Outcome, Tiebreak } from './data.ts'
 import { type Asked, countChoices, layoutOf, methodOf } from './method.ts'
-import type { Question } from './question.ts'
 
 /** The fields needed to decide a question. */
 type DecidingTerms = Asked &

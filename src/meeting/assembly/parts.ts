@@ -1,40 +1,20 @@
 import type { Rejection } from '../../hub/rejection.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
-import { agenda, type AgendaTypes } from '../agenda/agenda.ts'
-import { floor, type FloorTypes } from '../floor/floor.ts'
-import { lobby, type LobbyTypes } from '../lobby/lobby.ts'
-import { minutes, type MinutesTypes } from '../minutes/minutes.ts'
-import { office, type OfficeTypes } from '../office/office.ts'
-import type { Change, Fact } from '../rules/facts.ts'
-import type { Attendee, Meeting } from '../rules/view.ts'
-import { type Due, type InAssembly, isInAssembly, type Part, type Right } from './part.ts'
+import { agenda } from '../agenda/agenda.ts'
+import { floor } from '../floor/floor.ts'
+import { lobby } from '../lobby/lobby.ts'
+import { minutes } from '../minutes/minutes.ts'
+import type { Change } from '../model/change.ts'
+import type { PartCommand, PartName, PartStates, PartTypes, StoredParts } from '../model/parts.ts'
+import { type Attendee, type InAssembly, isInAssembly, type Meeting } from '../model/view.ts'
+import { office } from '../office/office.ts'
+import type { Fact } from '../model/facts.ts'
+import type { Due, Part, Right } from '../model/part.ts'
 
-/** Each part's types: commands, facts, state, stored state and writes. */
-export type PartTypes = {
-  office: OfficeTypes
-  agenda: AgendaTypes
-  floor: FloorTypes
-  minutes: MinutesTypes
-  lobby: LobbyTypes
-}
 export const parts: Parts = { office, agenda, floor, minutes, lobby }
 
-export type PartName = keyof PartTypes
 type Parts = { readonly [Name in PartName]: Part<Name> }
-export type PartStates = { [Name in PartName]: PartTypes[Name]['state'] }
-export type StoredParts = { [Name in PartName]?: PartTypes[Name]['stored'] }
-export type PartWrites = { [Name in PartName]?: PartTypes[Name]['write'] }
-
-/** A command to a part. `wire` is its name in the protocol. */
-export type PartCommand<Any extends PartName = PartName> = {
-  [Name in Any]: {
-    type: 'part'
-    part: Name
-    wire: string
-    command: PartTypes[Name]['command'] | Rejection
-  }
-}[Any]
 
 export const partNames = Object.keys(parts) as PartName[]
 

@@ -1,29 +1,7 @@
+import type { PackedQuestion, Question } from '../model/question.ts'
 import type { QuestionTerms } from './data.ts'
-import type { MemberId } from '../rules/member.ts'
-import type { Millis } from '../../hub/telling.ts'
-import { type PackedSecret, packSecret, type SecretVote, unpackSecret } from '../ballot/state.ts'
-import type { Terms } from './terms.ts'
-
-/** The terms beyond those of a plain poll. `anyway`: whether to put the question even without a quorum. */
-export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & { anyway: boolean }
-
-/** A poll that is decided by rules. */
-export type Question = QuestionTerms & {
-  /** The members who may vote on it; latecomers may be added. */
-  electors: Set<MemberId>
-  /** For each vote cast by proxy, the member who cast it. */
-  casters: Map<MemberId, MemberId>
-  secret?: SecretVote
-  /** The time since which every elector of a secret vote has a paper. */
-  completeAt?: Millis
-}
-
-/** A `Question` as plain data. */
-export type PackedQuestion = QuestionTerms & {
-  electors: MemberId[]
-  casters: [MemberId, MemberId][]
-  secret?: PackedSecret
-}
+import type { MemberId } from '../model/member.ts'
+import { packSecret, unpackSecret } from '../ballot/state.ts'
 
 export const packQuestion = ({ electors, casters, secret, ...terms }: Question): PackedQuestion => ({
   ...terms,

@@ -1,24 +1,24 @@
-import type { Census, Outcome, QuestionTerms } from './data.ts'
-import type { MemberId } from '../rules/member.ts'
+import type { Assembly } from '../model/assembly.ts'
+import { type LineDraft, systemLine } from '../model/lines.ts'
+import type { Poll, PollDraft } from '../model/poll.ts'
+import type { Elector, Put, Question, QuestionDraft } from '../model/question.ts'
+import type { Attendee, Meeting } from '../model/view.ts'
+import type { Census, Outcome } from './data.ts'
+import type { MemberId } from '../model/member.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import { putRefusal, defaultItem } from '../agenda/items.ts'
 import { putSecretly, signingLines } from '../ballot/put.ts'
 import { unreadIn } from '../ballot/state.ts'
-import { type LineDraft, systemLine } from '../rules/facts.ts'
-import { choicesIn, type Poll, type PollDraft } from '../rules/poll.ts'
+import { choicesIn } from '../rules/poll.ts'
 import { resultLines, rulesOf } from '../election/lines.ts'
 import { markWithheld } from '../election/withheld.ts'
-import type { Attendee, Meeting } from '../rules/view.ts'
 import { countedIn, peopleIn } from './census.ts'
 import { noRules } from './commands.ts'
 import { electorsBut } from './electors.ts'
-import type { Elector } from './facts.ts'
 import { censusLine, disclosureLines, heldVotes, listLines } from './lines.ts'
 import { majorityFor, quorumFor } from './needed.ts'
 import { outcomeOf, withUnread } from './outcome.ts'
-import type { Question, QuestionDraft } from './question.ts'
 import { isEntitled } from './roll.ts'
-import type { Assembly } from './state.ts'
 
 const noQuorum = { reason: 'There is no quorum' }
 
@@ -32,9 +32,6 @@ function quorumRefusal(census: Census): Rejection {
         noQuorum,
       )
 }
-
-/** A question as it is put. */
-export type Put = { terms: QuestionTerms; electors: Elector[] }
 
 /** Lists how many proxy votes each member holds in a question, because the site's page cannot cast them. */
 function heldByOthers(electors: readonly Elector[], mandates: Assembly['valid']): string[] {

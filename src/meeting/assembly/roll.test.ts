@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { findMembers, type Roll } from './roll.ts'
+import type { Roll } from '../model/assembly.ts'
+import { findMembers } from './roll.ts'
 
 test('a chair’s search finds people on the roll, struck off it, or only in the meeting', () => {
   const roll: Roll = new Map([

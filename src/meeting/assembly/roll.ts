@@ -1,11 +1,6 @@
-import type { MemberId } from '../rules/member.ts'
+import type { Roll } from '../model/assembly.ts'
+import type { MemberId } from '../model/member.ts'
 import { plain } from '../search-text.ts'
-
-/** Somebody on the roll; once struck off they may no longer vote. */
-export type Enrolled = { name: string; struck: boolean }
-
-/** The voting roll of a meeting, by member. */
-export type Roll = Map<MemberId, Enrolled>
 
 /** A `Roll` as plain data: member, name, and whether they are struck off. */
 export type PackedRoll = [member: MemberId, name: string, struck: boolean][]

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { reject, type Rejection } from '../../hub/rejection.ts'
-import { allMethods } from '../election/marks.ts'
+import { allMethods } from '../election/methods.ts'
 import { FloorRules } from '../floor/rules.ts'
 
 /** An exact fraction: numerator and denominator. */

@@ -1,9 +1,10 @@
 import { disconnects } from '../disconnects.ts'
+import type { Assembly } from '../model/assembly.ts'
+import type { Change } from '../model/change.ts'
+import { type LineDraft, systemLine } from '../model/lines.ts'
+import type { Attendee, Meeting } from '../model/view.ts'
 import { depart, leftLine } from '../rules/attendance.ts'
-import { type Change, type LineDraft, systemLine } from '../rules/facts.ts'
-import type { Attendee, Meeting } from '../rules/view.ts'
 import { proxyIdOf } from './census.ts'
-import type { Assembly } from './state.ts'
 
 export const forbiddenProxyLine = ({ name, proxyName }: Attendee): LineDraft =>
   systemLine(`The rules do not allow the proxy of ${name}: ${proxyName}`)

@@ -1,13 +1,15 @@
 import { isDeepStrictEqual } from 'node:util'
-import { type Agenda, difference, itemOf } from '../agenda/items.ts'
+import { difference, itemOf } from '../agenda/items.ts'
+import type { Agenda } from '../agenda/types.ts'
 import { canonical } from '../minutes/sign.ts'
+import type { MandateChanges } from '../model/assembly.ts'
+import { both, type Change, changeOf } from '../model/change.ts'
+import { systemLine } from '../model/lines.ts'
+import type { Meeting } from '../model/view.ts'
 import type { Mandate } from './data.ts'
-import { both, type Change, systemLine } from '../rules/facts.ts'
-import type { Meeting } from '../rules/view.ts'
-import { type AssemblyFact, changeOf } from './facts.ts'
-import { changeIn } from './part.ts'
+import type { AssemblyFact } from '../model/facts.ts'
+import { changeIn } from '../model/part.ts'
 import type { Rules } from './rules.ts'
-import type { MandateChanges } from './state.ts'
 
 /** The state that an operator can change on the command line while the meeting is served. */
 export type SiteAssembly = {

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { houseRules } from '../../../test/support/assembly.ts'
 import { Random } from '../../../test/support/random.ts'
 import { attendeeOf, meetingOf } from '../../../test/support/view.ts'
-import type { AssemblyFact } from './facts.ts'
+import type { AssemblyFact } from '../model/facts.ts'
 import { applyToAssembly, buildAssembly, countAssembly } from './state.ts'
 
 test('recounting the affected members gives the same result as a full count, even if holders have too many mandates', () => {

@@ -1,53 +1,17 @@
-import type { Census, Mandate } from './data.ts'
-import type { MemberId } from '../rules/member.ts'
+import type { Assembly, MandateChanges } from '../model/assembly.ts'
+import type { AssemblyFact, BallotFact } from '../model/facts.ts'
+import type { StoredParts } from '../model/parts.ts'
+import type { Poll } from '../model/poll.ts'
+import type { Meeting } from '../model/view.ts'
+import type { Mandate } from './data.ts'
+import type { MemberId } from '../model/member.ts'
 import type { Millis } from '../../hub/telling.ts'
-import type { Poll } from '../rules/poll.ts'
-import type { Meeting } from '../rules/view.ts'
 import { withSignature } from '../ballot/countersign.ts'
 import { censusOf } from './census.ts'
-import { lookAtAll, lookAtSome, noStandings, type Standings } from './electors.ts'
-import type { AssemblyFact, BallotFact } from './facts.ts'
+import { lookAtAll, lookAtSome, noStandings } from './electors.ts'
 import { allowedMandates } from './mandate.ts'
-import { buildParts, packParts, type PartStates, type StoredParts } from './parts.ts'
-import { isEntitled, type PackedRoll, packRoll, type Roll, rollOf } from './roll.ts'
-import type { Rules } from './rules.ts'
-
-export type MandateChanges = { given: Mandate[]; ended: Mandate[] }
-
-/** The state of a meeting that decides by rules. */
-export type Assembly = {
-  rules: Rules
-  /** The roll is null until it has been read. */
-  roll: Roll | null
-  /** Until it is fixed, the roll shows who would be on it if the meeting opened now. */
-  isFixed: boolean
-  /** All mandates, keyed by principal. */
-  mandates: Map<MemberId, Mandate>
-  /** The mandates that the rules and the roll allow. Only these count. */
-  valid: Map<MemberId, Mandate>
-  /** The operator's changes that were loaded with `mandates`, and are not in the record yet. */
-  unsaid: MandateChanges
-  /** The number of each question that was put, keyed by poll id. */
-  questions: Map<number, number>
-  /** The last recorded quorum state, or null if there is none yet. */
-  recorded: boolean | null
-  /** This is null until there is a roll. */
-  census: Census | null
-  /** The census last sent to clients, and when it was sent. */
-  told: Census | null
-  toldAt: Millis
-  /** The principals whose holder could vote for them now. */
-  counting: Set<MemberId>
-  /** The holders whose mandates changed since the last update to holders and chairs, and that update's time. */
-  untold: Set<MemberId>
-  mandatesToldAt: Millis
-  /** The time since which the recorded quorum state has been out of date. */
-  crossedAt: Millis | null
-  standings: Standings
-  /** The meeting's revision at the last change that the site could also have made. */
-  revision: number
-  parts: PartStates
-}
+import { buildParts, packParts } from './parts.ts'
+import { isEntitled, type PackedRoll, packRoll, rollOf } from './roll.ts'
 
 /** The stored form of an assembly. */
 export type StoredAssembly = Pick<Assembly, 'rules' | 'isFixed' | 'recorded'> & {

@@ -1,10 +1,10 @@
+import type { Telling } from '../model/telling.ts'
+import { isInAssembly, type Meeting, subscriberOf } from '../model/view.ts'
 import { eventFrame } from '../protocol.ts'
-import type { Telling } from '../rules/announce.ts'
-import type { Fact } from '../rules/facts.ts'
-import type { MemberId } from '../rules/member.ts'
-import { type Meeting, subscriberOf } from '../rules/view.ts'
+import type { Fact } from '../model/facts.ts'
+import type { MemberId } from '../model/member.ts'
 import type { PartEvent } from './data.ts'
-import { isInAssembly, type WallAt } from './part.ts'
+import type { WallAt } from '../model/part.ts'
 import { partNames, parts } from './parts.ts'
 
 /** Sends a frame to a member, if they are connected with `plenum.v1`. */

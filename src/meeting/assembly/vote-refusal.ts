@@ -1,6 +1,6 @@
 import { reject, type Rejection } from '../../hub/rejection.ts'
-import type { MemberId } from '../rules/member.ts'
-import type { Meeting } from '../rules/view.ts'
+import type { MemberId } from '../model/member.ts'
+import type { Meeting } from '../model/view.ts'
 import { peopleIn, standingOf } from './census.ts'
 import { tooManyProxies } from './mandate.ts'
 import { votesUsedBy } from './question.ts'

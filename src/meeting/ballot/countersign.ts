@@ -1,16 +1,12 @@
 import type { Signer } from '../assembly/data.ts'
-import { changeOf } from '../assembly/facts.ts'
-import type { MemberId } from '../rules/member.ts'
-import type { Change } from '../rules/facts.ts'
+import { type Change, changeOf } from '../model/change.ts'
+import type { MemberId } from '../model/member.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { Countersigned, Paper, SecretVote, Teller } from '../model/secret.ts'
 import { notPermitted } from '../rejections.ts'
 import { isSignedBlinded } from './sign.ts'
-import type { Paper, SecretVote, Teller } from './state.ts'
 
 // Tellers can blindly countersign papers, so that no paper can be made without all of them (docs/member/secret.md).
-
-/** A teller's signature on one member's paper. */
-export type Countersigned = { member: MemberId; signed: string }
 
 const notSigned = reject('Invalid signature')
 

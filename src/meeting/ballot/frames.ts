@@ -1,8 +1,8 @@
 import type { BallotData, CountersignData } from '../assembly/data.ts'
-import type { MemberId } from '../rules/member.ts'
-import type { Meeting } from '../rules/view.ts'
+import type { MemberId } from '../model/member.ts'
+import type { Question } from '../model/question.ts'
+import type { Meeting } from '../model/view.ts'
 import { unsignedIn } from './state.ts'
-import type { Question } from '../assembly/question.ts'
 
 /** Returns a lookup of each teller's unsigned papers. `only` restricts it to the papers of these members. */
 export function unsignedFor(

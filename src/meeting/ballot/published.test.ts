@@ -8,7 +8,7 @@ import type { Marks } from '../assembly/data.ts'
 import { checkBallots } from './published.ts'
 import { makeBallotKeys, privateKeyOf, stampOf } from './sign.ts'
 import { FileError } from '../../edge/text-file.ts'
-import { verifyCommand } from '../verify.ts'
+import { verifyCommand } from '../cli/verify.ts'
 
 type Second = { checkList: (text: string, code?: string) => { status: number; lines: string[] } }
 /** The script is imported at run time, uncompiled, exactly as it is released. */

@@ -1,8 +1,8 @@
 import type { QuestionTerms, Signer } from '../assembly/data.ts'
 import { listLines } from '../assembly/lines.ts'
-import type { QuestionDraft } from '../assembly/question.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
-import type { Meeting } from '../rules/view.ts'
+import type { QuestionDraft } from '../model/question.ts'
+import type { Meeting } from '../model/view.ts'
 import { maxTellers } from './sealed.ts'
 import { minVoters, keyLines, tooFew, tooManyTellers } from './state.ts'
 

@@ -1,32 +1,21 @@
-import type { MemberId } from '../rules/member.ts'
+import { type Change, change, changeOf } from '../model/change.ts'
+import { systemLine, tellerKeyLine } from '../model/lines.ts'
+import type { MemberId } from '../model/member.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
-import { changeOf } from '../assembly/facts.ts'
 import { listLines } from '../assembly/lines.ts'
 import { voteRefusal } from '../assembly/vote-refusal.ts'
-import { type Change, change, systemLine, tellerKeyLine } from '../rules/facts.ts'
-import type { Poll } from '../rules/poll.ts'
+import type { Poll } from '../model/poll.ts'
+import type { Checked, Countersigned, InUrn, Paper, Read, SecretVote, Teller } from '../model/secret.ts'
 import { hashOf } from '../../edge/secret.ts'
-import type { Attendee, Meeting } from '../rules/view.ts'
-import { type Countersigned, countersign, maySign } from './countersign.ts'
-import { maxTellers, type Read, type SealKey } from './sealed.ts'
+import type { Attendee, Meeting } from '../model/view.ts'
+import type { BlindedPaper } from '../model/writes.ts'
+import { countersign, maySign } from './countersign.ts'
+import { maxTellers, type SealKey } from './sealed.ts'
 import { modulusOf } from './sign.ts'
-import {
-  closingOf,
-  hasEnoughVoters,
-  type InUrn,
-  isFull,
-  isWhole,
-  type Paper,
-  type SecretVote,
-  type Teller,
-  tooFew,
-  tooManyTellers,
-  unsignedIn,
-} from './state.ts'
+import { closingOf, hasEnoughVoters, isFull, isWhole, tooFew, tooManyTellers, unsignedIn } from './state.ts'
 import { fromBase64url, digestText, tellerText } from './texts.ts'
-import type { BlindedPaper } from './writes.ts'
 
 /** The urn opens automatically this long after the last paper was issued. */
 const restMs = 10_000
@@ -277,9 +266,6 @@ export function readUrn(
     ),
   }
 }
-
-/** A ballot with a verified paper and signature, in its stored form. */
-export type Checked = InUrn & { body: string }
 
 /** `again`: this ballot is already in the urn; `used`: another ballot on the same paper is. */
 export type CastResult = 'cast' | 'again' | 'used' | 'closed'

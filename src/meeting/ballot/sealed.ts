@@ -1,5 +1,6 @@
 import type { Choice } from '../assembly/data.ts'
 import { isChoice } from '../assembly/method.ts'
+import type { Read } from '../model/secret.ts'
 import { ballotKeys } from './check.ts'
 import { type Ballot, choiceOnPaper, fromBase64url, toBase64url, type Vote } from './texts.ts'
 
@@ -29,9 +30,6 @@ export type SealKey = Readonly<{ key: string; opens: string }>
 /** A vote that is sealed with these tellers' keys. */
 export type SealedVote = Pick<Vote, 'meeting' | 'poll' | 'answers' | 'election'> &
   Readonly<{ tellers: readonly string[] }>
-
-/** A decrypted choice. `unread` means that the ballot holds nothing valid. */
-export type Read = Choice | null | 'unread'
 
 /** Returns a ballot's choice without decrypting it. */
 export const choiceIn = ({ choice }: Pick<Ballot, 'choice'>): Read =>

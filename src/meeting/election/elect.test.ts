@@ -7,7 +7,8 @@ import { addUp, type Sums } from '../../counting/method.ts'
 import { faultIn, methodOf, papersOf } from '../assembly/method.ts'
 import type { Election, Marks } from '../assembly/data.ts'
 import type { Majority } from '../assembly/rules.ts'
-import { choiceText, methods, maxMarks } from './marks.ts'
+import { choiceText, maxMarks } from './marks.ts'
+import { methods } from './methods.ts'
 import { marksRefusal } from './vote.ts'
 
 const half: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' }

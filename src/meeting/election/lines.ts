@@ -1,6 +1,6 @@
 import type { Election, Majority, Method, Outcome } from '../assembly/data.ts'
 import { bases, listLines, outcomeLines, partText, percent, ruleLines } from '../assembly/lines.ts'
-import type { Question } from '../assembly/question.ts'
+import type { Question } from '../model/question.ts'
 import { countingLines, rankedLines } from './ranked-lines.ts'
 import { isRanked } from './ranks.ts'
 

@@ -1,12 +1,8 @@
-import { type Marking, markings } from '../../counting/marks.ts'
+import { markings } from '../../counting/marks.ts'
 import type { Choice, Election } from '../assembly/data.ts'
-import { isRanked, rankedMethodNames, rankingText } from './ranks.ts'
+import { isRanked, rankingText } from './ranks.ts'
 
 export { markedIn } from '../../counting/marks.ts'
-
-export const methods = Object.keys(markings) as Marking[]
-
-export const allMethods = [...methods, ...rankedMethodNames]
 
 /** What an unranked name may mean. */
 export const unrankedReadings = ['last', 'no-opinion'] as const

@@ -1,26 +1,14 @@
 import { reject, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
+import type { Attendee, Meeting } from '../model/view.ts'
 import { notPermitted } from '../rejections.ts'
-import type { MemberId } from '../rules/member.ts'
-import type { Attendee, Meeting } from '../rules/view.ts'
+import type { MemberId } from '../model/member.ts'
 import type { Request, RequestKind } from './data.ts'
 import type { FloorFact, FloorWrite } from './facts.ts'
 import { inOrder } from './order.ts'
 import { type FloorRules, defaultFloor } from './rules.ts'
-import { type Floor, leftOf } from './state.ts'
-
-export type FloorCommand =
-  | { type: 'raise'; kind: RequestKind; note: string }
-  /** A null `user` means the sender, and a null `kind` means all kinds. */
-  | { type: 'lower'; user: MemberId | null; kind: RequestKind | null }
-  /** A null `user` means the next speaker. */
-  | { type: 'call'; user: MemberId | null }
-  | { type: 'enqueue'; user: MemberId; kind: RequestKind }
-  | { type: 'pause'; isPaused: boolean }
-  | { type: 'endSpeech' }
-  | { type: 'setList'; isOpen: boolean }
-  | { type: 'askHands'; question: string | null }
-  | { type: 'showHand'; isYes: boolean }
+import { leftOf } from './state.ts'
+import type { Floor, FloorCommand } from './types.ts'
 
 /** The part of a meeting that the floor needs. `item` is the current agenda item. */
 export type InFloor = Pick<Meeting, 'attendees' | 'state'> & {

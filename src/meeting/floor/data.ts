@@ -1,7 +1,7 @@
 // The floor data sent to `plenum.v1` clients (docs/clients/assembly-protocol.md). Pages import these types, so this file must
 // import nothing server-only.
 
-import type { MemberId } from '../rules/member.ts'
+import type { MemberId } from '../model/member.ts'
 
 /** A request is for a speech, a point of order, a reply to the speaker, or a question. */
 export type RequestKind = 'speak' | 'order' | 'reply' | 'question'

@@ -1,4 +1,4 @@
-import type { MemberId } from '../rules/member.ts'
+import type { MemberId } from '../model/member.ts'
 import type { Request } from './data.ts'
 
 /** `item` is the agenda item, if any. `leftMs` is the speaking time, or null for no limit. */

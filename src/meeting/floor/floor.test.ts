@@ -3,12 +3,13 @@ import { test } from 'node:test'
 import { houseRules } from '../../../test/support/assembly.ts'
 import { assemblyWith, attendeeOf, bob, eve } from '../../../test/support/view.ts'
 import { isRejection } from '../../hub/rejection.ts'
-import type { Attendee } from '../rules/view.ts'
-import { decideFloor, type FloorCommand, type InFloor, waitingIn } from './commands.ts'
+import type { Attendee } from '../model/view.ts'
+import { decideFloor, type InFloor, waitingIn } from './commands.ts'
 import { floorDataIn } from './frames.ts'
 import { defaultFloor, type FloorRules } from './rules.ts'
 import { silenceOf } from './silence.ts'
 import { applyToFloor, buildFloor, packFloor } from './state.ts'
+import type { FloorCommand } from './types.ts'
 
 const ada = attendeeOf(1, { admin: false })
 const chair = attendeeOf(9, { name: 'Cleo', admin: true })

@@ -2,21 +2,13 @@ import { isRejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import { itemNow } from '../agenda/items.ts'
 import type { PartEvent } from '../assembly/data.ts'
-import { changeIn, type InAssembly, type Part, type PartTelling, type WallAt } from '../assembly/part.ts'
-import type { MemberId } from '../rules/member.ts'
-import { decideFloor, type FloorCommand, type InFloor } from './commands.ts'
-import type { FloorFact, FloorWrite, StoredFloor } from './facts.ts'
+import { changeIn, type Part, type PartTelling, type WallAt } from '../model/part.ts'
+import type { MemberId } from '../model/member.ts'
+import type { InAssembly } from '../model/view.ts'
+import { decideFloor, type InFloor } from './commands.ts'
 import { floorDataIn } from './frames.ts'
 import { floorCommands } from './protocol.ts'
-import { applyToFloor, buildFloor, type Floor, packFloor } from './state.ts'
-
-export type FloorTypes = {
-  command: FloorCommand
-  fact: FloorFact
-  state: Floor
-  stored: StoredFloor
-  write: FloorWrite
-}
+import { applyToFloor, buildFloor, packFloor } from './state.ts'
 
 /** Updates for raised hands are throttled to this interval. A chair's actions are sent at once. */
 const tellEveryMs = 1000

@@ -1,5 +1,5 @@
 import type { Millis } from '../../hub/telling.ts'
-import type { MemberId } from '../rules/member.ts'
+import type { MemberId } from '../model/member.ts'
 import { type InFloor, waitingIn } from './commands.ts'
 import type { FloorData, RequestKind } from './data.ts'
 import { defaultFloor } from './rules.ts'

@@ -1,4 +1,4 @@
-import type { MemberId } from '../rules/member.ts'
+import type { MemberId } from '../model/member.ts'
 import type { Request, RequestKind } from './data.ts'
 
 const ranks = { order: 0, reply: 1, speak: 2, question: 2 } as const satisfies Record<RequestKind, number>

@@ -1,8 +1,7 @@
 import * as v from 'valibot'
 import { reading } from '../../hub/json.ts'
-import type { Part } from '../assembly/part.ts'
-import { atMost, idField, textField } from '../fields.ts'
-import { foldText } from '../rules/poll.ts'
+import type { Part } from '../model/part.ts'
+import { atMost, foldText, idField, textField } from '../fields.ts'
 
 const maxNote = 200
 const maxQuestion = 500

@@ -1,6 +1,6 @@
 import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { Attendee, Meeting } from '../model/view.ts'
 import { hasOffice } from '../office/data.ts'
-import type { Attendee, Meeting } from '../rules/view.ts'
 import { handInWords } from './data.ts'
 
 const silent = reject('Raise your hand: only who has the floor may write now')

@@ -1,29 +1,7 @@
 import type { Millis } from '../../hub/telling.ts'
-import type { MemberId } from '../rules/member.ts'
-import type { Request } from './data.ts'
+import type { MemberId } from '../model/member.ts'
 import type { FloorFact, StoredFloor } from './facts.ts'
-
-/** A speaker's remaining time. They may go on speaking past `until`. */
-export type SpeakingTime =
-  | { type: 'unlimited' }
-  | { type: 'running'; until: Millis }
-  | { type: 'paused'; leftMs: number }
-
-/** The speaker, the requests to speak, and the current show of hands. */
-export type Floor = {
-  /** The waiting requests, keyed by number. */
-  requests: Map<number, Request>
-  /** The highest request number so far. */
-  last: number
-  speech: { request: Request; time: SpeakingTime } | null
-  /** How often each member has spoken, per agenda item. */
-  turns: Map<number | null, Map<MemberId, number>>
-  isOpen: boolean
-  hands: { question: string; shown: Map<MemberId, boolean> } | null
-  /** The urgency of the changes that clients have not been sent yet. */
-  news: 'none' | 'some' | 'urgent'
-  toldAt: Millis
-}
+import type { Floor, SpeakingTime } from './types.ts'
 
 const nothing: StoredFloor = { requests: [], last: 0, speech: null, turns: [], isOpen: true, hands: null }
 

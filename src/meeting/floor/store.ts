@@ -1,5 +1,5 @@
 import type { ISql, Row, RowList } from 'postgres'
-import type { PartStore } from '../store/parts.ts'
+import type { PartStore } from '../store/part-store.ts'
 import type { Request } from './data.ts'
 
 const fields = (sql: ISql) =>

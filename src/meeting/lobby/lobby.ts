@@ -1,22 +1,15 @@
 import * as v from 'valibot'
 import { readFields } from '../../hub/json.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
-import { changeIn, type InAssembly, type Part } from '../assembly/part.ts'
+import type { Change } from '../model/change.ts'
+import { changeIn, type Part } from '../model/part.ts'
 import { isEntitled } from '../assembly/roll.ts'
 import { idField } from '../fields.ts'
+import type { Attendee, InAssembly, Meeting } from '../model/view.ts'
 import type { Credential } from '../rules/attendance.ts'
-import type { Change, Fact } from '../rules/facts.ts'
-import type { MemberId } from '../rules/member.ts'
-import type { Attendee, Meeting } from '../rules/view.ts'
+import type { Fact } from '../model/facts.ts'
+import type { MemberId } from '../model/member.ts'
 import type { LobbyData, Waiting } from './data.ts'
-
-export type LobbyTypes = {
-  command: { user: MemberId }
-  fact: { type: 'lobbyChanged'; waiting: LobbyData }
-  state: LobbyData
-  stored: LobbyData
-  write: { admitted: MemberId }
-}
 
 /** Chairs get the whole list at each change. Those beyond it are listed when they ask again and there is room. */
 const maxWaiting = 200

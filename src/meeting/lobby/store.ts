@@ -1,5 +1,5 @@
 import { setAllowRejoin } from '../store/credentials.ts'
-import type { PartStore } from '../store/parts.ts'
+import type { PartStore } from '../store/part-store.ts'
 
 /** Only admissions are stored. A page that waits keeps asking, so the list fills again after a restart. */
 export const lobbyStore: PartStore<'lobby'> = {

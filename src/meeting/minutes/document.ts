@@ -7,28 +7,13 @@ import type { Formats } from '../record/formats.ts'
 import { translate } from '../record/lines/all.ts'
 import type { Moment } from '../record/record.ts'
 import type { Words } from '../record/words.ts'
+import type { Block } from './block.ts'
 import type { Attendee, Minutes, MinutesFacts, MinutesItem, MinutesPoll } from './facts.ts'
 import { rankedBlocks } from './ranked.ts'
 import { rulesInForce, sourceOf } from './rules-in-force.ts'
 import { hashOfKey, sha256 } from './sign.ts'
 import { type Times, timesOf } from './times.ts'
 import type { MinutesWords } from './words.ts'
-
-/** A document block, from which both the page and the plain text are rendered. */
-export type Block =
-  | { type: 'facts'; rows: (readonly [string, string])[] }
-  /** What is wrong with the minutes. */
-  | { type: 'warning'; texts: string[] }
-  | { type: 'section'; title: string }
-  /** An agenda item, or a question, which may belong to an item. `title` is user-supplied text. */
-  | { type: 'item' | 'question'; number: string; title: string }
-  /** `isResult` marks a question's outcome. */
-  | { type: 'lines'; texts: string[]; isResult?: true }
-  /** `isWide` marks columns of numbers, which must not be broken to fit a narrow screen. */
-  | { type: 'table'; head: string[]; rows: string[][]; isWide?: true }
-  /** A file beside the minutes, and the command that reads it. */
-  | { type: 'download'; path: string; label: string; command: string }
-  | { type: 'signatures'; roles: string[] }
 
 type Signatory = keyof MinutesWords['roles']
 export type Language = Readonly<{ words: Words; own: MinutesWords; formats: Formats }>

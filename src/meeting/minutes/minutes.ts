@@ -1,17 +1,8 @@
-import { changeIn, type Part } from '../assembly/part.ts'
+import type { Change } from '../model/change.ts'
+import { changeIn, type Part } from '../model/part.ts'
 import { digestText } from '../ballot/texts.ts'
-import type { Change } from '../rules/facts.ts'
-import type { Meeting } from '../rules/view.ts'
+import type { Meeting } from '../model/view.ts'
 import type { SealData } from './data.ts'
-
-/** The state is the record's newest seal. Only the sealer changes it; no command does. */
-export type MinutesTypes = {
-  command: never
-  fact: { type: 'sealed'; seal: SealData }
-  state: SealData | null
-  stored: SealData | null
-  write: never
-}
 
 /** A new seal of the record. `changed` lists the lines whose older seals no longer match. */
 export type SealJob = SealData &

@@ -6,7 +6,8 @@ import { Markup, markup } from '../../edge/markup.ts'
 import { baseName } from '../record/file-name.ts'
 import { printScript, styleFor, tools } from '../record/page.ts'
 import type { RecordHead } from '../record/record.ts'
-import { type Block, type Language, minutesDocument } from './document.ts'
+import type { Block } from './block.ts'
+import { type Language, minutesDocument } from './document.ts'
 import type { Minutes } from './facts.ts'
 
 /** The record's content security policy, but forms may post to the same origin. */

@@ -1,7 +1,7 @@
 import type { RankedCount, Stage } from '../../counting/ranked.ts'
 import type { Election } from '../assembly/data.ts'
 import { lotsIn } from '../election/ranks.ts'
-import type { Block } from './document.ts'
+import type { Block } from './block.ts'
 import type { MinutesPoll } from './facts.ts'
 import type { RankedWords } from './words.ts'
 

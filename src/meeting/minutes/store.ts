@@ -1,4 +1,4 @@
-import type { PartStore } from '../store/parts.ts'
+import type { PartStore } from '../store/part-store.ts'
 
 /** Seals are written outside the room's commits (src/meeting/store/seals.ts). */
 export const minutesStore: PartStore<'minutes'> = {

@@ -1,4 +1,4 @@
-import type { Block } from './document.ts'
+import type { Block } from './block.ts'
 import type { MinutesWords } from './words.ts'
 
 const underline = (title: string, line: string): string =>

@@ -11,7 +11,7 @@ import {
   verify,
   verifyBoth,
 } from '../../../test/support/verifiers.ts'
-import { verifyCommand } from '../verify.ts'
+import { verifyCommand } from '../cli/verify.ts'
 import { noteText } from './notes.ts'
 import { canonical, hashOfKey, makeKey, readSigner, sha256 } from './sign.ts'
 

@@ -1,6 +1,6 @@
 // The office data sent to `plenum.v1` clients (docs/clients/assembly-protocol.md). Pages import these types.
 
-import type { MemberId } from '../rules/member.ts'
+import type { MemberId } from '../model/member.ts'
 
 /**
  * The offices: a secretary keeps agenda and notes, tellers confirm the count, checkers sign the minutes. The chair is who

@@ -4,8 +4,9 @@ import { houseRules } from '../../../test/support/assembly.ts'
 import { ada, assemblyWith, bob, meetingOf } from '../../../test/support/view.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import { parseV1 } from '../assembly/protocol.ts'
+import type { Meeting } from '../model/view.ts'
 import { authorise, decide } from '../rules/commands.ts'
-import { apply, type Meeting } from '../rules/view.ts'
+import { apply } from '../rules/view.ts'
 import type { Officer } from './data.ts'
 
 /** Ada, Bob and Eve attend; Dan is on the roll, but absent. */

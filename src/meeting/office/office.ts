@@ -1,18 +1,12 @@
 import { readFields } from '../../hub/json.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
-import { changeIn, type InAssembly, type Part } from '../assembly/part.ts'
-import type { Change } from '../rules/facts.ts'
-import type { MemberId } from '../rules/member.ts'
+import type { Change } from '../model/change.ts'
+import { changeIn, type Part } from '../model/part.ts'
+import type { MemberId } from '../model/member.ts'
+import type { InAssembly } from '../model/view.ts'
 import type { Officer, OfficesData } from './data.ts'
-import { Appoint, type Appointment } from './protocol.ts'
-
-export type OfficeTypes = {
-  command: Appointment
-  fact: { type: 'officesChanged'; officers: OfficesData }
-  state: OfficesData
-  stored: OfficesData
-  write: Officer & { appointed: boolean; by: MemberId }
-}
+import { Appoint } from './protocol.ts'
+import type { Appointment } from './types.ts'
 
 const noMember = reject('There is no such member')
 /** The number is limited because everybody gets the whole list. */

@@ -1,10 +1,6 @@
 import * as v from 'valibot'
 import { idField } from '../fields.ts'
-import type { MemberId } from '../rules/member.ts'
-import type { Role } from './data.ts'
-
-/** Appoints somebody to an office, or dismisses them with `appointed: false`. */
-export type Appointment = { user: MemberId; role: Role; appointed: boolean }
+import type { Appointment } from './types.ts'
 
 export const Appoint = v.object({
   user: idField('Invalid or no user'),

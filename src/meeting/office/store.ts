@@ -1,4 +1,4 @@
-import type { PartStore } from '../store/parts.ts'
+import type { PartStore } from '../store/part-store.ts'
 
 export const officeStore: PartStore<'office'> = {
   stored: (sql) => sql`coalesce((

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ada, bob, credentialOf, eve, meetingOf, outcomeOf, teaPoll } from '../../../test/support/view.ts'
+import type { LineDraft } from '../model/lines.ts'
 import { join, leftLine } from '../rules/attendance.ts'
 import { decide, endPoll, kickLine, vote } from '../rules/commands.ts'
-import type { LineDraft } from '../rules/facts.ts'
 import { allLines as known, allPhrases, translate } from './lines/all.ts'
 import { translator } from './system-lines.ts'
 

@@ -1,5 +1,5 @@
 import { preferredLanguage } from '../../edge/language.ts'
-import type { PollEnding } from '../rules/poll.ts'
+import type { PollEnding } from '../model/poll.ts'
 
 /** The page's texts in one language. Members' messages are not translated. */
 export type Words = {

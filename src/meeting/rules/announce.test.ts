@@ -13,10 +13,12 @@ import {
   teaPoll,
   textsOf,
 } from '../../../test/support/view.ts'
-import { announcer, greetScreen, type Member, type Telling } from './announce.ts'
+import type { Member, Telling } from '../model/telling.ts'
+import type { Attendee, Meeting } from '../model/view.ts'
+import { announcer, greetScreen } from './announce.ts'
 import { crowdOf } from './crowd.ts'
-import type { Fact, Joined } from './facts.ts'
-import { apply, type Attendee, type Meeting } from './view.ts'
+import type { Fact, Joined } from '../model/facts.ts'
+import { apply } from './view.ts'
 
 const now = 40_000
 const server = {

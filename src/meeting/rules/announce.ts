@@ -1,8 +1,12 @@
-import type { MemberId } from './member.ts'
+import type { MessageData } from '../model/lines.ts'
+import type { MemberId } from '../model/member.ts'
 import type { ReplicaRules } from '../../hub/replica.ts'
-import type { Millis, Telling as HubTelling } from '../../hub/telling.ts'
+import type { Millis } from '../../hub/telling.ts'
 import type { Recent } from '../../hub/tail.ts'
 import { type DisconnectWord, disconnects, kickedForGood } from '../disconnects.ts'
+import type { Poll } from '../model/poll.ts'
+import type { Audience, Member, Telling } from '../model/telling.ts'
+import { type Meeting, type Person, subscriberOf } from '../model/view.ts'
 import {
   addUserFrame,
   type BothFormats,
@@ -27,29 +31,8 @@ import {
 } from '../assembly/announce.ts'
 import { type Server, wallFrom } from './server.ts'
 import { isForAdmins, isShown, linesFor, markForAdmins, shownIn } from './crowd.ts'
-import type { Fact, MessageData } from './facts.ts'
-import type { Poll } from './poll.ts'
-import { apply, type Meeting, type Person, subscriberOf } from './view.ts'
-
-/**
- * `attendees`: everybody but screens; `others`: attendees who are not admins; `readers`: attendees who have all older
- * lines; `readingAdmins`: the admins among those; `members`: all who get the members' form of a tally.
- */
-export type Audience = 'attendees' | 'others' | 'readers' | 'readingAdmins' | 'admins' | 'members' | 'screens'
-
-export type Telling = HubTelling<Audience, DisconnectWord, Member>
-
-/**
- * The properties of a client that decide what it is sent. `first`: the highest line id that it has. A screen uses the
- * key of `member`, who need not be attending.
- */
-export type Member = {
-  member: MemberId
-  isScreen: boolean
-  format: 'stock' | 'v1'
-  first: number
-  behind: number | null
-}
+import type { Fact } from '../model/facts.ts'
+import { apply } from './view.ts'
 
 const audiences = {
   admin: { reads: ['attendees', 'admins', 'readers', 'readingAdmins'], lags: ['attendees', 'admins'] },

@@ -14,6 +14,7 @@ import {
   outcomeOf,
   system,
 } from '../../../test/support/view.ts'
+import type { Attendee, Meeting, MeetingState } from '../model/view.ts'
 import {
   type JoiningConnection,
   type Credential,
@@ -23,8 +24,7 @@ import {
   screenRefusal,
   fallbackFacts,
 } from './attendance.ts'
-import type { Arrival, Fact } from './facts.ts'
-import type { Attendee, Meeting, MeetingState } from './view.ts'
+import type { Arrival, Fact } from '../model/facts.ts'
 
 const states = ['pending', 'open', 'finished', 'closed'] as const satisfies MeetingState[]
 

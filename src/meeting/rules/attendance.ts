@@ -1,7 +1,9 @@
 import { nodeOf } from '../../edge/connection-id.ts'
 import { type DisconnectWord, disconnects } from '../disconnects.ts'
-import { type Change, change, type Fact, type Joined, type LineDraft, systemLine } from './facts.ts'
-import { type Attendee, type Meeting, type MeetingState, type Person, subscriberOf } from './view.ts'
+import { type Change, change } from '../model/change.ts'
+import type { Fact, Joined } from '../model/facts.ts'
+import { type LineDraft, systemLine } from '../model/lines.ts'
+import { type Attendee, type Meeting, type MeetingState, type Person, subscriberOf } from '../model/view.ts'
 
 /** The database's data about a member who wants to join. */
 export type Credential = Person & {

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { attendeeOf, away, meetingOf, teaPoll } from '../../../test/support/view.ts'
 import { BatchLimit } from '../../hub/batch-limit.ts'
 import { due, nextDue } from './due.ts'
-import type { Fact } from './facts.ts'
+import type { Fact } from '../model/facts.ts'
 import { apply } from './view.ts'
 
 const gone = (members: readonly number[], forMs: number): Fact => ({

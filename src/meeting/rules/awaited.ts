@@ -1,23 +1,6 @@
-import type { MemberId } from './member.ts'
-import type { Millis } from '../../hub/telling.ts'
-import type { Poll } from './poll.ts'
-import type { Meeting } from './view.ts'
-
-/**
- * The members that a meeting is waiting for. It is derived from the attendees and the poll and kept up to date, because
- * a scan after each commit would cost time in proportion to the attendees.
- */
-export type Awaited = {
-  /** Attendees who are away, ordered by the end of their grace period. */
-  away: Set<MemberId>
-  /** An upper bound of their grace deadlines. */
-  until: Millis
-  /**
-   * Attendees who have not voted in the running poll. For an assembly's question, all eligible voters who
-   * have not.
-   */
-  voters: Set<MemberId>
-}
+import type { MemberId } from '../model/member.ts'
+import type { Poll } from '../model/poll.ts'
+import type { Awaited, Meeting } from '../model/view.ts'
 
 /** Whether an attendee's vote is still missing. */
 const isMissing = ({ votes, assembly }: Poll, id: MemberId): boolean =>

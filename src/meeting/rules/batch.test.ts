@@ -14,13 +14,14 @@ import {
   system,
   teaPoll,
 } from '../../../test/support/view.ts'
+import type { Attendee, Meeting } from '../model/view.ts'
 import { unavailable } from '../rejections.ts'
 import type { Credential } from './attendance.ts'
 import { batch, decideRun, type MeetingDecision, prioritize } from './batch.ts'
 import type { CommandJob, Job, JoinJob, ScreenJob } from './jobs.ts'
 import type { Command } from './commands.ts'
 import type { SiteState } from './site.ts'
-import { apply, type Attendee, type Meeting, rememberedMs } from './view.ts'
+import { apply, rememberedMs } from './view.ts'
 
 const now = 50_000
 const timing = { graceMs: 10_000, closeAfterMs: 300_000, joinWindowMs: null }

@@ -1,4 +1,6 @@
-import type { MemberId } from './member.ts'
+import { both, type Change, change } from '../model/change.ts'
+import type { LineDraft, MessageData } from '../model/lines.ts'
+import type { MemberId } from '../model/member.ts'
 import { revokeOnJoin } from '../assembly/mandate.ts'
 import type { Decision } from '../../hub/room-rules.ts'
 import { castBallots, drawPapers } from '../ballot/rules.ts'
@@ -7,6 +9,9 @@ import type { Millis, Origin } from '../../hub/telling.ts'
 import { silenceOf } from '../floor/silence.ts'
 import { disconnects } from '../disconnects.ts'
 import { waitInLobby } from '../lobby/lobby.ts'
+import type { PublishedKeys } from '../model/secret.ts'
+import { type Attendee, attendeeBy, type Meeting } from '../model/view.ts'
+import type { Write } from '../model/writes.ts'
 import {
   type Credential,
   type Ended,
@@ -17,22 +22,13 @@ import {
   screenRefusal,
 } from './attendance.ts'
 import { authorise, countUrn, decide, vote } from './commands.ts'
-import {
-  both,
-  type Change,
-  change,
-  type IdempotencyKey,
-  type Fact,
-  type Write,
-  type LineDraft,
-  type MessageData,
-} from './facts.ts'
+import type { IdempotencyKey, Fact } from '../model/facts.ts'
 import { isOvertaken, keysOfOrigins, wasForwarded } from './forwarded.ts'
 import { tellSeal } from '../minutes/minutes.ts'
 import { followSite } from './site.ts'
-import { type Attendee, attendeeBy, isDone, type Meeting } from './view.ts'
+import { isDone } from './view.ts'
 import type { PackedRoll } from '../assembly/roll.ts'
-import { newSecret, type PublishedKeys } from '../ballot/state.ts'
+import { newSecret } from '../ballot/state.ts'
 import { meetingClosed, unavailable } from '../rejections.ts'
 import type { CommandJob, JoinJob, ScreenJob, Job, Answer } from './jobs.ts'
 

@@ -13,10 +13,12 @@ import {
   teaPoll,
 } from '../../../test/support/view.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { Change } from '../model/change.ts'
+import type { Attendee, Meeting } from '../model/view.ts'
 import { authorise, type Command, decide, vote } from './commands.ts'
 import { remember, say, factsOf } from './batch.ts'
-import type { Change, Fact } from './facts.ts'
-import { apply, type Attendee, isDone, type Meeting } from './view.ts'
+import type { Fact } from '../model/facts.ts'
+import { apply, isDone } from './view.ts'
 
 const now = 50_000
 const question = 'Tea or coffee?'

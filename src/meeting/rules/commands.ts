@@ -1,32 +1,26 @@
-import type { MemberId } from './member.ts'
+import type { Assembly } from '../model/assembly.ts'
+import { both, type Change, change, changeOf } from '../model/change.ts'
+import { type LineDraft, systemLine } from '../model/lines.ts'
+import type { MemberId } from '../model/member.ts'
 import { closeItem } from '../agenda/agenda.ts'
 import { type AssemblyCommand, decideAssembly, isTieOpen, noRules } from '../assembly/commands.ts'
-import { changeOf } from '../assembly/facts.ts'
 import { endQuestion, putQuestion } from '../assembly/questions.ts'
 import { voteRefusal } from '../assembly/vote-refusal.ts'
-import { isInAssembly } from '../assembly/part.ts'
-import { decideInPart, type PartCommand, rightFor } from '../assembly/parts.ts'
-import type { Assembly } from '../assembly/state.ts'
+import { decideInPart, rightFor } from '../assembly/parts.ts'
 import { type BallotCommand, lockUrn, decideBallot, lastCall, type Opened, readUrn } from '../ballot/rules.ts'
 import { endingAtDeadline, papersMinutes, voteElsewhere } from '../ballot/state.ts'
 import { disconnects, kickedForGood } from '../disconnects.ts'
+import type { PartCommand } from '../model/parts.ts'
+import type { Poll, PollDraft, PollEnding } from '../model/poll.ts'
+import { type Attendee, isInAssembly, type Meeting } from '../model/view.ts'
 import { meetingClosed, notPermitted } from '../rejections.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import { depart } from './attendance.ts'
-import { both, type CastVote, type Change, change, type LineDraft, systemLine } from './facts.ts'
+import type { CastVote } from '../model/facts.ts'
 import { marks } from './marks.ts'
 import { hasOffice, type Role } from '../office/data.ts'
-import {
-  castVote,
-  endingLines,
-  type Poll,
-  type PollDraft,
-  type PollEnding,
-  sameQuestionMs,
-  type Vote,
-} from './poll.ts'
-import type { Attendee, Meeting } from './view.ts'
+import { castVote, endingLines, sameQuestionMs, type Vote } from './poll.ts'
 
 /** A command about the running poll may name it: it is then refused if that poll is over. */
 export type OfPoll = { poll?: number }

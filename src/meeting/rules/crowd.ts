@@ -1,22 +1,6 @@
-import type { MemberId } from './member.ts'
-import type { MessageData } from './facts.ts'
-import type { Attendee, Meeting } from './view.ts'
-
-/**
- * The state for large meetings. In a crowd, only admins are sent each member's arrival, departure and vote;
- * otherwise the work would be quadratic in its size (docs/clients/protocol.md, Crowds).
- */
-export type Crowd = {
-  /** Above this many attendees a meeting becomes a crowd, and stays one until it is empty. */
-  readonly limit: number
-  isOne: boolean
-  /** The speakers. `count`: `said` at their last line; `shownAt`: the id of the line with which they were shown to all. */
-  speakers: Map<MemberId, { count: number; shownAt: number }>
-  /** The number of lines that members have sent. */
-  said: number
-  /** The attendee count last sent to members, which is approximate. */
-  told: number
-}
+import type { MessageData } from '../model/lines.ts'
+import type { MemberId } from '../model/member.ts'
+import type { Attendee, Crowd, Meeting } from '../model/view.ts'
 
 const systemSender = -1
 /** The number of recent speakers in the list that members get. */

@@ -14,8 +14,9 @@ import {
   teaPoll,
 } from '../../../test/support/view.ts'
 import type { BatchLimit } from '../../hub/batch-limit.ts'
+import type { Attendee, Meeting } from '../model/view.ts'
 import { due, nextDue } from './due.ts'
-import { apply, type Attendee, type Meeting } from './view.ts'
+import { apply } from './view.ts'
 
 const closeAfterMs = 300_000
 const all: Pick<BatchLimit, 'of'> = { of: (items) => items }

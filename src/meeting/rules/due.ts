@@ -1,15 +1,15 @@
-import type { MemberId } from './member.ts'
+import { type Change, change } from '../model/change.ts'
+import type { MemberId } from '../model/member.ts'
 import type { BatchLimit } from '../../hub/batch-limit.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { Postponed } from '../../hub/postponement.ts'
+import type { Poll } from '../model/poll.ts'
+import type { Attendee, Meeting } from '../model/view.ts'
 import { depart, leftLine } from './attendance.ts'
 import { closingOf, endingAtDeadline, isFull } from '../ballot/state.ts'
 import { assemblyDue, assemblyNextDue } from '../assembly/due.ts'
 import { isAnyVoterHere } from '../assembly/electors.ts'
 import { endPoll } from './commands.ts'
-import { type Change, change } from './facts.ts'
-import type { Poll } from './poll.ts'
-import type { Attendee, Meeting } from './view.ts'
 
 const departureOf = (id: MemberId): string => `departure of ${id}`
 const endOf = (poll: Poll): string => `end of poll ${poll.id}`

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ada, dan, meetingOf, withoutMutation, system } from '../../../test/support/view.ts'
+import type { Write } from '../model/writes.ts'
 import { factsOf } from './batch.ts'
-import type { Fact, Write } from './facts.ts'
+import type { Fact } from '../model/facts.ts'
 
 const stored = (id: number, message: string) => ({
   id,

@@ -1,15 +1,10 @@
 import type { Millis, Origin } from '../../hub/telling.ts'
-import type { IdempotencyKey } from './facts.ts'
+import type { IdempotencyKey } from '../model/facts.ts'
+import type { Forwarded } from '../model/view.ts'
 
 // A node resends its unanswered commands after a takeover. Commands without a client-supplied id are
 // recognized by their origin. Ranges of numbers are stored, so that a batch of lines costs one row. The
 // highest number alone would not be enough: a later line would make a failed vote look done.
-
-/** Consecutive commands of one node that were done at the time `at`. */
-type Range = { first: number; last: number; at: Millis }
-
-/** The forwarded commands that were done, by node, oldest first. */
-export type Forwarded = Map<number, { highest: number; ranges: Range[] }>
 
 /** The key of a range belongs to no member, and no client's id can contain its `~`. */
 const noMember = -1

@@ -1,7 +1,7 @@
 import type { Millis } from '../../hub/telling.ts'
 import { closingOf } from '../ballot/state.ts'
+import type { Meeting } from '../model/view.ts'
 import type { Job } from './jobs.ts'
-import type { Meeting } from './view.ts'
 
 // In a cluster, a vote may wait for a takeover and reach the owner after the deadline, so the node that
 // receives it marks whether it was in time. It counts as long as the poll has not ended, and the owner waits

@@ -11,9 +11,11 @@ import {
   teaPoll,
 } from '../../../test/support/view.ts'
 import { reject } from '../../hub/rejection.ts'
+import { foldText } from '../fields.ts'
+import type { Poll } from '../model/poll.ts'
+import type { Meeting } from '../model/view.ts'
 import { vote as voteInTurn } from './commands.ts'
-import { castVote, endingLines, foldText, type Poll, resultOf, tally, type Vote } from './poll.ts'
-import type { Meeting } from './view.ts'
+import { castVote, endingLines, resultOf, tally, type Vote } from './poll.ts'
 
 const poll = (votes: [number, number][] = []): Poll => ({
   id: 1,

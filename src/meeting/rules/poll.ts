@@ -1,48 +1,14 @@
-import type { MemberId } from './member.ts'
-import type { Choice, Outcome, QuestionResult } from '../assembly/data.ts'
+import { foldText } from '../fields.ts'
+import type { MemberId } from '../model/member.ts'
+import type { Choice, Outcome } from '../assembly/data.ts'
 import { countChoices } from '../assembly/method.ts'
-import { type Question, type QuestionDraft, termsOf } from '../assembly/question.ts'
+import { termsOf } from '../assembly/question.ts'
 import { choiceText } from '../election/marks.ts'
 import { marksRefusal } from '../election/vote.ts'
 import { shownOutcome } from '../election/withheld.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
-import { withoutDirections } from '../../hub/text.ts'
-
-/** What an admin asked for, its texts already folded (see `foldText`) and its limits checked. */
-export type PollDraft = {
-  question: string
-  answers: string[]
-  minutes: number
-  /** Set if the assembly's rules will decide the poll. */
-  assembly?: QuestionDraft
-}
-
-/** A running poll. `votes` holds each member's index into `answers`, or their marks in an election. */
-export type Poll = {
-  id: number
-  question: string
-  answers: string[]
-  votes: Map<MemberId, Choice>
-  endsAt: Millis
-  /** Set if the assembly's rules decide the poll. */
-  assembly?: Question
-}
-
-/** Why a poll ended; `ended`: a chair has ended it before its time. */
-export type PollEnding = 'voted' | 'time' | 'ended' | 'finished' | 'aborted'
-
-/**
- * A poll's result; an aborted one has no `tally`. The other fields are set if the assembly's rules decided
- * it.
- */
-export type PollResult = {
-  id: number
-  question: string
-  answers: string[]
-  tally: Outcome['tally'] | null
-  ending: PollEnding
-} & Partial<QuestionResult>
+import type { Poll, PollEnding, PollResult } from '../model/poll.ts'
 
 /**
  * A vote as it was sent. `answer` is null if the frame had no valid one, `poll` if it named none. `for`: the principal,
@@ -60,14 +26,6 @@ export type Vote = {
 
 /** How long an ended poll's question may not be asked again, because votes name only the question. */
 export const sameQuestionMs = 10_000
-
-/**
- * Collapses and trims whitespace, because the stock page sends back the rendered text. Also removes
- * bidirectional controls.
- */
-export function foldText(text: string): string {
-  return withoutDirections(text).replace(/\s+/g, ' ').trim()
-}
 
 /**
  * Decides a vote: a rejection, null if nothing changes, or the answer and its line for the record. For a

@@ -1,5 +1,5 @@
 import type { Millis } from '../../hub/telling.ts'
-import type { WallAt } from '../assembly/part.ts'
+import type { WallAt } from '../model/part.ts'
 import type { welcomeFrame } from '../protocol.ts'
 
 /** The server details for the welcome frame, and the wall clock in milliseconds. */

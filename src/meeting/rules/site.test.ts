@@ -11,9 +11,11 @@ import {
   outcomeOf,
   system,
 } from '../../../test/support/view.ts'
-import type { Change, Fact } from './facts.ts'
+import type { Change } from '../model/change.ts'
+import type { Fact } from '../model/facts.ts'
+import type { Attendee, Meeting } from '../model/view.ts'
 import { followSite, type SiteState } from './site.ts'
-import { apply, type Attendee, type Meeting } from './view.ts'
+import { apply } from './view.ts'
 
 type Site = Exclude<SiteState, null>
 type Row = Site['keys'] extends ReadonlyMap<number, infer Value> ? Value : never

@@ -1,11 +1,13 @@
-import type { MemberId } from './member.ts'
+import { both, type Change, change } from '../model/change.ts'
+import { type LineDraft, systemLine } from '../model/lines.ts'
+import type { MemberId } from '../model/member.ts'
 import { followAssembly, type SiteAssembly } from '../assembly/site.ts'
 import { forbiddenProxyLine } from '../assembly/site-proxies.ts'
 import { type DisconnectWord, disconnects, kickedForGood } from '../disconnects.ts'
+import type { Meeting, MeetingState } from '../model/view.ts'
 import { type Departing, depart, leftLine } from './attendance.ts'
 import { kickLine } from './commands.ts'
-import { both, type Change, change, type Fact, type LineDraft, systemLine } from './facts.ts'
-import type { Meeting, MeetingState } from './view.ts'
+import type { Fact } from '../model/facts.ts'
 
 /** A meeting's state in the site's tables; null if it was deleted or is no longer a web meeting. */
 export type SiteState = {

@@ -1,16 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ada, attendeeOf, away, bob, dan, eve, meetingOf, teaPoll } from '../../../test/support/view.ts'
-import type { Fact, Joined } from './facts.ts'
-import {
-  apply,
-  attendeeBy,
-  type Attendee,
-  buildView,
-  type Meeting,
-  siteFingerprint,
-  type StoredMeeting,
-} from './view.ts'
+import type { Fact, Joined } from '../model/facts.ts'
+import { type Attendee, attendeeBy, type Meeting } from '../model/view.ts'
+import { apply, buildView, siteFingerprint, type StoredMeeting } from './view.ts'
 
 /** Applies the facts at `now` and returns the changed fields, except the derived `awaited`. */
 function changesAt(now: number, before: Meeting, ...facts: Fact[]): Partial<Meeting> {

@@ -1,83 +1,18 @@
-import type { MemberId } from './member.ts'
+import type { MemberId } from '../model/member.ts'
 import type { Choice, QuestionResult } from '../assembly/data.ts'
 import type { Millis } from '../../hub/telling.ts'
-import { type Awaited, awaitedIn, lookAt, withAwaited } from './awaited.ts'
-import { type PackedQuestion, unpackQuestion } from '../assembly/question.ts'
-import { isInAssembly } from '../assembly/part.ts'
+import type { Poll, PollEnding } from '../model/poll.ts'
+import type { PackedQuestion } from '../model/question.ts'
+import { isInAssembly, type Meeting, type MeetingState, type Person } from '../model/view.ts'
+import { awaitedIn, lookAt, withAwaited } from './awaited.ts'
+import { unpackQuestion } from '../assembly/question.ts'
 import { applyToParts } from '../assembly/parts.ts'
-import {
-  applyToAssembly,
-  type Assembly,
-  buildAssembly,
-  countAssembly,
-  type StoredAssembly,
-} from '../assembly/state.ts'
+import { applyToAssembly, buildAssembly, countAssembly, type StoredAssembly } from '../assembly/state.ts'
 import { disconnects } from '../disconnects.ts'
-import { countCrowd, type Crowd, crowdOf, hearSpeakers } from './crowd.ts'
-import type { IdempotencyKey, Fact } from './facts.ts'
-import { forgetRanges, type Forwarded, rememberRange } from './forwarded.ts'
-import { type Poll, type PollEnding, type PollResult, resultOf, sameQuestionMs } from './poll.ts'
-
-export type MeetingState = 'pending' | 'open' | 'finished' | 'closed'
-
-/** A member as the others see them. `color` is the last digit of their key row's id. */
-export type Person = { id: MemberId; name: string; color: string }
-
-/** Where an attendee is: connected by a subscriber, or away for less than the grace time. */
-export type Presence = { type: 'here'; subscriber: number } | { type: 'away'; until: Millis }
-
-/** Somebody who is in the meeting. */
-export type Attendee = Person & {
-  admin: boolean
-  proxyName: string | null
-  /** A hash of the key with which they joined; null after a restart, until they are back. */
-  key: string | null
-  remote: string
-  presence: Presence
-  /** The meeting's revision at which they joined. */
-  revision: number
-}
-
-/**
- * A former attendee. `lostAt`: when they were given up as lost; null if they left deliberately. `wasKicked` is for their
- * connection at a node that has missed the kick.
- */
-export type Departed = Person & { admin: boolean; remote: string; lostAt: Millis | null; wasKicked?: true }
-
-/** This process's view of one meeting. Only `apply` changes it. */
-export type Meeting = {
-  readonly id: number
-  name: string
-  state: MeetingState
-  /** Keyed by member, in order of arrival. */
-  attendees: Map<MemberId, Attendee>
-  departed: Map<MemberId, Departed>
-  banned: Set<MemberId>
-  crowd: Crowd
-  poll: Poll | null
-  awaited: Awaited
-  /**
-   * When polls ended, keyed by question. It covers the last `sameQuestionMs`, and may include older polls.
-   */
-  endedPolls: Map<string, Millis>
-  /** How the last poll ended. */
-  result: PollResult | null
-  /** When each command with an id was done, by `doneKey`, oldest first; kept for `rememberedMs`. */
-  done: Map<string, Millis>
-  /** The commands forwarded by other nodes that were done, so that none is done twice. */
-  forwarded: Forwarded
-  /** The newest line of the record: its id (0 for none) and its time as the database writes it (null for none). */
-  lastLine: { id: number; time: string | null }
-  /** Incremented by each change to something that the site can change too. */
-  revision: number
-  /** The revisions at the last change to the state, and to the bans. */
-  stateRevision: number
-  banRevision: number
-  /** The fingerprint of the site state that was last applied, and the revision at that time. */
-  followed: { fingerprint: string; revision: number }
-  /** Set if the meeting decides by rules. */
-  assembly?: Assembly
-}
+import { countCrowd, crowdOf, hearSpeakers } from './crowd.ts'
+import type { IdempotencyKey, Fact } from '../model/facts.ts'
+import { forgetRanges, rememberRange } from './forwarded.ts'
+import { resultOf, sameQuestionMs } from './poll.ts'
 
 /** How long idempotency keys are kept. */
 export const rememberedMs = 3_600_000
@@ -88,16 +23,6 @@ export const doneKey = ({ member, id }: IdempotencyKey): string => `${member} ${
 /** Whether a command has been done before (docs/clients/plenum-v1.md, Acknowledged commands). */
 export function isDone(meeting: Meeting, command: IdempotencyKey): boolean {
   return meeting.done.has(doneKey(command))
-}
-
-/** An attendee's connection; null if they are away. */
-export const subscriberOf = ({ presence }: Attendee): number | null =>
-  presence.type === 'here' ? presence.subscriber : null
-
-/** The attendee connected through this subscriber; undefined if another connection has replaced it. */
-export function attendeeBy(meeting: Meeting, member: MemberId, subscriber: number): Attendee | undefined {
-  const attendee = meeting.attendees.get(member)
-  return attendee && subscriberOf(attendee) === subscriber ? attendee : undefined
 }
 
 /** The fingerprint of the site state that was last applied; '' if the view has changed since. */

@@ -10,10 +10,10 @@ import {
   signBlinded,
   stampOf,
 } from '../ballot/sign.ts'
-import type { PackedSecret, PublishedKeys, Teller } from '../ballot/state.ts'
 import { choiceIn } from '../ballot/sealed.ts'
 import { type Ballot, toBase64url } from '../ballot/texts.ts'
-import type { BallotWrite, BlindedPaper } from '../ballot/writes.ts'
+import type { PackedSecret, PublishedKeys, Teller } from '../model/secret.ts'
+import type { BallotWrite, BlindedPaper } from '../model/writes.ts'
 
 const bytesOf = (text: string): Buffer => Buffer.from(text, 'base64url')
 

@@ -2,7 +2,7 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import { hashOfKey } from './keys.ts'
 import type { Credential } from '../rules/attendance.ts'
-import type { MemberId } from '../rules/member.ts'
+import type { MemberId } from '../model/member.ts'
 import { codeOf, stateOf } from './states.ts'
 
 /** The digit that determines a member's color everywhere: the last digit of their key row's id. */

@@ -1,8 +1,9 @@
 import type { TransactionSql } from 'postgres'
 import { closingLine, openingLine, pollLines } from '../minutes/fingerprints.ts'
 import { canonical } from '../minutes/sign.ts'
+import { type LineDraft, systemLine } from '../model/lines.ts'
+import type { Write } from '../model/writes.ts'
 import { readHead } from '../record/record.ts'
-import { type LineDraft, systemLine, type Write } from '../rules/facts.ts'
 import { marks } from '../rules/marks.ts'
 import { readBasis, readFacts, readPoll } from './minutes-facts.ts'
 

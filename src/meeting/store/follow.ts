@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
+import type { Person } from '../model/view.ts'
 import { kickLine } from '../rules/commands.ts'
-import type { Person } from '../rules/view.ts'
 
 /**
  * The id of the newest line of each of these meetings that has any. The query orders by time, which increases

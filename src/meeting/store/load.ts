@@ -2,7 +2,8 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import { countChoices } from '../assembly/method.ts'
 import type { StoredAssembly } from '../assembly/state.ts'
-import { foldText, sameQuestionMs } from '../rules/poll.ts'
+import { foldText } from '../fields.ts'
+import { sameQuestionMs } from '../rules/poll.ts'
 import { rememberedMs, type StoredMeeting } from '../rules/view.ts'
 import {
   assemblyFrom,

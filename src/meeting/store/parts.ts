@@ -1,17 +1,11 @@
 import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
 import { agendaStore } from '../agenda/store.ts'
-import type { PartName, PartTypes, PartWrites } from '../assembly/parts.ts'
 import { floorStore } from '../floor/store.ts'
 import { lobbyStore } from '../lobby/store.ts'
 import { minutesStore } from '../minutes/store.ts'
+import type { PartName, PartTypes, PartWrites } from '../model/parts.ts'
 import { officeStore } from '../office/store.ts'
-
-/** The tables of one part of an assembly. */
-export type PartStore<Name extends PartName> = {
-  /** SQL for this part's stored data for meeting `m`, as JSON. */
-  stored: (sql: ISql) => PendingQuery<Row[]>
-  write: (tx: TransactionSql, meeting: number, write: PartTypes[Name]['write']) => Promise<void>
-}
+import type { PartStore } from './part-store.ts'
 
 const stores: { readonly [Name in PartName]: PartStore<Name> } = {
   office: officeStore,

@@ -1,6 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import type { Agenda } from '../agenda/items.ts'
 import { agendaStore } from '../agenda/store.ts'
+import type { Agenda } from '../agenda/types.ts'
 import type { Mandate } from '../assembly/data.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Rules } from '../assembly/rules.ts'

@@ -1,4 +1,4 @@
-import type { MeetingState } from '../rules/view.ts'
+import type { MeetingState } from '../model/view.ts'
 
 const states: readonly MeetingState[] = ['pending', 'open', 'finished', 'closed']
 

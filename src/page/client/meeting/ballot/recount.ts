@@ -4,7 +4,7 @@ import { checkBallots, signersOf } from '../../../../meeting/ballot/published.ts
 import { type Ballot, codeOf } from '../../../../meeting/ballot/texts.ts'
 import { electByRanks, pilesOf } from '../../../../meeting/election/ranked-count.ts'
 import { isRanked, lotsIn } from '../../../../meeting/election/ranks.ts'
-import type { Read } from '../../../../meeting/ballot/sealed.ts'
+import type { Read } from '../../../../meeting/model/secret.ts'
 import { type Announced, ballotsPrefix, type KeptVote, type Recount, type Vault } from './types.ts'
 import type { Kept } from './ballots.ts'
 import { signedFor } from './teller.ts'

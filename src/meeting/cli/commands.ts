@@ -1,11 +1,11 @@
 import type { Sql } from 'postgres'
-import { UsageError } from '../config/flag.ts'
-import { printable } from '../edge/printable.ts'
-import type { DoorCommand, Outcome } from '../hub/door.ts'
+import { UsageError } from '../../config/flag.ts'
+import { printable } from '../../edge/printable.ts'
+import type { DoorCommand, Outcome } from '../../hub/door.ts'
+import type { MeetingState } from '../model/view.ts'
 import { agendaCommand } from './agenda-command.ts'
 import { assemblyCommands } from './assembly-commands.ts'
-import { chooseMember, type MemberName } from './member-names.ts'
-import type { MeetingState } from './rules/view.ts'
+import { chooseMember, type MemberName } from '../member-names.ts'
 import {
   allowJoin,
   type Candidate,

@@ -1,17 +1,13 @@
 import type { Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { Role } from '../office/data.ts'
-import { type Change, change, type Fact, systemLine } from '../rules/facts.ts'
-import type { MemberId } from '../rules/member.ts'
-import type { Attendee, Meeting } from '../rules/view.ts'
-import type { PartName, PartTypes } from './parts.ts'
-import type { Assembly } from './state.ts'
-import type { PartEvent } from './data.ts'
-
-/** A meeting that decides by rules. */
-export type InAssembly = Meeting & { assembly: Assembly }
-
-export const isInAssembly = (meeting: Meeting): meeting is InAssembly => meeting.assembly !== undefined
+import { type Change, change } from './change.ts'
+import type { Fact } from './facts.ts'
+import { systemLine } from './lines.ts'
+import type { MemberId } from './member.ts'
+import type { PartEvent } from '../assembly/data.ts'
+import type { PartFact, PartName, PartTypes } from './parts.ts'
+import type { Attendee, InAssembly } from './view.ts'
 
 /** The role that a command requires. Chairs may give every command, including those of an office. */
 export type Right = 'everybody' | 'chair' | Role
@@ -27,7 +23,7 @@ export type Due = { at: Millis; change: () => Change }
 
 /**
  * The interface of a part of an assembly, such as the agenda: plain functions, which must not import anything that
- * knows the parts. Its storage is a `PartStore` (`src/meeting/store/parts.ts`).
+ * knows the parts. Its storage is a `PartStore` (`src/meeting/store/part-store.ts`).
  */
 export type Part<Name extends PartName> = {
   /** The commands by wire name. Only people who may give a command see its validation errors. */
@@ -55,10 +51,6 @@ export type Part<Name extends PartName> = {
   /** Returns the events sent on joining and after a reload. A null member is a screen. */
   greet: (meeting: InAssembly, wallAt: WallAt) => (member: MemberId | null) => readonly PartEvent[]
 }
-
-export type PartFact = {
-  [Name in PartName]: { type: 'part'; part: Name; fact: PartTypes[Name]['fact'] }
-}[PartName]
 
 function factOf<Name extends PartName>(part: Name, fact: PartTypes[Name]['fact']): PartFact {
   // The fact belongs to this part, but the compiler cannot see that.

@@ -1,25 +1,26 @@
 import type { Sql } from 'postgres'
-import { onOff, UsageError } from '../config/flag.ts'
-import { printable } from '../edge/printable.ts'
-import { readBytes } from '../edge/read-file.ts'
-import { decodeText, FileError } from '../edge/text-file.ts'
-import type { DoorCommand, Outcome } from '../hub/door.ts'
-import { readFields } from '../hub/json.ts'
-import { isRejection } from '../hub/rejection.ts'
-import { appendItems, type Imported, replaceItems } from './agenda/import.ts'
+import { onOff, UsageError } from '../../config/flag.ts'
+import { printable } from '../../edge/printable.ts'
+import { readBytes } from '../../edge/read-file.ts'
+import { decodeText, FileError } from '../../edge/text-file.ts'
+import type { DoorCommand, Outcome } from '../../hub/door.ts'
+import { readFields } from '../../hub/json.ts'
+import { isRejection } from '../../hub/rejection.ts'
+import { appendItems, type Imported, replaceItems } from '../agenda/import.ts'
 import {
   type Doubt,
   type Invitation,
   maxInvitationBytes,
   maxInvitationLines,
   readInvitation,
-} from './agenda/invitation/invitation.ts'
-import { pairUp } from './agenda/invitation/replace.ts'
-import { type Agenda, difference, itemOf, maxItems } from './agenda/items.ts'
-import { ProposalFields } from './agenda/protocol.ts'
-import { agendaStore } from './agenda/store.ts'
+} from '../agenda/invitation/invitation.ts'
+import { pairUp } from '../agenda/invitation/replace.ts'
+import { difference, itemOf, maxItems } from '../agenda/items.ts'
+import { ProposalFields } from '../agenda/protocol.ts'
+import { agendaStore } from '../agenda/store.ts'
+import type { Agenda } from '../agenda/types.ts'
 import { findMeeting } from './operate.ts'
-import { readAssembly } from './store/assembly.ts'
+import { readAssembly } from '../store/assembly.ts'
 
 type Asked = { meeting: number; file: string; replace: boolean; preview: boolean }
 type Read = { invitation: Invitation; items: Imported[]; encoding: string }

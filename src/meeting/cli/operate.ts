@@ -1,10 +1,10 @@
 import type { ISql, Sql } from 'postgres'
-import type { MemberId } from './rules/member.ts'
-import type { MeetingState } from './rules/view.ts'
-import { withoutDirections } from '../hub/text.ts'
-import { storeBan } from './store/changes.ts'
-import { setAllowRejoin } from './store/credentials.ts'
-import { stateOf } from './store/states.ts'
+import type { MemberId } from '../model/member.ts'
+import type { MeetingState } from '../model/view.ts'
+import { withoutDirections } from '../../hub/text.ts'
+import { storeBan } from '../store/changes.ts'
+import { setAllowRejoin } from '../store/credentials.ts'
+import { stateOf } from '../store/states.ts'
 
 /** The actor id of bans from the command line. No member has this id. */
 const operatorId = 0

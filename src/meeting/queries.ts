@@ -4,6 +4,7 @@ import { reject, type Rejection } from '../hub/rejection.ts'
 import type { Client } from './client.ts'
 import { noRules } from './assembly/commands.ts'
 import { findMembers } from './assembly/roll.ts'
+import type { Meeting } from './model/view.ts'
 import {
   type Absent,
   absentFrame,
@@ -13,7 +14,6 @@ import {
   type Question,
 } from './protocol.ts'
 import { busy, notPermitted, unavailable } from './rejections.ts'
-import type { Meeting } from './rules/view.ts'
 
 /** Database queries for a meeting's earlier lines, and for its present and absent members. */
 type Queries = {

@@ -1,6 +1,6 @@
-import { UsageError } from '../config/flag.ts'
-import type { LocalCommand } from '../hub/door.ts'
-import { makeKey } from './minutes/sign.ts'
+import { UsageError } from '../../config/flag.ts'
+import type { LocalCommand } from '../../hub/door.ts'
+import { makeKey } from '../minutes/sign.ts'
 
 /** `plenum keygen`: generates the key that signs minutes. */
 export const keygenCommand: LocalCommand<null> = {

@@ -1,0 +1,42 @@
+import type * as v from 'valibot'
+import type { MemberId } from '../model/member.ts'
+import type { DeskData, ItemData, ItemNews } from './data.ts'
+import type { ItemFields, ItemsFields } from './protocol.ts'
+
+/** `by` is the member who proposed the item. */
+export type Item = ItemData & DeskData & { by: MemberId | null }
+
+/** All items in order. Amendments follow their motion. */
+export type Agenda = readonly Item[]
+
+/** The changed items and the order of all items. */
+export type Changed = {
+  /** The previous order. */
+  known: readonly number[]
+  items: readonly Item[]
+  order: readonly number[]
+  isMoved: boolean
+  /** The updates for everybody, and the additional ones for chairs and secretaries. */
+  shown: readonly ItemNews[]
+  forDesk: readonly ItemNews[]
+}
+
+/** `user` or `name` identifies the candidate; without either it is the sender. */
+export type CandidateCommand = { item: number; user: MemberId | null; name: string | null } & (
+  | { type: 'nominate' }
+  /** Accepts, or declines and withdraws. */
+  | { type: 'stand'; accept: boolean }
+)
+
+export type AgendaTypes = {
+  command:
+    | { type: 'item'; fields: v.InferOutput<typeof ItemFields> }
+    | ({ type: 'items' } & v.InferOutput<typeof ItemsFields>)
+    | { type: 'goto'; item: number | null }
+    | { type: 'propose'; title: string; text: string }
+    | CandidateCommand
+  fact: { type: 'itemsChanged' } & Changed
+  state: Agenda
+  stored: Agenda
+  write: Pick<Changed, 'known' | 'items' | 'order'>
+}

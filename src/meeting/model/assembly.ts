@@ -1,0 +1,61 @@
+import type { Millis } from '../../hub/telling.ts'
+import type { Census, Mandate } from '../assembly/data.ts'
+import type { Rules } from '../assembly/rules.ts'
+import type { MemberId } from './member.ts'
+import type { PartStates } from './parts.ts'
+import type { Elector } from './question.ts'
+
+/** Somebody on the roll; once struck off they may no longer vote. */
+export type Enrolled = { name: string; struck: boolean }
+
+/** The voting roll of a meeting, by member. */
+export type Roll = Map<MemberId, Enrolled>
+
+/**
+ * Which members of the roll are present, and whose votes a question still awaits. It is derived from the attendees and
+ * kept up to date, because recounting at each join would cost time in proportion to the roll.
+ */
+export type Standings = {
+  entitled: number
+  present: Set<MemberId>
+  represented: Set<MemberId>
+  /** Members who arrived after the current question was put and are due a vote. */
+  late: Map<MemberId, Elector>
+}
+
+export type MandateChanges = { given: Mandate[]; ended: Mandate[] }
+
+/** The state of a meeting that decides by rules. */
+export type Assembly = {
+  rules: Rules
+  /** The roll is null until it has been read. */
+  roll: Roll | null
+  /** Until it is fixed, the roll shows who would be on it if the meeting opened now. */
+  isFixed: boolean
+  /** All mandates, keyed by principal. */
+  mandates: Map<MemberId, Mandate>
+  /** The mandates that the rules and the roll allow. Only these count. */
+  valid: Map<MemberId, Mandate>
+  /** The operator's changes that were loaded with `mandates`, and are not in the record yet. */
+  unsaid: MandateChanges
+  /** The number of each question that was put, keyed by poll id. */
+  questions: Map<number, number>
+  /** The last recorded quorum state, or null if there is none yet. */
+  recorded: boolean | null
+  /** This is null until there is a roll. */
+  census: Census | null
+  /** The census last sent to clients, and when it was sent. */
+  told: Census | null
+  toldAt: Millis
+  /** The principals whose holder could vote for them now. */
+  counting: Set<MemberId>
+  /** The holders whose mandates changed since the last update to holders and chairs, and that update's time. */
+  untold: Set<MemberId>
+  mandatesToldAt: Millis
+  /** The time since which the recorded quorum state has been out of date. */
+  crossedAt: Millis | null
+  standings: Standings
+  /** The meeting's revision at the last change that the site could also have made. */
+  revision: number
+  parts: PartStates
+}

@@ -1,0 +1,34 @@
+import type { Rejection } from '../../hub/rejection.ts'
+import type { AgendaTypes } from '../agenda/types.ts'
+import type { FloorTypes } from '../floor/types.ts'
+import type { LobbyTypes } from '../lobby/types.ts'
+import type { MinutesTypes } from '../minutes/types.ts'
+import type { OfficeTypes } from '../office/types.ts'
+
+/** Each part's types: commands, facts, state, stored state and writes. */
+export type PartTypes = {
+  office: OfficeTypes
+  agenda: AgendaTypes
+  floor: FloorTypes
+  minutes: MinutesTypes
+  lobby: LobbyTypes
+}
+
+export type PartName = keyof PartTypes
+export type PartStates = { [Name in PartName]: PartTypes[Name]['state'] }
+export type StoredParts = { [Name in PartName]?: PartTypes[Name]['stored'] }
+export type PartWrites = { [Name in PartName]?: PartTypes[Name]['write'] }
+
+/** A command to a part. `wire` is its name in the protocol. */
+export type PartCommand<Any extends PartName = PartName> = {
+  [Name in Any]: {
+    type: 'part'
+    part: Name
+    wire: string
+    command: PartTypes[Name]['command'] | Rejection
+  }
+}[Any]
+
+export type PartFact = {
+  [Name in PartName]: { type: 'part'; part: Name; fact: PartTypes[Name]['fact'] }
+}[PartName]

@@ -1,0 +1,23 @@
+import type { Telling as HubTelling } from '../../hub/telling.ts'
+import type { DisconnectWord } from '../disconnects.ts'
+import type { MemberId } from './member.ts'
+
+/**
+ * `attendees`: everybody but screens; `others`: attendees who are not admins; `readers`: attendees who have all older
+ * lines; `readingAdmins`: the admins among those; `members`: all who get the members' form of a tally.
+ */
+export type Audience = 'attendees' | 'others' | 'readers' | 'readingAdmins' | 'admins' | 'members' | 'screens'
+
+export type Telling = HubTelling<Audience, DisconnectWord, Member>
+
+/**
+ * The properties of a client that decide what it is sent. `first`: the highest line id that it has. A screen uses the
+ * key of `member`, who need not be attending.
+ */
+export type Member = {
+  member: MemberId
+  isScreen: boolean
+  format: 'stock' | 'v1'
+  first: number
+  behind: number | null
+}

@@ -1,0 +1,118 @@
+import type { Millis } from '../../hub/telling.ts'
+import type { Assembly } from './assembly.ts'
+import type { MemberId } from './member.ts'
+import type { Poll, PollResult } from './poll.ts'
+
+/**
+ * The state for large meetings. In a crowd, only admins are sent each member's arrival, departure and vote;
+ * otherwise the work would be quadratic in its size (docs/clients/protocol.md, Crowds).
+ */
+export type Crowd = {
+  /** Above this many attendees a meeting becomes a crowd, and stays one until it is empty. */
+  readonly limit: number
+  isOne: boolean
+  /** The speakers. `count`: `said` at their last line; `shownAt`: the id of the line with which they were shown to all. */
+  speakers: Map<MemberId, { count: number; shownAt: number }>
+  /** The number of lines that members have sent. */
+  said: number
+  /** The attendee count last sent to members, which is approximate. */
+  told: number
+}
+
+/**
+ * The members that a meeting is waiting for. It is derived from the attendees and the poll and kept up to date, because
+ * a scan after each commit would cost time in proportion to the attendees.
+ */
+export type Awaited = {
+  /** Attendees who are away, ordered by the end of their grace period. */
+  away: Set<MemberId>
+  /** An upper bound of their grace deadlines. */
+  until: Millis
+  /**
+   * Attendees who have not voted in the running poll. For an assembly's question, all eligible voters who
+   * have not.
+   */
+  voters: Set<MemberId>
+}
+
+/** Consecutive commands of one node that were done at the time `at`. */
+type Range = { first: number; last: number; at: Millis }
+
+/** The forwarded commands that were done, by node, oldest first. */
+export type Forwarded = Map<number, { highest: number; ranges: Range[] }>
+
+export type MeetingState = 'pending' | 'open' | 'finished' | 'closed'
+
+/** A member as the others see them. `color` is the last digit of their key row's id. */
+export type Person = { id: MemberId; name: string; color: string }
+
+/** Where an attendee is: connected by a subscriber, or away for less than the grace time. */
+export type Presence = { type: 'here'; subscriber: number } | { type: 'away'; until: Millis }
+
+/** Somebody who is in the meeting. */
+export type Attendee = Person & {
+  admin: boolean
+  proxyName: string | null
+  /** A hash of the key with which they joined; null after a restart, until they are back. */
+  key: string | null
+  remote: string
+  presence: Presence
+  /** The meeting's revision at which they joined. */
+  revision: number
+}
+
+/**
+ * A former attendee. `lostAt`: when they were given up as lost; null if they left deliberately. `wasKicked` is for their
+ * connection at a node that has missed the kick.
+ */
+export type Departed = Person & { admin: boolean; remote: string; lostAt: Millis | null; wasKicked?: true }
+
+/** This process's view of one meeting. Only `apply` changes it. */
+export type Meeting = {
+  readonly id: number
+  name: string
+  state: MeetingState
+  /** Keyed by member, in order of arrival. */
+  attendees: Map<MemberId, Attendee>
+  departed: Map<MemberId, Departed>
+  banned: Set<MemberId>
+  crowd: Crowd
+  poll: Poll | null
+  awaited: Awaited
+  /**
+   * When polls ended, keyed by question. It covers the last `sameQuestionMs`, and may include older polls.
+   */
+  endedPolls: Map<string, Millis>
+  /** How the last poll ended. */
+  result: PollResult | null
+  /** When each command with an id was done, by `doneKey`, oldest first; kept for `rememberedMs`. */
+  done: Map<string, Millis>
+  /** The commands forwarded by other nodes that were done, so that none is done twice. */
+  forwarded: Forwarded
+  /** The newest line of the record: its id (0 for none) and its time as the database writes it (null for none). */
+  lastLine: { id: number; time: string | null }
+  /** Incremented by each change to something that the site can change too. */
+  revision: number
+  /** The revisions at the last change to the state, and to the bans. */
+  stateRevision: number
+  banRevision: number
+  /** The fingerprint of the site state that was last applied, and the revision at that time. */
+  followed: { fingerprint: string; revision: number }
+  /** Set if the meeting decides by rules. */
+  assembly?: Assembly
+}
+
+/** An attendee's connection; null if they are away. */
+export const subscriberOf = ({ presence }: Attendee): number | null =>
+  presence.type === 'here' ? presence.subscriber : null
+
+/** The attendee connected through this subscriber; undefined if another connection has replaced it. */
+export function attendeeBy(meeting: Meeting, member: MemberId, subscriber: number): Attendee | undefined {
+  const attendee = meeting.attendees.get(member)
+  return attendee && subscriberOf(attendee) === subscriber ? attendee : undefined
+}
+
+/** A meeting that decides by rules. */
+export type InAssembly = Meeting & { assembly: Assembly }
+
+export const isInAssembly = (meeting: Meeting): meeting is InAssembly => meeting.assembly !== undefined

@@ -1,0 +1,76 @@
+import type { Census, Mandate, Outcome } from '../assembly/data.ts'
+import type { Rules } from '../assembly/rules.ts'
+import type { CastVote, IdempotencyKey } from './facts.ts'
+import type { LineDraft } from './lines.ts'
+import type { MemberId } from './member.ts'
+import type { PartWrites } from './parts.ts'
+import type { PollDraft, PollEnding } from './poll.ts'
+import type { Elector, Put } from './question.ts'
+import type { Checked, Countersigned, Paper, Teller } from './secret.ts'
+import type { MeetingState } from './view.ts'
+
+/** A ballot paper that is given out once it is signed. */
+export type BlindedPaper = Omit<Paper, 'signed'>
+
+/** The changes to store for a secret vote. */
+export type BallotWrite = {
+  poll: number
+  /** Papers are never combined with other changes in one write. */
+  papers?: readonly BlindedPaper[]
+  /** The signatures of the teller at index `place`. */
+  countersigned?: { place: number; papers: readonly Countersigned[] }
+  /** Opens the urn for this many minutes. */
+  urnMinutes?: number
+  put?: readonly Checked[]
+  teller?: Teller
+  /** Closes the urn, which then waits this many minutes for a key. */
+  keyMinutes?: number
+  /** The private key of the teller who opened the urn. */
+  opened?: { member: MemberId; opens: string }
+}
+
+/** A mandate that is given, replacing any older one, or revoked. `by` is 0 for the operator. */
+export type MandateWrite = {
+  principal: MemberId
+  holder: MemberId | null
+  source: Mandate['source']
+  note: string
+  by: MemberId
+}
+
+/** The assembly changes to store. */
+export type AssemblyWrite = {
+  /** New rules; the roll is read along with them. */
+  rules?: { rules: Rules; by: MemberId }
+  readRoll?: 'forecast' | 'fixed'
+  /** What the meeting is being opened with, by `planOf`. The operator may just have changed it. */
+  planned?: string
+  quorate?: boolean
+  /** The attendance when the meeting was opened. */
+  opening?: Census
+  roll?: { member: MemberId; name: string; entitled: boolean; reason: string; by: MemberId }
+  mandates?: MandateWrite[]
+  /** The mandates whose changes by the operator are now in the record. */
+  said?: Pick<Mandate, 'principal' | 'holder'>[]
+  electors?: { poll: number; people: Elector[] }
+  outcome?: { poll: number; outcome: Outcome }
+  extension?: { poll: number; minutes: number; isLastCall?: true }
+}
+
+/** The contents of one atomic commit. */
+export type Write = {
+  lines: LineDraft[]
+  state?: { from: MeetingState; to: MeetingState }
+  attend?: MemberId[]
+  depart?: MemberId[]
+  ban?: { member: MemberId; by: MemberId }
+  openPoll?: Omit<PollDraft, 'assembly'> & { by: MemberId; assembly?: Put }
+  /** `isSecret` is set for a secret vote, which has an urn. */
+  endPoll?: { id: number; ending: PollEnding; outcome?: Outcome; isSecret?: boolean }
+  votes?: { poll: number; cast: CastVote[] }
+  assembly?: AssemblyWrite
+  ballot?: BallotWrite
+  parts?: PartWrites
+  /** The idempotency keys of the commands in this write. */
+  done?: IdempotencyKey[]
+}

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { basename } from 'node:path'
 import { constants } from 'node:zlib'
 import { build } from 'esbuild'
 import { compress } from './compress.js'
@@ -104,23 +105,36 @@ const pagesModules = {
 async function buildParts(name) {
   const parts = `${folder}/${name}/parts`
   const sources = existsSync(parts) ? readdirSync(parts).filter((file) => /^[a-z]+\.tsx?$/.test(file)) : []
-  return await Promise.all(
-    sources.sort().map(async (source) => {
-      const entryPoints = [`${parts}/${source}`]
-      const { outputFiles, metafile } = await build({
-        ...script,
-        entryPoints,
-        format: 'esm',
-        define: { 'process.env.NODE_ENV': '"production"' },
-        plugins: [pagesModules],
-      })
-      const textOf = (end) => outputFiles.find(({ path }) => path.endsWith(end))?.text ?? ''
-      const text = Buffer.from(textOf('.js') + adopting(textOf('.css')))
-      const part = source.replace(/\.tsx?$/, '')
-      const { tag, brotli } = await pack(`${name}/${part}`, text)
-      return { name: part, file: `${part}-${tag}.js`, brotli, metafile }
-    }),
-  )
+  const built = sources.sort().flatMap((source) => languages.map((one) => buildPart(name, source, one)))
+  return await Promise.all(built)
+}
+
+const languages = Object.keys(unready)
+
+/** Leaves out the files that have the texts of other languages. A part without such files is the same for all. */
+const onlyIn = (language) => ({
+  name: "only the reader's language",
+  setup({ onLoad }) {
+    onLoad({ filter: new RegExp(`[\\\\/]texts[\\\\/](${languages.join('|')})\\.ts$`) }, ({ path }) => {
+      const its = basename(path, '.ts')
+      return its === language ? undefined : { contents: `export const ${its} = null` }
+    })
+  },
+})
+
+async function buildPart(page, source, language) {
+  const { outputFiles, metafile } = await build({
+    ...script,
+    entryPoints: [`${folder}/${page}/parts/${source}`],
+    format: 'esm',
+    define: { 'process.env.NODE_ENV': '"production"' },
+    plugins: [pagesModules, onlyIn(language)],
+  })
+  const textOf = (end) => outputFiles.find(({ path }) => path.endsWith(end))?.text ?? ''
+  const text = Buffer.from(textOf('.js') + adopting(textOf('.css')))
+  const name = source.replace(/\.tsx?$/, '')
+  const { tag, brotli } = await pack(`${page}/${name}/${language}`, text)
+  return { key: `${name}.${language}`, file: `${name}-${tag}.js`, brotli, metafile }
 }
 
 /** A script that adds a style to the page, whose policy lets no other element bring one. */
@@ -137,7 +151,7 @@ async function buildPage(name) {
     format: 'iife',
     define: {
       'process.env.NODE_ENV': '"production"',
-      PAGE_PARTS: JSON.stringify(Object.fromEntries(parts.map(({ name, file }) => [name, file]))),
+      PAGE_PARTS: JSON.stringify(Object.fromEntries(parts.map(({ key, file }) => [key, file]))),
     },
   })
   const textOf = (file) => outputFiles.find(({ path }) => path.endsWith(file)).text.trim()

@@ -169,6 +169,7 @@ export class StockPage {
       case 'present':
       case 'assembly':
       case 'mandates':
+      case 'lobby':
       case 'members':
       case 'votes':
       case 'paper':

@@ -32,7 +32,7 @@ test('minutes of the first format verify under its rule on ties, and what they d
   for (const name of ['ballots-1', 'ballots-1-sealed']) assert.equal((await verify(released(name))).status, 0)
 })
 
-const edits = casesOf(60)
+const edits = casesOf(300)
 
 test(`both verifiers detect each of ${edits} edits of signed minutes`, async () => {
   const paths = leavesOf(minutes)

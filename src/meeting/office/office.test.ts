@@ -35,7 +35,7 @@ test('a chair appoints and dismisses attendees and members on the roll', () => {
     [{ user: 3, appointed: false }, []],
     [{ user: 9 }, 'There is no such member'],
     [{}, 'Invalid or no user'],
-    [{ user: 2, role: 'chair' }, 'Invalid or no role'],
+    [{ user: 2, role: 'treasurer' }, 'Invalid or no role'],
     [{ user: 2, appointed: 'yes' }, 'Invalid appointed'],
   ] as const)
     assert.deepEqual(appoint(meeting, fields), expected, JSON.stringify(fields))

@@ -64,7 +64,7 @@ export function shownIn({ attendees, crowd }: Meeting): Attendee[] {
 const forAll =
   'A new poll has been posted for |Answer "|(Question|Item) [0-9]|Candidates on item |Proxies(:| that ended,) |Not cast on question |' +
   'Votes (for|against|held) |(Ballot|Blank) papers|Ballots of question |The (urn of|roll was|rules do not|proxy of|best,) |(Chosen|Elected|Elected by lot|Not elected): |' +
-  'Equal votes for |Digest up to here: |Minutes: '
+  'Equal votes for |Digest up to here: |Minutes: |Fingerprint of |Ranking |The count waits for a lot|A tie is settled '
 
 /** Matches system lines about one member's arrival, departure or vote. PostgreSQL uses this regex too. */
 export const aboutOne =

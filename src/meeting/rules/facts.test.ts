@@ -54,10 +54,13 @@ test('a newly opened poll comes first, with the data that the commit returned fo
   )
 })
 
-test('if nothing was written, the facts are those of the decision; a surplus line is an internal error', () => {
+test("if nothing was written, the facts are those of the decision; a line that the store adds is the system's", () => {
   assert.deepEqual(factsOf(meetingOf(), { write: null, facts: [{ type: 'vanished' }] }, null), [
     { type: 'vanished' },
   ])
   const committed = { lines: [stored(1, 'x')], poll: null }
-  assert.throws(() => factsOf(meetingOf(), { write: { lines: [] }, facts: [] }, committed), /more lines/)
+  const [said] = factsOf(meetingOf(), { write: { lines: [] }, facts: [] }, committed)
+  assert.deepEqual(said?.type === 'said' && said.lines.map(({ from, message }) => [from, message]), [
+    [-1, 'x'],
+  ])
 })

@@ -24,7 +24,7 @@ export function chooseTag(wanted: readonly string[], language: string): string {
   return found ?? language
 }
 
-const languages = ['en', 'de', 'fr', 'sv'] as const
+export const languages = ['en', 'de', 'fr', 'sv'] as const
 
 /** The languages that the pages support. */
 export type Language = (typeof languages)[number]

@@ -1,8 +1,9 @@
 import * as preact from 'preact'
 import * as preactHooks from 'preact/hooks'
 import * as jsx from 'preact/jsx-runtime'
+import { chooseLanguage, languages } from './language.ts'
 
-/** The files of the parts that this page may load, by their names (build/pages.js). */
+/** The files of the parts that this page may load, by name and language, as in `ballot.en` (build/pages.js). */
 declare const PAGE_PARTS: Readonly<Record<string, string>>
 
 const waitMs = 2000
@@ -27,11 +28,12 @@ export async function loadPart<Part>(
     },
   })
   const [, meeting = ''] = /^(.*\/meeting\/\d+)\//.exec(location.pathname) ?? []
+  const language = chooseLanguage(navigator.languages, languages)
   for (let times = 0; ;) {
     try {
       // Browsers remember that an address failed to load.
       const again = times > 0 ? `?${times}` : ''
-      return (await import(`${meeting}/${PAGE_PARTS[name]}${again}`)) as Part
+      return (await import(`${meeting}/${PAGE_PARTS[`${name}.${language}`]}${again}`)) as Part
     } catch {
       failed(++times)
       await new Promise((resolve) => setTimeout(resolve, waitMs))

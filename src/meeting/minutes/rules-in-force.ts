@@ -151,6 +151,13 @@ export function rulesInForce(
     quorum?.need && words.ofEntitled(share({ need: quorum.need, atLeast: quorum.atLeast ?? true })),
     quorum?.persons && words.persons(quorum.persons),
   ].filter(Boolean)
+  const ownQuorum = (majority: Majority): string | undefined => {
+    const own = call === 1 ? majority.quorum : majority.quorumAtSecondCall
+    const needed =
+      own &&
+      ('persons' in own ? words.persons(own.persons) : words.ofEntitled(share({ need: own, atLeast: true })))
+    return needed && line(words.quorum, needed)
+  }
   const majorities = Object.entries(rules.majorities).filter(
     ([name, majority]) => name === 'ordinary' || used.some((one) => isDeepStrictEqual(one, majority)),
   )
@@ -176,6 +183,7 @@ export function rulesInForce(
         words.share(share(majority), phrase(bases[majority.base])),
         majority.minimum && `${words.minimum} ${words.ofEntitled(share(majority.minimum))}`,
         words.ties[majority.tie],
+        ownQuorum(majority),
       ),
     ),
     words.latecomers[`${rules.latecomersVote}`],

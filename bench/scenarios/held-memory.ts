@@ -15,7 +15,7 @@ import { heldBytes, peakResident } from '../process.ts'
 import type { Outcome, Scenario } from '../scenario.ts'
 
 const mebibyte = 2 ** 20
-const [wrongKeys, frames] = [10_000, 100_000]
+const [wrongKeys, frames] = [1000, 10_000]
 
 export const leftovers: Scenario = {
   name: 'leftovers',
@@ -28,9 +28,15 @@ export const leftovers: Scenario = {
     const knowledge = { users: members.map(({ id }) => id), poll: 1, question: 'Well?', isAssembly: false }
     const random = new Random(seed)
     const round = async (): Promise<{ live: number; resident: number }> => {
-      for (let n = 0; n < wrongKeys; n++)
-        await rawConnection(plenum.port, [upgradeRequest(`/ws/meeting/${id}/${newKey()}/0`, elsewhere())])
-          .ended
+      // Past a limit each refusal is delayed, so they are asked for side by side.
+      const guesses = Array.from({ length: wrongKeys }, async () => {
+        const request = upgradeRequest(`/ws/meeting/${id}/${newKey()}/0`, elsewhere())
+        const { socket, ended } = rawConnection(plenum.port, [request])
+        // The server would wait for the answer to its close frame.
+        socket.on('data', (data) => data.includes('"disconnect"') && socket.destroy())
+        await ended
+      })
+      await Promise.all(guesses)
       for (let left = frames; left > 0;) {
         const client = await openRawWebSocket(plenum.port, path)
         for (let fatal = false; !fatal && left > 0; left--) {

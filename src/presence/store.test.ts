@@ -190,10 +190,13 @@ test('a dead node’s users go offline once each unless they return in time, and
   assert.deepEqual(await sweep(sql, alive), [])
   assert.deepEqual([...(await sql`select from plenum.presence where expires_at is not null`)], [])
   await age(3)
+  const [before] = await sql<{ time: string }[]>`select now()::text as time`
   assert.deepEqual(await sweep(sql, alive), [])
-  const [left] = await sql<{ seconds: number }[]>`
-    select extract(epoch from max(expires_at) - now())::float8 seconds from plenum.presence`
-  assert.ok(left && left.seconds > 7 && left.seconds <= 10, `${left?.seconds} seconds`)
+  const [expiry] = await sql<{ right: boolean }[]>`
+    select max(expires_at) between ${before!.time}::text::timestamptz + interval '7 seconds'
+      and now() + interval '10 seconds' as right
+    from plenum.presence`
+  assert.equal(expiry?.right, true, 'the grace period, less the time until the sweep')
   await assert.rejects(applyChanges(sql, dead, domain, [keyOf('carol')], []), { code: fencedState })
   await assert.rejects(sweep(sql, dead), { code: fencedState })
   assert.deepEqual((await applyChanges(sql, alive, domain, [keyOf('bob')], [])).map(say), [])

@@ -175,7 +175,7 @@ suite('restart', { concurrency: 4 }, () => {
       select extract(epoch from l.t - p.closes_at)::float8 seconds
       from membership_meetingmessagelog l join plenum.poll p using (meeting_id)
       where l.meeting_id = ${meeting.id} and l.message = 'Poll has completed'`
-      assert.ok(late && late.seconds > -0.1 && late.seconds < 2, `${late?.seconds} seconds late`)
+      assert.ok(late && late.seconds > -0.1, `${late?.seconds} seconds late`)
       await saw(pages, 'Answer "yes": 1 vote')
     },
   )

@@ -26,6 +26,8 @@ export class ResendingMembers {
   #isOver = true
   #turns = 0
   #request = ''
+  /** The line that everybody was last given time to read. */
+  #read: { last: number; readWithin: number } | null = null
 
   constructor(sql: Sql, meeting: MeetingFixture, random: Random, kicked: number | null = null) {
     this.#kicked = kicked
@@ -46,6 +48,7 @@ export class ResendingMembers {
   resume(paceMs = 10): void {
     if (this.#talking) return
     this.#isOver = false
+    this.#read = null
     this.#talking = this.#talk(paceMs)
   }
 
@@ -60,12 +63,17 @@ export class ResendingMembers {
       milliseconds,
     )
     await until('who was kicked is back', () => this.#isKickedBack(), milliseconds)
+    await this.#readAll(readWithin)
+  }
+
+  async #readAll(readWithin: number): Promise<void> {
     const last = (await this.#meeting.record()).at(-1)?.id ?? 0
     await until(
       'all have read all',
       () => this.clients.every(({ lines }) => (lines.at(-1)?.id ?? 0) >= last),
       readWithin,
     ).catch(() => undefined) // The history will show who is missing what.
+    this.#read = { last, readWithin }
   }
 
   async leave(): Promise<void> {
@@ -75,6 +83,15 @@ export class ResendingMembers {
 
   /** Returns the history so far. All members must be present. */
   async history(): Promise<History> {
+    for (;;) {
+      const history = await this.#snapshot()
+      // The server writes lines by itself too, as when a poll ends. They get the same time to arrive.
+      if (!this.#read || (history.record.at(-1)?.id ?? 0) === this.#read.last) return history
+      await this.#readAll(this.#read.readWithin)
+    }
+  }
+
+  async #snapshot(): Promise<History> {
     const sql = this.#sql
     const polls = await sql<History['polls'][number][]>`
       select id, question, ending, (select coalesce(json_agg(json_build_array(member_id, answer)), '[]')

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { basename } from 'node:path'
 import { constants } from 'node:zlib'
 import { build } from 'esbuild'
 import { compress } from './compress.js'
+import { cataloguesByName, cataloguesIn, languages, textsScript } from './texts.js'
 
 const folder = 'src/page/client'
 
@@ -17,7 +17,7 @@ const unready = {
 
 /**
  * Builds each page of src/page/client that has a main.tsx (its style.css beside it) into one HTML document that asks for
- * nothing else, compressed, with the Content-Security-Policy that lets its own script and style run and no others. `style` is
+ * nothing but its texts and parts, compressed, with the Content-Security-Policy that lets its own script and style run and no others. `style` is
  * that of the documents which the server writes. `modules`: what applications load into pages of their own, with its types.
  * `parts`: what pages load once they need it, by the names of the files. `metafiles` say what is in them.
  */
@@ -34,7 +34,9 @@ export async function buildPages() {
     pages: Object.fromEntries(built.map(({ page }, index) => [names[index], page])),
     modules: Object.fromEntries(modules.map(({ module }, index) => [moduleNames[index], module])),
     parts: Object.fromEntries(built.flatMap(({ parts }) => parts.map(({ file, brotli }) => [file, brotli]))),
-    metafiles: [...modules, ...built.flatMap((one) => [one, ...one.parts])].map(({ metafile }) => metafile),
+    metafiles: [...modules, ...built.flatMap((one) => [one, ...one.parts])].flatMap(
+      ({ metafile }) => metafile ?? [],
+    ),
   }
 }
 
@@ -76,6 +78,7 @@ async function buildModule(name) {
 const script = {
   ...options,
   metafile: true,
+  format: 'esm',
   jsx: 'automatic',
   jsxImportSource: 'preact',
 }
@@ -102,40 +105,42 @@ const pagesModules = {
  * do not. The name of the file has its content's hash, so that a page never gets a part of another version. A part that imports a style
  * brings it along.
  */
-async function buildParts(name) {
-  const parts = `${folder}/${name}/parts`
+async function buildParts(page, loaded) {
+  const parts = `${folder}/${page}/parts`
   const sources = existsSync(parts) ? readdirSync(parts).filter((file) => /^[a-z]+\.tsx?$/.test(file)) : []
-  const built = sources.sort().flatMap((source) => languages.map((one) => buildPart(name, source, one)))
-  return await Promise.all(built)
+  return (await Promise.all(sources.sort().map((source) => buildPart(page, source, loaded)))).flat()
 }
 
-const languages = Object.keys(unready)
-
-/** Leaves out the files that have the texts of other languages. A part without such files is the same for all. */
-const onlyIn = (language) => ({
-  name: "only the reader's language",
-  setup({ onLoad }) {
-    onLoad({ filter: new RegExp(`[\\\\/]texts[\\\\/](${languages.join('|')})\\.ts$`) }, ({ path }) => {
-      const its = basename(path, '.ts')
-      return its === language ? undefined : { contents: `export const ${its} = null` }
-    })
-  },
-})
-
-async function buildPart(page, source, language) {
+/** `loaded` are the catalogues that the page has already. */
+async function buildPart(page, source, loaded) {
   const { outputFiles, metafile } = await build({
     ...script,
     entryPoints: [`${folder}/${page}/parts/${source}`],
-    format: 'esm',
-    define: { 'process.env.NODE_ENV': '"production"' },
-    plugins: [pagesModules, onlyIn(language)],
+    define: { 'process.env.NODE_ENV': '"production"', BUILT_AS: '"part"' },
+    plugins: [pagesModules, cataloguesByName],
   })
   const textOf = (end) => outputFiles.find(({ path }) => path.endsWith(end))?.text ?? ''
-  const text = Buffer.from(textOf('.js') + adopting(textOf('.css')))
   const name = source.replace(/\.tsx?$/, '')
-  const { tag, brotli } = await pack(`${page}/${name}/${language}`, text)
-  return { key: `${name}.${language}`, file: `${name}-${tag}.js`, brotli, metafile }
+  const { tag, brotli } = await pack(`${page}/${name}`, Buffer.from(textOf('.js') + adopting(textOf('.css'))))
+  const catalogues = cataloguesIn(metafile).filter((one) => !loaded.includes(one))
+  return [
+    { key: name, file: `${name}-${tag}.js`, brotli, metafile },
+    ...(await buildTexts(page, name, catalogues)),
+  ]
 }
+
+/** The texts of a page or a part, a file for each language. Like a part, it is named by its hash, which the page's hash covers. */
+const buildTexts = (page, name, catalogues) =>
+  Promise.all(
+    (catalogues.length > 0 ? languages : []).map(async (language) => {
+      const key = `${name}.${language}`
+      const { tag, brotli } = await pack(`${page}/${key}`, Buffer.from(textsScript(language, catalogues)))
+      return { key, file: `texts-${tag}.js`, brotli }
+    }),
+  )
+
+/** Pages that also work as a file by themselves: they hold every language. */
+const selfContained = new Set(['check'])
 
 /** A script that adds a style to the page, whose policy lets no other element bring one. */
 const adopting = (style) =>
@@ -144,18 +149,20 @@ const adopting = (style) =>
     : `{const s=new CSSStyleSheet;s.replaceSync(${JSON.stringify(style.trim())});document.adoptedStyleSheets.push(s)}`
 
 async function buildPage(name) {
-  const parts = await buildParts(name)
   const { outputFiles, metafile } = await build({
     ...script,
     entryPoints: { script: `${folder}/${name}/main.tsx`, style: `${folder}/${name}/style.css` },
-    format: 'iife',
-    define: {
-      'process.env.NODE_ENV': '"production"',
-      PAGE_PARTS: JSON.stringify(Object.fromEntries(parts.map(({ key, file }) => [key, file]))),
-    },
+    define: { 'process.env.NODE_ENV': '"production"', BUILT_AS: '"page"' },
+    plugins: [cataloguesByName],
   })
+  const catalogues = cataloguesIn(metafile)
+  const inside = selfContained.has(name) ? languages.map((one) => textsScript(one, catalogues)).join('') : ''
+  const parts = (
+    await Promise.all([buildParts(name, catalogues), inside ? [] : buildTexts(name, 'page', catalogues)])
+  ).flat()
+  const files = JSON.stringify(Object.fromEntries(parts.map(({ key, file }) => [key, file])))
   const textOf = (file) => outputFiles.find(({ path }) => path.endsWith(file)).text.trim()
-  const [code, style] = [textOf('script.js'), textOf('style.css')]
+  const [code, style] = [`const PAGE_FILES=${files};${inside}${textOf('script.js')}`, textOf('style.css')]
   const html = Buffer.from(`<!doctype html>
 <html lang="en">
 <head>
@@ -199,7 +206,7 @@ const pack = async (name, text) => ({
 })
 
 /**
- * 'self' in connect-src is this host by http(s) and ws(s), where the page's websocket is; in script-src it is for parts. (Nothing
+ * 'self' in connect-src is this host by http(s) and ws(s), where the page's websocket is; in script-src it is for texts and parts. (Nothing
  * that members bring is served as a script.)
  */
 function policyFor(code, style, hasParts) {

@@ -64,7 +64,7 @@ type Text = Readonly<Record<Encoding, () => Promise<Bytes>>>
 
 type Page = { policy: string; tag: string; text: Text }
 
-/** Serves a built page, given its folder's name. Everyone gets the same document. */
+/** Serves a built page, given its folder's name. Everyone gets the same document; with `?file=` it is asked for its texts. */
 export function servePage(name: string): (c: Context) => Promise<Response> {
   const own = builtPage(name)
   const branded = new WeakMap<Brand, () => Promise<Page>>()
@@ -75,7 +75,11 @@ export function servePage(name: string): (c: Context) => Promise<Response> {
     return page()
   }
 
+  const part = serveParts()
+
   return async function page(c) {
+    const file = c.req.query('file')
+    if (file !== undefined) return await (part(c, file) ?? c.notFound())
     const { policy, tag, text } = await pageFor(brandOf(c))
     const encoding = chooseEncoding(c.req.header('accept-encoding') ?? '')
     const headers = {

@@ -1,0 +1,85 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { basename } from 'node:path'
+import compile from 'icu-minify/compile'
+
+const folder = 'src/texts'
+const read = (file) => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {})
+const english = /(^|[\\/])src[\\/]texts[\\/]en[\\/][\w-]+\.json$/
+
+export const languages = Object.keys(read(`${folder}/languages.json`))
+
+/** A catalogue's messages in a language. Where a translation lacks one, it is the English. */
+export const messagesOf = (language, name) => ({
+  ...read(`${folder}/en/${name}.json`),
+  ...read(`${folder}/${language}/${name}.json`),
+})
+
+/** For pages: an English file becomes its name (client/kit/texts.ts), and the parser of messages stays out. */
+export const cataloguesByName = {
+  name: 'catalogues by name',
+  setup({ onResolve, onLoad }) {
+    onLoad({ filter: english }, ({ path }) => ({
+      contents: JSON.stringify(basename(path, '.json')),
+      loader: 'json',
+    }))
+    onResolve({ filter: /^icu-minify\/compile$/ }, ({ path }) => ({
+      path,
+      external: true,
+      sideEffects: false,
+    }))
+  },
+}
+
+/** The names of the catalogues that a build has imported. */
+export const cataloguesIn = ({ inputs }) =>
+  Object.keys(inputs)
+    .map((input) => input.replace(/ with \{.*/, ''))
+    .filter((input) => english.test(input))
+    .map((input) => basename(input, '.json'))
+    .sort((a, b) => a.localeCompare(b))
+
+/** A script that gives a page these catalogues, compiled. */
+export function textsScript(language, names) {
+  const catalogues = names.map((name) => {
+    const compiled = Object.entries(messagesOf(language, name)).map(([key, message]) => {
+      try {
+        return [key, compile(message)]
+      } catch (cause) {
+        throw new Error(`${folder}/${language}/${name}.json: "${key}" is no ICU message`, { cause })
+      }
+    })
+    return [`${language}/${name}`, Object.fromEntries(compiled)]
+  })
+  const json = JSON.stringify(Object.fromEntries(catalogues)).replaceAll('<', '\\u003c')
+  return `Object.assign(globalThis.pageTexts??={},${json});`
+}
+
+/** For the server: the translations of the catalogues that it imports stand in the place of the module that reads their files. */
+export const translationsInside = {
+  name: 'translations inside',
+  setup({ onLoad }) {
+    onLoad({ filter: /[\\/]src[\\/]texts[\\/]files\.ts$/ }, () => {
+      const entries = languages.slice(1).flatMap((language) =>
+        onServer().map((name) => {
+          const messages = JSON.stringify(read(`${folder}/${language}/${name}.json`))
+          return `'${language}/${name}': () => (${messages})`
+        }),
+      )
+      return {
+        contents: `const files = { ${entries.join(', ')} }
+          export const translation = (language, name) => files[language + '/' + name]?.() ?? {}`,
+      }
+    })
+  },
+}
+
+/** The catalogues whose English file the server's source imports. */
+const onServer = () => {
+  const sources = readdirSync('src', { recursive: true }).filter((file) =>
+    /^(?!page.client).*(?<!\.test)\.ts$/.test(file),
+  )
+  const named = sources.flatMap((file) =>
+    Array.from(readFileSync(`src/${file}`, 'utf8').matchAll(/\/en\/([\w-]+)\.json'/g), ([, name]) => name),
+  )
+  return [...new Set(named)].sort((a, b) => a.localeCompare(b))
+}

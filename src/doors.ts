@@ -1,3 +1,4 @@
+import { associationDoor } from './association/door.ts'
 import { chatDoor } from './chat/door.ts'
 import { documentDoor } from './document/door.ts'
 import type { MainDoor } from './hub/door.ts'
@@ -6,6 +7,6 @@ import { presenceDoor } from './presence/door.ts'
 import { topicDoor } from './topic/door.ts'
 
 /** This server's doors. The core knows them only through this list. */
-export const doors = [meetingDoor, chatDoor, documentDoor, topicDoor, presenceDoor] as const
+export const doors = [meetingDoor, chatDoor, documentDoor, topicDoor, presenceDoor, associationDoor] as const
 
 export const mainDoor: MainDoor & { readonly name: string } = meetingDoor

@@ -238,7 +238,7 @@ async function run(prepared: Prepared): Promise<void> {
       return await runStaged(invocation)
     default: {
       const { command, input, config } = invocation
-      return await finish(runCommand(config, (sql) => command.run(sql, input)))
+      return await finish(runCommand(config, command, input))
     }
   }
 }

@@ -52,7 +52,7 @@ async function missingGrants(sql: ISql, { of, needs }: ForeignTables): Promise<s
   if (missing.length > 0) {
     const names = new Set(missing.map(({ n }) => needs[n - 1]?.object))
     throw new SetupError(
-      `this is not the database of ${of}, or its tables are not in the search_path: missing ${[...names].join(', ')}`,
+      `this is not the database of ${of}, or its tables are not in the search_path: missing ${[...names].join(', ')}\n  for an association without ${of}, "plenum init" sets up an empty database`,
     )
   }
   return rows.flatMap(({ granted, n, role }) => {

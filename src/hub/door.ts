@@ -25,6 +25,8 @@ export type DoorSchema<Config = unknown> = Readonly<{
   migrations: Migrations
   /** Its requirements on another program's tables. */
   foreign?: ForeignTables
+  /** Whether the door belongs on this database. If not, it is left out without a warning. */
+  belongs?(sql: ISql): Promise<boolean>
   /** Creates what is missing outside schema plenum, and returns a description of what it created. */
   make?(sql: Sql, config: Config): Promise<string | null>
   /** A sentence about `make`, for the manual page. */
@@ -42,8 +44,16 @@ export type DoorSchema<Config = unknown> = Readonly<{
 /** A command's output, and whether it succeeded. `aside` is for people only, and goes to standard error first. */
 export type Outcome = { text: string; ok: boolean; aside?: string }
 
+/** What a command gets besides the database. */
+export type CommandContext<Config = unknown> = Readonly<{
+  /** The config of the command's door. */
+  config: Config
+  /** Brings schema plenum up to date. */
+  migrate: () => Promise<unknown>
+}>
+
 /** A command-line command that a door provides. */
-export type DoorCommand<Input = unknown> = Readonly<{
+export type DoorCommand<Input = unknown, Config = unknown> = Readonly<{
   name: string
   /** Its arguments in the usage text; '' if it has none. */
   args: string
@@ -55,7 +65,7 @@ export type DoorCommand<Input = unknown> = Readonly<{
   flags?: Readonly<Record<string, OwnFlag>>
   /** Parses the arguments, if the command takes any, and the values of its flags. Throws `UsageError`. */
   parse?(positional: readonly string[], flags: Readonly<Record<string, unknown>>): Input
-  run(sql: Sql, input: Input): Promise<Outcome>
+  run(sql: Sql, input: Input, context: CommandContext<Config>): Promise<Outcome>
 }>
 
 /** The machine's files. `-` is standard input. */
@@ -227,8 +237,8 @@ export type Door<Config = unknown, Stats = unknown, Hub extends DoorHub<Stats> =
     /** What it logs. */
     events: EventTable
     metrics: MetricTable<never, Stats>
-    /** The size of its database pool, and how many more connections it opens for LISTEN. */
-    connections: 'the rest' | Readonly<{ pool: number; listening: number }>
+    /** The size of its database pool, and how many more connections it opens for LISTEN. A door that borrows uses the main door's. */
+    connections: 'the rest' | 'borrowed' | Readonly<{ pool: number; listening: number }>
     /** Websocket subprotocols that it speaks. */
     subprotocols?: readonly string[]
     /** Limits of a client message in bytes, by path, if they differ from the default. */

@@ -11,12 +11,13 @@ import { codeOf, openPool } from '../db/pool.ts'
 import { refuseSharedSessions } from '../db/pooler.ts'
 import { SetupError } from '../db/schema.ts'
 import { checkServerVersion, checkWritable } from '../db/trial.ts'
+import { doors } from '../doors.ts'
 import type { ListenAddress } from '../edge/address.ts'
 import { describeAddress, findListenProblem } from '../edge/listen.ts'
 import { type Brand, describeBrand } from '../edge/brand.ts'
 import { checkHome } from '../edge/home.ts'
 import type { Certificate } from '../edge/tls.ts'
-import type { Outcome } from '../hub/door.ts'
+import type { Door, DoorCommand, Outcome } from '../hub/door.ts'
 import {
   checkDoors,
   checkTables,
@@ -54,10 +55,14 @@ export async function withDatabase<T>(
  * Runs a door's command. It is tried on any version of the schema, because most work between an upgrade and the restart.
  * If it misses something there, the error says to migrate.
  */
-export async function runCommand(config: Config, run: (sql: Sql) => Promise<Outcome>): Promise<Outcome> {
+export async function runCommand(config: Config, command: DoorCommand, input: unknown): Promise<Outcome> {
+  const door = doors.find(({ commands }: Door) => commands?.includes(command))
   return await withDatabase(config, async (sql) => {
     try {
-      return await run(sql)
+      return await command.run(sql, input, {
+        config: door && config.doors[door.name],
+        migrate: () => migrateDoors(sql),
+      })
     } catch (error) {
       if (/^(?:3F000|42(?!501)...)$/.test(codeOf(error) ?? '')) await requireDoorsMigrated(sql)
       throw error

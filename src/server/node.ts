@@ -6,7 +6,7 @@ import type { ServedDatabase } from './cluster.ts'
 import { type Config, servedDoors } from './settings/config.ts'
 import { publicStatus } from './settings/server-flags.ts'
 import { type DatabaseOptions, describeDatabase } from '../db/conninfo.ts'
-import { openBulkhead } from '../db/contention.ts'
+import { type Bulkhead, openBulkhead } from '../db/contention.ts'
 import { openPool } from '../db/pool.ts'
 import { doors as allDoors, mainDoor } from '../doors.ts'
 import { ConnectionLimits } from '../edge/connection-limits.ts'
@@ -237,6 +237,7 @@ export class RunningNode {
         this.#registry.add(door.metrics, () => this.#serving?.hub(door.name)?.stats() ?? null),
       ]),
     )
+    let mainBulkhead: Bulkhead | null = null
     return served.map(({ door, config: own }) => {
       const node: PlainNode = {
         version: this.#deps.version,
@@ -251,8 +252,10 @@ export class RunningNode {
       if (door.serving === 'without a database' || !config.database)
         return { door, config: own, node: node as Node }
       const { options, pool } = { options: config.database, pool: this.#poolOptions }
-      const bulkhead = openBulkhead(options, { ...pool, max: share(door) }, this.#clock)
-      this.#pools.push(bulkhead.sql)
+      const borrowed = door.connections === 'borrowed' ? mainBulkhead : null
+      const bulkhead = borrowed ?? openBulkhead(options, { ...pool, max: share(door) }, this.#clock)
+      if (!borrowed) this.#pools.push(bulkhead.sql)
+      if (door.name === mainDoor.name) mainBulkhead = bulkhead
       const { pollMs } = config
       return { door, config: own, node: { ...node, ...bulkhead, pollMs, database: { options, pool } } }
     })
@@ -335,8 +338,8 @@ export class RunningNode {
 function sharesOf(doors: readonly Door[]): (door: Door) => number {
   let rest = maxDatabaseConnections - controlConnections
   for (const { connections } of doors)
-    if (connections !== 'the rest') rest -= connections.pool + connections.listening
+    if (typeof connections === 'object') rest -= connections.pool + connections.listening
   const sharing = doors.filter(({ connections }) => connections === 'the rest').length
   return ({ connections }) =>
-    connections === 'the rest' ? Math.max(1, Math.floor(rest / sharing)) : connections.pool
+    typeof connections === 'object' ? connections.pool : Math.max(1, Math.floor(rest / sharing))
 }

@@ -37,13 +37,14 @@ export async function withoutAbsent(
   const reasons: string[] = []
   for (const { door } of served) {
     const { foreign } = door.schema
+    if ((await door.schema.belongs?.(sql)) === false) off[door.name] = null
     if (!foreign || !(await lacksAll(sql, foreign))) continue
     off[door.name] = null
     reasons.push(
       `${door.title} are not served: this is not the database of ${foreign.of}, or its tables are not in the search_path`,
     )
   }
-  if (reasons.length === served.length) return { config, reasons: [] }
+  if (Object.keys(off).length === served.length) return { config, reasons: [] }
   return { config: { ...config, doors: { ...config.doors, ...off } }, reasons }
 }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import type { Sql } from 'postgres'
-import { pgeuSchema } from '../rehearsal/association.ts'
+import { pgeuSchema } from '../../db/site-tables.ts'
 import type { Postgres } from '../../../demo/postgres.ts'
 import { createCluster } from '../../../test/support/database.ts'
 import { parseDatabaseUrl } from '../../db/conninfo.ts'

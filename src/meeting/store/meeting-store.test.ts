@@ -14,7 +14,7 @@ import { codeOf } from '../../db/pool.ts'
 import { leftOutState, migrate, outdatedState } from '../../db/schema.ts'
 import { Batcher } from '../../hub/batcher.ts'
 import type { Meeting } from '../model/view.ts'
-import { pgeuSchema } from '../rehearsal/association.ts'
+import { pgeuSchema } from '../../db/site-tables.ts'
 import { meetingSchema } from '../schema.ts'
 import { allSettled } from './changes.ts'
 import {

@@ -1,0 +1,35 @@
+import { Hono } from 'hono'
+import type { Door, DoorHub } from '../hub/door.ts'
+import { initCommand, organiserCommand } from './access-commands.ts'
+import { associationEvents, associationMetrics, type Log } from './events.ts'
+import { type AssociationConfig, associationFlags } from './flags.ts'
+import { associationSchema } from './schema.ts'
+import { rememberUrl } from './settings.ts'
+
+/** Members, meetings and keys of an association without pgeu-system. It writes them into the site's tables. */
+export const associationDoor = {
+  name: 'association',
+  title: "the organiser's pages",
+  flags: associationFlags,
+  commands: [initCommand, organiserCommand],
+  schema: associationSchema,
+  events: associationEvents,
+  metrics: associationMetrics,
+  // A pool of its own would take a connection from the meetings of every site.
+  connections: 'borrowed',
+  serving: 'every node',
+
+  async open(node, config) {
+    const log: Log = node.log
+    await rememberUrl(node.sql, config)
+    return {
+      stats: () => null,
+      trouble: () => null,
+      announce: () => log({ level: 'info', event: 'organiseServing' }),
+      drain: async () => undefined,
+      close: () => undefined,
+    }
+  },
+
+  routes: () => new Hono(),
+} as const satisfies Door<AssociationConfig, null, DoorHub<null>>

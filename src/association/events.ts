@@ -1,0 +1,18 @@
+import { type EntryOf, type EventTable, info, type ServerEntry } from '../edge/events.ts'
+import type { Log as LogOf } from '../edge/log.ts'
+import { metricTable } from '../edge/metric-table.ts'
+
+/** What the association's door logs. */
+export const associationEvents = {
+  organiseServing: info("the database is Plenum's own, and this process is serving `/organise`", {}),
+  organiserSignedIn: info('an organiser signed in with their link', { address: 'text', request: 'text' }),
+  organiserRefused: info('somebody tried to sign in with an unknown link, or one that has ended', {
+    address: 'text',
+    request: 'text',
+  }),
+} as const satisfies EventTable
+
+type AssociationEntry = EntryOf<typeof associationEvents>
+export type Log = LogOf<AssociationEntry | ServerEntry>
+
+export const associationMetrics = metricTable<AssociationEntry, null>()({ counters: {}, gauges: {} })

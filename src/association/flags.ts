@@ -1,0 +1,38 @@
+import type { FlagTable } from '../config/flag.ts'
+import type { ListenAddress } from '../edge/address.ts'
+import type { AllowedOrigins } from '../edge/origin.ts'
+
+export type AssociationConfig = Readonly<{
+  /** Where people reach the pages, by -publicurl or else the first -origin; null if neither says. */
+  url: string | null
+  /** Where this machine reaches them, by -listen. */
+  ownUrl: string
+}>
+
+type Others = {
+  publicurl: string | null
+  origin: AllowedOrigins | null
+  listen: ListenAddress
+  tlscert: unknown
+}
+
+/** The door has no switch: it is served on every database that is Plenum's own. */
+export const associationFlags: FlagTable<AssociationConfig> = {
+  flags: {},
+  toConfig(values) {
+    const { publicurl, origin, listen, tlscert } = values as Others
+    const origins = origin?.type === 'list' ? [...origin.origins] : []
+    const first = origins.find((one) => /^https?:\/\/[^*]+$/.test(one))
+    return {
+      url: publicurl ?? (first === undefined ? null : new URL(first).origin),
+      ownUrl: `${tlscert ? 'https' : 'http'}://${authorityOf(listen)}`,
+    }
+  },
+}
+
+function authorityOf(listen: ListenAddress): string {
+  if (listen.type === 'unix') return 'localhost'
+  const { host, port } = listen
+  if (['', '0.0.0.0', '::'].includes(host)) return `localhost:${port}`
+  return `${host.includes(':') ? `[${host}]` : host}:${port}`
+}

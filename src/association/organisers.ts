@@ -1,0 +1,60 @@
+import { randomBytes } from 'node:crypto'
+import type { ISql } from 'postgres'
+import { hashOf } from '../edge/secret.ts'
+
+export type Organiser = Readonly<{ id: number; name: string }>
+
+/** The name of the organiser that `init` makes, until they give their own. */
+export const firstOrganiser = 'Organiser'
+export const sessionDays = 30
+
+const newSecret = (): string => randomBytes(32).toString('base64url')
+
+/** The secret is in the fragment, which reaches no server's log. */
+export const organiserLink = (base: string, secret: string): string => `${base}/organise#${secret}`
+
+/**
+ * Gives the organiser of this name, who may be new, a link and returns its secret. Their former link ends, and so do
+ * their sessions: whoever found a lost link may have used it.
+ */
+export async function linkOrganiser(sql: ISql, name: string): Promise<string> {
+  const secret = newSecret()
+  await sql`
+    with linked as (
+      insert into plenum.organiser (name, link_hash) values (${name}, ${hashOf(secret)})
+      on conflict (name) do update set link_hash = excluded.link_hash, linked_at = now()
+      returning id)
+    delete from plenum.organiser_session where organiser_id in (select id from linked)`
+  return secret
+}
+
+/** Exchanges a link's secret for that of a new session; null if there is no such link. */
+export async function openSession(sql: ISql, link: string): Promise<string | null> {
+  const secret = newSecret()
+  const { count } = await sql`
+    with expired as (delete from plenum.organiser_session where expires_at < now())
+    insert into plenum.organiser_session (hash, organiser_id, expires_at)
+    select ${hashOf(secret)}, id, now() + make_interval(days => ${sessionDays})
+    from plenum.organiser where link_hash = ${hashOf(link)} for share`
+  return count > 0 ? secret : null
+}
+
+export async function findSession(sql: ISql, secret: string): Promise<Organiser | null> {
+  const [organiser = null] = await sql<Organiser[]>`
+    select o.id, o.name from plenum.organiser_session s join plenum.organiser o on o.id = s.organiser_id
+    where s.hash = ${hashOf(secret)} and s.expires_at > now()`
+  return organiser
+}
+
+export async function endSession(sql: ISql, secret: string): Promise<void> {
+  await sql`delete from plenum.organiser_session where hash = ${hashOf(secret)}`
+}
+
+/** The oldest comes first. */
+export async function listOrganisers(sql: ISql): Promise<(Organiser & { sessions: number })[]> {
+  return await sql<(Organiser & { sessions: number })[]>`
+    select o.id, o.name,
+      (select count(*)::int from plenum.organiser_session s
+        where s.organiser_id = o.id and s.expires_at > now()) sessions
+    from plenum.organiser o order by o.id`
+}

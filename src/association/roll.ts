@@ -1,0 +1,75 @@
+import type { ISql } from 'postgres'
+import { lockSpace } from '../db/schema.ts'
+import { newKey } from '../db/site-tables.ts'
+
+/** The site's members must have a country. ISO 3166 leaves this code to its users. */
+export const noCountry = 'ZZ'
+
+const rollLock = 40
+
+/** Makes transactions that change members or meetings run one after another. Call it before reading what will change. */
+export async function lockRoll(tx: ISql): Promise<void> {
+  await tx`select pg_advisory_xact_lock(${lockSpace}, ${rollLock})`
+}
+
+export type NewMember = Readonly<{
+  name: string
+  number?: string | null
+  email?: string | null
+  entitled?: boolean
+  /** As YYYY-MM-DD. */
+  leftOn?: string | null
+  /** A decimal, with a point. */
+  weight?: string
+}>
+
+/** Stores new members and returns their ids, in order. Call `giveKeys` before the commit. */
+export async function addMembers(tx: ISql, members: readonly NewMember[]): Promise<number[]> {
+  const added = await tx<{ id: number }[]>`
+    with given as materialized (
+      select nextval(pg_get_serial_sequence('auth_user', 'id'))::int id, name, number, email,
+        coalesce(entitled, true) entitled, "leftOn" left_on, coalesce(weight, 1) weight
+      from json_to_recordset(${JSON.stringify(members)}::text::json)
+        as m (name text, number text, email text, entitled boolean, "leftOn" date, weight numeric)),
+    users as (insert into auth_user (id, username) select id, id::text from given),
+    people as (
+      insert into membership_member (user_id, fullname, country_id, paiduntil)
+      select id, name, ${noCountry}, ${paidUntil(tx)} from given)
+    insert into plenum.member (member_id, number, email, entitled, left_on, weight)
+    select id, number, email, entitled, left_on, weight from given
+    returning member_id id`
+  return added.map(({ id }) => id).sort((one, other) => one - other)
+}
+
+/** The meeting door counts a member who is paid up on the day of the meeting. */
+const paidUntil = (sql: ISql) => sql`case when entitled then coalesce(left_on, date '9999-12-31') end`
+
+/**
+ * Brings the site's tables in line with `plenum.member`: who is entitled, and who has a key to each meeting that is not
+ * finished. Call it in every transaction that changes members or meetings. Existing keys stay as they are. Those who are
+ * no longer invited lose theirs, unless the meeting is open, which has fixed its voting list.
+ */
+export async function giveKeys(tx: ISql): Promise<void> {
+  await lockRoll(tx)
+  await tx`
+    update membership_member p set paiduntil = ${paidUntil(tx)} from plenum.member m
+    where m.member_id = p.user_id and p.paiduntil is distinct from ${paidUntil(tx)}`
+  const meetings = await tx<{ id: number; state: number }[]>`
+    select id, state from membership_meeting where state < 2 order by id`
+  for (const { id, state } of meetings) {
+    if (state === 0)
+      await tx`
+        delete from membership_membermeetingkey where meeting_id = ${id} and member_id in (
+          select member_id from membership_membermeetingkey where meeting_id = ${id}
+          except select member_id from plenum.entitled(${id}::bigint))`
+    const missing = await tx<{ id: number }[]>`
+      select member_id::int id from plenum.entitled(${id}::bigint)
+      except select member_id from membership_membermeetingkey where meeting_id = ${id}
+      order by id`
+    if (missing.length > 0)
+      await tx`
+        insert into membership_membermeetingkey (key, meeting_id, member_id)
+        select key, ${id}, member
+        from unnest(${missing.map(() => newKey())}::text[], ${missing.map((one) => one.id)}::int[]) k (key, member)`
+  }
+}

@@ -1,0 +1,64 @@
+import type { DoorSchema } from '../hub/door.ts'
+import { isOwn } from './settings.ts'
+
+// The site's tables are not referenced: this runs on a site's database too, where these tables stay empty.
+const tables = `
+  -- Its one row marks the database as Plenum's own. url: where the server that started last has its pages.
+  create table plenum.association (
+    one boolean primary key default true check (one),
+    name text not null default '',
+    language text not null default 'en',
+    zone text,
+    url text,
+    created_at timestamptz not null default now()
+  );
+  create table plenum.organiser (
+    id integer generated always as identity primary key,
+    name text not null unique,
+    link_hash text not null unique,
+    linked_at timestamptz not null default now()
+  );
+  create table plenum.organiser_session (
+    hash text primary key,
+    organiser_id integer not null references plenum.organiser on delete cascade,
+    created_at timestamptz not null default now(),
+    expires_at timestamptz not null
+  );
+  -- Beside each row of membership_member. left_on: the last day of the membership.
+  create table plenum.member (
+    member_id integer primary key,
+    number text unique deferrable initially deferred,
+    email text,
+    entitled boolean not null default true,
+    left_on date,
+    weight numeric(18, 6) not null default 1 check (weight >= 0)
+  );
+  -- Who could have seen members' links. Without a member it is about all of them, and without a meeting too.
+  create table plenum.link_log (
+    id bigint generated always as identity primary key,
+    action text not null,
+    meeting_id bigint,
+    member_id bigint,
+    -- Null for the command line.
+    organiser text,
+    done_at timestamptz not null default now()
+  );
+  create index link_log_meeting on plenum.link_log (meeting_id);
+  -- Beside each row of membership_meeting.
+  create table plenum.scheduled (
+    meeting_id bigint primary key,
+    zone text not null
+  );
+  create table plenum.attachment (
+    id integer generated always as identity primary key,
+    meeting_id bigint not null,
+    -- Null for a paper of the whole meeting.
+    item_id integer,
+    name text not null,
+    body bytea not null,
+    added_at timestamptz not null default now()
+  );
+  create index attachment_meeting on plenum.attachment (meeting_id)`
+
+/** What the site's tables lack. */
+export const associationSchema: DoorSchema = { migrations: { 27: tables }, belongs: isOwn }

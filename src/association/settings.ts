@@ -1,0 +1,33 @@
+import type { ISql } from 'postgres'
+import type { AssociationConfig } from './flags.ts'
+
+/** `name` is empty, and `zone` null, until an organiser has given them. */
+export type Settings = Readonly<{ name: string; language: string; zone: string | null }>
+
+/** Whether `plenum init` has made this database Plenum's own. It works on any database. */
+export async function isOwn(sql: ISql): Promise<boolean> {
+  const [table] = await sql`select where to_regclass('plenum.association') is not null`
+  return table !== undefined && (await sql`select from plenum.association`).length > 0
+}
+
+export async function readSettings(sql: ISql): Promise<Settings> {
+  const [row] = await sql<Settings[]>`select name, language, zone from plenum.association`
+  if (!row) throw new Error("the database is not Plenum's own")
+  return row
+}
+
+export async function storeSettings(sql: ISql, { name, language, zone }: Settings): Promise<void> {
+  await sql`update plenum.association set name = ${name}, language = ${language}, zone = ${zone}`
+}
+
+/** Keeps the server's address, so that commands print the right links without the server's flags. */
+export async function rememberUrl(sql: ISql, { url, ownUrl }: AssociationConfig): Promise<void> {
+  await sql`update plenum.association set url = ${url ?? ownUrl}`
+}
+
+/** The address with which links begin, without a slash at its end. */
+export async function baseUrl(sql: ISql, { url, ownUrl }: AssociationConfig): Promise<string> {
+  if (url !== null) return url
+  const [row] = await sql<{ url: string | null }[]>`select url from plenum.association`
+  return row?.url ?? ownUrl
+}

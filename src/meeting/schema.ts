@@ -4,12 +4,13 @@ import { checkSite } from './site-check.ts'
 import { ballotExposure } from './store/ballot.ts'
 import type { Trial } from '../db/trial.ts'
 import type { DoorSchema } from '../hub/door.ts'
-import { itemCandidates, itemTables } from './agenda/schema.ts'
+import { itemCandidates, itemOriginal, itemTables } from './agenda/schema.ts'
 import { countersignedPapers, lastCalls, sealedUrns } from './ballot/schema.ts'
 import { assemblyTables, unsaidMandates } from './assembly/schema.ts'
 import { floorTables } from './floor/schema.ts'
 import { minutesHistory, minutesTables } from './minutes/schema.ts'
 import { officeTables } from './office/schema.ts'
+import { detailsTable } from './details/schema.ts'
 import { electionColumns } from './election/schema.ts'
 
 /** The namespace of the per-meeting write locks. The second integer is the meeting's id. */
@@ -143,6 +144,7 @@ const migrations: Migrations = {
   22: lastCalls,
   24: minutesHistory,
   25: 'alter table plenum.poll add column minutes integer',
+  27: `${itemOriginal}; ${detailsTable}`,
 }
 
 const site: ForeignTables = {

@@ -29,6 +29,13 @@ export const assemblyCommands: Readonly<Record<string, (random: Random, known: K
   }),
   goto: (random) => ({ item: random.chance(0.8) ? item(random) : null }),
   propose: (random) => ({ title: `Proposal ${random.below(1e6)}`, text: 'A text' }),
+  amend: (random) => ({ item: item(random), text: `Text ${random.below(1e6)}`, mover: 'Somebody' }),
+  removeitem: (random) => ({ item: item(random) }),
+  details: (random) => ({
+    place: `Room ${random.below(100)}`,
+    timezone: 'Europe/Berlin',
+    call: 'https://example.org/',
+  }),
   appoint: (random, { users }) => ({
     user: random.pick(users),
     role: random.pick(['secretary', 'teller', 'checker']),

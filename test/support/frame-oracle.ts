@@ -205,6 +205,7 @@ function strip(frame: Frame): Record<string, unknown> & { type: string } {
     case 'assembly':
     case 'mandates':
     case 'lobby':
+    case 'details':
     case 'members':
     case 'votes':
     case 'paper':

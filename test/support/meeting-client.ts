@@ -93,6 +93,7 @@ export type Frame =
   | { type: 'mandates'; data: MandatesData }
   | { type: 'members'; data: { count: number; people: { id: number; name: string }[] } }
   | { type: 'votes'; data: VotesData }
+  | { type: 'details'; data: PartEvents['details'] }
   | { type: 'lobby'; data: PartEvents['lobby'] }
   | { type: 'paper'; data: PaperData }
   | { type: 'countersign'; data: CountersignData }

@@ -156,6 +156,7 @@ export class Resender {
       case 'members':
       case 'votes':
       case 'lobby':
+      case 'details':
       case 'countersign':
     }
   }

@@ -170,6 +170,7 @@ export class StockPage {
       case 'assembly':
       case 'mandates':
       case 'lobby':
+      case 'details':
       case 'members':
       case 'votes':
       case 'paper':

@@ -8,14 +8,17 @@ import { hasOffice } from '../office/data.ts'
 import type { AgendaData } from './data.ts'
 import type { Fact } from '../model/facts.ts'
 import type { MemberId } from '../model/member.ts'
+import { amendmentOf } from './amendment.ts'
 import { changeCandidates } from './candidates.ts'
 import { appendItems, replaceItems } from './import.ts'
 import {
+  AmendFields,
   GotoFields,
   ItemFields,
   ItemsFields,
   NominateFields,
   ProposalFields,
+  RemoveFields,
   StandFields,
 } from './protocol.ts'
 import {
@@ -28,15 +31,18 @@ import {
   itemData,
   itemNow,
   itemOf,
+  type Patch,
   proposeItem,
+  removeItem,
   votedOn,
 } from './items.ts'
-import type { Agenda, Changed, Item } from './types.ts'
+import type { Agenda, Amending, Changed, Item } from './types.ts'
 
 const notOpen = reject('Meeting is not open')
 const noTitle = reject('An item needs a title')
 const enough = reject('Your other proposals wait for the chair')
 const isOpened = reject('The agenda can be replaced only before the opening')
+const isFixedItem = reject('After the opening an item can only be withdrawn')
 const maxProposals = 3
 
 /** Returns the change that turns the agenda into `after` and adds `lines` to the record. */
@@ -112,19 +118,25 @@ export function closeItem(meeting: InAssembly): Change {
   return isRejection(closed) ? changeIn('agenda', []) : closed
 }
 
-function propose(
-  { assembly, state }: InAssembly,
-  by: Attendee,
-  { title, text }: { title: string; text: string },
-): Change | Rejection {
+function propose({ assembly, state }: InAssembly, by: Attendee, patch: Patch): Change | Rejection {
   const before = assembly.parts.agenda
   const waiting = before.filter((item) => item.proposed && item.by === by.id && item.state === 'planned')
   if (waiting.length >= maxProposals) return enough
-  return become(before, proposeItem(before, { title, text, mover: by.name }, by.id, state !== 'pending'))
+  return become(before, proposeItem(before, { ...patch, mover: by.name }, by.id, state !== 'pending'))
 }
 
 const isAtDesk = ({ assembly }: InAssembly, { id, admin }: Attendee): boolean =>
   admin || hasOffice(assembly.parts.office, id, 'secretary')
+
+/** A member's amendment waits for the chair. One that the desk enters is on the agenda at once. */
+function amend(meeting: InAssembly, by: Attendee, moved: Amending): Change | Rejection {
+  const { assembly, poll, state } = meeting
+  const before = assembly.parts.agenda
+  const fields = amendmentOf(before, moved, poll?.assembly?.item ?? null)
+  if (isRejection(fields)) return fields
+  if (!isAtDesk(meeting, by)) return propose(meeting, by, fields)
+  return become(before, addItem(before, { ...fields, mover: moved.mover ?? '' }, null, state !== 'pending'))
+}
 
 /** The attendees who see notes and prepared questions. */
 const atDesk = (meeting: InAssembly): MemberId[] =>
@@ -173,6 +185,11 @@ export const agenda: Part<'agenda'> = {
       for: 'everybody',
       read: reading(ProposalFields, (proposal) => ({ type: 'propose', ...proposal })),
     },
+    amend: { for: 'everybody', read: reading(AmendFields, (moved) => ({ type: 'amend', ...moved })) },
+    removeitem: {
+      for: 'secretary',
+      read: reading(RemoveFields, ({ item }) => ({ type: 'removeitem', item })),
+    },
     nominate: {
       for: 'everybody',
       read: reading(NominateFields, (person) => ({ type: 'nominate', ...person })),
@@ -188,7 +205,13 @@ export const agenda: Part<'agenda'> = {
       case 'goto':
         return go(meeting, command.item)
       case 'propose':
-        return propose(meeting, by, command)
+        return propose(meeting, by, { title: command.title, text: command.text })
+      case 'amend':
+        return amend(meeting, by, command)
+      case 'removeitem': {
+        const before = meeting.assembly.parts.agenda
+        return meeting.state === 'pending' ? become(before, removeItem(before, command.item)) : isFixedItem
+      }
       case 'nominate':
       case 'stand': {
         const changed = changeCandidates(meeting, by, command, isAtDesk(meeting, by))

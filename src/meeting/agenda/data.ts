@@ -26,6 +26,11 @@ export type ItemData = {
   parent: number | null
   title: string
   text: string
+  /**
+   * The text that `text` is a change of. An amendment that was moved by editing has its motion's text here, and a motion
+   * that was amended has its text as moved.
+   */
+  original?: string
   /** The name of the mover, or several names. */
   mover: string
   /** Whether it is a member's proposal that no chair has accepted yet. */

@@ -6,7 +6,7 @@ import type { Agenda, Changed, Item } from './types.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
 export type Patch = Partial<
-  Pick<Item, 'kind' | 'parent' | 'title' | 'text' | 'mover' | 'notes' | 'draft'> & {
+  Pick<Item, 'kind' | 'parent' | 'title' | 'text' | 'original' | 'mover' | 'notes' | 'draft'> & {
     state: Exclude<ItemState, 'now' | 'done'>
     /** The item to place it before, or null for the end. */
     before: number | null
@@ -25,9 +25,9 @@ const maxNotes = 200_000
 const maxProposed = { items: 50, texts: maxTexts / 2 }
 
 export const noItem = reject('There is no such item')
-const wasVotedOn = reject('This item has been voted on and cannot be changed')
+export const wasVotedOn = reject('This item has been voted on and cannot be changed')
 export const underVote = reject('The question under way has to be ended first')
-const noMotion = reject('An amendment needs its motion')
+export const noMotion = reject('An amendment needs its motion')
 const tooMany = reject(`Too many items, at most ${maxItems}`)
 const tooLong = reject(`The texts of all items are too long together, at most ${maxTexts} characters`)
 const notesTooLong = reject(`The notes of all items are too long together, at most ${maxNotes} characters`)
@@ -109,13 +109,14 @@ function labelled(agenda: Agenda, isFixed: boolean): Agenda {
 
 const sumOf = (items: readonly Item[], lengthOf: (item: Item) => number): number =>
   items.reduce((sum, item) => sum + lengthOf(item), 0)
-const textOf = ({ title, text, mover }: Item): number => title.length + text.length + mover.length
+const textOf = ({ title, text, original = '', mover }: Item): number =>
+  title.length + text.length + original.length + mover.length
 const notesOf = ({ notes, draft }: Item): number => notes.length + (draft ? JSON.stringify(draft).length : 0)
 
 /** Adds a member's proposal, which awaits a chair's acceptance. */
 export function proposeItem(
   agenda: Agenda,
-  patch: Pick<Item, 'title' | 'text' | 'mover'>,
+  patch: Patch,
   by: MemberId,
   isFixed: boolean,
 ): Agenda | Rejection {
@@ -153,15 +154,29 @@ export function changeItem(
   const isOther = [kind, parent, title, text, mover, state].some((field) => field !== undefined)
   if (isOther && asked === id) return underVote
   if (isOther && known.voted) return wasVotedOn
+  if (known.proposed && state === 'planned' && known.parent !== null) {
+    if (asked === known.parent) return underVote
+    if (itemOf(agenda, known.parent)?.voted) return wasVotedOn
+  }
   const item = {
     ...known,
     ...patch,
+    ...(known.amended && text !== undefined && { original: known.original ?? known.text }),
     // Setting a proposal's state takes it up.
     proposed: known.proposed && state === undefined,
     amended: known.amended && text === undefined,
   }
   const next = agenda[agenda.indexOf(known) + 1]?.id ?? null
   return checked(agenda, item, before === undefined ? next : before, isFixed)
+}
+
+/** Takes an item off an agenda that is still being planned, and its amendments with it. */
+export function removeItem(agenda: Agenda, id: number): Agenda | Rejection {
+  if (!itemOf(agenda, id)) return noItem
+  return labelled(
+    agenda.filter((item) => item.id !== id && item.parent !== id),
+    false,
+  )
 }
 
 /** Returns the agenda with this item placed, or a rejection. */

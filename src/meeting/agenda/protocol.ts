@@ -58,9 +58,28 @@ export const GotoFields = v.object({ item: v.nullable(id('item')) })
 
 export const ProposalFields = v.object({ title, text: v.optional(text('text', maxText), '') })
 
+/** `text` is the whole text of the motion `item` as it would be, and `original` the text that was edited. */
+export const AmendFields = v.object({
+  item: id('item'),
+  text: v.pipe(text('text', maxText), v.nonEmpty('Invalid or no text')),
+  original: v.exactOptional(text('text', maxText)),
+  title: v.exactOptional(title),
+  mover: v.exactOptional(line('mover')),
+})
+
+export const RemoveFields = v.object({ item: id('item') })
+
+const ImportedFields = v.object(
+  {
+    ...ProposalFields.entries,
+    kind: v.exactOptional(v.picklist(['report', 'motion', 'election', 'other'], 'Invalid kind')),
+  },
+  ProposalFields.message,
+)
+
 /** Several items at once, each like a proposal. */
 export const ItemsFields = v.object({
-  items: v.pipe(v.array(ProposalFields, 'Invalid or no items'), v.nonEmpty('Invalid or no items')),
+  items: v.pipe(v.array(ImportedFields, 'Invalid or no items'), v.nonEmpty('Invalid or no items')),
   replace: v.optional(v.boolean('Invalid replace'), false),
 })
 

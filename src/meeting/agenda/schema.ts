@@ -33,3 +33,6 @@ export const itemTables = `
 
 /** Adds an item's candidates, in the form in which the agenda sends them. */
 export const itemCandidates = "alter table plenum.item add column candidates jsonb not null default '[]'"
+
+/** Adds the text that an item's text is a change of. */
+export const itemOriginal = 'alter table plenum.item add column original_text text'

@@ -1,7 +1,7 @@
 import type * as v from 'valibot'
 import type { MemberId } from '../model/member.ts'
 import type { DeskData, ItemData, ItemNews } from './data.ts'
-import type { ItemFields, ItemsFields } from './protocol.ts'
+import type { AmendFields, ItemFields, ItemsFields } from './protocol.ts'
 
 /** `by` is the member who proposed the item. */
 export type Item = ItemData & DeskData & { by: MemberId | null }
@@ -28,12 +28,16 @@ export type CandidateCommand = { item: number; user: MemberId | null; name: stri
   | { type: 'stand'; accept: boolean }
 )
 
+export type Amending = v.InferOutput<typeof AmendFields>
+
 export type AgendaTypes = {
   command:
     | { type: 'item'; fields: v.InferOutput<typeof ItemFields> }
     | ({ type: 'items' } & v.InferOutput<typeof ItemsFields>)
     | { type: 'goto'; item: number | null }
     | { type: 'propose'; title: string; text: string }
+    | ({ type: 'amend' } & Amending)
+    | { type: 'removeitem'; item: number }
     | CandidateCommand
   fact: { type: 'itemsChanged' } & Changed
   state: Agenda

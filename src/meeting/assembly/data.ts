@@ -7,6 +7,7 @@ import type { Elected } from '../../counting/method.ts'
 import type { RankedMethodName } from '../../counting/ranked-methods.ts'
 import type { MemberId } from '../model/member.ts'
 import type { AgendaData } from '../agenda/data.ts'
+import type { Details } from '../details/data.ts'
 import type { FloorData } from '../floor/data.ts'
 import type { LobbyData } from '../lobby/data.ts'
 import type { SealData } from '../minutes/data.ts'
@@ -204,6 +205,7 @@ export type PartEvents = {
   floor: FloorData
   seal: SealData
   lobby: LobbyData
+  details: Details
 }
 
 export type PartEvent = {

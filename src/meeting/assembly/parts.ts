@@ -2,6 +2,7 @@ import type { Rejection } from '../../hub/rejection.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import { agenda } from '../agenda/agenda.ts'
+import { details } from '../details/details.ts'
 import { floor } from '../floor/floor.ts'
 import { lobby } from '../lobby/lobby.ts'
 import { minutes } from '../minutes/minutes.ts'
@@ -12,7 +13,7 @@ import { office } from '../office/office.ts'
 import type { Fact } from '../model/facts.ts'
 import type { Due, Part, Right } from '../model/part.ts'
 
-export const parts: Parts = { office, agenda, floor, minutes, lobby }
+export const parts: Parts = { office, agenda, floor, minutes, lobby, details }
 
 type Parts = { readonly [Name in PartName]: Part<Name> }
 

@@ -1,6 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import { difference, itemOf } from '../agenda/items.ts'
 import type { Agenda } from '../agenda/types.ts'
+import type { Details } from '../details/data.ts'
+import { followDetails } from '../details/details.ts'
 import { canonical } from '../minutes/sign.ts'
 import type { MandateChanges } from '../model/assembly.ts'
 import { both, type Change, changeOf } from '../model/change.ts'
@@ -17,6 +19,7 @@ export type SiteAssembly = {
   mandates: readonly Mandate[]
   /** The agenda is included only before the opening. */
   agenda?: Agenda | null
+  details?: Details | null
 }
 
 /** All that the operator can change, in a form that is equal wherever they have changed nothing. */
@@ -46,7 +49,7 @@ function followAgenda(planned: Agenda, stored: Agenda): Change | null {
  */
 export function followAssembly(
   { assembly }: Meeting,
-  { rules, mandates, agenda }: SiteAssembly,
+  { rules, mandates, agenda, details }: SiteAssembly,
   asOf: number,
 ): Change | null {
   if (assembly && assembly.revision > asOf) return null
@@ -62,9 +65,10 @@ export function followAssembly(
   if (!assembly?.isFixed && !isDeepStrictEqual(assembly?.rules, rules))
     facts.push({ type: 'rulesSet', rules }, { type: 'rollRead', people: null, isFixed: false })
   const ofMandates = operatorsMandates({ given, ended })
-  if (facts.length === 0 && !ofMandates) return ofAgenda
-  const followed = both(changeOf({ lines: [] }, ...facts), ofMandates ?? changeOf({ lines: [] }))
-  return ofAgenda ? both(followed, ofAgenda) : followed
+  const ofRules = facts.length === 0 ? null : changeOf({ lines: [] }, ...facts)
+  const ofDetails = followDetails(assembly?.parts.details, details ?? undefined)
+  const changes = [ofRules, ofMandates, ofAgenda, ofDetails].filter((one) => one !== null)
+  return changes.length === 0 ? null : changes.reduce((all, one) => both(all, one))
 }
 
 /** Records the mandates that the operator gave or ended on the command line; null if there are none. */

@@ -1,5 +1,6 @@
 import type { Rejection } from '../../hub/rejection.ts'
 import type { AgendaTypes } from '../agenda/types.ts'
+import type { DetailsTypes } from '../details/types.ts'
 import type { FloorTypes } from '../floor/types.ts'
 import type { LobbyTypes } from '../lobby/types.ts'
 import type { MinutesTypes } from '../minutes/types.ts'
@@ -12,6 +13,7 @@ export type PartTypes = {
   floor: FloorTypes
   minutes: MinutesTypes
   lobby: LobbyTypes
+  details: DetailsTypes
 }
 
 export type PartName = keyof PartTypes

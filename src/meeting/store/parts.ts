@@ -1,5 +1,6 @@
 import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
 import { agendaStore } from '../agenda/store.ts'
+import { detailsStore } from '../details/store.ts'
 import { floorStore } from '../floor/store.ts'
 import { lobbyStore } from '../lobby/store.ts'
 import { minutesStore } from '../minutes/store.ts'
@@ -13,6 +14,7 @@ const stores: { readonly [Name in PartName]: PartStore<Name> } = {
   floor: floorStore,
   minutes: minutesStore,
   lobby: lobbyStore,
+  details: detailsStore,
 }
 const names = Object.keys(stores) as PartName[]
 

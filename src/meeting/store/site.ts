@@ -1,6 +1,8 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { agendaStore } from '../agenda/store.ts'
 import type { Agenda } from '../agenda/types.ts'
+import type { Details } from '../details/data.ts'
+import { detailsStore } from '../details/store.ts'
 import type { Mandate } from '../assembly/data.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Rules } from '../assembly/rules.ts'
@@ -61,7 +63,7 @@ type SiteRow = {
       proxyName: string | null
       isProxyForbidden: boolean
     }[]
-    assembly: { rules: Rules; mandates: Mandate[]; agenda: Agenda | null } | null
+    assembly: { rules: Rules; mandates: Mandate[]; agenda: Agenda | null; details: Details | null } | null
   } | null
 }
 
@@ -109,6 +111,7 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
             join membership_member p on p.user_id = k.member_id
           where k.meeting_id = m.id and t.left_at is null), '[]'),
         'assembly', (select json_build_object('rules', y.rules, 'mandates', ${validMandates(sql)},
+            'details', ${detailsStore.stored(sql)},
             'agenda', case when m.state = ${codeOf('pending')} then ${agendaStore.stored(sql)} end)
           from plenum.assembly y where y.meeting_id = m.id)) details
       from membership_meeting m where m.id = w.id and m.meetingtype = 1 limit 1) d on true

@@ -19,4 +19,4 @@ export function pairUp<Item extends ItemData>(
 export const isKept = (
   { id, parent, proposed }: ItemData,
   twins: readonly (ItemData | undefined)[],
-): boolean => proposed || twins.some((twin) => twin?.id === (parent ?? id))
+): boolean => (proposed && parent === null) || twins.some((twin) => twin?.id === (parent ?? id))

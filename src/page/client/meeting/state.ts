@@ -4,8 +4,18 @@ import type { DayOf } from '../kit/talk/log.ts'
 import * as commandQueue from '../kit/talk/command-queue.ts'
 import type { Moment } from '../kit/talk/command-queue.ts'
 import type { Reading } from '../kit/talk/reading.ts'
-import type { Assembly, Choice, Mandate, Officer, Papers, Seal, Votes, Waiting } from './assembly/protocol.ts'
-import { receiveOfAssembly } from './assembly/receive.ts'
+import type {
+  Assembly,
+  Choice,
+  Details,
+  Mandate,
+  Officer,
+  Papers,
+  Seal,
+  Votes,
+  Waiting,
+} from './assembly/protocol.ts'
+import { noDetails, receiveOfAssembly } from './assembly/receive.ts'
 import type { Floor } from './floor/floor.ts'
 import type { Item } from './agenda/items.ts'
 import { takeEarlier, takeLines } from './lines.ts'
@@ -39,7 +49,7 @@ export type Refusal = { key: string; text: string; command: Command | null }
 /** The members whom a chair can name, present or not. `isPart`: there are more, which the server finds by name. */
 export type Members = Readonly<{ people: ReadonlyMap<number, Absent['people'][number]>; isPart: boolean }>
 
-type Joining = { poll: Poll | null; vote: Choice | null; mandates: readonly Mandate[] }
+type Joining = { poll: Poll | null; vote: Choice | null; mandates: readonly Mandate[]; details: Details }
 
 export type State = Reading &
   Papers & {
@@ -87,6 +97,7 @@ export type State = Reading &
     gone: ReadonlyMap<number, Person>
     agenda: readonly Item[]
     offices: readonly Officer[]
+    details: Details
     /** The latecomers whom a chair has to let in. */
     lobby: readonly Waiting[]
     limits: Limits
@@ -142,6 +153,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     gone: new Map(),
     agenda: [],
     offices: [],
+    details: noDetails,
     lobby: [],
     limits: {
       message: 10_000,
@@ -175,7 +187,7 @@ function welcome(state: State, data: Welcome, now: number): State {
     you,
     meeting,
     clock: sameZone ? state.clock : new WallClock(zoneOf(timezone, utcOffset)),
-    joining: { poll: null, vote, mandates: [] },
+    joining: { poll: null, vote, mandates: [], details: noDetails },
     result,
     lobby: [],
     limits,
@@ -253,6 +265,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'agenda':
     case 'offices':
     case 'lobby':
+    case 'details':
       return receiveOfAssembly(state, frame, now)
     default:
       // Frames from later protocol versions are ignored.
@@ -318,7 +331,7 @@ function dropLateVotes(state: State, poll: number | null): State {
   }
 }
 
-function completeJoin(state: State, { poll, vote, mandates }: Joining, now: number): State {
+function completeJoin(state: State, { poll, vote, mandates, details }: Joining, now: number): State {
   const inside: State = {
     ...state,
     phase: { type: 'in' },
@@ -328,6 +341,7 @@ function completeJoin(state: State, { poll, vote, mandates }: Joining, now: numb
     disconnectText: '',
     poll: null,
     mandates,
+    details,
     // An election's choice is in `votes`.
     vote: poll && typeof vote === 'number' ? { poll: poll.id, answer: vote } : null,
     queue: commandQueue.joined(state.queue, momentAt(state, now), freshFor(state.rememberedMs)),

@@ -52,6 +52,8 @@ export type Answers = { answers: readonly string[] }
 
 export type Waiting = Extract<PartEvent, { type: 'lobby' }>['data'][number]
 
+export type Details = Extract<PartEvent, { type: 'details' }>['data']
+
 export type Officer = Extract<PartEvent, { type: 'offices' }>['data'][number]
 
 /** A chair's or secretary's change to an item. Without `item` it creates one. */
@@ -84,9 +86,12 @@ export type AssemblyCommand =
   | { type: 'countersign'; poll: number; papers: { for: number; signed: string }[] }
   | { type: 'appoint'; user: number; role: Officer['role']; appointed: boolean }
   | ({ type: 'item' } & ItemPatch)
-  | { type: 'items'; items: { title: string; text: string }[]; replace: boolean }
+  | { type: 'items'; items: { title: string; text: string; kind?: Item['kind'] }[]; replace: boolean }
   | { type: 'goto'; item: number | null }
   | { type: 'propose'; title: string; text: string }
+  | { type: 'amend'; item: number; text: string; original: string; title?: string; mover?: string }
+  | { type: 'removeitem'; item: number }
+  | ({ type: 'details' } & Partial<Details>)
   | { type: 'nominate'; item: number; user?: number; name?: string }
   /** With `user` or `name`, the desk answers for somebody else. */
   | { type: 'stand'; item: number; accept: boolean; user?: number; name?: string }

@@ -2,6 +2,8 @@ import { takeItems } from '../agenda/items.ts'
 import type { Members, State } from '../state.ts'
 import type { AssemblyFrame, Found } from './protocol.ts'
 
+export { noDetails } from '../../../../meeting/details/data.ts'
+
 /** Applies an assembly frame to the state. `now` is the page's monotonic time. */
 export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: number): State {
   switch (frame.type) {
@@ -31,6 +33,10 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
       return { ...state, agenda: takeItems(state.agenda, frame.data) }
     case 'lobby':
       return { ...state, lobby: frame.data }
+    case 'details':
+      return state.joining
+        ? { ...state, joining: { ...state.joining, details: frame.data } }
+        : { ...state, details: frame.data }
     case 'offices':
       return { ...state, offices: frame.data }
     case 'floor': {

@@ -1,0 +1,45 @@
+import { isDeepStrictEqual } from 'node:util'
+import { readFields } from '../../hub/json.ts'
+import { reject } from '../../hub/rejection.ts'
+import type { Change } from '../model/change.ts'
+import { changeIn, type Part } from '../model/part.ts'
+import { type Details, noDetails } from './data.ts'
+import { DetailsFields } from './protocol.ts'
+
+const isOver = reject('The details cannot be changed after the meeting')
+
+const eventOf = (details: Details) => ({ type: 'details', data: details }) as const
+
+/** The change that takes over what somebody else has stored, or null if it is known. */
+export const followDetails = (known: Details = noDetails, stored: Details = noDetails): Change | null =>
+  isDeepStrictEqual(known, stored)
+    ? null
+    : changeIn('details', [], undefined, { type: 'detailsChanged', details: stored })
+
+/** Whose meeting it is, of what kind, and where it is held. */
+export const details: Part<'details'> = {
+  commands: { details: { for: 'secretary', read: (json) => readFields(DetailsFields, json) } },
+  decide({ assembly, state }, _by, given) {
+    if (state === 'finished' || state === 'closed') return isOver
+    const known = assembly.parts.details
+    const after = { ...known, ...given }
+    if (isDeepStrictEqual(known, after)) return changeIn('details', [])
+    return changeIn('details', [], given, { type: 'detailsChanged', details: after })
+  },
+  build: (stored) => stored ?? noDetails,
+  pack: (state) => state,
+  apply(meeting, fact) {
+    if (fact.type !== 'part' || fact.part !== 'details') return
+    meeting.assembly.parts.details = fact.fact.details
+    meeting.assembly.revision = ++meeting.revision
+  },
+  tell: ({ assembly }, fact) =>
+    fact.type === 'part' && fact.part === 'details'
+      ? [{ to: 'everyone', event: eventOf(assembly.parts.details) }]
+      : [],
+  greet({ assembly }) {
+    const known = assembly.parts.details
+    const told = isDeepStrictEqual(known, noDetails) ? [] : [eventOf(known)]
+    return () => told
+  },
+}

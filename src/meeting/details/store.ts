@@ -1,0 +1,18 @@
+import type { PartStore } from '../store/part-store.ts'
+
+export const detailsStore: PartStore<'details'> = {
+  stored: (sql) => sql`(
+    select json_build_object('association', d.association, 'kind', d.kind, 'place', d.place, 'timezone', d.timezone,
+      'call', d.call_url)
+    from plenum.details d where d.meeting_id = m.id)`,
+
+  // Only the given fields are written, because somebody else may just have changed the others.
+  async write(tx, meeting, { association = null, kind = null, place = null, timezone = null, call = null }) {
+    await tx`insert into plenum.details (meeting_id) values (${meeting}) on conflict do nothing`
+    const { count } = await tx`
+      update plenum.details set association = coalesce(${association}, association), kind = coalesce(${kind}, kind),
+        place = coalesce(${place}, place), timezone = coalesce(${timezone}, timezone), call_url = coalesce(${call}, call_url)
+      where meeting_id = ${meeting}`
+    await tx`select plenum.require_rows('plenum.details', ${count}, 1)`
+  },
+}

@@ -83,19 +83,22 @@ const EarlierFields = v.object({
 
 /**
  * A read-only query, answered to its sender only: for the lines before the one with id `before`; for absent key holders;
- * for attendees with `search` in their name, skipping the first `skip`; or for the members whom an assembly's chair can name.
+ * for attendees with `search` in their name, skipping the first `skip`; for the members whom an assembly's chair can name;
+ * or for those whose votes a question lacks.
  */
 export type Question =
   | { type: 'askEarlier'; before: number }
   | { type: 'askAbsent' }
   | { type: 'askPresent'; search: string; skip: number }
   | { type: 'askMembers'; search: string }
+  | { type: 'askMissing' }
 
 export const isQuestion = (command: { type: string }): command is Question =>
   command.type === 'askEarlier' ||
   command.type === 'askAbsent' ||
   command.type === 'askPresent' ||
-  command.type === 'askMembers'
+  command.type === 'askMembers' ||
+  command.type === 'askMissing'
 
 /** A parsed frame: a command, a rejection, or null to ignore it. `id` is the client's id for the answer. */
 export type Request = { id: string | null; command: Command | V1Command | Question | Rejection | null }
@@ -153,6 +156,8 @@ function parseCommand(
     }
     case 'absent':
       return isV1 ? { type: 'askAbsent' } : unknown
+    case 'missing':
+      return isV1 ? { type: 'askMissing' } : unknown
     case 'present': {
       const parsed = isV1 ? readFields(PresentFields, json) : unknown
       return isRejection(parsed) ? parsed : { type: 'askPresent', ...parsed }

@@ -3,6 +3,7 @@ import { explainRefusal, isRefused, isSchemaFault } from '../db/failure.ts'
 import { reject, type Rejection } from '../hub/rejection.ts'
 import type { Client } from './client.ts'
 import { noRules } from './assembly/commands.ts'
+import { missingIn } from './assembly/missing.ts'
 import { findMembers } from './assembly/roll.ts'
 import type { Meeting } from './model/view.ts'
 import {
@@ -75,6 +76,7 @@ export class Questions {
       return presentFrame(await this.#searches(() => this.#queries.present(search, skip)))
     }
     if (!meeting?.attendees.get(client.member)?.admin) return notPermitted
+    if (question.type === 'askMissing') return eventFrame('missing', missingIn(meeting))
     if (question.type === 'askMembers') {
       const { assembly, attendees, departed } = meeting
       if (!assembly) return noRules

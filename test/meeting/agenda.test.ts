@@ -96,7 +96,9 @@ test('a secretary is appointed and prepares the agenda; an amendment is carried,
   ]
   const mover = meeting.name(2)
   assert.deepEqual(await toldOf(again, 'agenda'), {
-    items: items.map((item) => (item.id === 3 ? { ...item, mover } : item)),
+    items: items.map((item) =>
+      item.id === 3 ? { ...item, mover, outcome: { verdict: 'carried', names: [] } } : item,
+    ),
     order: [1, 2, 3, 4],
   })
   const notes = await toldOf(again, 'agenda', ({ items }) => items.some((item) => 'notes' in item))

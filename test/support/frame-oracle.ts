@@ -207,6 +207,7 @@ function strip(frame: Frame): Record<string, unknown> & { type: string } {
     case 'lobby':
     case 'details':
     case 'members':
+    case 'missing':
     case 'votes':
     case 'paper':
     case 'countersign':

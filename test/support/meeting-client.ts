@@ -1,3 +1,4 @@
+import type { MissingData } from '../../src/meeting/assembly/data.ts'
 import type { IncomingMessage } from 'node:http'
 import type { Socket } from 'node:net'
 import { WebSocket } from 'ws'
@@ -91,6 +92,7 @@ export type Frame =
   | { type: 'absent'; data: { count: number; people: { id: number; name: string }[] } }
   | { type: 'assembly'; data: AssemblyData }
   | { type: 'mandates'; data: MandatesData }
+  | { type: 'missing'; data: MissingData | null }
   | { type: 'members'; data: { count: number; people: { id: number; name: string }[] } }
   | { type: 'votes'; data: VotesData }
   | { type: 'details'; data: PartEvents['details'] }

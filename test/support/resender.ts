@@ -154,6 +154,7 @@ export class Resender {
       case 'assembly':
       case 'mandates':
       case 'members':
+      case 'missing':
       case 'votes':
       case 'lobby':
       case 'details':

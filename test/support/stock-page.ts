@@ -172,6 +172,7 @@ export class StockPage {
       case 'lobby':
       case 'details':
       case 'members':
+      case 'missing':
       case 'votes':
       case 'paper':
       case 'countersign':

@@ -5,7 +5,7 @@ import { both, type Change } from '../model/change.ts'
 import { changeIn, type Part, type PartTelling } from '../model/part.ts'
 import type { Attendee, InAssembly } from '../model/view.ts'
 import { hasOffice } from '../office/data.ts'
-import type { AgendaData } from './data.ts'
+import type { AgendaData, ItemOutcome } from './data.ts'
 import type { Fact } from '../model/facts.ts'
 import type { MemberId } from '../model/member.ts'
 import { amendmentOf } from './amendment.ts'
@@ -36,7 +36,8 @@ import {
   removeItem,
   votedOn,
 } from './items.ts'
-import type { Agenda, Amending, Changed, Item } from './types.ts'
+import { outcomeAfter } from './outcome.ts'
+import type { Agenda, Amending, Changed, Count, Item } from './types.ts'
 
 const notOpen = reject('Meeting is not open')
 const noTitle = reject('An item needs a title')
@@ -151,6 +152,12 @@ function votedBy(fact: Fact, { result }: InAssembly): number | null {
   return isEnd || isDecided ? (result?.item ?? null) : null
 }
 
+function lastCount({ result }: InAssembly): Count | null {
+  if (!result?.kind || !result.outcome) return null
+  const { carried, winner, election } = result.outcome
+  return { kind: result.kind, answers: result.answers, carried, winner, elected: election?.elected ?? null }
+}
+
 function tellItems(meeting: InAssembly, { order, isMoved, shown, forDesk }: Changed): PartTelling[] {
   const isSeen = isMoved || shown.length > 0
   const forAll = eventOf({ items: shown, ...(isMoved && { order }) })
@@ -220,13 +227,17 @@ export const agenda: Part<'agenda'> = {
       }
     }
   },
-  build: (stored = []) => stored,
+  build: (stored = []) =>
+    stored.map(({ counts = [], ...item }) => {
+      const outcome = counts.reduce<ItemOutcome | undefined>(outcomeAfter, undefined)
+      return outcome ? { ...item, outcome } : item
+    }),
   pack: (items) => items,
   apply(meeting, fact) {
     const { assembly } = meeting
     const { parts } = assembly
     const item = votedBy(fact, meeting)
-    if (item !== null) parts.agenda = votedOn(parts.agenda, item, meeting.result?.outcome?.carried === true)
+    if (item !== null) parts.agenda = votedOn(parts.agenda, item, lastCount(meeting))
     if (fact.type !== 'part' || fact.part !== 'agenda') return
     parts.agenda = changedBy(parts.agenda, fact.fact)
     assembly.revision = ++meeting.revision

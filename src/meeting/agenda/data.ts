@@ -15,6 +15,12 @@ export type Candidate = {
   stands: boolean
 }
 
+/** What the votes on an item have come to. `names` are those who are elected, or the answer that was chosen. */
+export type ItemOutcome = {
+  verdict: 'carried' | 'rejected' | 'tied' | 'chosen' | 'elected' | 'undecided'
+  names: readonly string[]
+}
+
 /** An item's public fields. */
 export type ItemData = {
   /** Unique within the meeting; everything else refers to the item by it. */
@@ -38,6 +44,8 @@ export type ItemData = {
   state: ItemState
   /** Whether there was a vote on it. */
   voted: boolean
+  /** This is absent until a vote on it has been counted. */
+  outcome?: ItemOutcome
   /** Whether an amendment was carried, and the text as amended is still to be confirmed. */
   amended: boolean
   /** An election's candidates, in order of nomination. */

@@ -2,7 +2,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import type { MemberId } from '../model/member.ts'
 import type { DeskData, ItemData, ItemNews, ItemState } from './data.ts'
-import type { Agenda, Changed, Item } from './types.ts'
+import { outcomeAfter } from './outcome.ts'
+import type { Agenda, Changed, Count, Item } from './types.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
 export type Patch = Partial<
@@ -232,10 +233,11 @@ export function putRefusal(agenda: Agenda, id: number, names: readonly string[] 
 }
 
 /** Returns the agenda after a vote on one item. */
-export function votedOn(agenda: Agenda, id: number, carried: boolean): Agenda {
+export function votedOn(agenda: Agenda, id: number, count: Count | null): Agenda {
   const item = itemOf(agenda, id)
   return agenda.map((one) => {
-    if (one === item) return { ...one, voted: true }
-    return carried && one.id === item?.parent ? { ...one, amended: true } : one
+    if (one === item)
+      return { ...one, voted: true, ...(count && { outcome: outcomeAfter(one.outcome, count) }) }
+    return count?.carried && one.id === item?.parent ? { ...one, amended: true } : one
   })
 }

@@ -10,6 +10,10 @@ export const agendaStore: PartStore<'agenda'> = {
         where q.meeting_id = m.id and q.item_id = i.id and q.ended_at is not null and q.ending <> 'aborted'),
       'amended', exists (select from plenum.item a join plenum.poll q on q.meeting_id = a.meeting_id and q.item_id = a.id
         where a.meeting_id = m.id and a.parent_id = i.id and q.ended_at > i.whole_at and (q.outcome ->> 'carried')::boolean))
+      || coalesce((select jsonb_build_object('counts', jsonb_agg(jsonb_build_object('kind', q.kind, 'answers', q.answers,
+          'carried', q.outcome -> 'carried', 'winner', q.outcome -> 'winner', 'elected', q.outcome #> '{election,elected}')
+          order by q.id))
+        from plenum.poll q where q.meeting_id = m.id and q.item_id = i.id and q.outcome is not null having count(*) > 0), '{}')
       order by i.position)
     from plenum.item i where i.meeting_id = m.id), '[]')`,
 

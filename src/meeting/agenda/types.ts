@@ -6,6 +6,15 @@ import type { AmendFields, ItemFields, ItemsFields } from './protocol.ts'
 /** `by` is the member who proposed the item. */
 export type Item = ItemData & DeskData & { by: MemberId | null }
 
+/** What a counted question says about its item. `winner` and `elected` are indexes of `answers`. */
+export type Count = {
+  kind: 'motion' | 'choice' | 'election'
+  answers: readonly string[]
+  carried: boolean | null
+  winner: number | null
+  elected: readonly number[] | null
+}
+
 /** All items in order. Amendments follow their motion. */
 export type Agenda = readonly Item[]
 
@@ -41,6 +50,7 @@ export type AgendaTypes = {
     | CandidateCommand
   fact: { type: 'itemsChanged' } & Changed
   state: Agenda
-  stored: Agenda
+  /** The database has an item's counts, oldest first, in place of its outcome. */
+  stored: readonly (Item & { counts?: readonly Count[] })[]
   write: Pick<Changed, 'known' | 'items' | 'order'>
 }

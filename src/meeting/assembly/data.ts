@@ -198,6 +198,15 @@ export type VotesData = {
   }[]
 }
 
+/** The `missing` event answers a chair. `people` has the first few, beginning with those who lost the connection. */
+export type MissingData = {
+  poll: number
+  count: number
+  lost: number
+  /** `connection` is that of the `holder`, if somebody else casts the member's vote. */
+  people: { id: MemberId; name: string; connection: 'here' | 'lost' | 'left'; holder?: string }[]
+}
+
 /** The data of the parts' events, by event name. */
 export type PartEvents = {
   offices: OfficesData

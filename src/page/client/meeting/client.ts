@@ -136,6 +136,11 @@ export class MeetingClient {
     this.#ask({ type: 'members', search })
   }
 
+  /** Requests those whose votes the question under way lacks (admins only). The answer appears in the state. */
+  askMissing(): void {
+    this.#ask({ type: 'missing' })
+  }
+
   /** Sets whether the user is looking at the end of the log. */
   look(looking: boolean): void {
     this.#update(look(this.state, looking))

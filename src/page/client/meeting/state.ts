@@ -9,6 +9,7 @@ import type {
   Choice,
   Details,
   Mandate,
+  Missing,
   Officer,
   Papers,
   Seal,
@@ -66,6 +67,8 @@ export type State = Reading &
     /** The result of a search among attendees, when the list is incomplete. */
     present: Present | null
     members: Members
+    /** Whose votes a question lacked at the chair's last query. */
+    missing: Missing | null
     /** The total attendance if the list is incomplete, otherwise 0. */
     here: number
     /** Whether the record may have lines before the start of the log. */
@@ -133,6 +136,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     absent: null,
     present: null,
     members: { people: new Map(), isPart: false },
+    missing: null,
     here: 0,
     log: emptyLog,
     hasEarlier: false,
@@ -257,6 +261,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'assembly':
     case 'mandates':
     case 'members':
+    case 'missing':
     case 'votes':
     case 'paper':
     case 'countersign':

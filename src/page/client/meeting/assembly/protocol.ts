@@ -5,6 +5,7 @@ import type {
   CountersignData,
   Majority,
   MandatesData,
+  MissingData,
   PartEvent,
   PaperData,
   QuestionData,
@@ -48,6 +49,7 @@ export type Papers = {
   unsigned?: readonly CountersignData[]
 }
 export type Seal = SealData
+export type Missing = MissingData
 export type Answers = { answers: readonly string[] }
 
 export type Waiting = Extract<PartEvent, { type: 'lobby' }>['data'][number]
@@ -109,6 +111,7 @@ export type AssemblyFrame =
   | { type: 'countersign'; data: CountersignData }
   | { type: 'floor'; data: FloorData }
   | { type: 'members'; data: Found }
+  | { type: 'missing'; data: Missing | null }
   | { type: 'seal'; data: Seal }
   | PartEvent
 

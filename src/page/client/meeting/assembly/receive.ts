@@ -17,6 +17,8 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
       return { ...state, votes: frame.data }
     case 'members':
       return { ...state, members: withFound(state.members, frame.data) }
+    case 'missing':
+      return { ...state, missing: frame.data }
     case 'seal':
       return { ...state, seal: frame.data }
     case 'paper':

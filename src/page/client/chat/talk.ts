@@ -1,7 +1,7 @@
 import { steadyNow } from '../kit/clock.ts'
-import { Heartbeat, onOffline, onWake } from '../kit/heartbeat.ts'
 import { randomId } from '../kit/id.ts'
 import { isRefusedHere } from '../kit/origin.ts'
+import { Socket } from '../kit/socket.ts'
 import { emptyLog, linesAfter } from '../kit/talk/log.ts'
 import type { DayOf, LogLine } from '../kit/talk/log.ts'
 import * as commandQueue from '../kit/talk/command-queue.ts'
@@ -52,7 +52,6 @@ const maxLines = 5000
 export const badRequestCode = 4400
 export const refusedCode = 4500
 const finalCodes = [badRequestCode, 4401, refusedCode]
-const maxWaitMs = 15_000
 /** Nobody expects a message to be posted after a longer wait. The server can detect duplicates for days. */
 const freshFor = (): number => 3_600_000
 const lookEveryMs = 1000
@@ -69,10 +68,7 @@ export class ChatClient {
   readonly #vault: Vault
   readonly #dayOf: DayOf
   readonly #changed: (talk: Talk, news: readonly LogLine[]) => void
-  readonly #heartbeat: Heartbeat
-  #socket: WebSocket | null = null
-  #retry: ReturnType<typeof setTimeout> | undefined
-  #attempt = 0
+  readonly #socket: Socket
   /** The entries that this tab sends: its own and those it found on joining. Every tab shows all pending entries. */
   readonly #own = new Map<string, OfTab>()
   /** The server clock's lead over the page's. It is null after a sleep, during which the page's clock may stop. */
@@ -113,29 +109,25 @@ export class ChatClient {
       isOriginRefused: false,
       live: false,
     }
-    this.#heartbeat = new Heartbeat({
-      ask: () => this.#socket?.send(JSON.stringify({ ping: true })),
+    this.#socket = new Socket({
+      open: () => this.#open(),
+      heard: (data) => this.#heard(JSON.parse(String(data)) as Frame),
+      closed: (code) => this.#closed(code),
+      ping: () => this.#socket.say({ ping: true }),
       awaits: () => commandQueue.isUnderWay(this.talk.queue),
-      lost: () => this.#giveUp(),
+      woke: () => (this.#ahead = null),
     })
   }
 
   start(): void {
-    this.#connect()
+    this.#socket.start()
     this.#vault.watch(names.queue, () => this.#update({ queue: this.#queue() }))
     this.#vault.watch(names.refusals, () => this.#update({ refusals: this.#refusals() }))
-    this.#heartbeat.start()
-    onWake(() => {
-      this.#ahead = null
-      this.retryNow()
-      this.#heartbeat.check()
-    })
-    onOffline(() => this.#giveUp())
     setInterval(() => this.#sendDue(), lookEveryMs)
   }
 
   retryNow(): void {
-    if (this.talk.phase === 'waiting') this.#connect()
+    this.#socket.retryNow()
   }
 
   say(message: string): void {
@@ -171,24 +163,13 @@ export class ChatClient {
     return { steady, server: this.#ahead === null ? null : steady + this.#ahead }
   }
 
-  #connect(): void {
-    clearTimeout(this.#retry)
+  #open(): WebSocket {
     this.#update({ phase: 'connecting' })
     const address = new URL(this.#address)
     const { last } = this.talk.log
     if (last > 0) address.searchParams.set('after', String(last))
     else address.searchParams.set('limit', String(firstLines))
-    const socket = new WebSocket(address)
-    this.#socket = socket
-    this.#heartbeat.began()
-    socket.addEventListener('message', ({ data }) => {
-      if (socket !== this.#socket) return
-      this.#heartbeat.heard()
-      this.#heard(JSON.parse(String(data)) as Frame)
-    })
-    socket.addEventListener('close', ({ code }) => {
-      if (socket === this.#socket) this.#closed(code)
-    })
+    return new WebSocket(address)
   }
 
   #heard({ authenticated, now, ack, live, error, again, id, time = '', user = '', message }: Frame): void {
@@ -212,8 +193,7 @@ export class ChatClient {
   }
 
   #joined(user: string): void {
-    this.#attempt = 0
-    this.#heartbeat.joined()
+    this.#socket.joined()
     this.#change((queue) => commandQueue.joined(queue, this.#now(), freshFor), {
       phase: 'in',
       user,
@@ -238,15 +218,14 @@ export class ChatClient {
   }
 
   #sendDue(): void {
-    const socket = this.#socket
-    if (this.talk.phase !== 'in' || socket?.readyState !== WebSocket.OPEN) return
+    if (this.talk.phase !== 'in' || !this.#socket.isOpen) return
     const now = this.#now()
     const next = commandQueue.due(
       this.talk.queue.filter(({ id }) => this.#own.has(id)),
       now,
     )
     if (!next) return
-    socket.send(JSON.stringify({ message: next.command.message, id: next.id }))
+    this.#socket.say({ message: next.command.message, id: next.id })
     this.#change((queue) => commandQueue.sent(queue, next.id, now))
   }
 
@@ -261,14 +240,6 @@ export class ChatClient {
     this.#update(extended(this.talk, log, others), linesAfter(log, before.last))
   }
 
-  /** Does not wait for the closing handshake, which may never be answered. */
-  #giveUp(): void {
-    const socket = this.#socket
-    if (!socket) return
-    this.#closed(1006)
-    socket.close()
-  }
-
   /** Asks whether this origin is refused. The request does not need the key. */
   async #askForOrigin(): Promise<void> {
     const address = new URL(this.#address)
@@ -279,15 +250,12 @@ export class ChatClient {
 
   #closed(code: number): void {
     this.#show()
-    this.#socket = null
-    this.#heartbeat.ended()
     // Entries in flight are resent; the server ignores duplicates.
     this.#change((queue) => commandQueue.lost(queue))
     if (finalCodes.includes(code)) return this.#update({ phase: 'refused', code })
-    const wait = Math.min(maxWaitMs, 500 * 2 ** this.#attempt++) * (0.5 + Math.random() / 2)
+    this.#socket.retry()
     this.#update({ phase: 'waiting', live: false })
     if (this.talk.user === null) void this.#askForOrigin()
-    this.#retry = setTimeout(() => this.#connect(), wait)
   }
 
   #queue(): CommandQueue<MessageCommand> {

@@ -1,7 +1,7 @@
 import { steadyNow } from '../kit/clock.ts'
-import { Heartbeat, onOffline, onWake } from '../kit/heartbeat.ts'
 import { randomId } from '../kit/id.ts'
 import { isRefusedHere } from '../kit/origin.ts'
+import { Socket } from '../kit/socket.ts'
 import type { Vault } from '../kit/vault.ts'
 import * as commandQueue from '../kit/talk/command-queue.ts'
 import { type DayOf, firstId } from '../kit/talk/log.ts'
@@ -34,13 +34,11 @@ export class MeetingClient {
   readonly #dayOf: DayOf
   readonly #watchers = new Set<(state: State, before: State) => void>()
   #shown: State
-  #socket: WebSocket | null = null
-  #attempt = 0
-  #retry: ReturnType<typeof setTimeout> | undefined
+  readonly #socket: Socket
+  #knock: ReturnType<typeof setTimeout> | undefined
   #flush: ReturnType<typeof setTimeout> | undefined
   #frames: Frame[] = []
   #isDrawing = false
-  readonly #heartbeat: Heartbeat
   /** All times in this class use the monotonic clock. */
   #heardAt = 0
   /** The ids of requests on this connection that were sent only to get an answer. */
@@ -63,10 +61,14 @@ export class MeetingClient {
     this.#address = address
     this.#vault = vault
     this.#dayOf = dayOf
-    this.#heartbeat = new Heartbeat({
-      ask: () => this.#ask(),
+    this.#socket = new Socket({
+      open: () => this.#open(),
+      heard: (data) => this.#heard(String(data)),
+      closed: (code) => this.#closed(code),
+      ping: () => this.#ask(),
       awaits: () => commandQueue.isUnderWay(this.state.queue),
-      lost: () => this.#giveUp(),
+      woke: () => (this.#mayHaveSlept = true),
+      lostCode,
     })
     const { queue, refusals } = this.#stored()
     const seen = vault.read<number | null>('seen', null)
@@ -76,14 +78,7 @@ export class MeetingClient {
   }
 
   start(): void {
-    this.#connect()
-    this.#heartbeat.start()
-    onWake(() => {
-      this.retryNow()
-      this.#mayHaveSlept = true
-      this.#heartbeat.check()
-    })
-    onOffline(() => this.#giveUp())
+    this.#socket.start()
     setInterval(() => this.#sendDue(), lookEveryMs)
   }
 
@@ -153,21 +148,21 @@ export class MeetingClient {
 
   /** Leaves the meeting. Unlike closing the page, this counts as a departure immediately. */
   leave(): void {
-    clearTimeout(this.#retry)
+    clearTimeout(this.#knock)
     this.#update({ ...this.state, phase: { type: 'left' } })
-    this.#socket?.close(leavingCode)
+    this.#socket.leave(leavingCode)
   }
 
   /** Tries to connect now, if it is waiting. */
   retryNow(): void {
-    if (this.state.phase.type === 'waiting') this.#connect()
+    this.#socket.retryNow()
   }
 
   /** Rejoins after leaving or being disconnected, picking up whatever other tabs have stored meanwhile. */
   comeBack(): void {
     this.state = { ...this.state, ...this.#stored() }
     this.#kept = this.state
-    this.#connect()
+    this.#socket.restart()
   }
 
   #stored(): { queue: CommandQueue; refusals: readonly Refusal[] } {
@@ -177,27 +172,19 @@ export class MeetingClient {
     }
   }
 
-  #connect(): void {
-    clearTimeout(this.#retry)
+  #open(): WebSocket {
+    clearTimeout(this.#knock)
     if (!states.isInLobby(this.state.phase))
       this.#update({ ...this.state, phase: { type: 'connecting', again: this.state.wasIn } })
-    const socket = new WebSocket(`${this.#address}/${this.state.log.last}?history=newest`, subprotocol)
-    this.#socket = socket
     this.#probes.clear()
     this.#askedEarlier = null
-    this.#heartbeat.began()
-    socket.addEventListener('message', ({ data }) => {
-      // After leaving, ignore all frames, even the rest of a greeting.
-      if (socket === this.#socket && this.state.phase.type !== 'left') this.#heard(String(data))
-    })
-    socket.addEventListener('close', ({ code }) => {
-      if (socket === this.#socket) this.#closed(code)
-    })
+    return new WebSocket(`${this.#address}/${this.state.log.last}?history=newest`, subprotocol)
   }
 
   #heard(text: string): void {
+    // After leaving, ignore all frames, even the rest of a greeting.
+    if (this.state.phase.type === 'left') return
     this.#heardAt = steadyNow()
-    this.#heartbeat.heard()
     const frame = JSON.parse(text) as Frame
     this.#frames.push(frame)
     // A hidden page gets no animation frames, and its timers fire rarely.
@@ -228,8 +215,7 @@ export class MeetingClient {
       state = states.receive(state, frame, this.#heardAt, this.#dayOf)
     }
     if (state.phase.type === 'in' && this.state.phase.type !== 'in') {
-      this.#attempt = 0
-      this.#heartbeat.joined()
+      this.#socket.joined()
       this.#tokens = { left: state.limits.burst - 2, at: steadyNow() }
     }
     this.#update(state)
@@ -238,14 +224,11 @@ export class MeetingClient {
 
   #closed(code: number): void {
     this.#take()
-    this.#socket = null
-    this.#heartbeat.ended()
-    const wait = retryDelay(this.#attempt++, Math.random)
+    const wait = retryDelay(this.#socket.failures, Math.random)
     this.#update(states.disconnected(this.state, code, steadyNow() + wait, !navigator.onLine))
-    if (this.state.phase.type === 'waiting') this.#retry = setTimeout(() => this.#connect(), wait)
-    if (states.isInLobby(this.state.phase)) this.#retry = setTimeout(() => this.comeBack(), knockEveryMs)
-    if (isFinal(code)) this.#attempt = 0
-    else if (!this.state.wasIn) void this.#askForOrigin()
+    if (this.state.phase.type === 'waiting') this.#socket.retry(wait)
+    if (states.isInLobby(this.state.phase)) this.#knock = setTimeout(() => this.comeBack(), knockEveryMs)
+    if (!isFinal(code) && !this.state.wasIn) void this.#askForOrigin()
   }
 
   async #askForOrigin(): Promise<void> {
@@ -253,24 +236,15 @@ export class MeetingClient {
     if (!this.state.wasIn) this.#update({ ...this.state, isOriginRefused })
   }
 
-  /** Does not wait for the closing handshake, which may never be answered. */
-  #giveUp(): void {
-    const socket = this.#socket
-    if (!socket) return
-    this.#closed(lostCode)
-    socket.close(lostCode)
-  }
-
   /** Sends a request without side effects, by default an empty message, which the server acknowledges. */
   #ask(question: object = { type: 'message', message: '' }, id = randomId()): void {
-    if (this.#socket?.readyState !== WebSocket.OPEN) return
+    if (!this.#socket.isOpen) return
     this.#probes.add(id)
-    this.#socket.send(JSON.stringify({ ...question, id }))
+    this.#socket.say({ ...question, id })
   }
 
   #sendDue(): void {
-    const socket = this.#socket
-    if (this.state.phase.type !== 'in' || socket?.readyState !== WebSocket.OPEN) return
+    if (this.state.phase.type !== 'in' || !this.#socket.isOpen) return
     const now = steadyNow()
     const { burst, perSecond } = this.state.limits
     const isLimited = perSecond > 0
@@ -282,7 +256,7 @@ export class MeetingClient {
     if (!next && (!isLimited || this.#tokens.left > burst / 2)) this.#askEarlier(now)
     if (!next || (isLimited && this.#tokens.left < 1)) return
     this.#tokens.left--
-    socket.send(JSON.stringify({ ...next.command, id: next.id }))
+    this.#socket.say({ ...next.command, id: next.id })
     this.#update({ ...this.state, queue: commandQueue.sent(this.state.queue, next.id, moment) })
   }
 

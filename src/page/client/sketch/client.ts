@@ -1,5 +1,5 @@
-import { Heartbeat, onOffline, onWake } from '../kit/heartbeat.ts'
 import { isRefusedHere } from '../kit/origin.ts'
+import { Socket } from '../kit/socket.ts'
 import { type Entry, isColor, isName, isOnSheet, lineOf, parseLine } from './entries.ts'
 import { concernsStep, passes } from './faults.ts'
 import {
@@ -35,7 +35,6 @@ export type Sketch = {
   stepRefused: boolean
 }
 
-const maxWaitMs = 15_000
 /** The interval for broadcasting the user's pointer. */
 const pointerMs = 50
 /** The maximum size of one append, in characters. */
@@ -67,10 +66,8 @@ export class SketchClient {
   readonly #by: string
   readonly #draftStorage: DraftStorage
   readonly #changed: (sketch: Sketch, news: readonly Entry[]) => void
-  readonly #heartbeat: Heartbeat
-  #socket: WebSocket | null = null
-  #retry: ReturnType<typeof setTimeout> | undefined
-  #attempt = 0
+  readonly #socket: Socket
+  #joiner = new Reassembler()
   #wasIn = false
   /** The document's known length in bytes, and the incomplete rest after its last line. */
   #length = 0
@@ -103,28 +100,28 @@ export class SketchClient {
     this.#changed = changed
     const kept = (given.draftStorage.read() ?? '').split('\n').map(parseLine)
     this.sketch = { ...this.sketch, pending: kept.filter((entry) => entry !== null) }
-    this.#heartbeat = new Heartbeat({
+    this.#socket = new Socket({
+      open: () => this.#open(),
+      opened: () => this.#send(initMessage(this.#id, this.#length)),
+      heard: (data) => {
+        const message = this.#joiner.push(new Uint8Array(data as ArrayBuffer))
+        if (message) this.#hear(message)
+      },
+      closed: () => this.#closed(),
       // The protocol has no ping. This sets a key with a wrong version, which is refused without side effects.
-      ask: () =>
+      ping: () =>
         this.#send(setKeyMessage({ name: this.#key, value: '', oldVersion: 2, version: 3, request: 2 })),
       awaits: () => this.#underWay !== null,
-      lost: () => this.#drop(),
     })
   }
 
   start(): void {
-    this.#connect()
-    this.#heartbeat.start()
-    onWake(() => {
-      if (this.sketch.phase === 'waiting') this.#connect()
-      this.#heartbeat.check()
-    })
-    onOffline(() => this.#drop())
+    this.#socket.start()
   }
 
   retryNow(): void {
-    const { phase } = this.sketch
-    if (phase === 'waiting' || phase === 'refused') this.#connect()
+    if (this.sketch.phase === 'refused') this.#socket.restart()
+    else this.#socket.retryNow()
   }
 
   add(entry: Entry): void {
@@ -143,26 +140,10 @@ export class SketchClient {
     }, pointerMs)
   }
 
-  #connect(): void {
-    clearTimeout(this.#retry)
+  #open(): WebSocket {
     this.#update({ phase: 'connecting' })
-    const socket = new WebSocket(this.#address)
-    const joiner = new Reassembler()
-    socket.binaryType = 'arraybuffer'
-    this.#socket = socket
-    this.#heartbeat.began()
-    socket.addEventListener('open', () => {
-      if (socket === this.#socket) this.#send(initMessage(this.#id, this.#length))
-    })
-    socket.addEventListener('message', ({ data }: MessageEvent<ArrayBuffer>) => {
-      if (socket !== this.#socket) return
-      this.#heartbeat.heard()
-      const message = joiner.push(new Uint8Array(data))
-      if (message) this.#hear(message)
-    })
-    socket.addEventListener('close', () => {
-      if (socket === this.#socket) this.#closed()
-    })
+    this.#joiner = new Reassembler()
+    return new WebSocket(this.#address)
   }
 
   #hear(message: Bytes): void {
@@ -170,7 +151,7 @@ export class SketchClient {
     switch (heard.type) {
       case 'append':
         // Bytes are missing or duplicated. The local copy is still valid, so reconnect and fetch the rest.
-        if (heard.offset !== this.#length) return this.#drop()
+        if (heard.offset !== this.#length) return this.#socket.lose()
         this.#take(heard.data)
         if (this.sketch.phase !== 'in') this.#joined()
         return this.#flush()
@@ -185,9 +166,8 @@ export class SketchClient {
   }
 
   #joined(): void {
-    this.#attempt = 0
     this.#wasIn = true
-    this.#heartbeat.joined()
+    this.#socket.joined()
     this.#update({ phase: 'in', fault: null, stepRefused: false })
     // Each connection needs a new key, because a lost connection's key stays until the server notices.
     this.#key = `pointer ${Math.random().toString(36).slice(2)}`
@@ -281,24 +261,14 @@ export class SketchClient {
       this.#complaint = text
       return
     } else return this.#update({ fault: text })
-    this.#drop()
+    this.#socket.lose()
   }
 
   #send(message: Bytes): void {
-    for (const frame of framesOf(message)) this.#socket?.send(frame)
-  }
-
-  /** Drops the connection without waiting for the closing handshake, which may never finish. */
-  #drop(): void {
-    const socket = this.#socket
-    if (!socket) return
-    this.#closed()
-    socket.close()
+    for (const frame of framesOf(message)) this.#socket.send(frame)
   }
 
   #closed(): void {
-    this.#socket = null
-    this.#heartbeat.ended()
     // The rest of the document will show whether the append was stored.
     this.#underWay = null
     if (this.#complaint !== null) this.#update({ fault: this.#complaint })
@@ -307,9 +277,8 @@ export class SketchClient {
     const { phase } = this.sketch
     if (phase === 'gone' || phase === 'denied' || phase === 'refused')
       return this.#update({ others: new Map() })
-    const wait = Math.min(maxWaitMs, 500 * 2 ** this.#attempt++) * (0.5 + Math.random() / 2)
+    this.#socket.retry()
     this.#update({ phase: 'waiting', others: new Map() })
-    this.#retry = setTimeout(() => this.#connect(), wait)
     if (!this.#wasIn) void this.#askForOrigin()
   }
 

@@ -1,5 +1,5 @@
 import { steadyNow, wallNow } from '../kit/clock.ts'
-import { Heartbeat, onOffline, onWake } from '../kit/heartbeat.ts'
+import { Line } from '../kit/line.ts'
 import {
   type Arrival,
   type Connection,
@@ -34,7 +34,6 @@ const drawMs = 100
 const maxArrived = 500
 const maxPlaces = 5
 const maxAwayMs = 600_000
-const maxWaitMs = 15_000
 const maxFailuresPerTransport = 2
 
 /**
@@ -53,13 +52,11 @@ export class FeedClient {
   readonly #page: string
   readonly #token: string | null
   readonly #changed: (state: State) => void
-  readonly #heartbeat: Heartbeat
+  readonly #line: Line
   readonly #feed = new Feed()
   readonly #meter = new Meter()
   readonly #worked = new Set<Transport>()
   #connection: Connection | null = null
-  #retry: ReturnType<typeof setTimeout> | undefined
-  #failures = 0
   #last: string | null = null
   #lastAt = 0
   /** The cursors of the last few minutes. A new filter replays from the oldest, rather than all history. */
@@ -88,24 +85,19 @@ export class FeedClient {
       count: 0,
       perSecond: 0,
     }
-    this.#heartbeat = new Heartbeat({
-      ask: () => this.#connection?.ask(),
-      awaits: () => false,
-      lost: () => this.#ended('lost'),
+    this.#line = new Line(() => this.#open(), {
+      closed: () => {
+        this.#line.retry()
+        this.#update({ phase: 'waiting', isSourceUp: null })
+      },
+      ping: () => this.#connection?.ask(),
+      // Server-sent events rely on the next tick.
+      canPing: () => this.state.way === 'websocket',
     })
   }
 
   start(): void {
-    this.#connect()
-    this.#heartbeat.start()
-    onWake(() => {
-      this.retryNow()
-      // Server-sent events cannot be pinged, so they rely on the next tick.
-      if (this.state.way === 'websocket') this.#heartbeat.check()
-    })
-    onOffline(() => {
-      if (this.#connection) this.#ended('lost')
-    })
+    this.#line.start()
     setInterval(() => this.#draw(), 1000)
     setInterval(() => {
       if (this.#last !== null) this.#places.push(this.#last)
@@ -114,7 +106,7 @@ export class FeedClient {
   }
 
   retryNow(): void {
-    if (this.state.phase === 'waiting') this.#connect()
+    this.#line.retryNow()
   }
 
   /** Changes the patterns, first replaying matches from the last few minutes in which the page was open. */
@@ -123,15 +115,12 @@ export class FeedClient {
     this.#arrived = []
     this.#feed.clear()
     this.#last = this.#places[0] ?? null
-    this.#failures = 0
     this.#update({ patterns, refusals: [], served: null })
-    this.#connect()
+    this.#line.restart()
   }
 
-  #connect(): void {
-    clearTimeout(this.#retry)
-    this.#connection?.close()
-    const way = chooseTransport(this.#failures, this.#worked)
+  #open(): Connection {
+    const way = chooseTransport(this.#line.failures, this.#worked)
     const connect = way === 'websocket' ? connectByWebSocket : connectByEvents
     // A night's backlog may be too much for a phone to fetch. Only the wall clock reveals a sleep.
     if (this.#last !== null && wallNow() - this.#lastAt > maxAwayMs) {
@@ -139,15 +128,15 @@ export class FeedClient {
       this.#tellGap()
     }
     this.#update({ phase: 'connecting', way, ending: null })
-    this.#heartbeat.began()
     this.#connection = connect(
       { page: this.#page, patterns: askedOf(this.state.patterns), after: this.#last, token: this.#token },
       (arrival) => this.#heard(arrival),
     )
+    return this.#connection
   }
 
   #heard(arrival: Arrival): void {
-    if (arrival.type !== 'away' && arrival.type !== 'ended') this.#heartbeat.heard()
+    if (arrival.type !== 'away' && arrival.type !== 'ended') this.#line.heard()
     switch (arrival.type) {
       case 'message':
         this.#arrived.push(arrival.message)
@@ -170,7 +159,7 @@ export class FeedClient {
         // Every new connection repeats the refusal.
         return this.#update({ refusals: Array.from(new Set([...this.state.refusals, arrival.text])) })
       case 'away':
-        this.#heartbeat.ended()
+        this.#line.away()
         return this.#update({ phase: 'waiting', isSourceUp: null })
       case 'ended':
         return this.#ended(arrival.ending)
@@ -178,9 +167,8 @@ export class FeedClient {
   }
 
   #joined(replay: Replay): void {
-    this.#failures = 0
     this.#worked.add(this.state.way)
-    this.#heartbeat.joined()
+    this.#line.joined()
     if (replay === 'gap') this.#tellGap()
     if (replay === 'overlap' || replay === 'gap') {
       this.#take()
@@ -204,16 +192,10 @@ export class FeedClient {
   }
 
   #ended(ending: Ending): void {
-    this.#connection?.close()
-    this.#connection = null
-    this.#heartbeat.ended()
-    if (ending !== 'lost') {
-      const isLate = ending === 'token' && this.#token !== null && hasExpired(this.#token, wallNow())
-      return this.#update({ phase: 'refused', ending: isLate ? 'expired' : ending, isSourceUp: null })
-    }
-    const wait = Math.min(maxWaitMs, 500 * 2 ** this.#failures++) * (0.5 + Math.random() / 2)
-    this.#update({ phase: 'waiting', isSourceUp: null })
-    this.#retry = setTimeout(() => this.#connect(), wait)
+    if (ending === 'lost') return this.#line.lose()
+    this.#line.drop()
+    const isLate = ending === 'token' && this.#token !== null && hasExpired(this.#token, wallNow())
+    this.#update({ phase: 'refused', ending: isLate ? 'expired' : ending, isSourceUp: null })
   }
 
   #update(change: Partial<State>): void {

@@ -1,7 +1,7 @@
+import { Socket } from '../../kit/socket.ts'
 import { randomId } from '../../kit/id.ts'
 import type * as api from './api.ts'
 import type { Ending, Options, Reply, Self, State } from './api.ts'
-import { Line } from './line.ts'
 import { Link, type PeerNews } from './link.ts'
 
 export class Refusal extends Error {}
@@ -49,7 +49,7 @@ export class Presence implements api.Presence {
   onpresence: ((user: string, isOnline: boolean) => void) | null = null
   onlink: ((link: api.Link) => void) | null = null
   readonly #options: Options
-  readonly #line: Line
+  readonly #socket: Socket
   readonly #asked = new Map<string, Asked>()
   readonly #links = new Map<string, Link>()
   /** The links that this tab requested. */
@@ -65,14 +65,34 @@ export class Presence implements api.Presence {
 
   constructor(options: Options) {
     this.#options = options
-    this.#line = new Line({
-      url: options.url,
-      hello: () => this.#hello(),
-      heard: (frame) => this.#heard(frame as Frame),
-      changed: (phase) => this.#change({ phase }),
+    let hello: Promise<object>
+    this.#socket = new Socket({
+      open: () => {
+        this.#change({ phase: 'connecting' })
+        hello = this.#hello()
+        // It is awaited once the connection is open.
+        hello.catch(() => undefined)
+        return new WebSocket(options.url, 'plenum.v1')
+      },
+      opened: (isCurrent) =>
+        void hello.then(
+          (frame) => isCurrent() && this.#socket.say(frame),
+          () => isCurrent() && this.#socket.lose(),
+        ),
+      heard: (data) => this.#heard(JSON.parse(String(data)) as Frame),
+      closed: (_, waitMs) => {
+        this.#socket.retry(waitMs)
+        this.#change({ phase: 'waiting' })
+      },
+      // Unwatching nobody has no effect, but is acknowledged.
+      ping: () => this.#socket.say({ type: 'unwatch', id: 'alive', users: [] }),
+      // The first retry comes well within the grace period for lost connections.
+      firstWaitMs: 250,
+      // The server treats a close frame without a code, or with 1000, as leaving permanently.
+      lostCode: 4000,
     })
     this.#mending = setInterval(() => this.#mend(), mendMs)
-    this.#line.start()
+    this.#socket.start()
   }
 
   async watch(users: readonly string[]): Promise<string[]> {
@@ -103,15 +123,15 @@ export class Presence implements api.Presence {
   }
 
   retryNow(): void {
-    this.#line.retryNow()
+    this.#socket.retryNow()
   }
 
   reconnect(waitMs?: number): void {
-    this.#line.lose(waitMs)
+    this.#socket.lose(waitMs)
   }
 
   leave(): void {
-    this.#line.say({ type: 'leave' })
+    this.#socket.say({ type: 'leave' })
     this.#end('left')
   }
 
@@ -152,14 +172,14 @@ export class Presence implements api.Presence {
 
   #welcome(frame: Frame & { type: 'welcome' }): void {
     const { sid, domain, user, client, domestic, resumed } = frame
-    this.#line.joined()
+    this.#socket.joined()
     this.#resume = { key: frame.resume, n: resumed ? (this.#resume?.n ?? 0) : 0 }
     this.#iceServers = frame.iceServers
     const tokens = frame.links.map(({ token }) => token)
     for (const [token, link] of this.#links) if (!tokens.includes(token)) this.#closed(link)
     for (const { token, query } of frame.links) this.#linkOf(token, query)
     this.#change({ phase: 'online', self: { sid, domain, user, client, domestic, resumed } })
-    for (const [id, { command }] of this.#asked) this.#line.say({ ...command, id })
+    for (const [id, { command }] of this.#asked) this.#socket.say({ ...command, id })
     void this.#watchAgain()
   }
 
@@ -191,7 +211,7 @@ export class Presence implements api.Presence {
     if (this.#resume) this.#resume.n = n
     this.#got ??= setTimeout(() => {
       this.#got = undefined
-      if (this.#line.isIn) this.#line.say({ type: 'got', n: this.#resume?.n ?? 0 })
+      if (this.#socket.isIn) this.#socket.say({ type: 'got', n: this.#resume?.n ?? 0 })
     }, gotMs)
     this.onevent?.(name, ...values)
   }
@@ -223,7 +243,7 @@ export class Presence implements api.Presence {
   #addLink(token: string, query: unknown): Link {
     const link = new Link(token, query, {
       iceServers: () => this.#iceServers,
-      signal: (to, signal) => this.#line.say({ type: 'peer', token, to, ...signal }),
+      signal: (to, signal) => this.#socket.say({ type: 'peer', token, to, ...signal }),
       unlink: async () => {
         await this.#ask({ type: 'unlink', token })
         this.#closed(link)
@@ -234,7 +254,7 @@ export class Presence implements api.Presence {
   }
 
   #mend(): void {
-    if (!this.#line.isIn) return
+    if (!this.#socket.isIn) return
     if (this.#isWatchOwed) void this.#watchAgain()
     for (const link of this.#own)
       if (link.channels.size === 0) this.#ask({ type: 'link', query: link.query }).catch(() => undefined)
@@ -246,7 +266,7 @@ export class Presence implements api.Presence {
     return new Promise((resolve, reject) => {
       if (this.state.phase === 'ended') return reject(new Refusal(this.state.ending))
       this.#asked.set(id, { command, resolve, reject })
-      if (this.#line.isIn) this.#line.say({ ...command, id })
+      if (this.#socket.isIn) this.#socket.say({ ...command, id })
     })
   }
 
@@ -266,7 +286,8 @@ export class Presence implements api.Presence {
   }
 
   #end(ending: Ending): void {
-    this.#line.end()
+    this.#socket.leave()
+    this.#socket.end()
     clearInterval(this.#mending)
     clearTimeout(this.#got)
     for (const link of [...this.#links.values()]) this.#closed(link)

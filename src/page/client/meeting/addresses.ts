@@ -4,3 +4,4 @@ export const pagePath = location.pathname.replace(/\/+$/, '')
 export const recordAddress = `${pagePath}/record`
 export const minutesAddress = `${pagePath}/minutes`
 export const hallAddress = `${pagePath}/hall`
+export const checkAddress = `${pagePath}/check`

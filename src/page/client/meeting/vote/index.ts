@@ -1,0 +1,8 @@
+export { Ballot } from './ballot.tsx'
+export { Countdown } from './countdown.tsx'
+export { Gauge } from './gauge.tsx'
+export { PaperPreview } from './preview.tsx'
+export { Recounts } from './recount.tsx'
+export { Result } from './result.tsx'
+export { answersOf, needsSentence, termsLine } from './terms.ts'
+export { spokenResult, verdictOf } from './verdict.ts'

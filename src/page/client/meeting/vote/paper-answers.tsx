@@ -1,0 +1,20 @@
+import type { JSX } from 'preact'
+
+type AnswersProps = {
+  name: string
+  answers: readonly string[]
+  chosen: number | null
+  onChoose: (answer: number) => void
+}
+
+/** The paper of a motion or a choice: one answer is chosen. */
+export const Answers = ({ name, answers, chosen, onChoose }: AnswersProps): JSX.Element => (
+  <div class={answers.length > 3 ? 'picks' : 'picks few'}>
+    {answers.map((answer, index) => (
+      <label key={index} class="pick">
+        <input type="radio" name={name} checked={index === chosen} onChange={() => onChoose(index)} />
+        <bdi>{answer}</bdi>
+      </label>
+    ))}
+  </div>
+)

@@ -1,0 +1,185 @@
+import type { JSX } from 'preact'
+import { useEffect } from 'preact/hooks'
+import { isRanked } from '../../../../meeting/election/ranks.ts'
+import { loadPart } from '../../kit/part.ts'
+import type { Vault } from '../../kit/vault.ts'
+import { checkAddress } from '../addresses.ts'
+import {
+  lastEnded,
+  listAddress,
+  redrawSecretViews,
+  useSecretChanges,
+  useSpentSecrets,
+} from '../assembly/secret.ts'
+import { type KeptVote, keptVotes, type Recount, votePrefix } from '../ballot/types.ts'
+import * as hooks from '../hooks.ts'
+import type * as part from '../parts/ballot.ts'
+import type { Result } from '../protocol.ts'
+import type { State } from '../state.ts'
+import { Alarm } from './step.tsx'
+import { t } from './texts.ts'
+
+/** A random delay keeps pages from all fetching the list at once. */
+const maxWaitMs = 5000
+const maxAttempts = 3
+
+/**
+ * `found` is null while the count is under way, and `unlisted` if there is no list for a vote whose result the page was
+ * not told. `isLate`: the page has no result card for it.
+ */
+type Count = {
+  vote: KeptVote
+  found: Recount | 'unread' | 'unlisted' | null
+  isLate: boolean
+  isDismissed: boolean
+}
+
+/** Recounts by poll id. They outlive the result card, which the next question removes. */
+const counts = new Map<number, Count>()
+/** The polls whose result is on the page. */
+const shown = new Set<number>()
+
+const isAlarming = ({ found }: Count): boolean =>
+  typeof found === 'string' || (found !== null && (!found.isRight || found.isStray || found.isUnsent))
+
+/** Lets `useSpentSecrets` delete the vote's ballots. */
+function forget(vault: Vault, poll: number): void {
+  vault.write(`${votePrefix}${poll}`, null)
+  redrawSecretViews()
+}
+
+/** Marks a count as wrong if a ranked election's result does not follow from its ballots. Returns whether it did so. */
+function compareRanks(count: Count, result: Result | null): boolean {
+  const { found, vote } = count
+  if (found === null || typeof found === 'string' || !found.isRight) return false
+  if (result?.id !== vote.poll || !isRanked(vote.election?.method)) return false
+  const ranked = result.outcome?.election?.ranked
+  if (ranked && found.gives(ranked)) return false
+  count.found = { ...found, isRight: false }
+  return true
+}
+
+/** What shows a fault stays in the browser until the user has dismissed it. `result` is null if it is not known. */
+async function countAgain(
+  vault: Vault,
+  vote: KeptVote,
+  result: Result | null,
+  isLate: boolean,
+): Promise<void> {
+  const count: Count = { vote, found: null, isLate, isDismissed: false }
+  counts.set(vote.poll, count)
+  const { recountKept } = await loadPart<typeof part>('ballot', hooks, () => undefined)
+  let found: Count['found'] = 'unread'
+  for (let attempt = 0; attempt < maxAttempts && found === 'unread'; attempt++) {
+    await new Promise((resolve) => setTimeout(resolve, Math.random() * maxWaitMs))
+    found = await recountKept(listAddress(vote.poll), vote, result && (result.tally ?? []), vault).then(
+      (recount) => recount ?? (result ? 'unread' : 'unlisted'),
+      () => 'unread' as const,
+    )
+  }
+  count.found = found
+  compareRanks(count, result)
+  if (isAlarming(count)) redrawSecretViews()
+  else forget(vault, vote.poll)
+}
+
+/**
+ * Recounts each secret vote that this browser took part in, also one that ended while the page was closed. Shows the
+ * findings that no result card shows.
+ */
+export function Recounts({ state }: { state: State }): JSX.Element {
+  const { vault } = hooks.useTools()
+  useSpentSecrets(state)
+  const changes = useSecretChanges()
+  const ended = lastEnded(state)
+  useEffect(() => {
+    for (const poll of keptVotes(vault)) {
+      const vote = vault.read<KeptVote | null>(`${votePrefix}${poll}`, null)
+      if (!vote || poll > ended || counts.has(poll)) continue
+      const result = state.result?.id === poll ? state.result : null
+      if (result && !result.outcome) forget(vault, poll)
+      else void countAgain(vault, vote, result, result === null || state.poll !== null)
+    }
+  }, [ended, changes])
+  // Each lot takes the count on, and brings a new result.
+  const last = counts.get(state.result?.id ?? 0)
+  useEffect(() => {
+    if (last && compareRanks(last, state.result)) redrawSecretViews()
+  }, [state.result, last?.found])
+  const dismiss = (count: Count): void => {
+    count.isDismissed = true
+    forget(vault, count.vote.poll)
+  }
+  return (
+    <>
+      {Array.from(counts.values())
+        .filter((count) => isAlarming(count) || (count.isLate && count.found !== null))
+        .filter((count) => !count.isDismissed && !shown.has(count.vote.poll))
+        .map((count) => (
+          <section key={count.vote.poll} class="recounted apart" aria-label={count.vote.question}>
+            <strong dir="auto">{count.vote.question}</strong>
+            <Findings poll={count.vote.poll} />
+            <button type="button" class="slim" onClick={() => dismiss(count)}>
+              {t('recount.close')}
+            </button>
+          </section>
+        ))}
+    </>
+  )
+}
+
+/** Shows this page's own recount beside a result. */
+export function OwnRecount({ poll }: { poll: number }): JSX.Element {
+  useSecretChanges()
+  useEffect(() => {
+    shown.add(poll)
+    redrawSecretViews()
+    return () => {
+      shown.delete(poll)
+      redrawSecretViews()
+    }
+  }, [poll])
+  return (
+    <div class="recounted">
+      <Findings poll={poll} />
+    </div>
+  )
+}
+
+function Findings({ poll }: { poll: number }): JSX.Element {
+  const found = counts.get(poll)?.found
+  if (found === 'unlisted') return <Alarm text={t('recount.unlisted')} />
+  const recount = found === 'unread' ? null : found
+  return (
+    <>
+      {found === 'unread' && <Alarm text={t('recount.unread')} />}
+      {recount?.isStray && <Alarm text={t('secret.inYourName')} />}
+      {recount?.isUnsent && <Alarm text={t('failed.closed')} />}
+      {recount?.isRight === false && <Alarm text={t('recount.wrong')} />}
+      <p class="hint" role="status">
+        {found === null && t('recount.busy')}
+        {recount?.isRight && recount.counted.length > 0 && (
+          <span class="badge">✓ {t('recount.counted', { n: recount.counted.length })}</span>
+        )}{' '}
+        {recount?.isRight && t('recount.same', { n: recount.ballots })}
+      </p>
+      <p class="step-links">
+        {recount?.proof && (
+          <a
+            class="link"
+            download="ballots-missing.json"
+            href={`data:application/json,${encodeURIComponent(recount.proof)}`}
+          >
+            {t('recount.proof')}
+          </a>
+        )}
+        <a class="link" href={`${checkAddress}#poll=${poll}`} target="_blank" rel="noopener">
+          {t('recount.check')}
+        </a>
+        <a class="link" href={listAddress(poll)} download>
+          {t('recount.list')}
+        </a>
+      </p>
+    </>
+  )
+}

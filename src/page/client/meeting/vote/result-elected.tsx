@@ -1,0 +1,37 @@
+import type { JSX } from 'preact'
+import type { Elected as Counted } from '../../../../meeting/assembly/data.ts'
+import type { Result } from '../protocol.ts'
+import { t } from './texts.ts'
+import { Tallies, type Tally } from './result-tallies.tsx'
+
+/** Each candidate's votes, the elected first. The mark on a bar is what they needed. */
+export function Elected({
+  result,
+  counted: { elected, counts },
+}: {
+  result: Result
+  counted: Counted
+}): JSX.Element {
+  const { answers, election, outcome } = result
+  const votesOf = (index: number): number => counts[index]?.yes ?? 0
+  const others = [...answers.keys()]
+    .filter((index) => !elected.includes(index))
+    .sort((a, b) => votesOf(b) - votesOf(a))
+  const hasBar = Boolean(outcome?.base)
+  const needed = new Set(counts.flatMap((count) => (count && hasBar ? [count.needed] : [])))
+  const rows = [...elected, ...others].map((index): Tally => {
+    const [count, isElected] = [counts[index], elected.includes(index)]
+    const row = { name: answers[index] ?? '', isElected, tone: isElected ? 'yes' : 'plain' } as const
+    if (!count) return { ...row, said: t('result.withheld'), value: null, of: 0 }
+    const { yes, no, of } = count
+    const votes = election?.method === 'each' ? t('result.yesNo', { yes, no }) : t.number(yes)
+    const said = needed.size > 1 ? `${votes} · ${t('result.eachNeeded', { n: count.needed })}` : votes
+    return { ...row, said, value: yes, of, mark: hasBar ? count.needed : undefined }
+  })
+  return (
+    <>
+      <Tallies rows={rows} />
+      {needed.size === 1 && <p class="hint">{t('result.allNeeded', { n: Math.max(...needed) })}</p>}
+    </>
+  )
+}

@@ -1,0 +1,50 @@
+import type { JSX } from 'preact'
+import { sumOf } from '../results.ts'
+import { Gauge, type Tone } from './gauge.tsx'
+import { answersOf, type Asked } from './terms.ts'
+import { t } from './texts.ts'
+
+export type Tally = {
+  name: string
+  /** The number as it is shown. */
+  said: string
+  /** Null for a row without a bar. */
+  value: number | null
+  of: number
+  mark?: number | undefined
+  tone: Tone
+  isElected?: boolean
+}
+
+/** Names or answers, each with its number and a bar. */
+export const Tallies = ({ rows }: { rows: readonly Tally[] }): JSX.Element => (
+  <ul class="tallies">
+    {rows.map(({ name, said, value, of, mark, tone, isElected }, index) => (
+      <li key={index}>
+        <p class="spread">
+          <span>
+            <bdi>{name}</bdi> {isElected && <span class="badge">{t('result.isElected')}</span>}
+          </span>{' '}
+          <b>{said}</b>
+        </p>
+        {value !== null && <Gauge value={value} of={of} mark={mark} tone={tone} />}
+      </li>
+    ))}
+  </ul>
+)
+
+type AnswerProps = { terms: Asked; tally: readonly (number | null)[]; winner?: number | null | undefined }
+
+/** The votes for each answer of a motion or a choice. */
+export function AnswerTallies({ terms, tally, winner = null }: AnswerProps): JSX.Element {
+  const toneOf = (index: number): Tone => {
+    const role = terms.roles?.[index]
+    if (role) return role === 'abstain' ? 'plain' : role
+    return winner === null || winner === index ? 'yes' : 'plain'
+  }
+  const rows = answersOf(terms).map((name, index) => {
+    const value = tally[index] ?? 0
+    return { name, said: t.number(value), value, of: sumOf(tally), tone: toneOf(index) }
+  })
+  return <Tallies rows={rows} />
+}

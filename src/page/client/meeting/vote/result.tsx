@@ -1,0 +1,31 @@
+import type { JSX } from 'preact'
+import type { Result as Ended } from '../protocol.ts'
+import { OwnRecount } from './recount.tsx'
+import { Elected } from './result-elected.tsx'
+import { Ranked } from './result-ranked.tsx'
+import { AnswerTallies } from './result-tallies.tsx'
+import { reasonsOf, turnoutOf, verdictOf } from './verdict.ts'
+
+/** A longer verdict is set in smaller type. */
+const shortVerdict = 14
+
+/** What came of a vote: the verdict, the numbers of its method, and this page's check of a secret ballot. */
+export function Result({ result }: { result: Ended }): JSX.Element {
+  const { outcome, tally } = result
+  const { word, isWon } = verdictOf(result)
+  const counted = outcome?.election
+  const reasons = reasonsOf(result).join(' ')
+  return (
+    <div class="decided">
+      <p class={`huge${isWon ? '' : ' no'}${word.length > shortVerdict ? ' long' : ''}`} dir="auto">
+        {word}
+      </p>
+      {tally && !counted && <AnswerTallies terms={result} tally={tally} winner={outcome?.winner} />}
+      {counted && !counted.ranked && <Elected result={result} counted={counted} />}
+      {reasons !== '' && <p dir="auto">{reasons}</p>}
+      {outcome && <p class="hint">{turnoutOf(outcome)}</p>}
+      {outcome && result.mode === 'secret' && <OwnRecount poll={result.id} />}
+      {counted?.ranked && <Ranked result={result} count={counted.ranked} />}
+    </div>
+  )
+}

@@ -1,0 +1,85 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { Changes } from '../../kit/changes.tsx'
+import { linked } from '../../kit/talk/log-view.tsx'
+import type { Item } from '../agenda/items.ts'
+import { t } from './texts.ts'
+
+/** A longer title is set in smaller type. */
+const shortTitle = 60
+
+/** The heading of a step, which takes the focus when the step begins. */
+export const Title = ({ children }: { children: string }): JSX.Element => (
+  <h2 class={children.length > shortTitle ? 'step-title long' : 'step-title'} dir="auto" tabIndex={-1}>
+    {children}
+  </h2>
+)
+
+type MainProps = {
+  label: string
+  /** Null while it cannot be pressed. */
+  onPress: (() => void) | null
+  look?: 'main' | 'other' | 'slim'
+}
+
+const looks = { main: 'main big', other: 'big', slim: 'main slim' }
+
+/** The main button. The next step's button takes its place, so the second click of a double click is ignored. */
+export const MainButton = ({ label, onPress, look = 'main' }: MainProps): JSX.Element => (
+  <button
+    type="button"
+    class={looks[look]}
+    aria-disabled={!onPress}
+    onClick={({ detail }) => detail < 2 && onPress?.()}
+  >
+    {label}
+  </button>
+)
+
+export const Link = ({ children, onPress }: { children: string; onPress: () => void }): JSX.Element => (
+  <button type="button" class="link" onClick={onPress}>
+    {children}
+  </button>
+)
+
+/** A text that the reader must act on. */
+export const Alarm = ({ text }: { text: string }): JSX.Element => (
+  <p class="alarm" role="alert">
+    {text}
+  </p>
+)
+
+/** An item's text, with what an amendment changes in it. */
+export const wordingOf = ({ text, original }: Pick<Item, 'text' | 'original'>): ComponentChildren =>
+  original === undefined ? linked(text) : <Changes before={original} after={text} />
+
+/** The text that is being decided, cut to a few lines until it is asked for, so that the answers stay in sight. */
+export function ClippedText({
+  lines,
+  children,
+}: {
+  lines: number
+  children: ComponentChildren
+}): JSX.Element {
+  const text = useRef<HTMLDivElement>(null)
+  const [isWhole, showWhole] = useState(false)
+  const [isLong, setLong] = useState(false)
+  useLayoutEffect(() => {
+    const { current } = text
+    if (!current || isWhole) return
+    const observer = new ResizeObserver(() =>
+      requestAnimationFrame(() => setLong(current.scrollHeight > current.clientHeight + 2)),
+    )
+    setLong(current.scrollHeight > current.clientHeight + 2)
+    observer.observe(current)
+    return () => observer.disconnect()
+  }, [isWhole])
+  return (
+    <div class="step-text">
+      <div ref={text} class={isWhole ? '' : 'clipped'} style={{ '--lines': lines }} dir="auto">
+        {children}
+      </div>
+      {isLong && <Link onPress={() => showWhole(!isWhole)}>{t(isWhole ? 'text.less' : 'text.more')}</Link>}
+    </div>
+  )
+}

@@ -1,0 +1,95 @@
+import type { Outcome } from '../assembly/protocol.ts'
+import type { Result } from '../protocol.ts'
+import { sumOf } from '../results.ts'
+import { answersOf, shareOf } from './terms.ts'
+import { t } from './texts.ts'
+
+/** `isWon`: something was carried, chosen or elected. */
+export type Verdict = { word: string; isWon: boolean }
+
+export const namesIn = ({ answers }: Pick<Result, 'answers'>, indexes: readonly number[]): string =>
+  t.list(indexes.map((index) => answers[index] ?? ''))
+
+/** What came of a vote, in a word or a few. */
+export function verdictOf(result: Result): Verdict {
+  const { outcome, tally, kind } = result
+  const lost = (word: string): Verdict => ({ word, isWon: false })
+  if (!outcome)
+    return tally ? { word: t('verdict.votes', { n: sumOf(tally) }), isWon: true } : lost(t('verdict.stopped'))
+  const { carried, winner, election } = outcome
+  if (election && election.elected.length > 0)
+    return { word: t('verdict.elected', { names: namesIn(result, election.elected) }), isWon: true }
+  if (election) return lost(t(outcome.tied ? 'verdict.tied' : 'verdict.nobody'))
+  if (carried === null) return lost(t('verdict.tied'))
+  if (kind === 'motion') return { word: t(carried ? 'verdict.carried' : 'verdict.rejected'), isWon: carried }
+  if (!carried || winner === null) return lost(t('verdict.noWinner'))
+  return { word: t('verdict.chosen', { answer: answersOf(result)[winner] ?? '' }), isWon: true }
+}
+
+/** The arithmetic of a motion or a choice, and what became of a tie. */
+function decisionSentences(result: Result, outcome: Outcome): string[] {
+  const { carried, of, need, atLeast, needed, minimum, tiebreak } = outcome
+  if (tiebreak)
+    return [
+      t(`tie.broken.${tiebreak.by}`, {
+        name: tiebreak.name,
+        answer: answersOf(result)[tiebreak.answer] ?? '',
+      }),
+    ]
+  if (of === 0) return [t('result.nobodyVoted')]
+  if (carried === null) return [t(result.majority?.tie === 'lot' ? 'tie.lot' : 'tie.chair')]
+  return [
+    ...(need ? [t('result.needed', { n: needed, share: shareOf(need, atLeast), of })] : []),
+    ...(minimum ? [t('result.minimum', { n: minimum.needed })] : []),
+  ]
+}
+
+/** What an election has left to decide, and what the lot has decided. */
+function electionSentences(result: Result, { election, tied }: Outcome): string[] {
+  if (!election) return []
+  const { elected, drawn, runOff, ranked } = election
+  const empty = (result.election?.seats ?? 0) - elected.length
+  const seats = empty > 0 ? [t('result.empty', { n: empty })] : []
+  if (ranked)
+    return [
+      ...ranked.settled
+        .filter(({ by }) => by === 'lot')
+        .map((tie) =>
+          t('ranked.settled.lot', { pick: t(`ranked.${tie.for}`, { name: namesIn(result, [tie.picked]) }) }),
+        ),
+      ...(ranked.tie
+        ? [t(`ranked.tie.${ranked.tie.for}`, { names: namesIn(result, ranked.tie.among) })]
+        : seats),
+    ]
+  return [
+    ...(drawn.length > 0 ? [t('result.byLot', { names: namesIn(result, drawn) })] : []),
+    ...(runOff.length > 0
+      ? [t(tied ? 'result.equal' : 'result.runOff', { names: namesIn(result, runOff) })]
+      : []),
+    ...seats,
+  ]
+}
+
+/** The sentences that explain a verdict. */
+export function reasonsOf(result: Result): string[] {
+  const { outcome } = result
+  if (!outcome) return [t(result.tally ? 'needs.plain' : 'result.stopped')]
+  return (outcome.election ? electionSentences : decisionSentences)(result, outcome)
+}
+
+export const turnoutOf = ({ electors, notVoted, blank, unread = 0 }: Outcome): string =>
+  [
+    t('result.turnout', { n: electors - notVoted, of: electors }),
+    ...(blank > 0 ? [t('result.blank', { n: blank })] : []),
+    ...(unread > 0 ? [t('result.void', { n: unread })] : []),
+  ].join(' ')
+
+/** A result for screen readers, or null if no rule decided it. */
+export function spokenResult(result: Result): string | null {
+  const { outcome } = result
+  if (!outcome) return null
+  const sums = outcome.election
+    ? []
+    : answersOf(result).map((answer, index) => `${answer} ${outcome.tally[index] ?? 0}.`)
+  return [`${verdictOf(result).word}.`, ...sums, ...reasonsOf(result), turnoutOf(outcome)].join(' ')
+}

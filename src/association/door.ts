@@ -1,6 +1,6 @@
-import { Hono } from 'hono'
 import type { Door, DoorHub } from '../hub/door.ts'
 import { initCommand, organiserCommand } from './access-commands.ts'
+import { organiseRoutes } from './api/routes.ts'
 import { associationEvents, associationMetrics, type Log } from './events.ts'
 import { type AssociationConfig, associationFlags } from './flags.ts'
 import { associationSchema } from './schema.ts'
@@ -31,5 +31,5 @@ export const associationDoor = {
     }
   },
 
-  routes: () => new Hono(),
+  routes: (edge, config, hub) => organiseRoutes(edge, config, () => hub() !== null),
 } as const satisfies Door<AssociationConfig, null, DoorHub<null>>

@@ -25,6 +25,7 @@ export async function allRoutes(): Promise<{ everyones: Route[]; operators: Rout
       sketch: page,
       topics: page,
       presence: page,
+      organise: page,
     },
     PLENUM_MODULES: {},
     PLENUM_PARTS: {},

@@ -1,0 +1,71 @@
+import { type Context, Hono } from 'hono'
+import type { TransactionSql } from 'postgres'
+import * as v from 'valibot'
+import type { Edge } from '../../hub/door.ts'
+import type { AssociationConfig } from '../flags.ts'
+import type { Organiser } from '../organisers.ts'
+import { Refusal } from '../refusal.ts'
+
+export type SignedIn = { Variables: { organiser: Organiser } }
+
+/** Routes below /organise/api. They are only reached with a session, whose owner is `c.var.organiser`. */
+export type Api = Hono<SignedIn>
+
+export const newApi = (): Api => new Hono<SignedIn>()
+
+export type ApiDeps = Edge &
+  Readonly<{
+    config: AssociationConfig
+    /** Runs a transaction, again and again while it meets a lock. */
+    transaction: <T>(work: (tx: TransactionSql) => Promise<T>) => Promise<T>
+  }>
+
+const megabyte = 1024 * 1024
+
+/** Reads a request's body, and refuses it as soon as it is known to be longer than `maxBytes`. */
+export async function readBytes(c: Context, maxBytes: number): Promise<Buffer> {
+  const megabytes = maxBytes / megabyte
+  const tooLarge = new Refusal(413, 'tooLarge', `this may have at most ${maxBytes} bytes`, { megabytes })
+  if (Number(c.req.header('content-length')) > maxBytes) throw tooLarge
+  const reader = c.req.raw.body?.getReader()
+  const pieces: Uint8Array[] = []
+  for (let length = 0; reader;) {
+    const { done, value } = await reader.read().catch(() => {
+      throw new Refusal(400, 'unreachable', 'the request broke off')
+    })
+    if (done) break
+    length += value.length
+    if (length > maxBytes) throw tooLarge
+    pieces.push(value)
+  }
+  return Buffer.concat(pieces)
+}
+
+/** Reads a body of JSON. A refusal names the first field that is wrong. */
+export async function readJson<Schema extends v.GenericSchema>(
+  c: Context,
+  schema: Schema,
+  maxBytes = megabyte,
+): Promise<v.InferOutput<Schema>> {
+  const text = (await readBytes(c, maxBytes)).toString('utf8')
+  let input: unknown
+  try {
+    input = JSON.parse(text)
+  } catch {
+    throw new Refusal(400, 'invalid', 'the body is not JSON', { field: '' })
+  }
+  return check(schema, input)
+}
+
+export function check<Schema extends v.GenericSchema>(schema: Schema, input: unknown): v.InferOutput<Schema> {
+  const parsed = v.safeParse(schema, input, { abortEarly: true })
+  if (parsed.success) return parsed.output
+  const field = v.getDotPath(parsed.issues[0]) ?? ''
+  throw new Refusal(400, 'invalid', `${field || 'the body'} is not valid`, { field })
+}
+
+/** The id in a part of the path such as `:meeting{[0-9]+}`. One that no row can have becomes 0. */
+export function idOf(c: Context, name: string): number {
+  const id = Number(c.req.param(name))
+  return id < 2 ** 31 ? id : 0
+}

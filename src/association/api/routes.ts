@@ -1,0 +1,53 @@
+import { type Context, Hono, type MiddlewareHandler } from 'hono'
+import type { TransactionSql } from 'postgres'
+import { isUnavailable } from '../../db/failure.ts'
+import { codeOf } from '../../db/pool.ts'
+import { privateHeaders } from '../../edge/document.ts'
+import { refuseRequest } from '../../edge/notice.ts'
+import type { Edge } from '../../hub/door.ts'
+import type { AssociationConfig } from '../flags.ts'
+import { Refusal } from '../refusal.ts'
+import { type ApiDeps, newApi } from './api.ts'
+import { associationRoutes } from './association.ts'
+import { fromOwnPage, signIn, signOut, withSession } from './session.ts'
+
+/** The organiser's page, and its API. Every route that is added to `api` is behind the guards. */
+export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: () => boolean): Hono {
+  const transaction = <T>(work: (tx: TransactionSql) => Promise<T>): Promise<T> =>
+    edge.retrier()(() => edge.sql.begin(work) as Promise<T>)
+  const deps: ApiDeps = { ...edge, config, transaction }
+
+  const api = newApi()
+  api.use(withSession(deps))
+  api.route('/', associationRoutes(deps))
+
+  const served: MiddlewareHandler = async (c, next) => {
+    if (isServed()) return await next()
+    return (await edge.databaseAnswers())
+      ? refuseRequest(c, 404, 'this server has no pages for organisers')
+      : refuseRequest(c, 503, 'the database does not answer')
+  }
+  const app = new Hono()
+  app.onError(answerRefusal)
+  app.get('/organise', served, edge.page('organise'))
+  for (const path of ['/organise/session', '/organise/api/*'])
+    app.use(path, served, keepPrivate, fromOwnPage(deps))
+  app.post('/organise/session', (c) => signIn(c, deps))
+  app.delete('/organise/session', (c) => signOut(c, deps))
+  app.route('/organise/api', api)
+  return app
+}
+
+const keepPrivate: MiddlewareHandler = async (c, next) => {
+  await next()
+  for (const [name, value] of Object.entries({ ...privateHeaders, 'cache-control': 'no-store' }))
+    c.header(name, value)
+}
+
+/** Any other error goes on to the app, which logs it. */
+function answerRefusal(error: Error, c: Context): Response {
+  if (error instanceof Refusal)
+    return c.json({ error: error.code, values: error.values, message: error.message }, error.status)
+  if (!isUnavailable(error) && codeOf(error) !== '55P03') throw error
+  return c.json({ error: 'unavailable', values: {}, message: 'the database does not answer' }, 503)
+}

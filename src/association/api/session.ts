@@ -1,0 +1,75 @@
+import type { Context, MiddlewareHandler } from 'hono'
+import { deleteCookie, getCookie, setCookie } from 'hono/cookie'
+import * as v from 'valibot'
+import type { Log } from '../events.ts'
+import { endSession, findSession, openSession, sessionDays } from '../organisers.ts'
+import { Refusal } from '../refusal.ts'
+import { type ApiDeps, readJson, type SignedIn } from './api.ts'
+
+const cookie = 'plenum_organiser'
+
+/**
+ * Refuses what another site's page has asked for. -origin does not count here: it lists everybody who may embed a
+ * meeting. A change must say where it comes from, which browsers always do.
+ */
+export function fromOwnPage({ config }: ApiDeps): MiddlewareHandler {
+  const isOwn = (origin: string, host: string | undefined): boolean =>
+    URL.canParse(origin) &&
+    (new URL(origin).host === host || origin === (config.url && new URL(config.url).origin))
+  return async function ownPage(c, next) {
+    const { origin, host, 'sec-fetch-site': site = 'none' } = c.req.header()
+    const isReading = c.req.method === 'GET' || c.req.method === 'HEAD'
+    const isFine = origin === undefined ? isReading : isOwn(origin, host)
+    if (!isFine || (site !== 'none' && site !== 'same-origin'))
+      throw new Refusal(403, 'origin', "only the organiser's own page may ask for this")
+    await next()
+  }
+}
+
+export function withSession(deps: ApiDeps): MiddlewareHandler<SignedIn> {
+  return async function session(c, next) {
+    const secret = getCookie(c, cookie)
+    const organiser = secret ? await findSession(deps.sql, secret) : null
+    if (!organiser) {
+      if (secret) await slowDown(c, deps)
+      throw new Refusal(401, 'signedOut', "sign in with an organiser's link")
+    }
+    c.set('organiser', organiser)
+    await next()
+  }
+}
+
+/** Exchanges a link for a cookie. */
+export async function signIn(c: Context, deps: ApiDeps): Promise<Response> {
+  const log: Log = deps.log
+  const { link } = await readJson(c, v.object({ link: v.string() }), 1024)
+  const secret = await deps.transaction((tx) => openSession(tx, link))
+  if (secret === null) {
+    await slowDown(c, deps)
+    log({ level: 'info', event: 'organiserRefused', ...deps.callerOf(c) })
+    throw new Refusal(401, 'link', 'this link is unknown, or has ended')
+  }
+  log({ level: 'info', event: 'organiserSignedIn', ...deps.callerOf(c) })
+  setCookie(c, cookie, secret, { ...cookieOptions(c), maxAge: sessionDays * 86_400 })
+  return c.json({})
+}
+
+export async function signOut(c: Context, { transaction }: ApiDeps): Promise<Response> {
+  await transaction((tx) => endSession(tx, getCookie(c, cookie) ?? ''))
+  deleteCookie(c, cookie, cookieOptions(c))
+  return c.json({})
+}
+
+// An empty path makes the browser take the request's folder: /organise, behind whatever prefix a proxy adds.
+const cookieOptions = (c: Context) =>
+  ({
+    path: '',
+    httpOnly: true,
+    sameSite: 'Strict',
+    secure: c.req.header('origin')?.startsWith('https:') ?? false,
+  }) as const
+
+async function slowDown(c: Context, { authThrottle, callerOf }: ApiDeps): Promise<void> {
+  if (!(await authThrottle.refused(callerOf(c).address)))
+    throw new Refusal(429, 'throttled', 'too many wrong links come from this address: wait a minute')
+}

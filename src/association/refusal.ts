@@ -1,0 +1,18 @@
+type Values = Readonly<Record<string, string | number>>
+
+/**
+ * Something that was asked for is not done. The page words it by `code` and `values`, as the text `refused.CODE`; a
+ * command prints the message.
+ */
+export class Refusal extends Error {
+  readonly code: string
+  readonly values: Values
+  readonly status: 400 | 401 | 403 | 404 | 409 | 413 | 429 | 503
+
+  constructor(status: Refusal['status'], code: string, message: string, values: Values = {}) {
+    super(message)
+    this.status = status
+    this.code = code
+    this.values = values
+  }
+}

@@ -1,0 +1,102 @@
+import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
+import { t } from './texts.ts'
+
+type Values = Readonly<Record<string, string | number>>
+
+/** The server has refused a request, or was not reached. */
+export class Refused extends Error {
+  readonly code: string
+  readonly values: Values
+
+  constructor(code: string, values: Values = {}, message = code) {
+    super(message)
+    this.code = code
+    this.values = values
+  }
+}
+
+/** The address of a route of the API, as for a link that downloads something. */
+export const addressOf = (path: string): string => `${location.pathname}/api${path}`
+
+/** The window gets this event when the session has ended. */
+export const signedOut = 'signedout'
+
+/** Asks the server. A `Blob` is sent as it is, any other body as JSON. Throws `Refused`. */
+export async function send<Answer>(method: string, address: string, body?: unknown): Promise<Answer> {
+  let response: Response
+  let answer: unknown
+  try {
+    const sent = body instanceof Blob || body === undefined ? body : JSON.stringify(body)
+    response = await fetch(address, { method, ...(sent === undefined ? {} : { body: sent }) })
+    answer = response.headers.get('content-type')?.includes('json') ? await response.json() : null
+  } catch {
+    throw new Refused('unreachable')
+  }
+  if (response.ok && answer !== null) return answer as Answer
+  const { error, values, message } = (answer ?? {}) as { error?: string; values?: Values; message?: string }
+  if (error === 'signedOut') dispatchEvent(new Event(signedOut))
+  throw new Refused(error ?? (response.status === 500 ? 'failed' : 'unreachable'), values, message)
+}
+
+/** Asks a route of the API, such as `call('GET', '/members')`. */
+export const call = <Answer>(method: string, path: string, body?: unknown): Promise<Answer> =>
+  send(method, addressOf(path), body)
+
+type Catalogue = { has(key: string): boolean }
+
+/** Words an error by the text `refused.CODE` of `own`, or else of the page. */
+export function explain(error: unknown, own?: Catalogue): string {
+  if (!(error instanceof Refused)) {
+    reportError(error)
+    return t('refused.failed')
+  }
+  const key = `refused.${error.code}`
+  const texts = [own, t].find((one) => one?.has(key)) as ((key: string, values: Values) => string) | undefined
+  return texts?.(key, error.values) ?? error.message
+}
+
+export type Loaded<Data> = { data: Data | null; fault: string | null; reload: () => Promise<void> }
+
+/** Gets a route's answer, and again on `reload` and when the person returns to the tab. */
+export function useLoaded<Data>(path: string): Loaded<Data> {
+  const [state, set] = useState<Omit<Loaded<Data>, 'reload'>>({ data: null, fault: null })
+  const latest = useRef(0)
+  const reload = useCallback(async () => {
+    const turn = ++latest.current
+    try {
+      const data = await call<Data>('GET', path)
+      if (turn === latest.current) set({ data, fault: null })
+    } catch (error) {
+      if (turn === latest.current) set(({ data }) => ({ data, fault: explain(error) }))
+    }
+  }, [path])
+  useEffect(() => {
+    const look = (): void => void (document.hidden || reload())
+    void reload()
+    document.addEventListener('visibilitychange', look)
+    return () => document.removeEventListener('visibilitychange', look)
+  }, [reload])
+  return { ...state, reload }
+}
+
+export type Action = { run: (work: () => Promise<unknown>) => void; isBusy: boolean; fault: string | null }
+
+/** Runs one piece of work at a time, so that a double click does it once, and keeps the words for its failure. */
+export function useAction(own?: Catalogue): Action {
+  const [state, set] = useState<Omit<Action, 'run'>>({ isBusy: false, fault: null })
+  const isRunning = useRef(false)
+  const run = (work: () => Promise<unknown>): void => {
+    if (isRunning.current) return
+    isRunning.current = true
+    set({ isBusy: true, fault: null })
+    const end = (fault: string | null): void => {
+      isRunning.current = false
+      set({ isBusy: false, fault })
+    }
+    work().then(
+      () => end(null),
+      (error: unknown) => end(explain(error, own)),
+    )
+  }
+  return { ...state, run }
+}

@@ -1,0 +1,44 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { languageNames, languages } from '../../../texts/languages.ts'
+import { call, useAction } from './api.ts'
+import { Field, Form } from './controls.tsx'
+import type { SectionProps } from './section.ts'
+import { t } from './texts.ts'
+import { ownZone, ZoneField } from './zone-field.tsx'
+
+export function AssociationForm(props: SectionProps & { submit: string; onSaved: () => void }): JSX.Element {
+  const { association, onChange, submit, onSaved } = props
+  const [name, setName] = useState(association.name)
+  const [language, setLanguage] = useState(association.name === '' ? t.language : association.language)
+  const [zone, setZone] = useState(association.zone ?? ownZone())
+  const save = async (): Promise<void> => {
+    await call('PUT', '/association', { name, language, zone })
+    await onChange()
+    onSaved()
+  }
+  return (
+    <Form action={useAction()} submit={submit} onSubmit={save}>
+      <Field label={t('association.name')}>
+        <input
+          required
+          maxLength={200}
+          value={name}
+          onInput={(event) => setName(event.currentTarget.value)}
+        />
+      </Field>
+      <div class="pair">
+        <Field label={t('association.language')}>
+          <select value={language} onChange={(event) => setLanguage(event.currentTarget.value)}>
+            {languages.map((one) => (
+              <option key={one} value={one} lang={one}>
+                {languageNames[one]}
+              </option>
+            ))}
+          </select>
+        </Field>
+        <ZoneField zone={zone} onChange={setZone} />
+      </div>
+    </Form>
+  )
+}

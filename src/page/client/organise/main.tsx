@@ -1,0 +1,65 @@
+import { type JSX, render } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import type { Overview } from '../../../association/data.ts'
+import { keepFocus } from '../kit/focus.ts'
+import { Header } from '../kit/header.tsx'
+import { replaceAddress } from '../kit/tab.ts'
+import { send, signedOut, useAction, useLoaded } from './api.ts'
+import { Fault } from './controls.tsx'
+import { Office } from './office.tsx'
+import { sessionAddress, SignIn } from './sign-in.tsx'
+import { t } from './texts.ts'
+
+/** The fragment is a link's secret, whole or cut off, or names a section. */
+const isSecret = (fragment: string): boolean => /^[\w-]{20,}$/.test(fragment)
+
+function App(): JSX.Element {
+  const [fragment, setFragment] = useState(location.hash.slice(1))
+  const [isSignedOut, setSignedOut] = useState(false)
+  useEffect(() => {
+    addEventListener('hashchange', () => {
+      setFragment(location.hash.slice(1))
+      scrollTo(0, 0)
+    })
+    addEventListener(signedOut, () => setSignedOut(true))
+  }, [])
+  if (!isSecret(fragment) && !isSignedOut) return <SignedIn place={fragment} />
+  const enter = (): void => {
+    replaceAddress(location.pathname)
+    setFragment('')
+    setSignedOut(false)
+  }
+  return (
+    <>
+      <Header title={t('title')} />
+      <SignIn key={fragment} link={isSecret(fragment) ? fragment : null} onDone={enter} />
+    </>
+  )
+}
+
+function SignedIn({ place }: { place: string }): JSX.Element {
+  const { data, fault, reload } = useLoaded<Overview>('/association')
+  const leaving = useAction()
+  const leave = async (): Promise<void> => {
+    await send('DELETE', sessionAddress)
+    dispatchEvent(new Event(signedOut))
+  }
+  const tools = data && (
+    <button type="button" class="quiet" onClick={() => leaving.run(leave)}>
+      {t('signOut')}
+    </button>
+  )
+  return (
+    <>
+      <Header title={data?.name || t('title')} tools={tools} />
+      <Fault>{leaving.fault ?? fault}</Fault>
+      {data && <Office place={place} association={data} onChange={reload} />}
+    </>
+  )
+}
+
+keepFocus()
+document.documentElement.lang = t.language
+document.title = t('title')
+const page = document.getElementById('page')
+if (page) render(<App />, page)

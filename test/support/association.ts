@@ -1,0 +1,138 @@
+import assert from 'node:assert/strict'
+import { randomBytes } from 'node:crypto'
+import type { TestContext } from 'node:test'
+import type { Browser, Page } from 'playwright-core'
+import { freePort } from '../../demo/port.ts'
+import { addMembers, giveKeys, type NewMember } from '../../src/association/roll.ts'
+import { openPage, type Visit } from './browser.ts'
+import { administrator, connect, type Database } from './database.ts'
+import { press } from './in-sight.ts'
+import { type Plenum, runPlenum, startPlenum } from './server.ts'
+
+/** Creates a database without any table. */
+export async function createEmptyDatabase(): Promise<Database> {
+  const cluster = process.env['PLENUM_TEST_PG'] ?? ''
+  const name = `test_${randomBytes(8).toString('hex')}`
+  await administrator(cluster).unsafe(`create database ${name}`)
+  const url = new URL(cluster)
+  url.pathname = `/${name}`
+  const sql = connect(url.href, 4)
+  const drop = async (): Promise<void> => {
+    await sql.end({ timeout: 1 })
+    await administrator(cluster).unsafe(`drop database if exists ${name} with (force)`)
+  }
+  return { name, url: url.href, sql, drop }
+}
+
+// oxlint-disable-next-line typescript/no-explicit-any -- each test knows the answer of its route
+export type Reply = { status: number; headers: Headers; text: string; json: any }
+
+/** An association that `plenum init` has made, with its server and a signed-in organiser. */
+export class Association {
+  readonly db: Database
+  readonly origin: string
+  /** The organiser's link. */
+  readonly link: string
+  plenum!: Plenum
+  cookie = ''
+
+  constructor(db: Database, origin: string, link: string) {
+    this.db = db
+    this.origin = origin
+    this.link = link
+  }
+
+  /** Starts the server, also after a kill. */
+  async start(flags: string[] = []): Promise<void> {
+    const { db, origin } = this
+    this.plenum = await startPlenum({
+      database: db.url,
+      listen: new URL(origin).host,
+      origin,
+      poll: 0.2,
+      flags,
+    })
+  }
+
+  /** Sends a request with exactly these headers. Bytes go as they are, any other body as JSON. */
+  async request(
+    method: string,
+    path: string,
+    headers: Record<string, string>,
+    body?: unknown,
+  ): Promise<Reply> {
+    const sent = body === undefined ? null : body instanceof Uint8Array ? body : JSON.stringify(body)
+    const response = await fetch(this.origin + path, { method, headers, body: sent, redirect: 'manual' })
+    const text = await response.text()
+    const isJson = response.headers.get('content-type')?.includes('json')
+    return {
+      status: response.status,
+      headers: response.headers,
+      text,
+      json: isJson ? JSON.parse(text) : null,
+    }
+  }
+
+  /** Returns the cookie of a new session. */
+  async signIn(link = this.link): Promise<string> {
+    const body = { link: new URL(link).hash.slice(1) }
+    const { status, headers } = await this.request('POST', '/organise/session', { origin: this.origin }, body)
+    assert.equal(status, 200)
+    return headers.get('set-cookie')?.split(';')[0] ?? ''
+  }
+
+  /** Asks the API as the organiser, as in `call('GET', '/members')`. */
+  call(method: string, path: string, body?: unknown): Promise<Reply> {
+    return this.request(method, `/organise/api${path}`, { origin: this.origin, cookie: this.cookie }, body)
+  }
+
+  /** Like `call`, but it fails on a refusal, and returns the answer. */
+  async ok(method: string, path: string, body?: unknown): Promise<Reply['json']> {
+    const { status, text, json } = await this.call(method, path, body)
+    assert.equal(status, 200, text)
+    return json
+  }
+
+  /** Runs a command on the database. */
+  run(...args: string[]): ReturnType<typeof runPlenum> {
+    return runPlenum([...args, '-dburl', this.db.url])
+  }
+
+  addMembers(members: readonly NewMember[]): Promise<number[]> {
+    return this.db.sql.begin(async (tx) => {
+      const ids = await addMembers(tx, members)
+      await giveKeys(tx)
+      return ids
+    })
+  }
+
+  /** Signs in with the link in a browser, and goes to a section such as `members`. */
+  async visit(t: TestContext, browser: Browser, place = '', options: Visit = {}): Promise<Page> {
+    const { pathname, hash } = new URL(this.link)
+    const mayComplain = /the server responded with a status of 4/
+    const page = await openPage(t, browser, this.plenum, pathname + hash, { mayComplain, ...options })
+    await press(page.locator('button.main'))
+    await page.locator('.top .tools').waitFor()
+    if (place !== '') await page.goto(`${this.origin}/organise#${place}`)
+    return page
+  }
+}
+
+/** `t` may be `{ after }` of a suite. */
+export async function openAssociation(
+  t: { after: (end: () => Promise<void>) => void },
+  flags: string[] = [],
+): Promise<Association> {
+  const db = await createEmptyDatabase()
+  const origin = `http://127.0.0.1:${await freePort()}`
+  const { code, stdout, stderr } = await runPlenum(['init', '-dburl', db.url, '-origin', origin])
+  assert.equal(code, 0, stderr)
+  const association = new Association(db, origin, stdout.trim())
+  await association.start(flags)
+  t.after(async () => {
+    await association.plenum.kill()
+    await db.drop()
+  })
+  association.cookie = await association.signIn()
+  return association
+}

@@ -1,0 +1,56 @@
+import type { JSX } from 'preact'
+import { maxNames } from '../../../../meeting/election/marks.ts'
+import { isByPairs, isRanked } from '../../../../meeting/election/ranks.ts'
+import type { Election } from '../assembly/protocol.ts'
+import type { Draft } from '../protocol.ts'
+import { List } from './fields.tsx'
+import { withMethod } from './terms.ts'
+import { t } from './texts.ts'
+
+const methods = ['single', 'limited', 'approval', 'each', 'scottish', 'meek', 'schulze'] as const
+
+type FieldsProps = { id: string; terms: Draft; election: Election; onChange: (terms: Draft) => void }
+
+/** An election's seats and method. */
+export function ElectionFields({ id, terms, election, onChange }: FieldsProps): JSX.Element {
+  const { method, seats } = election
+  return (
+    <>
+      <div class="terms-pair">
+        <List
+          id={`${id}-method`}
+          label={t('form.method')}
+          chosen={method}
+          options={methods
+            .filter((one) => one !== 'single' || seats === 1)
+            .map((one) => [one, t(`method.${one}`)])}
+          onChoose={(chosen) => onChange(withMethod(terms, chosen, seats))}
+        />
+        <List
+          id={`${id}-seats`}
+          label={t('form.seats')}
+          chosen={String(seats)}
+          options={Array.from({ length: maxNames }, (_, n) => [String(n + 1), t.number(n + 1)])}
+          onChoose={(chosen) => {
+            // One mark per paper could fill only one seat.
+            const possible = method === 'single' && chosen !== '1' ? 'limited' : method
+            onChange({ ...terms, election: { ...election, method: possible, seats: Number(chosen) } })
+          }}
+        />
+      </div>
+      {isRanked(method) && <p class="hint">{t(`method.about.${method}`)}</p>}
+      {isByPairs(method) && (
+        <List
+          id={`${id}-unranked`}
+          label={t('form.unranked')}
+          chosen={election.unranked ?? 'last'}
+          options={[
+            ['last', t('form.unranked.last')],
+            ['no-opinion', t('form.unranked.none')],
+          ]}
+          onChoose={(unranked) => onChange({ ...terms, election: { ...election, unranked } })}
+        />
+      )}
+    </>
+  )
+}

@@ -1,0 +1,49 @@
+import type { JSX } from 'preact'
+import { isAlike } from '../assembly/own.ts'
+import type { Majority, Rules } from '../assembly/protocol.ts'
+import type { Draft } from '../protocol.ts'
+import { List } from './fields.tsx'
+import { t } from './texts.ts'
+
+type FieldProps = { id: string; rules: Rules; terms: Draft; onChange: (terms: Draft) => void }
+
+/** The option for a majority that the rules do not name. No name has a line break. */
+const unnamed = '\n'
+
+/** A majority in a few words. The share comes first, because a narrow list cuts off the end. */
+function shareOf({ need: [part, whole], atLeast, base }: Majority): string {
+  const share = whole === 100 ? t.percent(part / whole) : `${part}/${whole}`
+  return t('majority.share', { share, atLeast: String(atLeast), base })
+}
+
+/** The choice of a question's majority. That of a repeated question is spelled out, and may have no name. */
+export function MajorityField({ id, rules, terms, onChange }: FieldProps): JSX.Element {
+  const { kind, election, majority = null } = terms
+  const named = Object.entries(rules.majorities)
+  const isLikeMotion = kind === 'motion' || election?.method === 'each'
+  const spelled = typeof majority === 'object' ? majority : null
+  const byDefault = isLikeMotion ? 'ordinary' : ''
+  const chosen = spelled
+    ? (named.find(([, one]) => isAlike(one, spelled))?.[0] ?? unnamed)
+    : typeof majority === 'string'
+      ? majority
+      : byDefault
+  const nameOf = (name: string): string => {
+    const key = `majority.named.${name}`
+    return t.has(key) ? t(key) : name
+  }
+  const usual = t(election?.method === 'single' ? 'majority.half' : 'majority.most')
+  return (
+    <List
+      id={id}
+      label={t('form.majority')}
+      chosen={chosen}
+      options={[
+        ...(spelled && chosen === unnamed ? [[unnamed, shareOf(spelled)] as const] : []),
+        ...(isLikeMotion ? [] : [['', usual] as const]),
+        ...named.map(([name, one]) => [name, `${shareOf(one)} (${nameOf(name)})`] as const),
+      ]}
+      onChoose={(name) => name !== unnamed && onChange({ ...terms, majority: name || null })}
+    />
+  )
+}

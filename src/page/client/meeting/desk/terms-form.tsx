@@ -1,0 +1,194 @@
+import type { JSX } from 'preact'
+import { maxNames } from '../../../../meeting/election/marks.ts'
+import { isRanked } from '../../../../meeting/election/ranks.ts'
+import { Cross } from '../../kit/icons.tsx'
+import type { Item } from '../agenda/items.ts'
+import { MemberField, nameIn } from '../assembly/person-field.tsx'
+import { excess, faultOf } from '../prepared.ts'
+import type { Draft, Limits } from '../protocol.ts'
+import type { State } from '../state.ts'
+import { ElectionFields } from './election-fields.tsx'
+import { List, Text, Tick } from './fields.tsx'
+import { MajorityField } from './majority-field.tsx'
+import { type Kind, secretMinutes, withKind, withMode } from './terms.ts'
+import './terms-form.css'
+import { t } from './texts.ts'
+
+type FormProps = {
+  /** The prefix of the fields' ids. */
+  id: string
+  state: State
+  /** The item that the question decides, if any. */
+  item?: Pick<Item, 'kind' | 'candidates'> | undefined
+  terms: Draft
+  onChange: (terms: Draft) => void
+}
+
+const usualMinutes = [1, 2, 3, 5, 10, 15, 30, 60]
+
+/** The one form for every question: its wording, what it needs, who sees the votes, who is barred, and its time. */
+export function TermsForm(props: FormProps): JSX.Element | null {
+  const { id, state, item, terms, onChange } = props
+  const { assembly, limits } = state
+  if (!assembly) return null
+  const { rules } = assembly
+  const { kind = 'plain', election, mode, minutes } = terms
+  const isDecided = kind !== 'plain'
+  const least = isDecided && mode === 'secret' ? secretMinutes : 1
+  const times = Array.from(new Set([...usualMinutes, minutes]))
+    .filter((one) => one === minutes || (one >= least && one <= limits.minutes))
+    .sort((a, b) => a - b)
+  const over = excess(terms.question, limits.question)
+  const time = (
+    <List
+      id={`${id}-minutes`}
+      label={t('form.time')}
+      chosen={String(minutes)}
+      options={times.map((n) => [String(n), t('form.minutes', { n })])}
+      onChoose={(chosen) => onChange({ ...terms, minutes: Number(chosen) })}
+    />
+  )
+  return (
+    <div class="terms-form">
+      <Text
+        id={`${id}-question`}
+        label={t('form.question')}
+        value={terms.question}
+        fault={over > 0 ? t('fault.long', { max: limits.question }) : null}
+        onWrite={(question) => onChange({ ...terms, question })}
+      />
+      {isDecided && <Modes {...props} hasSecret={rules.secretVotes === true} />}
+      {election && <ElectionFields id={id} terms={terms} election={election} onChange={onChange} />}
+      <div class="terms-pair">
+        {isDecided && !isRanked(election?.method) && (
+          <MajorityField id={`${id}-majority`} rules={rules} terms={terms} onChange={onChange} />
+        )}
+        {time}
+      </div>
+      {isDecided && <Barred {...props} />}
+      {(item?.kind !== 'election' || terms.repeats || item.candidates.length === 0) && <Answers {...props} />}
+      {isDecided && mode === 'secret' && <Tellers terms={terms} onChange={onChange} />}
+    </div>
+  )
+}
+
+function Modes({ id, terms, onChange, hasSecret }: FormProps & { hasSecret: boolean }): JSX.Element {
+  const { mode = 'named' } = terms
+  return (
+    <fieldset class="terms-modes">
+      <legend class="hidden">{t('form.mode')}</legend>
+      {(['named', 'hidden', 'secret'] as const).map((one) => (
+        <label key={one}>
+          <input
+            type="radio"
+            name={`${id}-mode`}
+            checked={one === mode}
+            disabled={one === 'secret' && !hasSecret}
+            onChange={() => onChange(withMode(terms, one))}
+          />
+          {t(one === 'secret' && !hasSecret ? 'mode.noSecret' : `mode.${one}`)}
+        </label>
+      ))}
+    </fieldset>
+  )
+}
+
+function Barred({ id, state, terms, onChange }: FormProps): JSX.Element {
+  const { barred = [] } = terms
+  return (
+    <div class="terms-barred">
+      <MemberField
+        id={`${id}-barred`}
+        state={state}
+        label={t('form.barred')}
+        but={barred}
+        chosen={null}
+        onChoose={(user) => user !== null && onChange({ ...terms, barred: [...barred, user] })}
+      />
+      <ul>
+        {barred.map((user) => {
+          const name = nameIn(state, user)
+          return (
+            <li key={user}>
+              <button
+                type="button"
+                aria-label={t('form.unbar', { name })}
+                onClick={() => onChange({ ...terms, barred: barred.filter((one) => one !== user) })}
+              >
+                <bdi>{name}</bdi> <Cross />
+              </button>
+            </li>
+          )
+        })}
+      </ul>
+    </div>
+  )
+}
+
+/** What is wrong with the answers or names, as long as there are any. */
+function faultInAnswers(terms: Draft, limits: Limits): string | null {
+  const fault = faultOf({ ...terms, question: '?', minutes: 1 }, limits)
+  if (!fault || terms.answers.every((text) => text.trim() === '')) return null
+  if (fault.type === 'long') return t('fault.long', { max: limits.answer })
+  if (fault.type === 'equal') return t('fault.equal')
+  const [min, max] = terms.election ? [1, maxNames] : [2, limits.answers]
+  return t('fault.count', { min, max })
+}
+
+/** The kind of question and its answers. They are folded away for a motion, which nearly always has the usual three. */
+function Answers({ id, state, item, terms, onChange }: FormProps): JSX.Element {
+  const { kind = 'plain', answers } = terms
+  const isFree = item?.kind !== 'motion' && item?.kind !== 'amendment'
+  const kinds: Kind[] = isFree ? ['motion', 'choice', 'election', 'plain'] : ['motion', 'choice']
+  const fault = faultInAnswers(terms, state.limits)
+  return (
+    <details open={kind !== 'motion' || fault !== null || undefined}>
+      <summary>{t(kind === 'election' ? 'form.namesTitle' : 'form.answersTitle')}</summary>
+      {item?.kind !== 'election' && item?.kind !== 'amendment' && (
+        <List
+          id={`${id}-kind`}
+          label={t('form.kind')}
+          chosen={kind}
+          options={kinds.map((one) => [one, t(`kind.${one}`)])}
+          onChoose={(chosen) => onChange(withKind(terms, chosen, state.assembly?.rules))}
+        />
+      )}
+      <Text
+        id={`${id}-answers`}
+        label={t(kind === 'election' ? 'form.names' : kind === 'motion' ? 'form.roles' : 'form.answers')}
+        rows={Math.min(12, Math.max(3, answers.length))}
+        value={answers.join('\n')}
+        fault={fault}
+        // The roles of a repeated motion belong to its answers as they were.
+        onWrite={(text) => onChange({ ...terms, answers: text.split('\n'), roles: null })}
+      />
+    </details>
+  )
+}
+
+function Tellers({ terms, onChange }: Pick<FormProps, 'terms' | 'onChange'>): JSX.Element {
+  const { seal, signers, ...open } = terms
+  const isPatterned = terms.election !== undefined && terms.election.method !== 'single'
+  return (
+    <details>
+      <summary>{t(seal ? 'form.tellersSealed' : 'form.tellers')}</summary>
+      <Tick isOn={seal !== undefined} onTick={(on) => onChange(on ? { ...open, seal: 'tellers' } : open)}>
+        {t('form.seal')}
+      </Tick>
+      <p class="hint">{t('form.sealMore')}</p>
+      {seal && (
+        <>
+          <Tick
+            isOn={signers === true}
+            onTick={(on) => onChange({ ...open, seal, ...(on && { signers: on }) })}
+          >
+            {t('form.signers')}
+          </Tick>
+          <p class="hint">{t('form.signersMore')}</p>
+        </>
+      )}
+      <p class="hint">{t('form.secretLimits')}</p>
+      {isPatterned && <p class="hint">{t('form.pattern')}</p>}
+    </details>
+  )
+}

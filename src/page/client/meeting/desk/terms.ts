@@ -1,0 +1,67 @@
+import { isRanked } from '../../../../meeting/election/ranks.ts'
+import type { Item } from '../agenda/items.ts'
+import type { Election, Mode, Rules } from '../assembly/protocol.ts'
+import type { Draft } from '../protocol.ts'
+import type { State } from '../state.ts'
+import { t } from './texts.ts'
+
+export type Kind = Exclude<Draft['kind'], undefined>
+
+const usualMinutes = 5
+/** A secret ballot needs this long for its papers and its delays. */
+export const secretMinutes = 2
+
+const usualAnswers = (): string[] => [t('answer.yes'), t('answer.no'), t('answer.abstain')]
+
+/** A question that nobody has worded yet. */
+export const blankTerms = (): Draft => ({
+  ...{ question: '', answers: usualAnswers(), minutes: usualMinutes },
+  ...{ kind: 'motion', mode: 'named', roles: null, majority: null, barred: [], repeats: null },
+})
+
+/** The question that an item is put with, until somebody words another. */
+export function usualQuestion({ kind, title }: Pick<Item, 'kind' | 'title'>): string {
+  if (kind === 'election' || /[?？]$/u.test(title)) return title
+  return t(kind === 'amendment' ? 'usual.amendment' : 'usual.motion', { title })
+}
+
+/** An item's question, with defaults for all that was not prepared. */
+export function termsOf(item: Item, { assembly }: Pick<State, 'assembly'>): Draft {
+  // Only a desk can have written the draft, and the server validates it when the question is put.
+  const known: Draft = { ...blankTerms(), ...(item.draft as Partial<Draft> | null) }
+  const terms = { ...known, question: known.question.trim() || usualQuestion(item) }
+  // The item's kind may have changed since the draft was written.
+  const isOpenKind = item.kind === 'other' || item.kind === 'report'
+  const isElection = item.kind === 'election'
+  if (isOpenKind || isElection === (terms.kind === 'election')) return terms
+  return withKind(terms, isElection ? 'election' : 'motion', assembly?.rules)
+}
+
+/** Names do not carry over as answers, nor the reverse. */
+export function withKind(terms: Draft, kind: Kind, rules: Rules | undefined): Draft {
+  const { election: _, ...rest } = terms
+  if (kind === 'election')
+    return withMethod({ ...rest, kind, answers: [], roles: null }, rules?.elections?.method ?? 'limited', 1)
+  const keeps = terms.kind !== 'election' && terms.kind !== 'motion' && kind !== 'motion'
+  return {
+    ...rest,
+    kind,
+    roles: null,
+    answers: keeps ? terms.answers : kind === 'choice' ? [] : usualAnswers(),
+  }
+}
+
+/** A ranked count takes no majority. */
+export const withMethod = (terms: Draft, method: Election['method'], seats: number): Draft => ({
+  ...terms,
+  election: { method, seats },
+  ...(isRanked(method) && { majority: null }),
+})
+
+/** Only a secret ballot has a box that can be sealed. */
+export function withMode(terms: Draft, mode: Mode): Draft {
+  const { seal: _seal, signers: _signers, ...open } = terms
+  return mode === 'secret'
+    ? { ...terms, mode, minutes: Math.max(secretMinutes, terms.minutes) }
+    : { ...open, mode }
+}

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { closeCodeOf, disconnects } from '../meeting/disconnects.ts'
-import { textsFor as chatTexts } from './client/chat/texts.ts'
+import { explain as ofChat } from './client/chat/refusal.ts'
 import { assemblyTextsFor } from './client/meeting/assembly/texts/texts.ts'
-import { textsFor as meetingTexts } from './client/meeting/texts/texts.ts'
+import { explain as ofMeeting } from './client/meeting/refusal.ts'
 import { goneWords } from './client/meeting/words.ts'
-import { textsFor as presenceTexts } from './client/presence/texts.ts'
-import { textsFor as sketchTexts } from './client/sketch/texts.ts'
-import { textsFor as topicTexts } from './client/topics/texts.ts'
+import { explain as ofPresence } from './client/presence/refusal.ts'
+import { explain as ofSketch } from './client/sketch/faults.ts'
+import { explain as ofTopics } from './client/topics/refusal.ts'
 import { refusalTexts } from '../db/failure.ts'
 
 // Every text that the doors send to our pages must be known to the page in each language. These tests catch
@@ -82,7 +82,7 @@ test('the meeting page knows every refusal of the meeting door', () => {
       ...Object.values(refusalTexts),
     ],
     // The assembly's errors are translated in its own module.
-    (wanted) => (said) => assemblyTextsFor(wanted).refusal(said) ?? meetingTexts(wanted).texts.refusal(said),
+    (wanted) => (said) => assemblyTextsFor(wanted).refusal(said) ?? ofMeeting(said, wanted),
   )
 })
 
@@ -99,9 +99,8 @@ test('a refusal may contain a name', () => {
 })
 
 test('the meeting page knows every reason why a meeting refuses a join', () => {
-  const { texts } = meetingTexts(['de'])
-  for (const text of Object.values(disconnects)) assert.ok(goneWords(closeCodeOf(text), texts), text)
-  assert.equal(goneWords(4999, texts), null)
+  for (const text of Object.values(disconnects)) assert.ok(goneWords(closeCodeOf(text)), text)
+  assert.equal(goneWords(4999), null)
 })
 
 test('the chat page knows every refusal of the chat door', () => {
@@ -112,10 +111,7 @@ test('the chat page knows every refusal of the chat door', () => {
   const query = sentencesOf(readFileSync(new URL('chat/query.ts', src), 'utf8')).flatMap((text) =>
     text.startsWith('Invalid #') ? ['after', 'limit'].map((name) => text.replace('#', name)) : [text],
   )
-  assertKnown(
-    [...refusals, ...query, ...Object.values(refusalTexts)],
-    (wanted) => chatTexts(wanted).texts.refusal,
-  )
+  assertKnown([...refusals, ...query, ...Object.values(refusalTexts)], () => ofChat)
 })
 
 test('the sketch page knows every fault of the document door', () => {
@@ -124,10 +120,7 @@ test('the sketch page knows every fault of the document door', () => {
     Array.from(source.matchAll(/type: 'fault', code: \d, text: '([^']+)'/g), ([, text = '']) => text),
   )
   assert.equal(coded.length, 4)
-  assertKnown(
-    [...faults, ...coded, ...Object.values(refusalTexts)],
-    (wanted) => sketchTexts(wanted).texts.fault,
-  )
+  assertKnown([...faults, ...coded, ...Object.values(refusalTexts)], () => ofSketch)
 })
 
 test('the topics page knows every reason why a pattern is refused', () => {
@@ -138,7 +131,7 @@ test('the topics page knows every reason why a pattern is refused', () => {
   const refusals = sources
     .flatMap((source) => argumentsOf(source, 'reject').texts)
     .filter((text) => !text.startsWith('Invalid prefix'))
-  assertKnown(refusals, (wanted) => topicTexts(wanted).texts.refusal)
+  assertKnown(refusals, () => ofTopics)
 })
 
 test('the presence page knows every reason why a request is refused', () => {
@@ -150,5 +143,5 @@ test('the presence page knows every reason why a request is refused', () => {
   const [, errors = ''] = /type LinkError = (.*)/.exec(commands) ?? []
   const whys = Array.from(errors.matchAll(/'(\w+)'/g), ([, why = '']) => why)
   assert.equal(whys.length, 4)
-  assertKnown([...refusals, ...whys], (wanted) => presenceTexts(wanted).texts.refusal)
+  assertKnown([...refusals, ...whys], () => ofPresence)
 })

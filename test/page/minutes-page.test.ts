@@ -61,7 +61,7 @@ test(
     await watcher.goto(plenum.url(`/meeting/${evening.id}/${evening.key(2)}`))
     await watcher.getByRole('heading', { name: 'This meeting is finished' }).waitFor()
     await picture(watcher, 'late')
-    await watcher.getByRole('link', { name: 'Record' }).click()
+    await watcher.getByRole('link', { name: 'Transcript' }).click()
     await watcher.getByText('This meeting is now finished').waitFor()
 
     const member = await open(1, { viewport: phone, locale: 'sv-SE' })

@@ -99,7 +99,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await picture(chair, 'dialog-open-desktop')
     await chair.keyboard.press('Escape')
     assert.equal(await meeting.state(), 0)
-    const toRecord = chair.getByRole('link', { name: 'Record', exact: true })
+    const toRecord = chair.getByRole('link', { name: 'Transcript', exact: true })
     assert.equal(await toRecord.count(), 0)
     await clickAndConfirm(chair, 'Open the meeting …', 'Open the meeting')
     await ben.getByText('Open – on the record').waitFor()

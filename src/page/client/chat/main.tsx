@@ -1,8 +1,10 @@
 import { type JSX, render } from 'preact'
 import { useState } from 'preact/hooks'
+import { originRefused } from '../kit/door-errors.ts'
 import { keepFocus } from '../kit/focus.ts'
 import { Connection, Header } from '../kit/header.tsx'
 import { useKept } from '../kit/kept.ts'
+import { readersTag } from '../kit/language.ts'
 import { keepInTab, keptInTab, replaceAddress } from '../kit/tab.ts'
 import { Composer } from '../kit/talk/composer.tsx'
 import { LogView } from '../kit/talk/log-view.tsx'
@@ -10,19 +12,20 @@ import type { LogWords } from '../kit/talk/log-view.tsx'
 import type { LogLine } from '../kit/talk/log.ts'
 import { isStuck } from '../kit/talk/command-queue.ts'
 import type { Entry } from '../kit/talk/command-queue.ts'
+import { t as ofTalk } from '../kit/talk/texts.ts'
 import { RefusalView, WaitingView } from '../kit/talk/waiting-view.tsx'
 import { localDay } from '../kit/talk/log.ts'
 import { openVault, type Vault } from '../kit/vault.ts'
+import { explain } from './refusal.ts'
 import { badRequestCode, refusedCode, type MessageCommand, type Talk, ChatClient } from './talk.ts'
-import { textsFor } from './texts.ts'
+import { t } from './texts.ts'
 
-const { texts, language, tag } = textsFor(navigator.languages)
+const tag = readersTag()
 keepFocus()
 const page = document.getElementById('page')
 const maxLength = 10_000
 
 const words: LogWords = {
-  texts,
   language: tag,
   timeOf: ({ at, stamp }) => (Number.isNaN(at) ? stamp : new Date(at).toLocaleString(tag)),
   // A chat has no system lines.
@@ -54,21 +57,21 @@ function App({ talk, client, vault }: AppProps): JSX.Element {
   const mayWrite = phase !== 'refused'
   return (
     <div class="page">
-      <Header title={texts.title}>
-        {user !== null && <span class="self">{texts.speakingAs(user)}</span>}
+      <Header title={t('title')}>
+        {user !== null && <span class="self">{t('speakingAs', { name: user })}</span>}
         <Connection
-          words={phase === 'in' ? texts.connected : phase === 'waiting' ? texts.lost : ''}
+          words={phase === 'in' ? ofTalk('connected') : phase === 'waiting' ? ofTalk('lost') : ''}
           isWell={phase !== 'waiting'}
         >
           {phase === 'waiting' && (
             <button type="button" class="link" onClick={() => client.retryNow()}>
-              {texts.tryNow}
+              {ofTalk('tryNow')}
             </button>
           )}
         </Connection>
       </Header>
       <main class="talk">
-        <h2 class="hidden">{texts.talk}</h2>
+        <h2 class="hidden">{ofTalk('talk')}</h2>
         <LogView
           log={talk.log}
           words={words}
@@ -80,12 +83,10 @@ function App({ talk, client, vault }: AppProps): JSX.Element {
           onLook={(looking) => client.look(looking)}
         >
           {user === null && mayWrite && (
-            <p class="empty">
-              {talk.isOriginRefused ? texts.originRefused(location.origin) : texts.connecting}
-            </p>
+            <p class="empty">{talk.isOriginRefused ? originRefused() : ofTalk('connecting')}</p>
           )}
           {queue.length > 0 && (
-            <ul class="waiting" aria-label={texts.notSaidYet}>
+            <ul class="waiting" aria-label={ofTalk('notSaidYet')}>
               {queue.map((entry) => (
                 <EntryView
                   key={entry.id}
@@ -100,13 +101,12 @@ function App({ talk, client, vault }: AppProps): JSX.Element {
         </LogView>
         <div role="alert" aria-atomic="false" class="refusals">
           {!mayWrite && <p class="fault">{whyRefused(talk)}</p>}
-          {mayWrite && error !== null && <p class="fault">{texts.refusal(error)}</p>}
+          {mayWrite && error !== null && <p class="fault">{explain(error)}</p>}
           {refusals.map(({ key, text, message }) => (
             <RefusalView
               key={key}
-              texts={texts}
-              what={texts.notSaid}
-              why={texts.refusal(text)}
+              what={ofTalk('notSaid')}
+              why={explain(text)}
               text={message}
               onEdit={
                 mayWrite
@@ -122,7 +122,6 @@ function App({ talk, client, vault }: AppProps): JSX.Element {
         </div>
         {mayWrite && (
           <Composer
-            texts={texts}
             text={text}
             limit={maxLength}
             onWrite={write}
@@ -139,8 +138,8 @@ function App({ talk, client, vault }: AppProps): JSX.Element {
 
 /** Explains why the page does not reconnect, and what the user can do. */
 function whyRefused({ code, error }: Talk): string {
-  if (code === badRequestCode) return texts.refusal(error ?? 'Invalid or no message')
-  return code === refusedCode ? texts.unreadable : texts.notAllowed
+  if (code === badRequestCode) return explain(error ?? 'Invalid or no message')
+  return code === refusedCode ? t('unreadable') : t('notAllowed')
 }
 
 type EntryProps = {
@@ -159,9 +158,10 @@ function EntryView({ entry, phase, client, onEdit }: EntryProps): JSX.Element {
   const discard = (): void => client.discard(id)
   return (
     <WaitingView
-      texts={texts}
       text={command.message}
-      hint={asks ? texts.asks : isLost ? texts.waiting : isTroubled ? texts.stuck : texts.sending}
+      hint={
+        asks ? ofTalk('asks') : isLost ? ofTalk('waiting') : isTroubled ? ofTalk('stuck') : ofTalk('sending')
+      }
       isTroubled={isTroubled}
       onSend={asks && !isLost ? () => client.sendAnyway(id) : null}
       onEdit={
@@ -196,15 +196,15 @@ function createAnnouncer(): (news: readonly LogLine[], talk: Talk) => void {
 /** Visitors without a key see this explanation instead of an empty chat. */
 const noKey = (
   <div class="page">
-    <Header title={texts.title} />
+    <Header title={t('title')} />
     <main>
-      <p class="empty">{texts.noKey}</p>
+      <p class="empty">{t('noKey')}</p>
     </main>
   </div>
 )
 
-document.documentElement.lang = language
-document.title = texts.title
+document.documentElement.lang = t.language
+document.title = t('title')
 const key = takeKey()
 if (page && key === null) render(noKey, page)
 else if (page && key !== null) {

@@ -2,15 +2,19 @@ import type { JSX, RefObject } from 'preact'
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { AssociationName, Logo } from '../kit/brand.tsx'
 import { wallNow } from '../kit/clock.ts'
+import { originRefused } from '../kit/door-errors.ts'
+import { t as ofTalk } from '../kit/talk/texts.ts'
 import { nameOf, nowAndNext } from '../meeting/agenda/strip.tsx'
 import { Announcer } from '../meeting/announcer.tsx'
 import { candidatesOf } from '../meeting/election/names.ts'
 import { useNow, useTools } from '../meeting/hooks.ts'
 import { elsewhereCode, kickedForGoodCode } from '../meeting/protocol.ts'
 import type { Meeting, Poll, Result } from '../meeting/protocol.ts'
+import { explain } from '../meeting/refusal.ts'
 import { clockText, cutPart, secondsLeft, sharesOf, sumOf } from '../meeting/results.ts'
 import { currentResult } from '../meeting/state.ts'
 import type { Phase } from '../meeting/state.ts'
+import { t } from '../meeting/texts.ts'
 import { goneWords } from '../meeting/words.ts'
 import { candidatesTitle, Decided, numbered, QuorumFigure, Rule, spokenResult } from './assembly.tsx'
 import { HandsView, SpeakerFigure, SpeakerView } from './floor.tsx'
@@ -18,7 +22,7 @@ import type { HallTexts } from './texts.ts'
 
 /** The display for a hall: the speaker, the question, the time, the turnout and the result. It names no voter. */
 export function Hall({ words }: { words: HallTexts }): JSX.Element {
-  const { texts, client } = useTools()
+  const { client } = useTools()
   const [state, set] = useState(client.state)
   useEffect(() => {
     client.watch(set)
@@ -47,7 +51,7 @@ export function Hall({ words }: { words: HallTexts }): JSX.Element {
         <Logo />
         <div class="title">
           <AssociationName />
-          <h1 dir="auto">{meeting?.name ?? texts.meeting}</h1>
+          <h1 dir="auto">{meeting?.name ?? t('meeting')}</h1>
           {item && !isOver && (
             <p class="item" dir="auto">
               {nameOf(item)}
@@ -63,10 +67,10 @@ export function Hall({ words }: { words: HallTexts }): JSX.Element {
         ) : !meeting || !state.wasIn ? (
           <p class="standing" role="status">
             {state.isOriginRefused
-              ? texts.originRefused(location.origin)
+              ? originRefused()
               : phase.type === 'waiting'
-                ? texts.unreached
-                : texts.connecting}
+                ? t('unreached')
+                : ofTalk('connecting')}
           </p>
         ) : poll ? (
           <Question poll={poll} eyebrow={words.poll} />
@@ -155,12 +159,11 @@ const Asked = ({ question }: { question: string }): JSX.Element => (
 )
 
 function Outcome({ result }: { result: Result }): JSX.Element {
-  const { texts } = useTools()
   const { question, answers, tally, ending, outcome, kind } = result
   const max = Math.max(...(tally ?? []).map((votes) => votes ?? 0))
   return (
     <section aria-labelledby="question">
-      <p class="eyebrow">{texts.result}</p>
+      <p class="eyebrow">{t('result')}</p>
       <Asked question={question} />
       {outcome && <Decided result={result} />}
       {tally && !(outcome && kind !== 'choice') && (
@@ -171,10 +174,8 @@ function Outcome({ result }: { result: Result }): JSX.Element {
                 {answer}
               </span>{' '}
               <span class="votes">
-                <b>{texts.number(votes)}</b>{' '}
-                {sumOf(tally) > 0 && (
-                  <span>{texts.percent(outcome ? cutPart(votes, sumOf(tally)) : part)}</span>
-                )}
+                <b>{t.number(votes)}</b>{' '}
+                {sumOf(tally) > 0 && <span>{t.percent(outcome ? cutPart(votes, sumOf(tally)) : part)}</span>}
               </span>
               <span class="bar">
                 <span style={{ transform: `scaleX(${part})` }} />
@@ -183,7 +184,7 @@ function Outcome({ result }: { result: Result }): JSX.Element {
           ))}
         </ul>
       )}
-      <p class="ending">{texts.endings[ending]}</p>
+      <p class="ending">{t(`endings.${ending}`)}</p>
     </section>
   )
 }
@@ -198,14 +199,13 @@ function Standing({ meeting, words }: { meeting: Meeting; words: HallTexts }): J
 
 /** Explains why the display has ended. */
 function Over({ phase, words }: { phase: Phase & { type: 'ended' }; words: HallTexts }): JSX.Element {
-  const { texts } = useTools()
   const refusedCode = 4500
   const own: Record<number, readonly [string, string]> = {
     [refusedCode]: [words.refused, words.refusedMore],
     [kickedForGoodCode]: [words.refused, ''],
     [elsewhereCode]: [words.taken, words.takenMore],
   }
-  const [title, more] = own[phase.code] ?? goneWords(phase.code, texts) ?? [texts.refusal(phase.text), '']
+  const [title, more] = own[phase.code] ?? goneWords(phase.code) ?? [explain(phase.text), '']
   return (
     <section role="alert">
       <h2 class="standing">{title}</h2>
@@ -215,19 +215,17 @@ function Over({ phase, words }: { phase: Phase & { type: 'ended' }; words: HallT
 }
 
 function Figure({ value, label }: { value: number; label: (n: number) => string }): JSX.Element {
-  const { texts } = useTools()
   return (
     <p class="figure">
-      <b>{texts.number(value)}</b> <span>{label(value)}</span>
+      <b>{t.number(value)}</b> <span>{label(value)}</span>
     </p>
   )
 }
 
 function TimeLeft({ endsAt, label }: { endsAt: number; label: string }): JSX.Element {
-  const { texts } = useTools()
   const left = secondsLeft(endsAt, useNow(250))
   return (
-    <p class={`figure${left <= 15 ? ' urgent' : ''}`} role="timer" aria-label={texts.timeLeft}>
+    <p class={`figure${left <= 15 ? ' urgent' : ''}`} role="timer" aria-label={t('timeLeft')}>
       <b>{clockText(left)}</b> <span>{label}</span>
     </p>
   )

@@ -1,9 +1,10 @@
 import { render } from 'preact'
+import { readersTag } from '../kit/language.ts'
 import { ToolsContext } from '../meeting/hooks.ts'
 import { MeetingClient } from '../meeting/client.ts'
-import { textsFor } from '../meeting/texts/texts.ts'
 import { keepInTab, keptInTab, replaceAddress } from '../kit/tab.ts'
 import { openVault } from '../kit/vault.ts'
+import { t } from '../meeting/texts.ts'
 import { Hall } from './hall.tsx'
 import { hallTextsFor } from './texts.ts'
 import { stayAwake } from './wake-lock.ts'
@@ -26,20 +27,20 @@ function takeAddress(): string {
   return `${location.origin.replace(/^http/, 'ws')}/ws/meeting/${meeting}/${known}/hall`
 }
 
-const { language, tag, texts } = textsFor(navigator.languages)
+const tag = readersTag()
 const address = takeAddress()
 const vault = openVault(address)
 const client = new MeetingClient(address, vault, () => '')
-document.documentElement.lang = language
+document.documentElement.lang = t.language
 const words = hallTextsFor(navigator.languages)
 const showTitle = (): void => {
-  document.title = `${client.state.meeting?.name ?? texts.meeting} – ${words.screen}`
+  document.title = `${client.state.meeting?.name ?? t('meeting')} – ${words.screen}`
 }
 client.watch(showTitle)
 const page = document.getElementById('page')
 if (page)
   render(
-    <ToolsContext.Provider value={{ texts, language: tag, client, vault }}>
+    <ToolsContext.Provider value={{ language: tag, client, vault }}>
       <Hall words={words} />
     </ToolsContext.Provider>,
     page,

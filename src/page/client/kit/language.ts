@@ -1,3 +1,5 @@
+import { readersLanguage } from './files.ts'
+
 /** Returns the reader's first offered language, ignoring regions, or else the first one offered. */
 export function chooseLanguage<Language extends string>(
   wanted: readonly string[],
@@ -24,7 +26,9 @@ export function chooseTag(wanted: readonly string[], language: string): string {
   return found ?? language
 }
 
-export const languages = ['en', 'de', 'fr', 'sv'] as const
+export const readersTag = (): string => chooseTag(navigator.languages, readersLanguage())
+
+const languages = ['en', 'de', 'fr', 'sv'] as const
 
 /** The languages that the pages support. */
 export type Language = (typeof languages)[number]

@@ -123,20 +123,3 @@ function withNames(known: ReadonlyMap<string, string>, said: string): string | n
 }
 
 const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, '#')
-
-const originRefused: Record<Language, (origin: string, flag: string) => string> = {
-  en: (origin, flag) =>
-    `This server takes no connections from pages at ${origin}. Please tell the organisers: its operator has to name this address in ${flag}.`,
-  de: (origin, flag) =>
-    `Dieser Server nimmt keine Verbindungen von Seiten unter ${origin} an. Bitte sagen Sie es den Veranstaltern: Wer ihn betreibt, muss diese Adresse in ${flag} nennen.`,
-  fr: (origin, flag) =>
-    `Ce serveur n’accepte aucune connexion des pages de ${origin}. Prévenez les organisateurs : l’exploitant doit indiquer cette adresse dans ${flag}.`,
-  sv: (origin, flag) =>
-    `Den här servern tar inte emot anslutningar från sidor på ${origin}. Säg till arrangörerna: den som driver servern måste ange adressen i ${flag}.`,
-}
-
-/** The text for a page whose origin the server refuses. `flag`: the flag that lists the allowed origins. */
-export const originRefusedIn =
-  (language: Language, flag = '-origin') =>
-  (origin: string): string =>
-    originRefused[language](origin, flag)

@@ -1,12 +1,14 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { steadyNow } from '../kit/clock.ts'
+import { t as ofTalk } from '../kit/talk/texts.ts'
 import { useTools } from './hooks.ts'
 import { noticesOf } from './notices.ts'
 import type { LogLine } from '../kit/talk/log.ts'
 import { ballotKey, resultSentence } from './poll-view.tsx'
 import type { Result } from './protocol.ts'
 import { secondsLeft } from './results.ts'
+import { t } from './texts.ts'
 import { translated } from './translated.ts'
 import { wordsOf } from './words.ts'
 
@@ -32,7 +34,7 @@ type AnnouncerProps = {
  * itself is silent, as its history would be read out line by line.
  */
 export function Announcer({ readsLines, spokenResult }: AnnouncerProps): JSX.Element {
-  const { texts, client } = useTools()
+  const { client } = useTools()
   const [urgent, setUrgent] = useState<Said[]>([])
   const [calm, setCalm] = useState<Said[]>([])
   const count = useRef(0)
@@ -52,7 +54,7 @@ export function Announcer({ readsLines, spokenResult }: AnnouncerProps): JSX.Ele
     }
     const tellLines = (): void => {
       timer = undefined
-      if (lines.length > maxLines) tell(setCalm, texts.tell.lines(lines.length))
+      if (lines.length > maxLines) tell(setCalm, t('tell.lines', { n: lines.length }))
       else
         for (const { name, text } of lines)
           tell(setCalm, (name === '' ? inWords(text) : `${name}: ${text}`).slice(0, maxCharacters))
@@ -62,21 +64,24 @@ export function Announcer({ readsLines, spokenResult }: AnnouncerProps): JSX.Ele
       for (const notice of noticesOf(before, state))
         switch (notice.type) {
           case 'pollBegan':
-            tell(setUrgent, texts.tell.poll(notice.poll.question, notice.poll.answers))
-            if (!isKeyTold) tell(setCalm, texts.ballotKey(ballotKey))
+            tell(
+              setUrgent,
+              t('tell.poll', { question: notice.poll.question, answers: t.list(notice.poll.answers) }),
+            )
+            if (!isKeyTold) tell(setCalm, t('ballotKey', { key: ballotKey }))
             isKeyTold = true
             break
           case 'pollEnded':
             tell(
               setCalm,
-              texts.tell.result(
-                notice.result.question,
-                sayResult.current?.(notice.result) ?? resultSentence(notice.result, texts),
-              ),
+              t('tell.result', {
+                question: notice.result.question,
+                sentence: sayResult.current?.(notice.result) ?? resultSentence(notice.result),
+              }),
             )
             break
           case 'trouble':
-            tell(setCalm, `${texts.notSaidYet}: ${wordsOf(notice.entry.command, state, texts)}`)
+            tell(setCalm, `${ofTalk('notSaidYet')}: ${wordsOf(notice.entry.command, state)}`)
             break
           case 'lines':
             if (!reads.current) break
@@ -93,7 +98,11 @@ export function Announcer({ readsLines, spokenResult }: AnnouncerProps): JSX.Ele
       const mark = [10, 30, 60].find((mark) => left <= mark)
       if (mark === undefined || mark >= warned.at || left === 0) return
       // A latecomer has only just been told about the poll.
-      if (warned.at !== Infinity || left > mark - 2) tell(setCalm, texts.secondsLeft(left))
+      if (warned.at !== Infinity || left > mark - 2)
+        tell(
+          setCalm,
+          left >= 60 ? t('minutesLeft', { n: Math.round(left / 60) }) : t('secondsLeft', { n: left }),
+        )
       warned.at = mark
     }, 1000)
     return () => clearInterval(clock)

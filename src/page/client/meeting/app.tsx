@@ -1,8 +1,10 @@
 import type { JSX } from 'preact'
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { originRefused } from '../kit/door-errors.ts'
 import { Connection, Header, Toggle } from '../kit/header.tsx'
 import { Bell, BellOff, Door, Speech, SpeechOff } from '../kit/icons.tsx'
 import { useMedia } from '../kit/media.ts'
+import { t as ofTalk } from '../kit/talk/texts.ts'
 import { recordAddress } from './addresses.ts'
 import { Announcer } from './announcer.tsx'
 import { useAssembly } from './assembly/load.ts'
@@ -18,10 +20,11 @@ import { lastSaid } from '../kit/talk/log.ts'
 import { elsewhereCode, finishedCode, isForGood, kickedCode } from './protocol.ts'
 import type { Draft, Person } from './protocol.ts'
 import { isStuck } from '../kit/talk/command-queue.ts'
+import { explain } from './refusal.ts'
 import { answerOf, currentResult, isChair, isInLobby, ownVote, pendingVote } from './state.ts'
 import type { Phase, State } from './state.ts'
 import { TalkView } from './talk-view.tsx'
-import type { Texts } from './texts/texts.ts'
+import { t } from './texts.ts'
 import { goneWords } from './words.ts'
 
 type View = 'talk' | 'people' | 'desk'
@@ -29,7 +32,7 @@ const noAdmins: readonly number[] = []
 
 /** The page of a meeting. */
 export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean) => void }): JSX.Element {
-  const { client, texts, vault } = useTools()
+  const { client, vault } = useTools()
   const [state, set] = useState(client.state)
   const [view, setView] = useState<View>('talk')
   const [ask, setAsk] = useState<Ask | null>(null)
@@ -63,9 +66,9 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const admins = meeting?.admins ?? noAdmins
   const isVoteStuck = state.queue.some((entry) => entry.command.type === 'vote' && isStuck(entry))
   const labels: Record<View, string> = {
-    talk: texts.talk,
-    people: texts.present,
-    desk: isWide ? texts.desk : texts.deskShort,
+    talk: ofTalk('talk'),
+    people: t('present'),
+    desk: isWide ? t('desk') : t('deskShort'),
   }
   const present = state.here || people.size
   const counts: Record<View, number> = { talk: state.unseen, people: present, desk: 0 }
@@ -79,11 +82,11 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
         counts={counts}
         shown={shown}
         onShow={setView}
-        name={texts.views}
+        name={t('views')}
       />
     ) : (
       <h2 key="tabs" class="tabs alone">
-        {labels.people} <span class="count">{texts.number(present)}</span>
+        {labels.people} <span class="count">{t.number(present)}</span>
       </h2>
     )
   // The talk stays mounted, so that its draft and scroll position survive a switch of tabs.
@@ -118,22 +121,22 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
             document.getElementById('message')?.focus()
           }}
         >
-          {texts.skip}
+          {t('skip')}
         </a>
       )}
       <Header
-        title={meeting?.name ?? texts.meeting}
+        title={meeting?.name ?? t('meeting')}
         tools={
           <>
             <Toggle
-              name={texts.readLines}
+              name={t('readLines')}
               isOn={readsLines}
               icons={[<Speech />, <SpeechOff />]}
               isForScreenReaders
               onToggle={setReadsLines}
             />
             <Toggle
-              name={texts.sound}
+              name={t('sound')}
               isOn={isSoundOn}
               icons={[<Bell />, <BellOff />]}
               onToggle={(on) => {
@@ -145,22 +148,22 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
               <button
                 type="button"
                 class="quiet"
-                aria-label={texts.leave}
+                aria-label={t('leave')}
                 onClick={() => setAsk({ type: 'leave' })}
               >
                 <Door />
-                <span class="wide-only">{texts.leaveShort}</span>
+                <span class="wide-only">{t('leaveShort')}</span>
               </button>
             )}
           </>
         }
       >
         {meeting && (
-          <span class={`pill${meeting.state === 'open' ? ' on' : ''}`}>{texts.states[meeting.state]}</span>
+          <span class={`pill${meeting.state === 'open' ? ' on' : ''}`}>{t(`states.${meeting.state}`)}</span>
         )}
         {meeting && meeting.state !== 'pending' && (
           <a class="link" href={recordAddress} target="_blank" rel="noopener">
-            {texts.record}
+            {t('record')}
           </a>
         )}
         <HowConnected phase={phase} wasIn={state.wasIn} />
@@ -175,16 +178,16 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
         {!isGone && !state.wasIn && (
           <p class="empty">
             {state.isOriginRefused
-              ? texts.originRefused(location.origin)
+              ? originRefused()
               : phase.type === 'waiting'
-                ? texts.unreached
-                : texts.connecting}
+                ? t('unreached')
+                : ofTalk('connecting')}
           </p>
         )}
         {!isGone && state.wasIn && meeting?.state === 'pending' && <PendingView chair={chair} />}
         {isMissing && (
           <p class="trouble" role="alert">
-            {texts.partMissing}
+            {t('partMissing')}
           </p>
         )}
         {!isGone && poll && poll.number === undefined && (
@@ -228,7 +231,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
               {...(views.length > 1 ? { role: 'tabpanel', 'aria-labelledby': `tab-${shown}` } : {})}
             >
               {shown === 'desk' ? (
-                <section aria-label={texts.desk}>
+                <section aria-label={t('desk')}>
                   <DeskView
                     state={state}
                     onAsk={setAsk}
@@ -239,7 +242,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
                   />
                 </section>
               ) : (
-                <section aria-label={texts.present}>
+                <section aria-label={t('present')}>
                   {part && state.assembly && <part.MemberViews state={state} onAsk={setAsk} />}
                   <PeopleView
                     people={people}
@@ -272,7 +275,6 @@ type TabsProps = {
 }
 
 function Tabs({ views, labels, counts, shown, onShow, name }: TabsProps): JSX.Element {
-  const { texts } = useTools()
   const go = (by: number): void => {
     const next = views.at((views.indexOf(shown) + by) % views.length) ?? shown
     onShow(next)
@@ -295,7 +297,7 @@ function Tabs({ views, labels, counts, shown, onShow, name }: TabsProps): JSX.El
             if (key === 'ArrowLeft') go(-1)
           }}
         >
-          {labels[view]} {counts[view] > 0 && <span class="count">{texts.number(counts[view])}</span>}
+          {labels[view]} {counts[view] > 0 && <span class="count">{t.number(counts[view])}</span>}
         </button>
       ))}
     </div>
@@ -304,23 +306,22 @@ function Tabs({ views, labels, counts, shown, onShow, name }: TabsProps): JSX.El
 
 /** Shows the connection state. The text for screen readers does not change every second. */
 function HowConnected({ phase, wasIn }: { phase: Phase; wasIn: boolean }): JSX.Element {
-  const { texts } = useTools()
   const isLost = phase.type === 'waiting' || (phase.type === 'connecting' && phase.again)
   return (
-    <Connection words={connectionWords(phase, wasIn, texts)} isWell={!isLost}>
+    <Connection words={connectionWords(phase, wasIn)} isWell={!isLost}>
       {phase.type === 'waiting' && <Retry until={phase.until} />}
     </Connection>
   )
 }
 
-function connectionWords(phase: Phase, wasIn: boolean, texts: Texts): string {
+function connectionWords(phase: Phase, wasIn: boolean): string {
   switch (phase.type) {
     case 'in':
-      return texts.connected
+      return ofTalk('connected')
     case 'connecting':
-      return phase.again ? `${texts.lost}. ${texts.tryingNow}` : texts.connecting
+      return phase.again ? `${ofTalk('lost')}. ${ofTalk('tryingNow')}` : ofTalk('connecting')
     case 'waiting':
-      return wasIn ? `${phase.offline ? texts.offline : texts.lost}.` : ''
+      return wasIn ? `${phase.offline ? ofTalk('offline') : ofTalk('lost')}.` : ''
     case 'left':
     case 'ended':
       return ''
@@ -328,13 +329,15 @@ function connectionWords(phase: Phase, wasIn: boolean, texts: Texts): string {
 }
 
 function Retry({ until }: { until: number }): JSX.Element {
-  const { texts, client } = useTools()
+  const { client } = useTools()
   const now = useNow(500)
   return (
     <>
-      <span class="wide-only">{texts.tryingIn(Math.max(1, Math.ceil((until - now) / 1000)))}</span>
+      <span class="wide-only">
+        {ofTalk('tryingIn', { seconds: Math.max(1, Math.ceil((until - now) / 1000)) })}
+      </span>
       <button type="button" class="link" onClick={() => client.retryNow()}>
-        {texts.tryNow}
+        {ofTalk('tryNow')}
       </button>
     </>
   )
@@ -342,18 +345,17 @@ function Retry({ until }: { until: number }): JSX.Element {
 
 /** The view shown after the user has left or the connection has ended permanently. */
 function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Element {
-  const { texts, client } = useTools()
+  const { client } = useTools()
   const heading = useRef<HTMLHeadingElement>(null)
   useLayoutEffect(() => {
     // The focused element was removed along with the meeting view.
     if (wasIn && document.activeElement === document.body) heading.current?.focus()
   }, [])
-  const { gone } = texts
   const code = phase.type === 'ended' ? phase.code : 0
   const isWaiting = isInLobby(phase)
   const [words, more] = isWaiting
-    ? [gone.waiting, gone.waitingMore]
-    : (goneWords(code, texts) ?? [phase.type === 'ended' ? texts.refusal(phase.text) : '', ''])
+    ? [t('gone.waiting'), t('gone.waitingMore')]
+    : (goneWords(code) ?? [phase.type === 'ended' ? explain(phase.text) : '', ''])
   return (
     <section class="gone" role="alert">
       <h2 ref={heading} tabIndex={-1}>
@@ -362,16 +364,16 @@ function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Element {
       {more !== '' && <p>{more}</p>}
       {code === finishedCode && (
         <p>
-          <a href={recordAddress}>{texts.record}</a>
+          <a href={recordAddress}>{t('record')}</a>
         </p>
       )}
       {!isForGood(code) && !isWaiting && (
         <button type="button" class="main" onClick={() => client.comeBack()}>
           {code === 0 || code === kickedCode
-            ? gone.comeBack
+            ? t('gone.comeBack')
             : code === elsewhereCode
-              ? gone.useThis
-              : gone.tryAgain}
+              ? t('gone.useThis')
+              : t('gone.tryAgain')}
         </button>
       )}
     </section>

@@ -6,83 +6,83 @@ import { useTools } from './hooks.ts'
 import { MissingView } from './missing-view.tsx'
 import { sumOf } from './results.ts'
 import type { State } from './state.ts'
+import { t } from './texts.ts'
 
 type AskingProps = { ask: Ask; state: State; onClose: () => void }
 
 /** Confirms an irreversible action and explains its consequences. */
 export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
-  const { texts, client } = useTools()
+  const { client } = useTools()
   const [canRejoin, setRejoin] = useState(true)
-  const words = texts.ask
   switch (ask.type) {
     case 'open':
       return (
         <AskDialog
-          title={words.open}
-          yes={words.openYes}
-          no={texts.cancel}
+          title={t('ask.open')}
+          yes={t('ask.openYes')}
+          no={t('cancel')}
           isHarmless
           onYes={() => client.give({ type: 'open' })}
           onClose={onClose}
         >
-          <p>{state.assembly ? words.openByRules : words.openMore}</p>
+          <p>{state.assembly ? t('ask.openByRules') : t('ask.openMore')}</p>
           <WhoIsHere state={state} />
         </AskDialog>
       )
     case 'finish':
       return (
         <AskDialog
-          title={words.finish}
-          yes={words.finishYes}
-          no={texts.cancel}
+          title={t('ask.finish')}
+          yes={t('ask.finishYes')}
+          no={t('cancel')}
           onYes={() => client.give({ type: 'finish' })}
           onClose={onClose}
         >
-          <p>{words.finishMore}</p>
-          {state.poll && <p>{words.finishPoll}</p>}
+          <p>{t('ask.finishMore')}</p>
+          {state.poll && <p>{t('ask.finishPoll')}</p>}
         </AskDialog>
       )
     case 'abort':
       return (
         <AskDialog
-          title={words.abort}
-          yes={words.abortYes}
-          no={words.abortNo}
+          title={t('ask.abort')}
+          yes={t('ask.abortYes')}
+          no={t('ask.abortNo')}
           onYes={() => client.give({ type: 'abortpoll', poll: state.newestPoll })}
           onClose={onClose}
         >
           <p>
             <strong dir="auto">{state.poll?.question}</strong>
           </p>
-          <p>{words.abortMore(state.poll?.cast ?? sumOf(state.poll?.tally ?? []))}</p>
+          <p>{t('ask.abortMore', { n: state.poll?.cast ?? sumOf(state.poll?.tally ?? []) })}</p>
         </AskDialog>
       )
     case 'leave':
       return (
         <AskDialog
-          title={words.leave}
-          yes={words.leaveYes}
-          no={texts.cancel}
+          title={t('ask.leave')}
+          yes={t('ask.leaveYes')}
+          no={t('cancel')}
           onYes={() => client.leave()}
           onClose={onClose}
         >
-          <p>{words.leaveMore}</p>
-          {state.meeting?.state === 'open' && <p>{words.leaveOpen}</p>}
+          <p>{t('ask.leaveMore')}</p>
+          {state.meeting?.state === 'open' && <p>{t('ask.leaveOpen')}</p>}
         </AskDialog>
       )
     case 'remove':
       return (
         <AskDialog
-          title={words.remove}
-          yes={words.removeYes}
-          no={texts.cancel}
+          title={t('ask.remove')}
+          yes={t('ask.removeYes')}
+          no={t('cancel')}
           onYes={ask.onYes}
           onClose={onClose}
         >
           <p>
             <strong dir="auto">{ask.question}</strong>
           </p>
-          <p>{words.removeMore}</p>
+          <p>{t('ask.removeMore')}</p>
         </AskDialog>
       )
     case 'own':
@@ -92,7 +92,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
         <AskDialog
           title={ask.title}
           yes={ask.yes}
-          no={texts.cancel}
+          no={t('cancel')}
           isHarmless={ask.isHarmless ?? false}
           onYes={ask.onYes}
           onClose={onClose}
@@ -103,19 +103,19 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
     case 'kick':
       return (
         <AskDialog
-          title={words.kick(ask.name)}
-          yes={words.kickYes(ask.name)}
-          no={texts.cancel}
+          title={t('ask.kick', { name: ask.name })}
+          yes={t('ask.kickYes', { name: ask.name })}
+          no={t('cancel')}
           onYes={() => client.give({ type: 'kick', user: ask.user, canrejoin: canRejoin })}
           onClose={onClose}
         >
-          <p>{words.kickMore}</p>
+          <p>{t('ask.kickMore')}</p>
           <fieldset>
-            <legend class="hidden">{words.kickAfter}</legend>
+            <legend class="hidden">{t('ask.kickAfter')}</legend>
             {[true, false].map((may) => (
               <label key={String(may)} class="choice">
                 <input type="radio" name="kick" checked={may === canRejoin} onChange={() => setRejoin(may)} />
-                {may ? words.kickReturn : words.kickForGood}
+                {may ? t('ask.kickReturn') : t('ask.kickForGood')}
               </label>
             ))}
           </fieldset>
@@ -129,7 +129,7 @@ const askAgainMs = 500
 
 /** Shows the present and the absent members. */
 function WhoIsHere({ state: { people, absent, phase } }: { state: State }): JSX.Element {
-  const { texts, client } = useTools()
+  const { client } = useTools()
   const isConnected = phase.type === 'in'
   useEffect(() => {
     if (!isConnected) return
@@ -138,11 +138,11 @@ function WhoIsHere({ state: { people, absent, phase } }: { state: State }): JSX.
   }, [people.size, isConnected])
   return (
     <>
-      <p>{texts.ask.openHere(people.size)}</p>
-      {absent?.count === 0 && <p>{texts.ask.nobodyAbsent}</p>}
+      <p>{t('ask.openHere', { n: people.size })}</p>
+      {absent?.count === 0 && <p>{t('ask.nobodyAbsent')}</p>}
       {absent && absent.count > 0 && (
         <MissingView
-          summary={texts.ask.absent(absent.count)}
+          summary={t('ask.absent', { n: absent.count })}
           people={absent.people}
           more={absent.count - absent.people.length}
         />

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { Bin, Down, Pen, Up } from '../kit/icons.tsx'
 import { hallAddress } from './addresses.ts'
 import type { AssemblyPart } from './assembly/load.ts'
-import { useFocusAfter, useKept, useStart, useTools } from './hooks.ts'
+import { useFocusAfter, useKept, useStart } from './hooks.ts'
 import { MissingView } from './missing-view.tsx'
 import { PollForm } from './poll-form.tsx'
 import { draftOf, holdOf, isSame, keep, move, remove } from './prepared.ts'
@@ -12,6 +12,7 @@ import type { Draft } from './protocol.ts'
 import { randomId } from '../kit/id.ts'
 import { isUnderWay, missingVoters } from './state.ts'
 import type { State } from './state.ts'
+import { t } from './texts.ts'
 
 /** An irreversible action that the chair must confirm. */
 export type Ask =
@@ -41,7 +42,6 @@ type DeskProps = {
 /** The chair's desk. */
 export function DeskView(props: DeskProps): JSX.Element {
   const { state, onAsk, assembly, onRules } = props
-  const { texts } = useTools()
   const { meeting, poll } = state
   const isConnected = state.phase.type === 'in'
   const meetingState = meeting?.state ?? 'pending'
@@ -53,44 +53,44 @@ export function DeskView(props: DeskProps): JSX.Element {
   return (
     <div class="desk">
       <section aria-labelledby="desk-meeting">
-        <h3 id="desk-meeting">{texts.theMeeting}</h3>
+        <h3 id="desk-meeting">{t('theMeeting')}</h3>
         <p>
           <a class="link" href={hallAddress} target="_blank" rel="noopener">
-            {texts.bigScreen}
+            {t('bigScreen')}
           </a>
         </p>
         {meetingState === 'open' ? (
           <>
             <p class="hint">
               {(isAsking && assembly?.words.refusal('The question under way has to be ended first')) ||
-                texts.openMore}
+                t('openMore')}
             </p>
             <button
               type="button"
               aria-disabled={!canFinish}
               onClick={() => canFinish && onAsk({ type: 'finish' })}
             >
-              {texts.finishIt}
+              {t('finishIt')}
             </button>
           </>
         ) : meetingState === 'closed' ? (
-          <p class="hint">{texts.states.closed}</p>
+          <p class="hint">{t('states.closed')}</p>
         ) : (
           <>
-            <p class="hint">{meetingState === 'pending' ? texts.pendingMore : texts.finishedMore}</p>
+            <p class="hint">{meetingState === 'pending' ? t('pendingMore') : t('finishedMore')}</p>
             <button
               type="button"
               class={meetingState === 'pending' ? 'main' : ''}
               aria-disabled={!canOpen}
               onClick={() => canOpen && onAsk({ type: 'open' })}
             >
-              {meetingState === 'pending' ? texts.openIt : texts.reopenIt}
+              {meetingState === 'pending' ? t('openIt') : t('reopenIt')}
             </button>
           </>
         )}
         {meetingState === 'pending' && !assembly && (
           <button type="button" class="link" onClick={onRules}>
-            {texts.decideByRules}
+            {t('decideByRules')}
           </button>
         )}
       </section>
@@ -108,21 +108,20 @@ function PollUnderWay({
   onAsk,
   assembly,
 }: Pick<DeskProps, 'state' | 'onAsk' | 'assembly'>): JSX.Element {
-  const { texts } = useTools()
   const section = useRef<HTMLElement>(null)
   useFocusAfter(section, () => document.getElementById('desk-prepared'))
   const isConnected = state.phase.type === 'in'
   const missing = missingVoters(state)
   return (
     <section aria-labelledby="desk-poll" ref={section}>
-      <h3 id="desk-poll">{texts.pollUnderWay}</h3>
+      <h3 id="desk-poll">{t('pollUnderWay')}</h3>
       {missing && (
         <>
-          <p>{texts.turnout(state.people.size - missing.length, state.people.size)}</p>
+          <p>{t('turnout', { voted: state.people.size - missing.length, all: state.people.size })}</p>
           {missing.length === 0 ? (
-            <p class="hint">{texts.nobodyMissing}</p>
+            <p class="hint">{t('nobodyMissing')}</p>
           ) : (
-            <MissingView summary={texts.missing(missing.length)} people={missing} />
+            <MissingView summary={t('missing', { n: missing.length })} people={missing} />
           )}
         </>
       )}
@@ -132,14 +131,13 @@ function PollUnderWay({
         aria-disabled={!isConnected}
         onClick={() => isConnected && onAsk({ type: 'abort' })}
       >
-        {texts.abortIt}
+        {t('abortIt')}
       </button>
     </section>
   )
 }
 
 function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.Element {
-  const { texts } = useTools()
   const [polls, keepPolls] = useKept<PreparedPolls>('prepared', [])
   const [edited, setEdited] = useState<Prepared | null>(null)
   /** Each poll has its own form: opening or finishing one moves the focus to the first field. */
@@ -185,17 +183,17 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
       )}
       <section aria-labelledby="desk-prepared">
         <h3 id="desk-prepared" ref={heading} tabIndex={-1}>
-          {texts.prepared}
+          {t('prepared')}
         </h3>
-        <p class="hint">{polls.length > 0 ? texts.preparedMore : texts.noPrepared}</p>
+        <p class="hint">{polls.length > 0 ? t('preparedMore') : t('noPrepared')}</p>
         <ol class="prepared">
           {polls.map((poll, index) => (
             <li key={poll.id} class={poll.held ? 'held' : ''}>
               <p class="prepared-question">
-                <bdi>{poll.question}</bdi> {poll.held && <span class="tag">{texts.held}</span>}
+                <bdi>{poll.question}</bdi> {poll.held && <span class="tag">{t('held')}</span>}
               </p>
               <p class="hint">
-                {texts.list(poll.answers)} · {texts.minutes(poll.minutes)}
+                {t.list(poll.answers)} · {t('minutes', { n: poll.minutes })}
               </p>
               {assembly && <assembly.TermsView state={state} draft={poll} />}
               <div class="row">
@@ -203,19 +201,19 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
                   type="button"
                   class={poll.held ? '' : 'main'}
                   aria-disabled={!canStart}
-                  aria-label={texts.startPoll(poll.question)}
+                  aria-label={t('startPoll', { question: poll.question })}
                   onClick={() => {
                     if (!canStart) return
                     start(poll)
                   }}
                 >
-                  {texts.start}
+                  {t('start')}
                 </button>
                 <span class="tools">
                   <button
                     type="button"
                     class="bare"
-                    aria-label={texts.up(poll.question)}
+                    aria-label={t('up', { question: poll.question })}
                     aria-disabled={index === 0}
                     onClick={() => keepPolls(move(polls, poll.id, -1))}
                   >
@@ -224,7 +222,7 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
                   <button
                     type="button"
                     class="bare"
-                    aria-label={texts.down(poll.question)}
+                    aria-label={t('down', { question: poll.question })}
                     aria-disabled={index === polls.length - 1}
                     onClick={() => keepPolls(move(polls, poll.id, 1))}
                   >
@@ -233,7 +231,7 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
                   <button
                     type="button"
                     class="bare"
-                    aria-label={texts.editPoll(poll.question)}
+                    aria-label={t('editPoll', { question: poll.question })}
                     onClick={() => edit(poll)}
                   >
                     <Pen />
@@ -241,7 +239,7 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
                   <button
                     type="button"
                     class="bare"
-                    aria-label={texts.deletePoll(poll.question)}
+                    aria-label={t('deletePoll', { question: poll.question })}
                     onClick={() =>
                       onAsk({
                         type: 'remove',
@@ -260,7 +258,7 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
             </li>
           ))}
         </ol>
-        {!canStart && polls.length > 0 && <p class="hint">{texts.whyNoStart}</p>}
+        {!canStart && polls.length > 0 && <p class="hint">{t('whyNoStart')}</p>}
         {assembly && <assembly.Upload state={state} polls={polls} onKeep={keepPolls} />}
       </section>
       <PollForm

@@ -1,7 +1,7 @@
 import type { JSX, RefObject } from 'preact'
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import { Down } from '../kit/icons.tsx'
-import { useTools } from './hooks.ts'
+import { t } from './texts.ts'
 
 // A ballot that has the whole screen. It is no modal dialog, because that would silence the page's announcements:
 // polls.css hides what is behind it.
@@ -27,7 +27,6 @@ const slack = 12
 
 /** Says that the ballot goes on below what is in view, and leads there. Phones draw no scroll bars at rest. */
 export function MoreBelow({ within }: { within: RefObject<HTMLElement | null> }): JSX.Element | null {
-  const { texts } = useTools()
   const [hasMore, set] = useState(false)
   const ballotOf = (): HTMLElement | null => within.current?.querySelector('.ballot') ?? null
   useEffect(() => {
@@ -61,7 +60,7 @@ export function MoreBelow({ within }: { within: RefObject<HTMLElement | null> })
         ballot?.scrollBy(0, ballot.clientHeight * 0.7)
       }}
     >
-      <Down /> {texts.moreBelow}
+      <Down /> {t('moreBelow')}
     </button>
   )
 }

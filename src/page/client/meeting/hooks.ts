@@ -7,10 +7,9 @@ import type { Vault } from '../kit/vault.ts'
 import type { MeetingClient } from './client.ts'
 import { draftOf } from './prepared.ts'
 import type { Draft } from './protocol.ts'
-import type { Texts } from './texts/texts.ts'
 
 /** The context shared by all components of the page. */
-export type Tools = { texts: Texts; language: string; client: MeetingClient; vault: Vault }
+export type Tools = { language: string; client: MeetingClient; vault: Vault }
 
 export const ToolsContext = createContext<Tools>(null as never)
 export const useTools = (): Tools => useContext(ToolsContext)

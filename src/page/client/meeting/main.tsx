@@ -1,6 +1,7 @@
 import { render } from 'preact'
 import { Chime } from '../kit/chime.ts'
 import { keepFocus } from '../kit/focus.ts'
+import { readersTag } from '../kit/language.ts'
 import { localDay } from '../kit/talk/log.ts'
 import { openVault } from '../kit/vault.ts'
 import { pagePath } from './addresses.ts'
@@ -10,7 +11,7 @@ import { noticesOf } from './notices.ts'
 import { MeetingClient } from './client.ts'
 import { isAsked } from './state.ts'
 import type { State } from './state.ts'
-import { textsFor } from './texts/texts.ts'
+import { t } from './texts.ts'
 
 const vault = openVault(pagePath)
 const address = `${location.origin.replace(/^http/, 'ws')}/ws${pagePath}`
@@ -18,7 +19,7 @@ const client = new MeetingClient(address, vault, localDay)
 // A slow phone needs half a second to format its first date and render the first view, so let the server answer
 // meanwhile.
 client.start()
-const { language, tag, texts } = textsFor(navigator.languages)
+const tag = readersTag()
 new Intl.DateTimeFormat(tag).format()
 const chime = new Chime()
 let isSoundOn = vault.read('sound', true)
@@ -35,13 +36,13 @@ const drawIcon = (isAsking: boolean): void => {
 function showTitle(state: State): void {
   const { meeting, unseen } = state
   const isAsking = isAsked(state)
-  const name = meeting?.name ?? texts.meeting
-  const mark = isAsking ? `● ${texts.titlePoll} – ` : unseen > 0 ? `(${texts.number(unseen)}) ` : ''
+  const name = meeting?.name ?? t('meeting')
+  const mark = isAsking ? `● ${t('titlePoll')} – ` : unseen > 0 ? `(${t.number(unseen)}) ` : ''
   document.title = mark + name
   drawIcon(isAsking)
 }
 
-document.documentElement.lang = language
+document.documentElement.lang = t.language
 client.watch((state, before) => {
   showTitle(state)
   if (isSoundOn && noticesOf(before, state).some(({ type }) => type === 'pollBegan')) chime.play()
@@ -50,7 +51,7 @@ keepFocus()
 const page = document.getElementById('page')
 if (page)
   render(
-    <ToolsContext.Provider value={{ texts, language: tag, client, vault }}>
+    <ToolsContext.Provider value={{ language: tag, client, vault }}>
       <App
         sound={isSoundOn}
         onSound={(on) => {

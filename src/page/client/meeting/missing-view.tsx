@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useTools } from './hooks.ts'
+import { t } from './texts.ts'
 import { nameOf } from './words.ts'
 
 type MissingProps = {
@@ -14,17 +14,16 @@ const fewNames = 12
 
 /** Lists missing people by name. */
 export function MissingView({ summary, people, more = 0 }: MissingProps): JSX.Element {
-  const { texts } = useTools()
   return (
     <details open={people.length <= fewNames}>
       <summary>{summary}</summary>
       <ul class="missing">
         {people.map((person) => (
           <li key={person.id}>
-            <bdi>{nameOf(person, texts)}</bdi>
+            <bdi>{nameOf(person)}</bdi>
           </li>
         ))}
-        {more > 0 && <li>{texts.andMore(more)}</li>}
+        {more > 0 && <li>{t('andMore', { n: more })}</li>}
       </ul>
     </details>
   )

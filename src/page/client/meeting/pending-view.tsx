@@ -1,13 +1,12 @@
 import type { JSX } from 'preact'
-import { useTools } from './hooks.ts'
+import { t } from './texts.ts'
 
 /** Tells people who join before the opening what happens next. */
 export function PendingView({ chair }: { chair: boolean }): JSX.Element {
-  const { texts } = useTools()
   return (
     <section class="before-opening" aria-labelledby="pending-title">
-      <h2 id="pending-title">{texts.pendingTitle}</h2>
-      <p>{chair ? texts.pendingChair : texts.pendingMember}</p>
+      <h2 id="pending-title">{t('pendingTitle')}</h2>
+      <p>{chair ? t('pendingChair') : t('pendingMember')}</p>
     </section>
   )
 }

@@ -6,6 +6,7 @@ import { colorClass } from '../kit/talk/log-view.tsx'
 import { useFocusAfter, useSearch, useTools } from './hooks.ts'
 import type { Person, Present } from './protocol.ts'
 import { plain } from '../../../meeting/search-text.ts'
+import { t } from './texts.ts'
 import { nameOf } from './words.ts'
 
 type PeopleProps = {
@@ -31,7 +32,7 @@ export const PeopleView = memo(function PeopleView({
   voted,
   onRemove,
 }: PeopleProps): JSX.Element {
-  const { texts, language, client } = useTools()
+  const { language, client } = useTools()
   const [search, setSearch] = useState('')
   const sorted = useMemo(() => {
     const collator = new Intl.Collator(language)
@@ -51,19 +52,19 @@ export const PeopleView = memo(function PeopleView({
   return (
     <div class="people">
       <label class="hidden" for="people-search">
-        {texts.search}
+        {t('search')}
       </label>
       <input
         id="people-search"
         type="search"
-        placeholder={texts.search}
+        placeholder={t('search')}
         value={search}
         autocomplete="off"
         onInput={({ currentTarget }) => setSearch(currentTarget.value)}
       />
       <p class="hint" role="status">
-        {wanted !== '' && (foundCount > 0 ? texts.shown(foundCount, all) : texts.nobody)}
-        {wanted === '' && isCrowd && texts.someShown}
+        {wanted !== '' && (foundCount > 0 ? t('shown', { n: foundCount, all }) : t('nobody'))}
+        {wanted === '' && isCrowd && t('someShown')}
       </p>
       <ul>
         {found.map((person) => (
@@ -96,7 +97,6 @@ const PersonView = memo(function PersonView({
   hasVoted,
   onRemove,
 }: PersonProps): JSX.Element {
-  const { texts } = useTools()
   const { name, color } = person
   const item = useRef<HTMLLIElement>(null)
   useFocusAfter(
@@ -108,12 +108,12 @@ const PersonView = memo(function PersonView({
     <li class="person" ref={item}>
       <span class={`dot ${colorClass(color)}`} />
       <span class="person-name">
-        <bdi>{nameOf(person, texts)}</bdi>
-        {isYou && <span class="tag">{texts.you}</span>}
-        {isAdmin && <span class="tag chair">{texts.admin}</span>}
+        <bdi>{nameOf(person)}</bdi>
+        {isYou && <span class="tag">{t('you')}</span>}
+        {isAdmin && <span class="tag chair">{t('admin')}</span>}
         {hasVoted && (
           <span class="tag has-voted">
-            <Check /> {texts.hasVoted}
+            <Check /> {t('hasVoted')}
           </span>
         )}
       </span>
@@ -121,8 +121,8 @@ const PersonView = memo(function PersonView({
         <button
           type="button"
           class="bare"
-          aria-label={texts.removePerson(name)}
-          title={texts.removePerson(name)}
+          aria-label={t('removePerson', { name })}
+          title={t('removePerson', { name })}
           onClick={() => onRemove(person)}
         >
           <Cross />

@@ -1,21 +1,22 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { AssemblyPart } from './assembly/load.ts'
-import { useKept, useTools } from './hooks.ts'
+import { useKept } from './hooks.ts'
 import { excess, faultOf, tidy } from './prepared.ts'
 import type { Fault, Prepared } from './prepared.ts'
 import type { Draft, Limits } from './protocol.ts'
 import type { State } from './state.ts'
+import { t } from './texts.ts'
+import { usualAnswers } from './words.ts'
 
 type FieldFaultProps = { id: string; text: string; limit: number; fault: string | null }
 
 /** Shows a field's error. Long text is never truncated, because that would change the question. */
 function FieldFault({ id, text, limit, fault }: FieldFaultProps): JSX.Element {
-  const { texts } = useTools()
   const over = excess(text, limit)
   return (
     <p id={id} class="fault" role="status">
-      {over > 0 ? texts.fieldTooLong(limit, over) : fault}
+      {over > 0 ? t('fieldTooLong', { limit, n: over }) : fault}
     </p>
   )
 }
@@ -35,10 +36,9 @@ type FormProps = {
 /** The form in which the chair writes a poll or edits a prepared one (`edited`). */
 export function PollForm(props: FormProps): JSX.Element {
   const { edited, limits, canStart, onKeep, onStart, onCancel, state, assembly } = props
-  const { texts } = useTools()
-  const empty: Draft = { question: '', answers: texts.defaults, minutes: 5 }
+  const empty: Draft = { question: '', answers: usualAnswers(), minutes: 5 }
   const [fresh, keepFresh] = useKept<Draft>('newPoll', empty)
-  const [last, keepLast] = useKept<string[]>('lastAnswers', texts.defaults)
+  const [last, keepLast] = useKept<string[]>('lastAnswers', usualAnswers())
   const [changed, setChanged] = useState<Draft | null>(edited)
   const draft = changed ?? (state.assembly ? { ...assembly?.firstQuestion, ...fresh } : fresh)
   const [fault, setFault] = useState<Fault | null>(null)
@@ -64,10 +64,10 @@ export function PollForm(props: FormProps): JSX.Element {
     question.current?.focus()
   }
   const canRepeat =
-    last.join('\n') !== draft.answers.join('\n') && last.join('\n') !== texts.defaults.join('\n')
+    last.join('\n') !== draft.answers.join('\n') && last.join('\n') !== usualAnswers().join('\n')
   return (
     <section aria-labelledby="desk-new">
-      <h3 id="desk-new">{edited ? texts.changePoll : texts.newPoll}</h3>
+      <h3 id="desk-new">{edited ? t('changePoll') : t('newPoll')}</h3>
       <form
         class="poll-form"
         ref={form}
@@ -76,7 +76,7 @@ export function PollForm(props: FormProps): JSX.Element {
           take(onKeep)
         }}
       >
-        <label for="poll-form-question">{texts.question}</label>
+        <label for="poll-form-question">{t('question')}</label>
         <input
           id="poll-form-question"
           ref={question}
@@ -90,7 +90,7 @@ export function PollForm(props: FormProps): JSX.Element {
           id="poll-form-question-fault"
           text={draft.question}
           limit={limits.question}
-          fault={fault?.type === 'question' ? texts.faults.question : null}
+          fault={fault?.type === 'question' ? t('faults.question') : null}
         />
         {assembly && draft.kind === 'election' ? (
           <assembly.NamesField state={state} draft={draft} fault={fault} onChange={change} />
@@ -100,10 +100,10 @@ export function PollForm(props: FormProps): JSX.Element {
         {assembly && <assembly.QuestionFields state={state} draft={draft} onChange={change} />}
         {!edited && canRepeat && (
           <button type="button" class="link" onClick={() => change({ ...draft, answers: last })}>
-            <span>{texts.sameAnswers(last)}</span>
+            <span>{t('sameAnswers', { answers: t.list(last) })}</span>
           </button>
         )}
-        <label for="poll-form-minutes">{texts.minutesLabel}</label>
+        <label for="poll-form-minutes">{t('minutesLabel')}</label>
         <input
           id="poll-form-minutes"
           class="short"
@@ -116,11 +116,11 @@ export function PollForm(props: FormProps): JSX.Element {
           onInput={({ currentTarget }) => change({ ...draft, minutes: currentTarget.valueAsNumber || 0 })}
         />
         <p id="poll-form-minutes-fault" class="fault" role="status">
-          {fault?.type === 'minutes' && texts.faults.minutes(limits.minutes)}
+          {fault?.type === 'minutes' && t('faults.minutes', { max: limits.minutes })}
         </p>
         {!edited && (
           <p id="poll-form-start" class="hint">
-            {texts.startMore}
+            {t('startMore')}
           </p>
         )}
         <div class="row">
@@ -134,13 +134,13 @@ export function PollForm(props: FormProps): JSX.Element {
                 if (canStart) take(onStart)
               }}
             >
-              {texts.start}
+              {t('start')}
             </button>
           )}
-          <button>{edited ? texts.keepChanges : texts.keep}</button>
+          <button>{edited ? t('keepChanges') : t('keep')}</button>
           {edited && (
             <button type="button" onClick={onCancel}>
-              {texts.cancel}
+              {t('cancel')}
             </button>
           )}
         </div>
@@ -160,20 +160,19 @@ type AnswerFieldsProps = {
 const firstFields = 3
 
 function AnswerFields({ draft, limits, fault, onChange }: AnswerFieldsProps): JSX.Element {
-  const { texts } = useTools()
   const { answers } = draft
   const [added, setAdded] = useState(0)
   const shown = Math.min(limits.answers, Math.max(firstFields, answers.length) + added)
   const faultAt = (index: number): string | null =>
     (fault?.type === 'answers' || fault?.type === 'equal') && fault.index === index
-      ? texts.faults[fault.type]
+      ? t(`faults.${fault.type}`)
       : null
   return (
     <>
       {Array.from({ length: shown }, (_, index) => (
         <div key={index} class="field">
           <label for={`poll-form-${index}`}>
-            {texts.answer(index + 1)} {index > 1 && <span class="hint">({texts.optional})</span>}
+            {t('answer', { n: index + 1 })} {index > 1 && <span class="hint">({t('optional')})</span>}
           </label>
           <input
             id={`poll-form-${index}`}
@@ -212,7 +211,7 @@ function AnswerFields({ draft, limits, fault, onChange }: AnswerFieldsProps): JS
             requestAnimationFrame(() => document.getElementById(`poll-form-${shown}`)?.focus())
           }}
         >
-          {texts.addAnswer}
+          {t('addAnswer')}
         </button>
       )}
     </>

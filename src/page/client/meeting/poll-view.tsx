@@ -5,7 +5,7 @@ import { MoreBelow, useFront } from './front.tsx'
 import { useFocusAfter, useKey, useNow, useTools } from './hooks.ts'
 import type { Poll, Result } from './protocol.ts'
 import { clockText, cutPart, secondsLeft, sharesOf, sumOf } from './results.ts'
-import type { Texts } from './texts/texts.ts'
+import { t } from './texts.ts'
 
 type PollViewProps = {
   poll: Poll
@@ -32,7 +32,7 @@ export const ballotKey = 'F8'
 /** Shows the current poll and the user's vote. Choosing and voting are separate steps, so that a slip is not a vote. */
 export function PollView(props: PollViewProps): JSX.Element {
   const { poll, endsAt, own, pending, isConnected, isStuck } = props
-  const { texts, client } = useTools()
+  const { client } = useTools()
   const [chosen, choose] = useState<number | null>(null)
   const current = pending ?? own
   const choice = chosen ?? current
@@ -42,16 +42,16 @@ export function PollView(props: PollViewProps): JSX.Element {
     pending !== null
       ? isConnected
         ? isStuck
-          ? texts.voteStuck
-          : texts.voteSending
-        : texts.voteWaits
+          ? t('voteStuck')
+          : t('voteSending')
+        : t('voteWaits')
       : own !== null
-        ? texts.votedFor(answerOf(own))
+        ? t('votedFor', { answer: answerOf(own) })
         : ''
   return (
     <BallotCard
       question={poll.question}
-      eyebrow={own === null ? texts.pollNow : texts.pollVoted}
+      eyebrow={own === null ? t('pollNow') : t('pollVoted')}
       endsAt={endsAt}
       isOpen={own === null}
       isDone={own !== null && pending === null}
@@ -63,18 +63,18 @@ export function PollView(props: PollViewProps): JSX.Element {
       button={
         <button class="main" aria-disabled={!canVote}>
           {choice === null
-            ? texts.chooseFirst
+            ? t('chooseFirst')
             : choice === own && pending === null
-              ? texts.voted(answerOf(choice))
+              ? t('voted', { answer: answerOf(choice) })
               : own === null
-                ? texts.castVote(answerOf(choice))
-                : texts.changeVote(answerOf(choice))}
+                ? t('castVote', { answer: answerOf(choice) })
+                : t('changeVote', { answer: answerOf(choice) })}
         </button>
       }
     >
-      {own === null && <p class="hint">{texts.openVote}</p>}
+      {own === null && <p class="hint">{t('openVote')}</p>}
       <fieldset>
-        <legend class="hidden">{texts.yourVote}</legend>
+        <legend class="hidden">{t('yourVote')}</legend>
         <Answers
           name={`poll-${poll.id}`}
           poll={poll}
@@ -113,7 +113,6 @@ type BallotCardProps = {
 export function BallotCard(props: BallotCardProps): JSX.Element {
   const { question, eyebrow, endsAt, isOpen, isDone, takesScreen, stage, status, onVote, button, children } =
     props
-  const { texts } = useTools()
   const section = useRef<HTMLElement>(null)
   const { isSmall, setSmall } = useFolding(section, isDone)
   const isFront = takesScreen && !isSmall
@@ -149,9 +148,9 @@ export function BallotCard(props: BallotCardProps): JSX.Element {
         {endsAt !== null && <Countdown endsAt={endsAt} />}
         <FoldButton
           isSmall={isSmall}
-          names={[texts.smaller, texts.larger]}
+          names={[t('smaller'), t('larger')]}
           onFold={setSmall}
-          text={isFront ? texts.aside : null}
+          text={isFront ? t('aside') : null}
         />
       </div>
       {isSmall && heading}
@@ -211,7 +210,6 @@ type AnswersProps = {
 }
 
 export function Answers({ name, poll, current, choice, showsSums, onChoose }: AnswersProps): JSX.Element {
-  const { texts } = useTools()
   const { answers } = poll
   const isInRows = answers.length > fewAnswers || answers.some(({ length }) => length > shortAnswer)
   return (
@@ -224,7 +222,7 @@ export function Answers({ name, poll, current, choice, showsSums, onChoose }: An
           </span>{' '}
           {showsSums && (
             <>
-              <span class="answer-votes">{texts.votes(votes)}</span>
+              <span class="answer-votes">{t('votes', { n: votes })}</span>
               <span class="share" style={{ transform: `scaleX(${part})` }} />
             </>
           )}
@@ -261,40 +259,43 @@ const questionClass = (question: string): string =>
   question.length > shortQuestion ? 'question long' : 'question'
 
 function Countdown({ endsAt }: { endsAt: number }): JSX.Element {
-  const { texts } = useTools()
   const left = secondsLeft(endsAt, useNow(250))
   return (
-    <p class={`countdown${left <= 15 ? ' urgent' : ''}`} role="timer" aria-label={texts.timeLeft}>
-      {left === 0 ? <span class="time-up">{texts.timeUp}</span> : clockText(left)}
+    <p class={`countdown${left <= 15 ? ' urgent' : ''}`} role="timer" aria-label={t('timeLeft')}>
+      {left === 0 ? <span class="time-up">{t('timeUp')}</span> : clockText(left)}
     </p>
   )
 }
 
 /** How a poll ended, in one sentence. */
-export function resultSentence({ answers, tally, ending }: Result, texts: Texts): string {
-  if (!tally) return texts.endings.aborted
+export function resultSentence({ answers, tally, ending }: Result): string {
+  if (!tally) return t('endings.aborted')
   const all = sumOf(tally)
   const parts = answers.flatMap((answer, index) =>
-    tally[index] === null ? [] : texts.share(answer, tally[index] ?? 0),
+    tally[index] === null ? [] : t('share', { answer, votes: tally[index] ?? 0 }),
   )
-  return `${texts.results(all, parts)} ${texts.endings[ending]}`
+  return `${t('results', { n: all, parts: t.list(parts) })} ${t(`endings.${ending}`)}`
 }
 
 /** A sentence that names the leading answer. */
-function verdictOf({ answers, tally }: Result, texts: Texts): string {
-  if (!tally) return texts.endings.aborted
+function verdictOf({ answers, tally }: Result): string {
+  if (!tally) return t('endings.aborted')
   const all = sumOf(tally)
   const max = Math.max(...tally.map((votes) => votes ?? 0))
-  if (all === 0) return texts.results(0, [])
+  if (all === 0) return t('results', { n: 0, parts: t.list([]) })
   const leading = answers.filter((_, index) => tally[index] === max)
   const [first = ''] = leading
-  return leading.length === 1 ? texts.leads(first, max, all) : texts.leadTogether(leading, max)
+  return leading.length === 1
+    ? t('leads', { answer: first, votes: max, all })
+    : t('leadTogether', { answers: t.list(leading.map((answer) => t('quoted', { answer }))), votes: max })
 }
 
 /** Describes the turnout, if it is known. */
-function turnoutOf({ tally, present }: Result, texts: Texts): string {
+function turnoutOf({ tally, present }: Result): string {
   const all = tally ? sumOf(tally) : 0
-  return present === undefined || all === 0 ? '' : texts.turnoutWas(all, Math.max(all, present))
+  return present === undefined || all === 0
+    ? ''
+    : t('turnoutWas', { voted: all, present: Math.max(all, present) })
 }
 
 /** A result stays expanded this long, unless somebody speaks first. */
@@ -311,7 +312,6 @@ type ResultViewProps = {
 
 /** The result of the last poll: the leading answer in words, then bars with their numbers. */
 export function ResultView({ result, spoken, Verdict, onClose }: ResultViewProps): JSX.Element {
-  const { texts } = useTools()
   const { question, answers, tally, ending, present, outcome } = result
   const [isSmall, setSmall] = useState(false)
   const spokenBefore = useRef(spoken)
@@ -330,10 +330,10 @@ export function ResultView({ result, spoken, Verdict, onClose }: ResultViewProps
     <section class={`poll result${isSmall ? ' small' : ''}`} aria-labelledby="result-eyebrow" ref={section}>
       <div class="poll-head">
         <p class={isSmall ? 'hidden' : 'eyebrow'} id="result-eyebrow">
-          {texts.result}
+          {t('result')}
         </p>
-        <FoldButton isSmall={isSmall} names={[texts.smallerResult, texts.largerResult]} onFold={setSmall} />
-        <button type="button" class="bare" aria-label={texts.closeResult} onClick={onClose}>
+        <FoldButton isSmall={isSmall} names={[t('smallerResult'), t('largerResult')]} onFold={setSmall} />
+        <button type="button" class="bare" aria-label={t('closeResult')} onClick={onClose}>
           <Cross />
         </button>
       </div>
@@ -344,7 +344,7 @@ export function ResultView({ result, spoken, Verdict, onClose }: ResultViewProps
         <Verdict result={result} isSmall={isSmall} />
       ) : (
         <p class="verdict">
-          {verdictOf(result, texts)} {!isSmall && turnoutOf(result, texts)}
+          {verdictOf(result)} {!isSmall && turnoutOf(result)}
         </p>
       )}
       {!isSmall && tally && (
@@ -356,7 +356,7 @@ export function ResultView({ result, spoken, Verdict, onClose }: ResultViewProps
                   {answer}
                 </span>{' '}
                 <span class="answer-votes">
-                  {texts.votes(votes)} · {texts.percent(outcome ? cutPart(votes, sumOf(tally)) : part)}
+                  {t('votes', { n: votes })} · {t.percent(outcome ? cutPart(votes, sumOf(tally)) : part)}
                 </span>
                 <span class="bar" aria-hidden="true">
                   <span style={{ width: `${part * 100}%` }} />
@@ -365,7 +365,7 @@ export function ResultView({ result, spoken, Verdict, onClose }: ResultViewProps
             ))}
           </ul>
           {/* The turnout already shows this. */}
-          {(ending !== 'voted' || present === undefined) && <p class="sentence">{texts.endings[ending]}</p>}
+          {(ending !== 'voted' || present === undefined) && <p class="sentence">{t(`endings.${ending}`)}</p>}
         </>
       )}
     </section>

@@ -4,6 +4,7 @@ import { Composer } from '../kit/talk/composer.tsx'
 import { linked, LogView } from '../kit/talk/log-view.tsx'
 import type { LogWords } from '../kit/talk/log-view.tsx'
 import { isStuck } from '../kit/talk/command-queue.ts'
+import { t as ofTalk } from '../kit/talk/texts.ts'
 import { RefusalView, WaitingView } from '../kit/talk/waiting-view.tsx'
 import { assemblyPart } from './assembly/load.ts'
 import { useKept, useTools } from './hooks.ts'
@@ -11,9 +12,11 @@ import type { Tools } from './hooks.ts'
 import { comingsOf, talliesOf, votersOf } from './log.ts'
 import type { Entry } from './command-queue.ts'
 import type { Draft } from './protocol.ts'
+import { explain } from './refusal.ts'
 import { sumOf } from './results.ts'
 import { isWritten } from './state.ts'
 import type { State } from './state.ts'
+import { t } from './texts.ts'
 import { translated } from './translated.ts'
 import { wordsOf } from './words.ts'
 
@@ -27,7 +30,7 @@ type TalkProps = {
 /** Shows the log, pending messages and the composer. */
 export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Element {
   const tools = useTools()
-  const { texts, client } = tools
+  const { client } = tools
   // The assembly module can translate more lines.
   const words = useMemo(() => logWords(tools), [tools, assemblyPart()])
   const [text, write] = useKept('draft', '')
@@ -45,7 +48,7 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
   return (
     <section class="talk" aria-labelledby="talk-title">
       <h2 id="talk-title" class="hidden">
-        {texts.talk}
+        {ofTalk('talk')}
       </h2>
       <LogView
         log={state.log}
@@ -60,7 +63,7 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
         onLook={(looking) => client.look(looking)}
       >
         {waiting.length > 0 && (
-          <ul class="waiting" aria-label={texts.notSaidYet}>
+          <ul class="waiting" aria-label={ofTalk('notSaidYet')}>
             {waiting.map((entry) => (
               <EntryView key={entry.id} entry={entry} state={state} onEdit={edit} />
             ))}
@@ -72,15 +75,14 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
         {state.refusals.map(({ key, command, text }) => (
           <RefusalView
             key={key}
-            texts={texts}
             what={
               command?.type === 'message'
-                ? texts.notSaid
+                ? ofTalk('notSaid')
                 : command
-                  ? `${texts.refused} (${wordsOf(command, state, texts)})`
-                  : texts.refused
+                  ? `${t('refused')} (${wordsOf(command, state)})`
+                  : t('refused')
             }
-            why={assemblyPart()?.words.refusal(text) ?? texts.refusal(text)}
+            why={assemblyPart()?.words.refusal(text) ?? explain(text)}
             text={command?.type === 'message' ? command.message : null}
             onEdit={
               isWritten(command)
@@ -97,7 +99,6 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
       </div>
       {canWrite && (
         <Composer
-          texts={texts}
           text={text}
           limit={state.limits.message}
           onWrite={write}
@@ -107,7 +108,7 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
           }}
         />
       )}
-      {state.meeting?.state === 'closed' && <p class="hint closed">{texts.closedForWords}</p>}
+      {state.meeting?.state === 'closed' && <p class="hint closed">{t('closedForWords')}</p>}
     </section>
   )
 }
@@ -115,17 +116,22 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
 type EntryProps = { entry: Entry; state: State; onEdit: (text: string) => void }
 
 function EntryView({ entry, state, onEdit }: EntryProps): JSX.Element {
-  const { texts, client } = useTools()
+  const { client } = useTools()
   const isConnected = state.phase.type === 'in'
   const { id, asks, command, sentAt, onWire } = entry
   const isTroubled = asks || isStuck(entry)
-  const hint = asks ? texts.asks : !isConnected ? texts.waiting : isTroubled ? texts.stuck : texts.sending
+  const hint = asks
+    ? ofTalk('asks')
+    : !isConnected
+      ? ofTalk('waiting')
+      : isTroubled
+        ? ofTalk('stuck')
+        : ofTalk('sending')
   const mayChange = isTroubled || (!isConnected && sentAt === null)
   const discard = (): void => client.discard(id)
   return (
     <WaitingView
-      texts={texts}
-      text={wordsOf(command, state, texts)}
+      text={wordsOf(command, state)}
       hint={isTroubled || !isConnected || !onWire ? hint : null}
       isTroubled={isTroubled}
       onSend={asks ? () => client.sendAnyway(id) : null}
@@ -145,22 +151,26 @@ function EntryView({ entry, state, onEdit }: EntryProps): JSX.Element {
 /** The maximum number of names in a summary of arrivals or votes. */
 const maxNames = 2
 
-const logWords = ({ texts, language, client }: Tools): LogWords => ({
-  texts,
+function named(names: readonly string[], key: 'cameIn' | 'wentOut' | 'haveVoted'): string[] {
+  const more = names.length > maxNames ? [t('morePeople', { n: names.length - maxNames })] : []
+  return names.length > 0
+    ? [t(key, { n: names.length, names: t.list([...names.slice(0, maxNames), ...more]) })]
+    : []
+}
+
+const logWords = ({ language, client }: Tools): LogWords => ({
   language,
-  timeOf: ({ stamp }) => texts.inZone(stamp, client.state.clock.zone.name),
+  timeOf: ({ stamp }) => t('inZone', { time: stamp, zone: client.state.clock.zone.name }),
   SystemText,
   inShort(lines) {
-    const named = (names: readonly string[], say: typeof texts.cameIn): string[] =>
-      names.length > 0 ? [say(names.slice(0, maxNames), Math.max(0, names.length - maxNames))] : []
-    if (lines[0]?.kind === 'vote') return named(votersOf(lines), texts.haveVoted).join('')
+    if (lines[0]?.kind === 'vote') return named(votersOf(lines), 'haveVoted').join('')
     if (lines[0]?.kind === 'tally') {
       const tallies = talliesOf(lines)
-      const parts = tallies.map(({ answer, votes }) => texts.share(answer, votes))
-      return texts.results(sumOf(tallies.map(({ votes }) => votes)), parts)
+      const parts = tallies.map(({ answer, votes }) => t('share', { answer, votes }))
+      return t('results', { n: sumOf(tallies.map(({ votes }) => votes)), parts: t.list(parts) })
     }
     const { came, went } = comingsOf(lines)
-    return [...named(came, texts.cameIn), ...named(went, texts.wentOut)].join(' · ')
+    return [...named(came, 'cameIn'), ...named(went, 'wentOut')].join(' · ')
   },
 })
 

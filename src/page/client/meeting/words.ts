@@ -1,40 +1,44 @@
 import { elsewhereCode, finishedCode, kickedCode, kickedForGoodCode } from './protocol.ts'
 import type { Command } from './protocol.ts'
 import type { State } from './state.ts'
-import type { Texts } from './texts/texts.ts'
+import { t } from './texts.ts'
 
 /** Describes a command to the user. */
-export function wordsOf(command: Command, { people }: State, { commands }: Texts): string {
-  if (command.type === 'message') return commands.message(command.message)
-  if (command.type === 'newpoll') return commands.newpoll(command.question)
-  if (command.type === 'kick') return commands.kick(people.get(command.user)?.name ?? '')
+export function wordsOf(command: Command, { people }: State): string {
+  if (command.type === 'message') return command.message
+  if (command.type === 'newpoll') return t('commands.newpoll', { question: command.question })
+  if (command.type === 'kick') return t('commands.kick', { name: people.get(command.user)?.name ?? '' })
   const { type } = command
-  if (type === 'vote' || type === 'open' || type === 'finish' || type === 'abortpoll') return commands[type]
+  if (type === 'vote' || type === 'open' || type === 'finish' || type === 'abortpoll')
+    return t(`commands.${type}`)
   // All others are for assemblies.
-  return commands.desk
+  return t('commands.desk')
 }
 
 /**
  * Returns the heading and explanation for a final close code (src/meeting/disconnects.ts), or null for an unknown one.
  * Code 0 means that the user left.
  */
-export function goneWords(code: number, { gone }: Texts): readonly [words: string, more: string] | null {
+export function goneWords(code: number): readonly [words: string, more: string] | null {
   const told: Record<number, [words: string, more: string]> = {
-    0: [gone.left, gone.leftMore],
-    4500: [gone.refused, gone.refusedMore],
-    [finishedCode]: [gone.over, ''],
-    4502: [gone.underWay, ''],
-    4503: [gone.early, ''],
-    [elsewhereCode]: [gone.elsewhere, gone.elsewhereMore],
-    [kickedCode]: [gone.kicked, gone.kickedMore],
-    [kickedForGoodCode]: [gone.kicked, gone.kickedForGoodMore],
-    4506: [gone.deleted, ''],
-    4507: [gone.unreadable, ''],
-    4509: [gone.noProxy, gone.noProxyMore],
+    0: [t('gone.left'), t('gone.leftMore')],
+    4500: [t('gone.refused'), t('gone.refusedMore')],
+    [finishedCode]: [t('gone.over'), ''],
+    4502: [t('gone.underWay'), ''],
+    4503: [t('gone.early'), ''],
+    [elsewhereCode]: [t('gone.elsewhere'), t('gone.elsewhereMore')],
+    [kickedCode]: [t('gone.kicked'), t('gone.kickedMore')],
+    [kickedForGoodCode]: [t('gone.kicked'), t('gone.kickedForGoodMore')],
+    4506: [t('gone.deleted'), ''],
+    4507: [t('gone.unreadable'), ''],
+    4509: [t('gone.noProxy'), t('gone.noProxyMore')],
   }
   return told[code] ?? null
 }
 
 /** A person's display name; a proxy is named before the member they represent. */
-export const nameOf = ({ name, proxy }: { name: string; proxy?: string }, texts: Texts): string =>
-  proxy === undefined ? name : texts.proxyFor(proxy, name)
+export const nameOf = ({ name, proxy }: { name: string; proxy?: string }): string =>
+  proxy === undefined ? name : t('proxyFor', { proxy, name })
+
+/** The answers that a new poll begins with. */
+export const usualAnswers = (): string[] => [t('yes'), t('no'), t('abstain')]

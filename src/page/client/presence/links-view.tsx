@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Link } from './module/api.ts'
 import type { LinkView } from './client.ts'
-import { texts } from './words.ts'
+import { t } from './texts.ts'
 
 type Props = {
   links: readonly LinkView[]
@@ -13,9 +13,9 @@ type Props = {
 export function LinksView({ links, onSay, onEnd }: Props): JSX.Element {
   return (
     <section class="linked" aria-labelledby="links">
-      <h2 id="links">{texts.links}</h2>
-      <p class="hint">{texts.linksHint}</p>
-      {links.length === 0 && <p class="hint">{texts.noLinks}</p>}
+      <h2 id="links">{t('links')}</h2>
+      <p class="hint">{t('linksHint')}</p>
+      {links.length === 0 && <p class="hint">{t('noLinks')}</p>}
       {links.map((view) => (
         <OneLink key={view.link.token} {...view} onSay={onSay} onEnd={onEnd} />
       ))}
@@ -37,9 +37,11 @@ function OneLink(props: LinkView & Omit<Props, 'links'>): JSX.Element {
     <article class="link-card" aria-label={name}>
       <header>
         <h3 dir="auto">{name}</h3>
-        <span class="hint">{texts.tabs(open, channels.length)}</span>
-        <button type="button" class="quiet" aria-label={texts.endWith(name)} onClick={() => onEnd(link)}>
-          {texts.end}
+        <span class="hint">
+          {open === channels.length ? t('tabs', { n: open }) : t('someTabs', { open, all: channels.length })}
+        </span>
+        <button type="button" class="quiet" aria-label={t('endWith', { name })} onClick={() => onEnd(link)}>
+          {t('end')}
         </button>
       </header>
       <ul class="channels">
@@ -47,14 +49,16 @@ function OneLink(props: LinkView & Omit<Props, 'links'>): JSX.Element {
           <li key={sid}>
             <span class={isOpen ? 'dot on' : 'dot'} />
             <code title={sid}>{sid.slice(-6)}</code>
-            <span class="hint">{isOpen ? texts.channel(roundTripMs ?? 0, bytes) : texts.opening}</span>
+            <span class="hint">
+              {isOpen ? t('channel', { ms: Math.round((roundTripMs ?? 0) * 10) / 10, bytes }) : t('opening')}
+            </span>
           </li>
         ))}
       </ul>
       <div class="said" role="log" aria-label={name}>
         {lines.map(({ number, isOwn, text }) => (
           <p key={number} dir="auto">
-            <b>{isOwn ? texts.you : name}:</b> {text}
+            <b>{isOwn ? t('you') : name}:</b> {text}
           </p>
         ))}
       </div>
@@ -69,14 +73,14 @@ function OneLink(props: LinkView & Omit<Props, 'links'>): JSX.Element {
       >
         <input
           ref={field}
-          aria-label={texts.sayTo(name)}
-          placeholder={texts.sayTo(name)}
+          aria-label={t('sayTo', { name })}
+          placeholder={t('sayTo', { name })}
           autocomplete="off"
           value={text}
           onInput={({ currentTarget }) => write(currentTarget.value)}
         />
         <button class="main" aria-disabled={open === 0}>
-          {texts.say}
+          {t('say')}
         </button>
       </form>
     </article>

@@ -1,4 +1,5 @@
 import { type JSX, render } from 'preact'
+import { originRefused } from '../kit/door-errors.ts'
 import { keepFocus } from '../kit/focus.ts'
 import { Connection, Header } from '../kit/header.tsx'
 import { randomId } from '../kit/id.ts'
@@ -10,7 +11,8 @@ import type { Self } from './module/api.ts'
 import { NewsView } from './news-view.tsx'
 import { PeopleView } from './people-view.tsx'
 import { PresenceClient, type State } from './client.ts'
-import { language, texts } from './words.ts'
+import { explain } from './refusal.ts'
+import { t } from './texts.ts'
 
 keepFocus()
 const page = document.getElementById('page')
@@ -41,7 +43,7 @@ function App({ state, client }: { state: State; client: PresenceClient }): JSX.E
   const isOnline = phase === 'online'
   return (
     <div class="page">
-      <Header title={texts.title}>
+      <Header title={t('title')}>
         <Connection
           words={wordsFor(state)}
           isWell={phase === 'connecting' || isOnline}
@@ -50,12 +52,12 @@ function App({ state, client }: { state: State; client: PresenceClient }): JSX.E
         >
           {phase === 'waiting' && (
             <button type="button" class="link" onClick={() => client.retryNow()}>
-              {texts.tryNow}
+              {t('tryNow')}
             </button>
           )}
           {phase === 'ended' && connection.ending === 'left' && (
             <button type="button" class="link" onClick={() => location.reload()}>
-              {texts.goOnline}
+              {t('goOnline')}
             </button>
           )}
         </Connection>
@@ -64,7 +66,7 @@ function App({ state, client }: { state: State; client: PresenceClient }): JSX.E
         <PeopleView
           people={people}
           linked={links.map(({ name }) => name)}
-          fault={refusal === null ? '' : texts.refusal(refusal)}
+          fault={refusal === null ? '' : explain(refusal)}
           onWatch={(wanted) => {
             showPeople(wanted)
             void client.watch(wanted)
@@ -93,15 +95,15 @@ function nodeOf(sid: string): number {
 /** Shows how the server identifies this tab, and the tab's actions. */
 function TabView({ self, client }: { self: Self; client: PresenceClient }): JSX.Element {
   const facts = [
-    [texts.sid, self.sid],
-    [texts.device, self.client],
-    [texts.node, nodeOf(self.sid)],
-    [texts.domain, self.domain],
-    [texts.resumed, self.resumed ? texts.yes : texts.no],
+    [t('sid'), self.sid],
+    [t('device'), self.client],
+    [t('node'), nodeOf(self.sid)],
+    [t('domain'), self.domain],
+    [t('resumed'), self.resumed ? t('yes') : t('no')],
   ] as const
   return (
     <section class="tab" aria-labelledby="tab">
-      <h2 id="tab">{texts.thisTab}</h2>
+      <h2 id="tab">{t('thisTab')}</h2>
       <dl>
         {facts.map(([name, value]) => (
           <div key={name}>
@@ -112,14 +114,14 @@ function TabView({ self, client }: { self: Self; client: PresenceClient }): JSX.
       </dl>
       <div class="row">
         <button type="button" onClick={() => client.reconnect()}>
-          {texts.lose}
+          {t('lose')}
         </button>
         <button type="button" onClick={() => client.leave()}>
-          {texts.leave}
+          {t('leave')}
         </button>
         {client.state.hasApplication && (
           <button type="button" onClick={() => void client.logOut()}>
-            {texts.logOut}
+            {t('logOut')}
           </button>
         )}
       </div>
@@ -128,21 +130,21 @@ function TabView({ self, client }: { self: Self; client: PresenceClient }): JSX.
 }
 
 function wordsFor({ connection, isOriginRefused }: State): string {
-  if (isOriginRefused) return texts.originRefused(location.origin)
+  if (isOriginRefused) return originRefused()
   switch (connection.phase) {
     case 'connecting':
-      return texts.connecting
+      return t('connecting')
     case 'online':
-      return texts.online(connection.self.user)
+      return t('online', { user: connection.self.user })
     case 'waiting':
-      return texts.lost
+      return t('lost')
     case 'ended':
-      return texts.endings[connection.ending]
+      return t(`endings.${connection.ending}`)
   }
 }
 
-document.documentElement.lang = language
-document.title = texts.title
+document.documentElement.lang = t.language
+document.title = t('title')
 if (page) {
   const { people, token } = takeFragment()
   const url = new URL('ws/presence', location.href)

@@ -1,17 +1,18 @@
 import type { JSX } from 'preact'
 import { useFollowing } from '../kit/follow.ts'
+import { readersTag } from '../kit/language.ts'
 import type { News } from './client.ts'
-import { tag, texts } from './words.ts'
+import { t } from './texts.ts'
 
-const clock = new Intl.DateTimeFormat(tag, { timeStyle: 'medium' })
-const moment = new Intl.DateTimeFormat(tag, { dateStyle: 'full', timeStyle: 'long' })
+const clock = new Intl.DateTimeFormat(readersTag(), { timeStyle: 'medium' })
+const moment = new Intl.DateTimeFormat(readersTag(), { dateStyle: 'full', timeStyle: 'long' })
 
 /** Lists the events since the page was opened. The newest comes last and is announced to screen readers. */
 export function NewsView({ news }: { news: readonly News[] }): JSX.Element {
   const { box, content, scrolled } = useFollowing(0)
   return (
     <section class="happened" aria-labelledby="news">
-      <h2 id="news">{texts.news}</h2>
+      <h2 id="news">{t('news')}</h2>
       <div
         class="news"
         role="log"
@@ -22,7 +23,7 @@ export function NewsView({ news }: { news: readonly News[] }): JSX.Element {
         onScroll={scrolled}
       >
         <div ref={content}>
-          {news.length === 0 && <p class="hint">{texts.noNews}</p>}
+          {news.length === 0 && <p class="hint">{t('noNews')}</p>}
           {news.map((one) => (
             <p key={one.number} dir="auto">
               <time dateTime={new Date(one.at).toISOString()} title={moment.format(one.at)}>
@@ -40,15 +41,15 @@ export function NewsView({ news }: { news: readonly News[] }): JSX.Element {
 function wordsFor(news: News): string {
   switch (news.type) {
     case 'came':
-      return texts.came(news.user)
+      return t('came', { user: news.user })
     case 'gone':
-      return texts.gone(news.user)
+      return t('gone', { user: news.user })
     case 'sent':
-      return texts.sent(news.user, texts.tabs(news.tabs, news.tabs))
+      return t('sent', { user: news.user, tabs: t('tabs', { n: news.tabs }) })
     case 'linked':
-      return texts.linked(news.name)
+      return t('linked', { name: news.name })
     case 'unlinked':
-      return texts.unlinked(news.name)
+      return t('unlinked', { name: news.name })
     case 'event':
       return [news.name, ...news.values.map((value) => JSON.stringify(value))].join(' ')
   }

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useFieldText } from '../kit/field-text.ts'
 import { namesOf } from './fragment.ts'
 import type { Person } from './client.ts'
-import { texts } from './words.ts'
+import { t } from './texts.ts'
 
 type Props = {
   people: readonly Person[]
@@ -18,8 +18,8 @@ type Props = {
 }
 
 function onlineWith(tabs: number | undefined): string {
-  if (tabs === undefined) return texts.isOnline
-  return tabs === 0 ? texts.isLost : `${texts.isOnline}, ${texts.tabs(tabs, tabs)}`
+  if (tabs === undefined) return t('isOnline')
+  return tabs === 0 ? t('isLost') : `${t('isOnline')}, ${t('tabs', { n: tabs })}`
 }
 
 /** Shows the watched people, and whether they are online. */
@@ -27,14 +27,14 @@ export function PeopleView({ people, linked, fault, onWatch, onLink, onSend }: P
   const [text, write] = useFieldText(people.map(({ user }) => user).join(', '))
   return (
     <section class="watched" aria-labelledby="people">
-      <h2 id="people">{texts.people}</h2>
+      <h2 id="people">{t('people')}</h2>
       <form
         onSubmit={(event) => {
           event.preventDefault()
           onWatch(namesOf(text))
         }}
       >
-        <label for="watch">{texts.watch}</label>
+        <label for="watch">{t('watch')}</label>
         <div class="field">
           <input
             id="watch"
@@ -45,32 +45,32 @@ export function PeopleView({ people, linked, fault, onWatch, onLink, onSend }: P
             aria-describedby="watch-hint"
             onInput={({ currentTarget }) => write(currentTarget.value)}
           />
-          <button>{texts.show}</button>
+          <button>{t('show')}</button>
         </div>
         <p id="watch-hint" class="hint">
-          {texts.watchHint}
+          {t('watchHint')}
         </p>
       </form>
       <p role="alert" class="fault">
         {fault}
       </p>
-      {people.length === 0 && <p class="hint">{texts.nobody}</p>}
+      {people.length === 0 && <p class="hint">{t('nobody')}</p>}
       <ul class="people">
         {people.map(({ user, isOnline, tabs }) => (
           <li key={user}>
             <span class={isOnline ? (tabs === 0 ? 'dot lost' : 'dot on') : 'dot'} />
             <span class="who">
               <bdi>{user}</bdi>
-              {isOnline !== null && <span class="hint">{isOnline ? onlineWith(tabs) : texts.isOffline}</span>}
+              {isOnline !== null && <span class="hint">{isOnline ? onlineWith(tabs) : t('isOffline')}</span>}
             </span>
             {isOnline && onSend && (
-              <button type="button" aria-label={texts.sendTo(user)} onClick={() => onSend(user)}>
-                {texts.send}
+              <button type="button" aria-label={t('sendTo', { user })} onClick={() => onSend(user)}>
+                {t('send')}
               </button>
             )}
             {isOnline && onLink && !linked.includes(user) && (
-              <button type="button" aria-label={texts.linkWith(user)} onClick={() => onLink(user)}>
-                {texts.link}
+              <button type="button" aria-label={t('linkWith', { user })} onClick={() => onLink(user)}>
+                {t('link')}
               </button>
             )}
           </li>

@@ -1,12 +1,12 @@
 import type { Entry } from './entries.ts'
 import type { Names } from './painter.ts'
-import type { Texts } from './texts.ts'
+import { t } from './texts.ts'
 
 /** Other people's strokes are collected for this long before they are announced. */
 const gatherMs = 2000
 
 /** Tells people who do not see the sheet what happens on it. */
-export function createAnnouncer(texts: Texts): {
+export function createAnnouncer(): {
   say: (words: string) => void
   tell: (news: readonly Entry[]) => void
   /** Sets the names that may be announced, by author id. */
@@ -24,15 +24,15 @@ export function createAnnouncer(texts: Texts): {
     const drawn = gathered.filter(({ type }) => type === 'stroke')
     const who = new Set(drawn.map(({ by }) => names.get(by)))
     const known = Array.from(who).filter((name) => name !== undefined)
-    return known.length === who.size ? texts.newsBy(strokes, known) : texts.news(strokes)
+    return known.length === who.size ? t('newsBy', { strokes, names: t.list(known) }) : t('news', { strokes })
   }
   const tellGathered = (): void => {
     const strokes = count('stroke')
     place.textContent = [
       strokes > 0 ? wordsForStrokes(strokes) : '',
-      count('undo') > 0 ? texts.othersUndid : '',
-      count('redo') > 0 ? texts.othersRedid : '',
-      count('clear') > 0 ? texts.othersCleared : '',
+      count('undo') > 0 ? t('othersUndid') : '',
+      count('redo') > 0 ? t('othersRedid') : '',
+      count('clear') > 0 ? t('othersCleared') : '',
     ]
       .filter((words) => words !== '')
       .join('. ')

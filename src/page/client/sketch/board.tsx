@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { maxPoints, type Point, sheet, type Stroke } from './entries.ts'
 import { type Names, Painter } from './painter.ts'
 import type { Pointer } from './client.ts'
-import type { Texts } from './texts.ts'
+import { t } from './texts.ts'
 
 const step = 20
 const longStep = 100
@@ -13,7 +13,6 @@ const nearest = 3
 export type Pen = { color: number; width: number }
 
 type BoardProps = {
-  texts: Texts
   pen: Pen
   strokes: readonly Stroke[]
   /** The names to show. */
@@ -28,7 +27,6 @@ type BoardProps = {
 
 /** The sheet: drawn on with a mouse, a pen, a finger, or the keyboard. */
 export function Board({
-  texts,
   pen,
   strokes,
   names,
@@ -108,10 +106,10 @@ export function Board({
     if (isMove) return move(at)
     if (own.current) {
       end()
-      say(texts.penUp)
+      say(t('penUp'))
     } else if (mayDraw && event.key !== 'Escape') {
       begin(at)
-      say(texts.penDown)
+      say(t('penDown'))
     }
   }
 
@@ -133,7 +131,7 @@ export function Board({
     <div
       class={mayDraw ? 'board' : 'board closed'}
       role="application"
-      aria-label={texts.sheet}
+      aria-label={t('sheet')}
       aria-describedby="summary keys"
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- as above: by keyboard too
       tabIndex={0}
@@ -170,7 +168,7 @@ export function Board({
       <canvas ref={still} aria-hidden="true" />
       <canvas ref={moving} aria-hidden="true" />
       <canvas ref={labels} aria-hidden="true" />
-      {strokes.length === 0 && <p class="empty">{mayDraw ? texts.empty : summary}</p>}
+      {strokes.length === 0 && <p class="empty">{mayDraw ? t('empty') : summary}</p>}
     </div>
   )
 }

@@ -1,19 +1,20 @@
 import { type JSX, render } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'
+import { originRefused } from '../kit/door-errors.ts'
 import { keepFocus } from '../kit/focus.ts'
 import { Connection, Header } from '../kit/header.tsx'
 import { keepInTab, keptInTab, replaceAddress } from '../kit/tab.ts'
 import { createAnnouncer } from './announcer.ts'
 import { Board, type Pen } from './board.tsx'
 import { cleanName, pictureOf, type Stroke, widths } from './entries.ts'
+import { explain } from './faults.ts'
 import { NamesView } from './names-view.tsx'
 import { type Names, paletteOf } from './painter.ts'
 import { measureNames, pngOf, saveFile, svgOf } from './picture-file.ts'
 import { type Sketch, SketchClient } from './client.ts'
-import { textsFor } from './texts.ts'
+import { t } from './texts.ts'
 import { type Format, Tools } from './tools.tsx'
 
-const { texts, language } = textsFor(navigator.languages)
 keepFocus()
 const page = document.getElementById('page')
 
@@ -55,7 +56,7 @@ function ownName(): string {
 
 const name = sketchName()
 const by = ownName()
-const announcer = createAnnouncer(texts)
+const announcer = createAnnouncer()
 const noNames: Names = new Map()
 const namesKept = 'sketch: show names'
 
@@ -64,7 +65,9 @@ function App({ sketch, client }: { sketch: Sketch; client: SketchClient }): JSX.
   const { entries, pending, phase } = sketch
   const picture = useMemo(() => pictureOf([...entries, ...pending]), [entries, pending])
   const summary =
-    picture.strokes.length === 0 ? texts.nothing : texts.summary(picture.strokes.length, picture.people)
+    picture.strokes.length === 0
+      ? t('nothing')
+      : t('summary', { strokes: picture.strokes.length, people: picture.people })
   const target = picture.undoable.get(by)
   const again = picture.redoable.get(by)
   const [showsNames, setShowsNames] = useState(keptInTab(namesKept) !== null)
@@ -74,28 +77,28 @@ function App({ sketch, client }: { sketch: Sketch; client: SketchClient }): JSX.
   const undo = (): void => {
     if (target === undefined || !mayDraw) return
     client.add({ type: 'undo', id: randomName(6), by, target })
-    announcer.say(texts.undone)
+    announcer.say(t('undone'))
   }
   const redo = (): void => {
     if (again === undefined || !mayDraw) return
     client.add({ type: 'redo', id: randomName(6), by, target: again })
-    announcer.say(texts.redone)
+    announcer.say(t('redone'))
   }
   const clear = (): void => {
     if (picture.strokes.length === 0 || !mayDraw) return
     client.add({ type: 'clear', id: randomName(6), by })
-    announcer.say(texts.cleared)
+    announcer.say(t('cleared'))
   }
   const draw = (stroke: Pick<Stroke, 'color' | 'width' | 'points'>): void =>
     client.add({ ...stroke, type: 'stroke', id: randomName(6), by })
   const rename = (given: string): void => {
     const name = cleanName(given)
     if (name !== (picture.names.get(by) ?? '')) client.add({ type: 'name', id: randomName(6), by, name })
-    announcer.say(name === '' ? texts.named.none : texts.named.as(name))
+    announcer.say(name === '' ? t('named.none') : t('named.as', { name }))
   }
   const save = async (format: Format): Promise<void> => {
-    const file = `${texts.title} ${isoDate(new Date())}.${format}`
-    const title = `${texts.title}, ${isoDate(new Date())}: ${summary}`
+    const file = `${t('title')} ${isoDate(new Date())}.${format}`
+    const title = `${t('title')}, ${isoDate(new Date())}: ${summary}`
     const shown = { title, names, strokes: picture.strokes, palette: paletteOf(document.body, 'ink') }
     const blob =
       format === 'png'
@@ -104,7 +107,7 @@ function App({ sketch, client }: { sketch: Sketch; client: SketchClient }): JSX.
     setSaveFailed(blob === null)
     if (!blob) return
     saveFile(blob, file)
-    announcer.say(texts.saved(file))
+    announcer.say(t('saved', { file }))
   }
   useEffect(() => announcer.useNames(names), [names])
   // A layout effect runs before the next key event, so that holding Ctrl+Z undoes step after step.
@@ -124,13 +127,12 @@ function App({ sketch, client }: { sketch: Sketch; client: SketchClient }): JSX.
   })
   return (
     <div class={`page ${phase}`}>
-      <Header title={texts.title}>
+      <Header title={t('title')}>
         <State sketch={sketch} client={client} />
       </Header>
       <main>
         <div class="room">
           <Board
-            texts={texts}
             pen={pen}
             strokes={picture.strokes}
             names={names}
@@ -144,10 +146,9 @@ function App({ sketch, client }: { sketch: Sketch; client: SketchClient }): JSX.
         </div>
         <div class="side">
           <p role="alert" class="fault">
-            {sketch.stepRefused ? texts.stepRefused : sketch.fault !== null && texts.fault(sketch.fault)}
+            {sketch.stepRefused ? t('stepRefused') : sketch.fault !== null && explain(sketch.fault)}
           </p>
           <Tools
-            texts={texts}
             pen={pen}
             onPen={setPen}
             undo={target !== undefined && mayDraw ? undo : null}
@@ -157,12 +158,11 @@ function App({ sketch, client }: { sketch: Sketch; client: SketchClient }): JSX.
           />
           {saveFailed && (
             <p role="alert" class="fault">
-              {texts.notSaved}
+              {t('notSaved')}
             </p>
           )}
           <p id="summary">{summary}</p>
           <NamesView
-            texts={texts}
             picture={picture}
             own={mayDraw ? (picture.names.get(by) ?? '') : null}
             isShown={showsNames}
@@ -173,7 +173,7 @@ function App({ sketch, client }: { sketch: Sketch; client: SketchClient }): JSX.
             onName={rename}
           />
           <p id="keys" class="hint">
-            {texts.keys}
+            {t('keys')}
           </p>
           <Share />
         </div>
@@ -196,14 +196,14 @@ function State({ sketch, client }: { sketch: Sketch; client: SketchClient }): JS
   const mayRetry = phase === 'waiting' || phase === 'refused'
   const isOver = phase === 'gone' || phase === 'denied' || closed === 'full'
   const words = {
-    connecting: texts.connecting,
-    in: closed === null ? texts.connected(here) : texts[closed],
-    waiting: sketch.isOriginRefused ? texts.originRefused(location.origin) : texts.lost,
-    gone: texts.gone,
-    denied: texts.denied,
-    refused: texts.notOpened,
+    connecting: t('connecting'),
+    in: closed === null ? t('connected', { here }) : t(closed),
+    waiting: sketch.isOriginRefused ? originRefused() : t('lost'),
+    gone: t('gone'),
+    denied: t('denied'),
+    refused: t('notOpened'),
   }[phase]
-  const unsent = mayRetry && pending.length > 0 ? ` ${texts.unsent(pending.length)}.` : ''
+  const unsent = mayRetry && pending.length > 0 ? ` ${t('unsent', { steps: pending.length })}.` : ''
   return (
     <Connection
       words={words + unsent}
@@ -213,10 +213,10 @@ function State({ sketch, client }: { sketch: Sketch; client: SketchClient }): JS
     >
       {mayRetry && (
         <button type="button" class="link" onClick={() => client.retryNow()}>
-          {texts.tryNow}
+          {t('tryNow')}
         </button>
       )}
-      {isOver && <a href={location.pathname}>{texts.another}</a>}
+      {isOver && <a href={location.pathname}>{t('another')}</a>}
     </Connection>
   )
 }
@@ -227,26 +227,26 @@ function Share(): JSX.Element {
     address?.select()
     // The clipboard API requires TLS. Without it the user can copy the selection by hand.
     await navigator.clipboard?.writeText(location.href)
-    if (navigator.clipboard) announcer.say(texts.copied)
+    if (navigator.clipboard) announcer.say(t('copied'))
   }
   return (
     <div class="share">
-      <label for="address">{texts.share}</label>
+      <label for="address">{t('share')}</label>
       <div class="row">
         <input id="address" readOnly value={location.href} ref={setAddress} />
         <button type="button" onClick={() => void copy().catch(() => undefined)}>
-          {texts.copy}
+          {t('copy')}
         </button>
       </div>
       <p class="hint">
-        {texts.intro} <a href={location.pathname}>{texts.another}</a>
+        {t('intro')} <a href={location.pathname}>{t('another')}</a>
       </p>
     </div>
   )
 }
 
-document.documentElement.lang = language
-document.title = texts.title
+document.documentElement.lang = t.language
+document.title = t('title')
 window.addEventListener('hashchange', () => {
   if (givenName() !== name) location.reload()
 })

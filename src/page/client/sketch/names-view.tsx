@@ -1,10 +1,9 @@
 import type { JSX } from 'preact'
 import { useFieldText } from '../kit/field-text.ts'
 import { maxName, type Picture } from './entries.ts'
-import type { Texts } from './texts.ts'
+import { t } from './texts.ts'
 
 type NamesProps = {
-  texts: Texts
   picture: Picture
   /** The reader's own name, '' for none; null if they may not draw. */
   own: string | null
@@ -14,7 +13,7 @@ type NamesProps = {
 }
 
 /** Controls to show the strokes' authors, and to set one's own name. */
-export function NamesView({ texts, picture, own, isShown, onShow, onName }: NamesProps): JSX.Element {
+export function NamesView({ picture, own, isShown, onShow, onName }: NamesProps): JSX.Element {
   return (
     <div class="names">
       <label class="choice">
@@ -23,16 +22,16 @@ export function NamesView({ texts, picture, own, isShown, onShow, onName }: Name
           checked={isShown}
           onChange={({ currentTarget }) => onShow(currentTarget.checked)}
         />
-        {texts.showNames}
+        {t('showNames')}
       </label>
-      {isShown && <Drawers texts={texts} picture={picture} />}
-      {isShown && own !== null && <OwnName texts={texts} own={own} onName={onName} />}
+      {isShown && <Drawers picture={picture} />}
+      {isShown && own !== null && <OwnName own={own} onName={onName} />}
     </div>
   )
 }
 
 /** Lists the authors of the visible strokes with their counts. Anonymous authors are combined. */
-function Drawers({ texts, picture }: Pick<NamesProps, 'texts' | 'picture'>): JSX.Element | null {
+function Drawers({ picture }: Pick<NamesProps, 'picture'>): JSX.Element | null {
   const counts = new Map<string, number>()
   for (const { by } of picture.strokes) {
     const name = picture.names.get(by) ?? ''
@@ -43,22 +42,14 @@ function Drawers({ texts, picture }: Pick<NamesProps, 'texts' | 'picture'>): JSX
     <ul>
       {Array.from(counts, ([name, strokes]) => (
         <li key={name}>
-          {name === '' ? <i>{texts.nameless}</i> : <bdi>{name}</bdi>}: {texts.strokes(strokes)}
+          {name === '' ? <i>{t('nameless')}</i> : <bdi>{name}</bdi>}: {t('strokes', { strokes })}
         </li>
       ))}
     </ul>
   )
 }
 
-function OwnName({
-  texts,
-  own,
-  onName,
-}: {
-  texts: Texts
-  own: string
-  onName: (name: string) => void
-}): JSX.Element {
+function OwnName({ own, onName }: { own: string; onName: (name: string) => void }): JSX.Element {
   const [name, setName] = useFieldText(own)
   return (
     <form
@@ -67,7 +58,7 @@ function OwnName({
         onName(name)
       }}
     >
-      <label for="own-name">{texts.ownName}</label>
+      <label for="own-name">{t('ownName')}</label>
       <div class="row">
         <input
           id="own-name"
@@ -78,10 +69,10 @@ function OwnName({
           aria-describedby="own-name-hint"
           onInput={({ currentTarget }) => setName(currentTarget.value)}
         />
-        <button type="submit">{texts.useName}</button>
+        <button type="submit">{t('useName')}</button>
       </div>
       <p id="own-name-hint" class="hint">
-        {texts.ownNameHint}
+        {t('ownNameHint')}
       </p>
     </form>
   )

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import type { Pen } from './board.tsx'
 import { widths } from './entries.ts'
-import type { Texts } from './texts.ts'
+import { t } from './texts.ts'
 
 /** The formats for saving a picture, by file extension. */
 export type Format = 'png' | 'svg'
@@ -9,7 +9,6 @@ export type Format = 'png' | 'svg'
 const formats: readonly Format[] = ['png', 'svg']
 
 type ToolsProps = {
-  texts: Texts
   pen: Pen
   onPen: (pen: Pen) => void
   /** Each action is null while it is unavailable. */
@@ -19,13 +18,18 @@ type ToolsProps = {
   save: ((format: Format) => void) | null
 }
 
-export function Tools({ texts, pen, onPen, undo, redo, clear, save }: ToolsProps): JSX.Element {
+const colorNames = (['ink', 'red', 'orange', 'green', 'blue', 'violet'] as const).map((key) =>
+  t(`colors.${key}`),
+)
+const widthNames = (['fine', 'medium', 'broad'] as const).map((key) => t(`widths.${key}`))
+
+export function Tools({ pen, onPen, undo, redo, clear, save }: ToolsProps): JSX.Element {
   return (
-    <div class="tools" role="group" aria-label={texts.tools}>
+    <div class="tools" role="group" aria-label={t('tools')}>
       <fieldset>
-        <legend>{texts.color}</legend>
+        <legend>{t('color')}</legend>
         <div class="choices">
-          {texts.colors.map((name, color) => (
+          {colorNames.map((name, color) => (
             <input
               key={name}
               type="radio"
@@ -40,7 +44,7 @@ export function Tools({ texts, pen, onPen, undo, redo, clear, save }: ToolsProps
         </div>
       </fieldset>
       <fieldset>
-        <legend>{texts.width}</legend>
+        <legend>{t('width')}</legend>
         <div class="choices">
           {widths.map((width, index) => (
             <input
@@ -48,8 +52,8 @@ export function Tools({ texts, pen, onPen, undo, redo, clear, save }: ToolsProps
               type="radio"
               name="width"
               class={`nib nib-${index}`}
-              aria-label={texts.widths[index]}
-              title={texts.widths[index]}
+              aria-label={widthNames[index]}
+              title={widthNames[index]}
               checked={pen.width === width}
               onChange={() => onPen({ ...pen, width })}
             />
@@ -58,24 +62,24 @@ export function Tools({ texts, pen, onPen, undo, redo, clear, save }: ToolsProps
       </fieldset>
       <div class="row">
         <button type="button" aria-disabled={undo === null} onClick={() => undo?.()}>
-          {texts.undo}
+          {t('undo')}
         </button>
         <button type="button" aria-disabled={redo === null} onClick={() => redo?.()}>
-          {texts.redo}
+          {t('redo')}
         </button>
         <button type="button" aria-disabled={clear === null} onClick={() => clear?.()}>
-          {texts.clear}
+          {t('clear')}
         </button>
       </div>
       <div class="row" role="group" aria-labelledby="save">
         <span id="save" class="caption">
-          {texts.save}
+          {t('save')}
         </span>
         {formats.map((format) => (
           <button
             key={format}
             type="button"
-            aria-label={texts.saveAs(format.toUpperCase())}
+            aria-label={t('saveAs', { format: format.toUpperCase() })}
             aria-disabled={save === null}
             onClick={() => save?.(format)}
           >

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Row } from './feed.ts'
 import { summaryOf } from './summary.ts'
-import { texts } from './words.ts'
+import { t } from './texts.ts'
 
 /** Messages are collected for `gatherMs` before being announced. Above `maxRead`, only their count is announced. */
 const gatherMs = 3000
@@ -31,8 +31,8 @@ export function Announcer({ rows, isWanted }: { rows: readonly Row[]; isWanted: 
 }
 
 function wordsFor(news: readonly Row[]): string {
-  if (news.length > maxRead) return texts.newOnes(news.length)
+  if (news.length > maxRead) return t('newOnes', { count: news.length })
   return news
-    .map((row) => (row.type === 'gap' ? texts.gap : `${row.message.topic}: ${summaryOf(row.message.body)}`))
+    .map((row) => (row.type === 'gap' ? t('gap') : `${row.message.topic}: ${summaryOf(row.message.body)}`))
     .join('\n')
 }

@@ -3,16 +3,17 @@ import { useCallback, useRef, useState } from 'preact/hooks'
 import { useFollowing } from '../kit/follow.ts'
 import { Speech, SpeechOff } from '../kit/icons.tsx'
 import { useKept } from '../kit/kept.ts'
+import { readersTag } from '../kit/language.ts'
 import { memo } from '../kit/memo.ts'
 import type { Vault } from '../kit/vault.ts'
 import { Announcer } from './announcer.tsx'
 import { writeExactly } from './exact-json.ts'
 import { createSearch, type Row } from './feed.ts'
 import { madeAt, summaryOf } from './summary.ts'
-import { tag, texts } from './words.ts'
+import { t } from './texts.ts'
 
-const clock = new Intl.DateTimeFormat(tag, { timeStyle: 'medium' })
-const moment = new Intl.DateTimeFormat(tag, { dateStyle: 'full', timeStyle: 'long' })
+const clock = new Intl.DateTimeFormat(readersTag(), { timeStyle: 'medium' })
+const moment = new Intl.DateTimeFormat(readersTag(), { dateStyle: 'full', timeStyle: 'long' })
 
 type FeedProps = {
   rows: readonly Row[]
@@ -44,25 +45,25 @@ export function FeedView({ rows, vault, counted, silence, onFilter }: FeedProps)
       <div class="tools">
         <input
           type="search"
-          aria-label={texts.search}
-          placeholder={texts.search}
+          aria-label={t('search')}
+          placeholder={t('search')}
           value={search}
           onInput={({ currentTarget }) => setSearch(currentTarget.value)}
         />
         <button type="button" onClick={() => setPaused(!isPaused)}>
-          {isPaused ? texts.goOn : texts.pause}
+          {isPaused ? t('goOn') : t('pause')}
         </button>
         <button
           type="button"
           class="bare"
           aria-pressed={isRead}
-          aria-label={texts.readAloud}
-          title={texts.readAloud}
+          aria-label={t('readAloud')}
+          title={t('readAloud')}
           onClick={() => setRead(!isRead)}
         >
           {isRead ? <Speech /> : <SpeechOff />}
         </button>
-        <p class="count">{isPaused ? texts.paused(waiting) : counted}</p>
+        <p class="count">{isPaused ? t('paused', { waiting }) : counted}</p>
       </div>
       <div class="scroll">
         <div
@@ -70,7 +71,7 @@ export function FeedView({ rows, vault, counted, silence, onFilter }: FeedProps)
           role="log"
           // The announcer reads out new messages instead, and can be silenced.
           aria-live="off"
-          aria-label={texts.messages}
+          aria-label={t('messages')}
           // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reached by keyboard
           tabIndex={0}
           ref={box}
@@ -80,7 +81,7 @@ export function FeedView({ rows, vault, counted, silence, onFilter }: FeedProps)
             {shown.length > 0 ? (
               <Table rows={shown} onRead={() => setPaused(true)} onFilter={onFilter} />
             ) : (
-              <p class="hint">{search.trim() === '' ? silence : texts.nothingFound}</p>
+              <p class="hint">{search.trim() === '' ? silence : t('nothingFound')}</p>
             )}
           </div>
         </div>
@@ -93,7 +94,7 @@ export function FeedView({ rows, vault, counted, silence, onFilter }: FeedProps)
               box.current?.focus({ preventScroll: true })
             }}
           >
-            {waiting > 0 ? texts.newOnes(waiting) : texts.toEnd} ↓
+            {waiting > 0 ? t('newOnes', { count: waiting }) : t('toEnd')} ↓
           </button>
         )}
       </div>
@@ -138,9 +139,9 @@ function Table({ rows, onRead, onFilter }: TableProps): JSX.Element {
     <table>
       <thead>
         <tr>
-          <th scope="col">{texts.time}</th>
-          <th scope="col">{texts.topic}</th>
-          <th scope="col">{texts.message}</th>
+          <th scope="col">{t('time')}</th>
+          <th scope="col">{t('topic')}</th>
+          <th scope="col">{t('message')}</th>
         </tr>
       </thead>
       <tbody>
@@ -173,7 +174,7 @@ const RowView = memo(({ row, isOpen, isStop, onToggle, onReach, onFilter }: RowP
   if (row.type === 'gap')
     return (
       <tr class="gap">
-        <td colSpan={3}>{texts.gap}</td>
+        <td colSpan={3}>{t('gap')}</td>
       </tr>
     )
   const { topic, body } = row.message
@@ -208,7 +209,7 @@ const RowView = memo(({ row, isOpen, isStop, onToggle, onReach, onFilter }: RowP
           <td colSpan={3}>
             <pre>{writeExactly(body, 2)}</pre>
             <button type="button" onClick={() => onFilter(topic)}>
-              {texts.onlyThis}
+              {t('onlyThis')}
             </button>
           </td>
         </tr>

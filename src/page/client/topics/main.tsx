@@ -1,5 +1,6 @@
 import { type JSX, render } from 'preact'
 import { useCallback } from 'preact/hooks'
+import { originRefused } from '../kit/door-errors.ts'
 import { useFieldText } from '../kit/field-text.ts'
 import { keepFocus } from '../kit/focus.ts'
 import { Connection, Header } from '../kit/header.tsx'
@@ -8,7 +9,8 @@ import { openVault } from '../kit/vault.ts'
 import { FeedView } from './feed-view.tsx'
 import { askedOf, patternsOf, readFragment, writeFragment } from './filter.ts'
 import { FeedClient, type State } from './client.ts'
-import { language, texts } from './words.ts'
+import { explain } from './refusal.ts'
+import { t } from './texts.ts'
 
 keepFocus()
 const page = document.getElementById('page')
@@ -35,7 +37,7 @@ function App({ state, client }: { state: State; client: FeedClient }): JSX.Eleme
   const onlyThis = useCallback((topic: string) => filter([topic]), [])
   return (
     <div class="page">
-      <Header title={texts.title}>
+      <Header title={t('title')}>
         <Connection
           words={wordsFor(state)}
           isWell={phase === 'connecting' || (phase === 'in' && state.isSourceUp !== false)}
@@ -44,7 +46,7 @@ function App({ state, client }: { state: State; client: FeedClient }): JSX.Eleme
         >
           {phase === 'waiting' && (
             <button type="button" class="link" onClick={() => client.retryNow()}>
-              {texts.tryNow}
+              {t('tryNow')}
             </button>
           )}
         </Connection>
@@ -56,8 +58,8 @@ function App({ state, client }: { state: State; client: FeedClient }): JSX.Eleme
           key={patterns.join(' ')}
           rows={state.rows}
           vault={vault}
-          counted={texts.counted(state.count, Math.round(state.perSecond * 10) / 10)}
-          silence={phase === 'in' ? texts.nothingYet : ''}
+          counted={t('counted', { count: state.count, perSecond: Math.round(state.perSecond * 10) / 10 })}
+          silence={phase === 'in' ? t('nothingYet') : ''}
           onFilter={onlyThis}
         />
       </main>
@@ -69,14 +71,14 @@ function App({ state, client }: { state: State; client: FeedClient }): JSX.Eleme
 function wordsFor({ phase, way, ending, isSourceUp }: State): string {
   switch (phase) {
     case 'connecting':
-      return texts.connecting
+      return t('connecting')
     case 'waiting':
-      return texts.lost
+      return t('lost')
     case 'refused':
-      return ending === 'origin' ? texts.originRefused(location.origin) : texts.endings[ending ?? 'token']
+      return ending === 'origin' ? originRefused('-topic-origin') : t(`endings.${ending ?? 'token'}`)
     case 'in': {
-      const connection = way === 'websocket' ? texts.connected : texts.connectedByEvents
-      const source = isSourceUp === null ? [] : [isSourceUp ? texts.sourceUp : texts.sourceDown]
+      const connection = way === 'websocket' ? t('connected') : t('connectedByEvents')
+      const source = isSourceUp === null ? [] : [isSourceUp ? t('sourceUp') : t('sourceDown')]
       return [connection, ...source].join('. ')
     }
   }
@@ -95,7 +97,7 @@ function FilterView({ state, onFilter }: FilterProps): JSX.Element {
         onFilter(patternsOf(text))
       }}
     >
-      <label for="topics">{texts.topics}</label>
+      <label for="topics">{t('topics')}</label>
       <input
         id="topics"
         value={text}
@@ -106,12 +108,12 @@ function FilterView({ state, onFilter }: FilterProps): JSX.Element {
         aria-invalid={refusals.length > 0}
         onInput={({ currentTarget }) => write(currentTarget.value)}
       />
-      <button class="main">{texts.show}</button>
+      <button class="main">{t('show')}</button>
       <div id="topics-hint">
-        <p class="hint">{isNarrowed ? texts.served(served) : texts.topicsHint}</p>
+        <p class="hint">{isNarrowed ? t('served', { patterns: t.list(served) }) : t('topicsHint')}</p>
         <div role="alert" class="fault">
           {refusals.map((refusal) => (
-            <p key={refusal}>{texts.refusal(refusal)}</p>
+            <p key={refusal}>{explain(refusal)}</p>
           ))}
         </div>
       </div>
@@ -119,8 +121,8 @@ function FilterView({ state, onFilter }: FilterProps): JSX.Element {
   )
 }
 
-document.documentElement.lang = language
-document.title = texts.title
+document.documentElement.lang = t.language
+document.title = t('title')
 if (page) {
   const { patterns, token } = takeFragment()
   const request = { page: location.href, patterns, token }

@@ -2,10 +2,9 @@ import type { JSX } from 'preact'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
 import { sends } from '../keys.ts'
 import { useMedia } from '../media.ts'
-import type { TalkTexts } from './texts.ts'
+import { t } from './texts.ts'
 
 type ComposerProps = {
-  texts: TalkTexts
   text: string
   /** The maximum length of a message, in characters. */
   limit: number
@@ -17,7 +16,7 @@ type ComposerProps = {
 const nearLimit = 500
 
 /** The input field for messages. */
-export function Composer({ texts, text, limit, onWrite, onSay }: ComposerProps): JSX.Element {
+export function Composer({ text, limit, onWrite, onSay }: ComposerProps): JSX.Element {
   const isTouch = useMedia('(pointer: coarse)')
   const isWide = useMedia('(min-width: 60rem)')
   const field = useRef<HTMLTextAreaElement>(null)
@@ -48,14 +47,14 @@ export function Composer({ texts, text, limit, onWrite, onSay }: ComposerProps):
       }}
     >
       <label for="message" class="hidden">
-        {texts.yourMessage}
+        {t('yourMessage')}
       </label>
       <textarea
         id="message"
         ref={field}
         rows={1}
         value={text}
-        placeholder={texts.say}
+        placeholder={t('say')}
         aria-describedby="message-hint message-left"
         aria-invalid={left < 0}
         enterkeyhint={isTouch ? 'enter' : 'send'}
@@ -67,13 +66,17 @@ export function Composer({ texts, text, limit, onWrite, onSay }: ComposerProps):
         }}
       />
       <button class="main" aria-disabled={text.trim() === '' || left < 0}>
-        {texts.send}
+        {t('send')}
       </button>
       <p id="message-hint" class={isTouch && !isWide ? 'hidden' : 'hint'}>
-        {isTouch ? texts.touchHint : texts.hint}
+        {isTouch ? t('touchHint') : t('hint')}
       </p>
       <p id="message-left" class={left < 0 ? 'fault' : 'hint'} role="status">
-        {left < 0 ? texts.tooLong(-left) : left <= nearLimit && left < limit ? texts.left(left) : ''}
+        {left < 0
+          ? t('tooLong', { n: -left })
+          : left <= nearLimit && left < limit
+            ? t('left', { n: left })
+            : ''}
       </p>
     </form>
   )

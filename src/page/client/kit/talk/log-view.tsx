@@ -7,11 +7,10 @@ import { memo } from '../memo.ts'
 import { useDrawn } from './drawn.ts'
 import { runsOf } from './log.ts'
 import type { Chunk, Log, LogLine } from './log.ts'
-import type { TalkTexts } from './texts.ts'
+import { t } from './texts.ts'
 
-/** A page's texts and formatters for its log. The object's identity must be stable. */
+/** A page's formatters for its log. The object's identity must be stable. */
 export type LogWords = {
-  texts: TalkTexts
   /** The language tag for formatting dates. */
   language: string
   /** Returns a line's detailed time: as received, or with its zone. */
@@ -45,7 +44,7 @@ type LogViewProps = {
 /** Renders the log in chunks, which the browser need not lay out until they scroll into view. */
 export function LogView(props: LogViewProps): JSX.Element {
   const { log, words, seen, unseen, you, said, isKnown, hasEarlier, onLook, onBrowse, children } = props
-  const { texts, language } = words
+  const { language } = words
   const lookAgain = (): void =>
     onLook(follows() && document.visibilityState === 'visible' && document.hasFocus())
   const { box, content, isAtEnd, follows, scrolled, toEnd } = useFollowing(said, lookAgain)
@@ -71,7 +70,7 @@ export function LogView(props: LogViewProps): JSX.Element {
         role="log"
         // New lines are announced separately. A live region here would read out the whole history.
         aria-live="off"
-        aria-label={texts.log}
+        aria-label={t('log')}
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reached by keyboard
         tabIndex={0}
         ref={box}
@@ -81,11 +80,11 @@ export function LogView(props: LogViewProps): JSX.Element {
         }}
       >
         <div ref={content}>
-          {log.count === 0 && isKnown && <p class="empty">{texts.empty}</p>}
-          {hasEarlier && !showEarlier && <p class="empty">{texts.earlierMissing}</p>}
+          {log.count === 0 && isKnown && <p class="empty">{t('empty')}</p>}
+          {hasEarlier && !showEarlier && <p class="empty">{t('earlierMissing')}</p>}
           {showEarlier && (
             <button type="button" class="earlier" onClick={showEarlier}>
-              {texts.earlier}
+              {t('earlier')}
             </button>
           )}
           {chunks.map((chunk) => (
@@ -112,7 +111,7 @@ export function LogView(props: LogViewProps): JSX.Element {
             box.current?.focus({ preventScroll: true })
           }}
         >
-          {texts.toEnd(unseen)} ↓
+          {t('toEnd', { n: unseen })} ↓
         </button>
       )}
     </div>
@@ -199,7 +198,7 @@ function Heading({ line: { at, newDay }, words, isMarked, today }: HeadingProps)
       )}
       {isMarked && (
         <p class="new">
-          <span>{words.texts.newLines}</span>
+          <span>{t('newLines')}</span>
         </p>
       )}
     </>
@@ -285,9 +284,9 @@ const wholeDay: Intl.DateTimeFormatOptions = {
   year: 'numeric',
 }
 
-function dayText(at: number, today: string, { texts, language }: LogWords): string {
+function dayText(at: number, today: string, { language }: LogWords): string {
   const day = format(at, language, wholeDay)
-  if (day === today) return `${texts.today}, ${day}`
+  if (day === today) return `${t('today')}, ${day}`
   const isYesterday = day === format(wallNow() - 86_400_000, language, wholeDay)
-  return isYesterday ? `${texts.yesterday}, ${day}` : day
+  return isYesterday ? `${t('yesterday')}, ${day}` : day
 }

@@ -1,9 +1,8 @@
 import type { JSX } from 'preact'
 import { linked } from './log-view.tsx'
-import type { TalkTexts } from './texts.ts'
+import { t } from './texts.ts'
 
 type WaitingProps = {
-  texts: TalkTexts
   text: string
   /** The reason for the delay, or null while the answer is on its way. */
   hint: string | null
@@ -17,11 +16,11 @@ type WaitingProps = {
 
 /** Shows a message of the user's that is not stored yet, at the end of the log. */
 export function WaitingView(props: WaitingProps): JSX.Element {
-  const { texts, text, hint, isTroubled, onSend, onEdit, onDiscard } = props
+  const { text, hint, isTroubled, onSend, onEdit, onDiscard } = props
   const buttons = [
-    [texts.sendNow, onSend],
-    [texts.editAgain, onEdit],
-    [texts.discard, onDiscard],
+    [t('sendNow'), onSend],
+    [t('editAgain'), onEdit],
+    [t('discard'), onDiscard],
   ] as const
   return (
     <li class={`line is-said own${isTroubled ? ' asks' : ''}`}>
@@ -48,7 +47,6 @@ export function WaitingView(props: WaitingProps): JSX.Element {
 }
 
 type RefusalProps = {
-  texts: TalkTexts
   /** A description of the refused command. */
   what: string
   why: string
@@ -59,7 +57,7 @@ type RefusalProps = {
 }
 
 /** Shows a permanent refusal until the user edits or dismisses it. */
-export function RefusalView({ texts, what, why, text, onEdit, onDismiss }: RefusalProps): JSX.Element {
+export function RefusalView({ what, why, text, onEdit, onDismiss }: RefusalProps): JSX.Element {
   return (
     <div class="refusal">
       <p>
@@ -73,11 +71,11 @@ export function RefusalView({ texts, what, why, text, onEdit, onDismiss }: Refus
       <div class="row">
         {onEdit && (
           <button type="button" onClick={onEdit}>
-            {texts.editAgain}
+            {t('editAgain')}
           </button>
         )}
         <button type="button" onClick={onDismiss}>
-          {texts.dismiss}
+          {t('dismiss')}
         </button>
       </div>
     </div>

@@ -13,6 +13,8 @@ import { useStart, useTools } from '../hooks.ts'
 import type { Draft } from '../protocol.ts'
 import { isChair, isUnderWay } from '../state.ts'
 import type { State } from '../state.ts'
+import { t } from '../texts.ts'
+import { usualAnswers } from '../words.ts'
 import type { AgendaDeskProps } from './desk.tsx'
 import type { Item } from './items.ts'
 import { nameOf, Tag, TextField } from './strip.tsx'
@@ -85,14 +87,14 @@ export function ItemDesk({ item, state, onAsk }: ItemProps): JSX.Element {
 
 /** Holds an item's prepared question, which can be edited or put even while it is being saved. */
 function useDraft(item: Item, state: State): DraftProps {
-  const { client, texts } = useTools()
+  const { client } = useTools()
   const [changed, change] = useState<Draft | null>(null)
   const isSaving = isUnderWay(state, 'item')
   useEffect(() => {
     if (!isSaving) change(null)
   }, [isSaving])
   return {
-    draft: changed ?? draftIn(item, state, texts.defaults),
+    draft: changed ?? draftIn(item, state, usualAnswers()),
     onPrepare(draft) {
       if (state.phase.type !== 'in') return
       change(draft)
@@ -236,7 +238,6 @@ function QuestionToPut({
   draft,
   onPrepare,
 }: Omit<FieldsProps, 'onChange'> & DraftProps): JSX.Element {
-  const { texts } = useTools()
   const { id } = item
   const times = Array.from(new Set([...usualMinutes, draft.minutes])).sort((a, b) => a - b)
   return (
@@ -258,7 +259,7 @@ function QuestionToPut({
             id={`item-${id}-minutes`}
             label={ofAssembly.review.time}
             chosen={String(draft.minutes)}
-            options={times.map((minutes) => [String(minutes), texts.minutes(minutes)])}
+            options={times.map((minutes) => [String(minutes), t('minutes', { n: minutes })])}
             onChoose={(minutes) => onPrepare({ ...draft, minutes: Number(minutes) })}
           />
         </>

@@ -7,7 +7,7 @@ import { words } from './words.ts'
 
 /** Shows a chair who is waiting to be let in, wherever on the page the chair is working. */
 export function LobbyView({ state }: { state: State }): JSX.Element | null {
-  const { client, texts } = useTools()
+  const { client } = useTools()
   const [putOff, setPutOff] = useState<readonly number[]>([])
   const { lobby } = words
   if (!isChair(state) || state.lobby.length === 0) return null
@@ -17,12 +17,12 @@ export function LobbyView({ state }: { state: State }): JSX.Element | null {
       {shown.map((one) => (
         <div key={one.id} class="row">
           <p>
-            {lobby.title}: <bdi>{nameOf(one, texts)}</bdi> {!one.onRoll && lobby.notOnRoll}
+            {lobby.title}: <bdi>{nameOf(one)}</bdi> {!one.onRoll && lobby.notOnRoll}
           </p>
           <button
             type="button"
             class="main"
-            aria-label={`${lobby.admit}: ${nameOf(one, texts)}`}
+            aria-label={`${lobby.admit}: ${nameOf(one)}`}
             onClick={() => client.give({ type: 'admit', user: one.id })}
           >
             {lobby.admit}

@@ -3,6 +3,7 @@ import { useMemo, useState } from 'preact/hooks'
 import { useSearch, useTools } from '../hooks.ts'
 import type { State } from '../state.ts'
 import { plain } from '../../../../meeting/search-text.ts'
+import { t } from '../texts.ts'
 import { words } from './words.ts'
 
 type Named = Readonly<{ id: number; name: string }>
@@ -32,7 +33,7 @@ export function labelsOf(all: Iterable<Named>): (person: Named) => string {
 /** A field for choosing a person by name. */
 export function PersonField(props: PersonFieldProps): JSX.Element {
   const { id, label, people, but = [], chosen, onChoose, onSearch = null } = props
-  const { language, texts } = useTools()
+  const { language } = useTools()
   const [search, write] = useState('')
   // The chosen person stays listed when the search changes.
   const [last, keep] = useState<Named | null>(null)
@@ -53,7 +54,7 @@ export function PersonField(props: PersonFieldProps): JSX.Element {
     <>
       {isLong && (
         <div class="field">
-          <label for={`${id}-search`}>{`${label}: ${texts.search}`}</label>
+          <label for={`${id}-search`}>{`${label}: ${t('search')}`}</label>
           <input
             id={`${id}-search`}
             type="search"

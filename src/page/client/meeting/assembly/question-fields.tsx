@@ -5,7 +5,7 @@ import type { Draft } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { Cross } from '../../kit/icons.tsx'
 import { ElectionFields, withMethod } from '../election/fields.tsx'
-import { useTools } from '../hooks.ts'
+import { usualAnswers } from '../words.ts'
 import { MajorityField } from './majority-field.tsx'
 import { MemberField, nameIn } from './person-field.tsx'
 import type { Mode, QuestionDraft, Rules } from './protocol.ts'
@@ -31,7 +31,6 @@ type FieldsProps = { state: State; draft: Draft; onChange: (draft: Draft) => voi
 
 /** The form fields for a question's kind and decision rule. */
 export function QuestionFields({ state, draft, onChange }: FieldsProps): JSX.Element | null {
-  const { texts } = useTools()
   const rules = state.assembly?.rules
   if (!rules) return null
   const { kind = 'plain' } = draft
@@ -42,7 +41,7 @@ export function QuestionFields({ state, draft, onChange }: FieldsProps): JSX.Ele
         label={words.kind}
         chosen={kind}
         options={Object.entries(words.kinds)}
-        onChoose={(chosen) => onChange(withKind(draft, chosen, rules, texts.defaults))}
+        onChoose={(chosen) => onChange(withKind(draft, chosen, rules, usualAnswers()))}
       />
       <p class="hint">{words.kindsMore[kind]}</p>
       {kind !== 'plain' && <DecisionFields id="question" state={state} draft={draft} onChange={onChange} />}

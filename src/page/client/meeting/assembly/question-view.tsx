@@ -1,13 +1,16 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { t as ofTalk } from '../../kit/talk/texts.ts'
 import { useTools } from '../hooks.ts'
 import { Answers, BallotCard } from '../poll-view.tsx'
 import type { Poll } from '../protocol.ts'
 import { ElectionVotes, isRight, ReviewPapers } from '../election/votes.tsx'
 import { ruleOf } from '../election/rule.ts'
 import { words as ofElections } from '../election/words.ts'
+import { explain } from '../refusal.ts'
 import { answerOf, isChair, pendingVote } from '../state.ts'
 import type { State } from '../state.ts'
+import { t } from '../texts.ts'
 import type { Choice, Vote } from './protocol.ts'
 import { SecretView } from './secret-view.tsx'
 import { words } from './words.ts'
@@ -30,7 +33,6 @@ const isCastable = ({ state }: Vote, { mode, phase }: Poll): boolean =>
 
 /** Shows an assembly's current question: its rule, and a row of answers for each of the user's votes. */
 export function QuestionView({ state, poll, showsSums, isStuck }: QuestionProps): JSX.Element {
-  const { texts } = useTools()
   const { election } = poll
   const { rows, choose, changed, cast } = useVotes(state, poll)
   const [isReviewing, review] = useState(false)
@@ -59,16 +61,16 @@ export function QuestionView({ state, poll, showsSums, isStuck }: QuestionProps)
     state.refusals.findLast(({ command }) => command && 'poll' in command && command.poll === poll.id)
   const status = isPending
     ? state.phase.type !== 'in'
-      ? texts.voteWaits
+      ? t('voteWaits')
       : isStuck
-        ? texts.voteStuck
-        : texts.voteSending
+        ? t('voteStuck')
+        : t('voteSending')
     : own.length > 0 && !isOpen
       ? election
         ? ofElections.stored
         : words.stored(own.map(({ current }) => poll.answers[answerOf(current) ?? -1] ?? ''))
       : takesScreen && state.phase.type !== 'in'
-        ? texts.lost
+        ? ofTalk('lost')
         : ''
   return (
     <BallotCard
@@ -79,7 +81,7 @@ export function QuestionView({ state, poll, showsSums, isStuck }: QuestionProps)
       isDone={own.length > 0 && !isOpen && !isPending}
       takesScreen={takesScreen}
       stage={`${poll.phase} ${own.length}`}
-      status={refused ? (words.refusal(refused.text) ?? texts.refusal(refused.text)) : status}
+      status={refused ? (words.refusal(refused.text) ?? explain(refused.text)) : status}
       onVote={election ? () => review(changed.length > 0) : cast}
       button={own.length > 0 && !isSecret ? <CastButton poll={poll} rows={own} changed={changed} /> : null}
     >
@@ -180,7 +182,6 @@ type RowsProps = {
 }
 
 function Rows({ poll, rows, you, showsSums, onChoose }: RowsProps): JSX.Element {
-  const { texts } = useTools()
   const [first] = rows
   const open = rows.filter(({ state }) => state !== 'taken').map((row) => row.for)
   return (
@@ -201,7 +202,7 @@ function Rows({ poll, rows, you, showsSums, onChoose }: RowsProps): JSX.Element 
             <legend dir="auto">{words.forOther(row.name)}</legend>
           ) : (
             <legend class={rows.length > 1 ? '' : 'hidden'}>
-              {rows.length > 1 ? words.forYou : texts.yourVote}
+              {rows.length > 1 ? words.forYou : t('yourVote')}
             </legend>
           )}
           {row.state === 'taken' ? (
@@ -225,7 +226,6 @@ function Rows({ poll, rows, you, showsSums, onChoose }: RowsProps): JSX.Element 
 type CastProps = { poll: Poll; rows: readonly Row[]; changed: readonly Row[] }
 
 function CastButton({ poll, rows, changed }: CastProps): JSX.Element {
-  const { texts } = useTools()
   const [only] = rows
   if (poll.election)
     return (
@@ -243,16 +243,16 @@ function CastButton({ poll, rows, changed }: CastProps): JSX.Element {
     rows.length > 1
       ? changed.length === 0
         ? rows.some(({ choice }) => choice === null)
-          ? texts.chooseFirst
+          ? t('chooseFirst')
           : words.done
         : (isChange ? words.changeVotes : words.castVotes)(changed.length)
       : only?.choice === null
-        ? texts.chooseFirst
+        ? t('chooseFirst')
         : changed.length === 0
-          ? texts.voted(answer)
+          ? t('voted', { answer })
           : isChange
-            ? texts.changeVote(answer)
-            : texts.castVote(answer)
+            ? t('changeVote', { answer })
+            : t('castVote', { answer })
   return (
     <button class="main" aria-disabled={changed.length === 0}>
       {label}

@@ -9,6 +9,7 @@ import * as hooks from '../hooks.ts'
 import type * as part from '../parts/ballot.ts'
 import type { Result } from '../protocol.ts'
 import type { State } from '../state.ts'
+import { t } from '../texts.ts'
 import { Alarm } from './alarm.tsx'
 import { lastEnded, listAddress, redrawSecretViews, useSecretChanges, useSpentSecrets } from './secret.ts'
 import { words } from './words.ts'
@@ -84,7 +85,7 @@ async function countAgain(
  * findings that no result card shows.
  */
 export function Recounts({ state }: { state: State }): JSX.Element {
-  const { texts, vault } = hooks.useTools()
+  const { vault } = hooks.useTools()
   useSpentSecrets(state)
   const changes = useSecretChanges()
   const ended = lastEnded(state)
@@ -121,7 +122,7 @@ export function Recounts({ state }: { state: State }): JSX.Element {
               <strong dir="auto">{count.vote.question}</strong>
               <Findings poll={count.vote.poll} />
             </div>
-            <button type="button" class="bare" aria-label={texts.closeResult} onClick={() => dismiss(count)}>
+            <button type="button" class="bare" aria-label={t('closeResult')} onClick={() => dismiss(count)}>
               <Cross />
             </button>
           </section>

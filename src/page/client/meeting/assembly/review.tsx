@@ -11,6 +11,7 @@ import { words as ofElections } from '../election/words.ts'
 import { useTools } from '../hooks.ts'
 import type { Draft } from '../protocol.ts'
 import type { State } from '../state.ts'
+import { t } from '../texts.ts'
 import { nameIn } from './person-field.tsx'
 import type { Majority, Role } from './protocol.ts'
 import { hereOf } from './sentences.ts'
@@ -108,7 +109,7 @@ export function TermsView({ state, draft }: { state: State; draft: Draft }): JSX
 type ReviewProps = { state: State; given: Draft; isOfItem: boolean; onStart: Start; onClose: () => void }
 
 function Review({ state, given, isOfItem, onStart, onClose }: ReviewProps): JSX.Element {
-  const { texts, client } = useTools()
+  const { client } = useTools()
   const [asksEach, askEach] = useState(true)
   const item = given.kind === 'plain' ? undefined : itemOf(state, given)
   const listed = isOfItem && given.election && item && item.candidates.length > 0 ? item : null
@@ -122,8 +123,8 @@ function Review({ state, given, isOfItem, onStart, onClose }: ReviewProps): JSX.
   return (
     <AskDialog
       title={short ? words.ask.anyway : words.review.title}
-      yes={short || silent.length > 0 ? words.ask.anywayYes : texts.start}
-      no={texts.cancel}
+      yes={short || silent.length > 0 ? words.ask.anywayYes : t('start')}
+      no={t('cancel')}
       isHarmless={!short}
       onYes={() =>
         onStart(
@@ -158,7 +159,7 @@ function Review({ state, given, isOfItem, onStart, onClose }: ReviewProps): JSX.
         <strong dir="auto">{draft.question}</strong>
       </p>
       <p class="hint">
-        {texts.list(draft.answers)} · {texts.minutes(draft.minutes)}
+        {t.list(draft.answers)} · {t('minutes', { n: draft.minutes })}
         {item && ` · ${words.review.belongsTo(nameOf(item))}`}
       </p>
       <TermsView state={state} draft={draft} />

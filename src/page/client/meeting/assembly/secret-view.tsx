@@ -3,7 +3,6 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { steadyNow } from '../../kit/clock.ts'
 import type { Ballots, Paper } from '../ballot/types.ts'
-import { useTools } from '../hooks.ts'
 import { Answers } from '../poll-view.tsx'
 import type { Poll } from '../protocol.ts'
 import { secondsLeft } from '../results.ts'
@@ -13,6 +12,7 @@ import { ElectionPaper } from '../election/paper.tsx'
 import { paperText } from '../election/sentences.ts'
 import { isRight, marksOf } from '../election/votes.tsx'
 import { words as ofElections } from '../election/words.ts'
+import { t } from '../texts.ts'
 import { Alarm } from './alarm.tsx'
 import type { Choice, Vote } from './protocol.ts'
 import { sealOf, storesNothing, useBallots } from './secret.ts'
@@ -73,7 +73,6 @@ export function SecretView({ state, poll }: SecretProps): JSX.Element {
 type PapersProps = SecretProps & { votes: readonly Vote[]; ballots: Ballots }
 
 function Papers({ state, poll, votes, ballots }: PapersProps): JSX.Element {
-  const { texts } = useTools()
   const { election } = poll
   const [chosen, setChosen] = useState<Readonly<Record<number, Choice | null>>>({})
   const [isAsking, ask] = useState(false)
@@ -144,7 +143,7 @@ function Papers({ state, poll, votes, ballots }: PapersProps): JSX.Element {
             aria-disabled={ready.length === 0}
             onClick={() => ready.length > 0 && ask(true)}
           >
-            {ready.length > 0 ? secret.review : election ? ofElections.markFirst : texts.chooseFirst}
+            {ready.length > 0 ? secret.review : election ? ofElections.markFirst : t('chooseFirst')}
           </button>
         </div>
       )}
@@ -152,7 +151,7 @@ function Papers({ state, poll, votes, ballots }: PapersProps): JSX.Element {
         <AskDialog
           title={secret.ask}
           yes={secret.yes}
-          no={texts.cancel}
+          no={t('cancel')}
           isHarmless
           onYes={cast}
           onClose={() => ask(false)}

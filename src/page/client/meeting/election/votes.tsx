@@ -3,8 +3,8 @@ import { AskDialog } from '../../kit/dialog.tsx'
 import type { Election, Marks } from '../assembly/protocol.ts'
 import type { Row } from '../assembly/question-view.tsx'
 import { words as shared } from '../assembly/words.ts'
-import { useTools } from '../hooks.ts'
 import type { Poll } from '../protocol.ts'
+import { t } from '../texts.ts'
 import { ElectionPaper } from './paper.tsx'
 import { excessOf, paperText } from './sentences.ts'
 import { words } from './words.ts'
@@ -27,7 +27,6 @@ type VotesProps = {
 
 /** Shows a paper for each of the user's votes in an election. */
 export function ElectionVotes({ poll, election, rows, you, onMark }: VotesProps): JSX.Element {
-  const { texts } = useTools()
   return (
     <>
       {rows.map((row) => (
@@ -37,7 +36,7 @@ export function ElectionVotes({ poll, election, rows, you, onMark }: VotesProps)
           class={rows.length > 1 ? 'paper one-of' : 'paper'}
         >
           <legend class={rows.length > 1 || row.for !== you ? '' : 'hidden'} dir="auto">
-            {row.for !== you ? shared.forOther(row.name) : rows.length > 1 ? shared.forYou : texts.yourVote}
+            {row.for !== you ? shared.forOther(row.name) : rows.length > 1 ? shared.forYou : t('yourVote')}
           </legend>
           {row.state === 'taken' ? (
             <p class="hint">{shared.takenBy}</p>
@@ -68,9 +67,8 @@ type ReviewProps = {
 
 /** Shows what is marked, before it is cast. */
 export function ReviewPapers({ poll, election, rows, you, onYes, onClose }: ReviewProps): JSX.Element {
-  const { texts } = useTools()
   return (
-    <AskDialog title={words.ask} yes={words.yes} no={texts.cancel} isHarmless onYes={onYes} onClose={onClose}>
+    <AskDialog title={words.ask} yes={words.yes} no={t('cancel')} isHarmless onYes={onYes} onClose={onClose}>
       <ul>
         {rows.map((row) => (
           <li key={row.for} dir="auto">

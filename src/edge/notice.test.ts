@@ -15,6 +15,7 @@ test('a person who follows a dead link gets an explanation in their language; a 
     ['de', '/guessed', 429, 'Bitte warten Sie eine Minute'],
     ['fr', '/broken', 500, 'Quelque chose s’est mal passé'],
     ['sv', '/socket', 426, 'Den här adressen är ingen sida'],
+    ['es', '/guessed', 429, 'Espere un minuto'],
     ['ja', '/cut', 404, 'There is no page here'],
   ] as const) {
     const answer = await app.request(path, {

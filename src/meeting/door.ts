@@ -1,10 +1,10 @@
 import { Hono } from 'hono'
+import { noticeOf } from '../edge/notice.ts'
 import type { Door, DoorHub, MainDoor } from '../hub/door.ts'
 import { ballotRoutes } from './ballot/routes.ts'
 import { meetingCommands } from './cli/commands.ts'
 import { type Log, meetingEvents, meetingMetrics, type MeetingStats } from './events.ts'
 import { type MeetingConfig, meetingFlags } from './flags.ts'
-import { home } from './home.ts'
 import { MeetingHub } from './hub.ts'
 import { subprotocol } from './protocol.ts'
 import { countCommand } from './cli/count.ts'
@@ -25,7 +25,7 @@ export const meetingDoor = {
   name: 'meeting',
   title: 'the meetings',
   rooms: 'meetings',
-  home,
+  home: noticeOf('home'),
   flags: meetingFlags,
   commands: meetingCommands,
   localCommands: [verifyCommand, countCommand, keygenCommand],

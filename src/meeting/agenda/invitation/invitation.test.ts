@@ -230,3 +230,18 @@ test('the invitation’s own numbers, a title that is too long, and what is left
     ...{ from: 3, to: 4, leftOut: 2 },
   })
 })
+
+test('a Spanish invitation is read without its greeting and signature, however its items are numbered', () => {
+  const titles = ['Lectura del acta anterior', 'Aprobación de las cuentas', 'Ruegos y preguntas']
+  for (const form of ['@. ', '@.- ', '@.º ', '@º.- ', '@º) ', 'Punto @: ', 'Punto @º.- ']) {
+    const letter = [
+      'Convocatoria de asamblea general',
+      'Estimadas socias y socios:',
+      'Se celebrará en:\n1. Primera convocatoria, a las seis\n2. Segunda convocatoria, a las siete',
+      'ORDEN DEL DÍA',
+      titles.map((title, at) => form.replace('@', `${at + 1}`) + title).join('\n'),
+      'Atentamente,\nLa junta directiva',
+    ]
+    assert.equal(read(letter.join('\n\n')), titles.join(' | '), form)
+  }
+})

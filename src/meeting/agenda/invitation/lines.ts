@@ -49,10 +49,11 @@ const bullets = [
 ] as const
 
 const word =
-  /^(top|to|tagesordnungspunkt|traktandum|punkt|pkt|(?:agenda )?item|point|nr|no|n°|§)[\s.-]?(?:n° ?)?(\d{1,3})(?!\d)/i
+  /^(top|to|tagesordnungspunkt|traktandum|punkt|pkt|punto|(?:agenda )?item|point|nr|no|n°|§)[\s.-]?(?:n° ?)?(\d{1,3})(?!\d)/i
 const part = /^(?:\.\d|\.? ?[a-z][.)]|[a-z]\b)/
-const separator = /^\s?(?:\.?\)|[.:°/–—-])?\s?(?:[:–—-]\s)?/
-const arabic = /^(\(?)(\d{1,3})(?:\s?(\.?\)|[.:°/§–—-])[.)]?(?!\d|(?<=-)\p{Ll})|(?=(\s|$)))\s?(?:[–—-]\s)?/u
+const separator = /^\s?(?:\.?º[.)]?-?|\.-|\.?\)|[.:°/–—-])?\s?(?:[:–—-]\s)?/
+const arabic =
+  /^(\(?)(\d{1,3})(?:\s?(\.?º\.?-|\.?º|\.-|\.?\)|[.:°/§–—-])[.)]?(?!\d|(?<=-)\p{Ll})|(?=(\s|$)))\s?(?:[–—-]\s)?/u
 const lettered = /^(\(?)([a-z]|[A-Z]|[ivx]{2,6}|[IVX]{2,6})(\.?\)|\.(?=\s)|\s[–-](?=\s))\s?/
 
 function romanOf(letters: string): number {

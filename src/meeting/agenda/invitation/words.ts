@@ -1,32 +1,33 @@
-// What invitations in English, German, French and Swedish say. Lines are compared in lower case.
+// What invitations in English, German, French, Swedish and Spanish say. Lines are compared in lower case.
 
-const agenda = 'agenda|order of business|tagesordnung|traktanden|dagordning|föredragningslista|ordre du jour'
+const agenda =
+  'agenda|order of business|tagesordnung|traktanden|dagordning|föredragningslista|ordre du jour|orden del d[ií]a'
 const before =
   'the|our|proposed|provisional|preliminary|draft|final|meeting|agm|die|unsere|vorläufige|vorgeschlagene|geplante|endgültige|' +
-  "vorschlag|entwurf|zur|der|förslag|till|preliminär|föreslagen|projet|de|[ld]['’]"
+  "vorschlag|entwurf|zur|der|förslag|till|preliminär|föreslagen|projet|propuesta|siguiente|el|de|[ld]['’]"
 
 const label = new RegExp(
-  `^(?:(?:${before}) ?){0,3}(?:${agenda})(?:spunkte|liste| items)?(?: ?:?$| ?[(–—/-]| \\d| (?:for|of|für|der|zur|för|vid|de|du|provisoire|prévisionnel)\\b)`,
+  `^(?:(?:${before}) ?){0,3}(?:${agenda})(?:spunkte|liste| items)?(?: ?:?$| ?[(–—/-]| \\d| (?:for|of|für|der|zur|för|vid|de|du|provisoire|prévisionnel|del|para|provisional)\\b)`,
   'u',
 )
 const mention = new RegExp(agenda, 'u')
 const business =
-  /opening|welcome|call to order|apologies|minutes|report|accounts|election|other business|eröffnung|begrü(?:ß|ss)ung|bericht|entlastung|wahl|verschiedenes|sonstiges|öppna|berättelse|ansvarsfrihet|val av|övriga|ouverture|accueil|rapport|comptes|quitus|élection|questions diverses/u
+  /opening|welcome|call to order|apologies|minutes|report|accounts|election|other business|eröffnung|begrü(?:ß|ss)ung|bericht|entlastung|wahl|verschiedenes|sonstiges|öppna|berättelse|ansvarsfrihet|val av|övriga|ouverture|accueil|rapport|comptes|quitus|élection|questions diverses|apertura|bienvenida|acta de|informe|cuentas|presupuesto|elecci[oó]n|ruegos y preguntas/u
 const annex =
-  /^(?:annex|append|attach|enclos|document|anhang|anhänge|anlage|beilage|unterlagen|dokument|bilag|handlingar|pièces? jointe)/u
+  /^(?:annex|append|attach|enclos|document|anhang|anhänge|anlage|beilage|unterlagen|dokument|bilag|handlingar|pièces? jointe|anexo|adjunto)/u
 const meeting =
-  /invitation|notice of|general meeting|assembly|\bagm\b|einladung|versammlung|kallelse|inbjudan|årsmöte|stämma|convocation|assemblée/u
+  /invitation|notice of|general meeting|assembly|\bagm\b|einladung|versammlung|kallelse|inbjudan|årsmöte|stämma|convocation|assemblée|convocatoria|asamblea|junta general/u
 const greeting =
-  /^(?:dear|hello|hi|liebe[rs]?|sehr geehrte[rs]?|hallo|hej|kära|bästa|ch[eè]re?s?|bonjour|madame|mesdames|yours|regards|(?:kind|best) (?:regards|wishes)|mit \S+ grü(?:ß|ss)en|(?:viele|beste|herzliche) grü(?:ß|ss)e|med vänlig\S* hälsning\S*|(?:bien )?cordialement)(?:[ ,!]|$)/u
+  /^(?:dear|hello|hi|liebe[rs]?|sehr geehrte[rs]?|hallo|hej|kära|bästa|ch[eè]re?s?|bonjour|madame|mesdames|yours|regards|(?:kind|best) (?:regards|wishes)|mit \S+ grü(?:ß|ss)en|(?:viele|beste|herzliche) grü(?:ß|ss)e|med vänlig\S* hälsning\S*|(?:bien )?cordialement|(?:estimad|querid)[oa]s?(?:\/as?)?|hola|(?:muy )?atentamente|(?:un (?:cordial )?)?saludos?)(?:[ ,!]|$)/u
 const signature =
-  /^(?:(?:für den|der) vorstand|gez\.|styrelsen|l[ea] (?:présidente?|secrétaire|bureau)|by order|p\.?-? ?s\b)/u
+  /^(?:(?:für den|der) vorstand|gez\.|styrelsen|l[ea] (?:présidente?|secrétaire|bureau)|by order|fdo\.|(?:el|la) (?:president[ea]|secretari[oa]|junta directiva)|p\.?-? ?[sd]\b)/u
 const tableHead =
-  /^(?:time|zeit|uhrzeit|tid|heure|horaire|nr|no|n°|top|punkt|item|point|thema|topic)\.?\t\D+$/u
+  /^(?:time|zeit|uhrzeit|tid|heure|horaire|hora|nr|no|n°|n\.?º|top|punkt|punto|tema|item|point|thema|topic)\.?\t\D+$/u
 const date =
   /^(?:januar|februar|märz|april|mai|juni|juli|august|september|oktober|november|dezember)(?: \d{4}|[:,-]|$)/u
 
 const unfinished =
-  / (?:the|of|and|to|for|der|des|die|und|zum|zur|am|im|vom|den|dem|für|von|av|och|för|om|till|de|du|la|le|les|et|à)$/u
+  / (?:the|of|and|to|for|der|des|die|und|zum|zur|am|im|vom|den|dem|für|von|av|och|för|om|till|de|du|la|le|les|et|à|del|el|los|las|y|para|por)$/u
 
 const says = (pattern: RegExp) => (text: string) => pattern.test(text.toLowerCase())
 

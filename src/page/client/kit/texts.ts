@@ -9,7 +9,14 @@ declare const BUILT_AS: 'page' | 'part' | undefined
 declare const pageTexts: Readonly<Record<string, Readonly<Record<string, Compiled>>>>
 
 // No module that has words runs before they are there. `loadPart` does the same for a part.
-if (typeof BUILT_AS !== 'undefined' && BUILT_AS === 'page') await importFile(`page.${readersLanguage()}`)
+if (typeof BUILT_AS !== 'undefined' && BUILT_AS === 'page') {
+  // A slow network is no reason to say that the page could not start.
+  const unready = document.getElementById('unready')
+  const hide = (isHidden: boolean): void => void unready?.toggleAttribute('hidden', isHidden)
+  hide(true)
+  await importFile(`page.${readersLanguage()}`, () => hide(false))
+  hide(false)
+}
 
 /** A catalogue in the reader's language. The build puts the catalogue's name in the place of its English file. */
 export function catalogue<English extends Catalogue>(english: English): Texts<English> {

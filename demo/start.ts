@@ -5,11 +5,10 @@ import { once } from 'node:events'
 import { closeSync, openSync } from 'node:fs'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { get } from 'node:http'
-import { join, relative } from 'node:path'
+import { join, relative, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import postgres from 'postgres'
 import { ensureRules } from './assembly.ts'
 import { ensureAssociation } from './association.ts'
 import { tellBus } from './bus.ts'
@@ -18,8 +17,12 @@ import { homeFile, lanAddress, linksOf } from './links.ts'
 import type { Samples } from './links.ts'
 import { freePort } from './port.ts'
 import { preparePresence } from './presence.ts'
-import { FolderInUse, openPostgres } from './postgres.ts'
-import type { Postgres } from './postgres.ts'
+import { fetchFormerData } from './former-data.ts'
+import { localOptions } from '../src/db/local/address.ts'
+import { programFolders } from '../src/db/local/binaries.ts'
+import { LocalPostgres } from '../src/db/local/local-postgres.ts'
+import { openPool } from '../src/db/pool.ts'
+import type { ServerEntry } from '../src/edge/events.ts'
 import { tether } from '../src/edge/tether.ts'
 
 const usage = `usage: npm start -- [--lan] [--folder FOLDER]
@@ -34,7 +37,7 @@ const topicFlags = ['-topic', 'local:', '-topic-public', '#', '-topic-publish', 
 const busKey = randomBytes(32).toString('base64url')
 const telling = new AbortController()
 
-let database: Postgres | undefined
+let database: LocalPostgres | undefined
 let server: ChildProcess | undefined
 let isStopping = false
 
@@ -50,8 +53,7 @@ try {
   await start()
 } catch (error) {
   if (!isStopping) {
-    const message = error instanceof Error ? error.message : String(error)
-    console.error(error instanceof FolderInUse ? `The demo runs already (process ${error.pid}).` : message)
+    console.error(error instanceof Error ? error.message : String(error))
     await stop(1)
   }
 }
@@ -74,10 +76,18 @@ async function start(): Promise<void> {
   const host = isOpen ? lanAddress() : '127.0.0.1'
   if (host === null)
     throw new Error('--lan: this machine is in no network that another device could reach it by')
-  await mkdir(folder, { recursive: true })
-  database = await openPostgres({ folder: join(folder, 'postgres') })
-  await ensureDatabase(database, 'plenum')
-  const sql = postgres(database.url('plenum'), { max: 1, onnotice: () => {} })
+  await mkdir(folder, { recursive: true, mode: 0o700 })
+  const cluster = resolve(folder, 'postgres')
+  await fetchFormerData(cluster)
+  const machine = { folders: await programFolders(process.env['PATH'] ?? ''), program: bundle }
+  const log = (entry: ServerEntry): void => {
+    if (entry.event === 'postgresFromNpm') console.error(`Note: ${entry.reason}.`)
+  }
+  // A second demo is refused here, before it writes over the files of the first.
+  const alone = await LocalPostgres.open(cluster, { machine, log, alone: true })
+  database = await LocalPostgres.open(cluster, { machine, log, alone: false })
+  await alone.close()
+  const sql = openPool(localOptions(cluster), { max: 1, timezone: null })
   const meeting = await ensureAssociation(sql)
 
   const serverPort = await freePort(8199)
@@ -86,34 +96,23 @@ async function start(): Promise<void> {
     const [, ...groups] = linksOf({ meeting, chat, presence: await presence.pages() })
     await writeFile(home, homeFile(groups))
   })
-  const child = launchServer(database.url('plenum'), host, serverPort, presence.flags)
+  const child = launchServer(host, serverPort, presence.flags)
   server = child
   await untilReady(child)
   await ensureRules(sql, meeting)
   child.once('exit', (code, signal) => void reportEnd(code ?? signal))
   const chat = await ensureChat(sql)
   void tellBus(sql, { server: address, key: busKey }, telling.signal)
-  if (!isStopping)
-    await showLinks({ meeting, chat, presence: await presence.pages() }, address, database.folder)
+  if (!isStopping) await showLinks({ meeting, chat, presence: await presence.pages() }, address, folder)
 }
 
-async function ensureDatabase(cluster: Postgres, name: string): Promise<void> {
-  const sql = postgres(cluster.url('postgres'), { max: 1 })
-  const found = await sql`select from pg_database where datname = ${name}`
-  await sql.end()
-  if (found.length === 0) await cluster.exec('postgres', `create database ${name}`)
-}
-
-function launchServer(
-  databaseUrl: string,
-  host: string,
-  port: number,
-  flags: readonly string[],
-): ChildProcess {
+function launchServer(host: string, port: number, flags: readonly string[]): ChildProcess {
   const log = openSync(logFile, 'w')
   const origins = Array.from(new Set([host, '127.0.0.1', 'localhost']), (name) => `http://${name}:${port}`)
   const listen = `${isOpen ? '' : host}:${port}`
   const args = [
+    '-data',
+    folder,
     '-origin',
     origins.join(),
     '-listen',
@@ -128,8 +127,8 @@ function launchServer(
   const child = spawn(process.execPath, [bundle, ...args], {
     stdio: ['ignore', log, log],
     detached: true, // we handle Ctrl-C: the server must stop before its database does
-    // These go in the environment so that they do not show up in process lists.
-    env: { ...process.env, PLENUM_DBURL: databaseUrl, PLENUM_TOPIC_JWTKEY: busKey },
+    // In the environment, so that it does not show up in process lists.
+    env: { ...process.env, PLENUM_DBURL: '', PLENUM_TOPIC_JWTKEY: busKey },
   })
   closeSync(log)
   tether(child, 'TERM')
@@ -146,7 +145,7 @@ async function untilReady(child: ChildProcess): Promise<void> {
 }
 
 function listenOf(log: string): string | null {
-  const line = log.split('\n', 1)[0] ?? ''
+  const line = log.split('\n').find((line) => line.includes('"started"')) ?? ''
   const { event, listen } = line.endsWith('}') ? (JSON.parse(line) as Record<string, string>) : {}
   return event === 'started' && listen !== undefined ? listen : null
 }
@@ -201,6 +200,6 @@ async function stop(code: number): Promise<void> {
     await once(server, 'exit')
     clearTimeout(timer)
   }
-  await database?.stop('fast')
+  await database?.close()
   process.exit(code)
 }

@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events'
-import { fstatSync } from 'node:fs'
+import { fstatSync, realpathSync } from 'node:fs'
 import { homedir, userInfo } from 'node:os'
 import process from 'node:process'
 import { isatty } from 'node:tty'
@@ -13,14 +13,19 @@ import {
 } from './server/settings/config.ts'
 import { UsageError } from './config/flag.ts'
 import type { Settings } from './server/settings/settings.ts'
+import { openFolder, initialiseFolder } from './server/data-folder.ts'
+import { programFolders } from './db/local/binaries.ts'
+import type { LocalPostgres } from './db/local/local-postgres.ts'
 import { cannotRead } from './db/place.ts'
 import { describeError } from './db/pool.ts'
 import { SetupError } from './db/schema.ts'
 import { type Brand, BrandError, readBrand } from './edge/brand.ts'
-import { ListenError } from './edge/listen.ts'
+import { choosePort, describeAddress, ListenError } from './edge/listen.ts'
+import type { ServerEntry } from './edge/events.ts'
 import { createLog, type Log, type LogEntry, type LogFormat, stackOf } from './edge/log.ts'
 import { LogSink, print } from './edge/log-sink.ts'
 import { PassedSocketError, type PassedSockets, takePassedSockets } from './edge/passed-sockets.ts'
+import { mayRunPrograms } from './edge/processes.ts'
 import { readBytes, readSetting as readFile, whyUnreadable } from './edge/read-file.ts'
 import { Supervisor, type SupervisorOptions } from './edge/supervisor.ts'
 import { leaveLostTerminals, terminals } from './edge/terminal.ts'
@@ -62,8 +67,12 @@ function runtimeName(): string {
  */
 function suitingFormat(): LogFormat {
   if (isatty(stderrFd)) return 'plain'
-  const { dev, ino } = fstatSync(stderrFd)
-  return process.env['JOURNAL_STREAM'] === `${dev}:${ino}` ? 'journal' : 'json'
+  return isJournal(stderrFd) ? 'journal' : 'json'
+}
+
+function isJournal(descriptor: number): boolean {
+  const { dev, ino } = fstatSync(descriptor)
+  return process.env['JOURNAL_STREAM'] === `${dev}:${ino}`
 }
 
 /**
@@ -84,7 +93,7 @@ function fail(error: unknown): never {
 async function serve(
   config: Config,
   settings: Settings,
-  { certificate, brand, passed }: Prepared,
+  { certificate, brand, passed, folder }: Prepared,
 ): Promise<void> {
   let tell: Log<LogEntry> = () => undefined
   const sink = new LogSink(stderrFd, (gap) => tell({ level: 'warn', event: 'logIncomplete', ...gap }))
@@ -110,6 +119,7 @@ async function serve(
     log({ level: 'error', event: 'unexpected', where: 'unhandled rejection', error: stackOf(error) })
   })
   const signals = new Signals()
+  folder?.logTo(log)
   const running = await startNode(config, {
     version: PLENUM_VERSION,
     runtime: runtimeName(),
@@ -121,6 +131,11 @@ async function serve(
     onFatal: fail,
   })
   tell = running.log
+  if (folder) {
+    folder.logTo(running.log)
+    folder.postgres.watch(fail)
+    welcome(folder.link, settings)
+  }
   report = standingReporter(supervisor, running)
   supervisor.ready()
   report()
@@ -129,10 +144,24 @@ async function serve(
     stop(signal) {
       log({ level: 'info', event: 'stopping', signal })
       supervisor.stopping()
-      const stopped = running.stop().then(() => sink.flushed(flushMs))
+      const stopped = running
+        .stop()
+        .then(() => folder?.postgres.close())
+        .then(() => sink.flushed(flushMs))
       void stopped.then(() => process.exit(0), fail)
     },
   })
+}
+
+/** Prints the organiser's link, if this is a folder's first start. The journal is a log, and gets no secret. */
+function welcome(link: string | null, settings: Settings): void {
+  if (link === null) return
+  const command = `plenum organiser -data ${JSON.stringify(settings.data.value)}`
+  say(
+    isJournal(stdoutFd)
+      ? `This command prints the organiser's link: ${command}\n`
+      : `\nOpen the organiser's link, and keep it to yourself:\n\n  ${link}\n\nIf it is lost, this prints a new one: ${command}\n\n`,
+  )
 }
 
 function reloader(settings: Settings, running: RunningNode): () => void {
@@ -180,7 +209,10 @@ async function runLocal({ command, input }: LocalInvocation): Promise<void> {
 }
 
 /** Runs a staged command, which cleans up after itself however it is stopped. */
-async function runStaged(invocation: Extract<Invocation, { command: 'staged' }>): Promise<void> {
+async function runStaged(
+  invocation: Extract<Invocation, { command: 'staged' }>,
+  folder: Folder | null,
+): Promise<void> {
   const stopped = new AbortController()
   // Every pending wait listens to this signal.
   setMaxListeners(0, stopped.signal)
@@ -205,7 +237,9 @@ async function runStaged(invocation: Extract<Invocation, { command: 'staged' }>)
     signal: stopped.signal,
   })
   const { command, input } = invocation.staged
-  process.exit((await command.run(stage, input)) ? process.exitCode : 1)
+  const succeeded = await command.run(stage, input)
+  await folder?.postgres.close()
+  process.exit(succeeded ? process.exitCode : 1)
 }
 
 function say(text: string): void {
@@ -235,7 +269,7 @@ async function run(prepared: Prepared): Promise<void> {
     case 'local':
       return await runLocal(invocation.local)
     case 'staged':
-      return await runStaged(invocation)
+      return await runStaged(invocation, prepared.folder)
     default: {
       const { command, input, config } = invocation
       return await finish(runCommand(config, command, input))
@@ -263,10 +297,23 @@ type Prepared = {
   certificate: Certificate | null
   brand: Brand | null
   passed: PassedSockets
+  folder: Folder | null
 }
 
+/** An open data folder. */
+type Folder = {
+  postgres: LocalPostgres
+  /** The organiser's link, at the first start. */
+  link: string | null
+  /** Sends its entries to `log`, beginning with those from before there was one. */
+  logTo: (log: Log) => void
+}
+
+/** The command line, and what the start adds to it. */
+const args = process.argv.slice(2)
+
 function parse(): Invocation {
-  return parseInvocation(process.argv.slice(2), process.env, { ...account(), readFile, whyUnreadable })
+  return parseInvocation(args, process.env, { ...account(), readFile, whyUnreadable })
 }
 
 /** Reads the certificate and brand files, for `serve` and `check` only. */
@@ -286,10 +333,16 @@ function prepareFiles(invocation: Invocation): Pick<Prepared, 'certificate' | 'b
 }
 
 function prepare(): Prepared {
-  try {
+  return orUsage(() => {
     const invocation = parse()
     const passed = takePassedSockets(process.env, process.pid)
-    return { invocation, ...prepareFiles(invocation), passed }
+    return { invocation, ...prepareFiles(invocation), passed, folder: null }
+  })
+}
+
+function orUsage<T>(read: () => T): T {
+  try {
+    return read()
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof PassedSocketError)) throw error
     complain(error.message)
@@ -297,6 +350,44 @@ function prepare(): Prepared {
   }
 }
 
+/** Runs the command; with -data, on the folder's PostgreSQL. */
+async function runInFolder(prepared: Prepared): Promise<void> {
+  const first = prepared.invocation
+  if (!('config' in first) || first.config.data === null || first.command === 'health')
+    return await run(prepared)
+  if (!mayRunPrograms())
+    throw new SetupError('-data starts PostgreSQL: on Deno it needs "deno run --allow-all"')
+  const { data, listen } = first.config
+  const name = typeof first.command === 'string' ? first.command : first.command.name
+  const early: ServerEntry[] = []
+  let log: Log = (entry) => void early.push(entry)
+  const postgres = await openFolder(data, name, {
+    machine: {
+      folders: await programFolders(process.env['PATH'] ?? ''),
+      program: realpathSync(process.argv[1] ?? '.'),
+    },
+    log: (entry) => log(entry),
+  })
+  const logTo = (next: Log): void => {
+    log = next
+    for (const entry of early.splice(0)) next(entry)
+  }
+  let serves = false
+  try {
+    // The port is part of the origin and of the link. A start that cannot listen must not use up the link.
+    if (name === 'serve' && listen.type === 'tcp' && prepared.passed.listen.length === 0) {
+      const chosen = await choosePort(listen)
+      if (listen.port === 0) args.push(`-listen=${describeAddress(chosen)}`)
+    }
+    const invocation = orUsage(parse)
+    const link = invocation.command === 'serve' ? await initialiseFolder(invocation.config) : null
+    await run({ ...prepared, invocation, folder: { postgres, link, logTo } })
+    serves = name === 'serve'
+  } finally {
+    if (!serves) await postgres.close()
+  }
+}
+
 const atStart = terminals()
 process.on('exit', () => leaveLostTerminals(atStart))
-run(prepare()).catch((error: unknown) => fail(error))
+runInFolder(prepare()).catch((error: unknown) => fail(error))

@@ -36,6 +36,8 @@ export type Flag<T> = Readonly<{
   filled?: true
   /** The value is never echoed in messages. */
   secret?: true
+  /** The flag names a file, which a data folder has under this name, and a backup holds. */
+  inFolder?: Readonly<{ name: string; make: () => string }>
   /** Throws if `text` is invalid. A `Reason`'s message is shown; for other errors only `takes` is. */
   parse: (text: string, context: FlagContext) => T
 }>

@@ -79,6 +79,23 @@ export const serverEvents = {
       database: 'text',
     },
   ),
+  postgresStarted: info('with `-data`, the PostgreSQL of the folder has been started', {
+    version: 'text',
+    program: 'text',
+  }),
+  postgresFromNpm: warn(
+    "with `-data`, npm's copy of PostgreSQL runs, because the machine has no suitable one",
+    {
+      reason: 'text',
+    },
+  ),
+  postgresLost: warn(
+    'with `-data`, the PostgreSQL of the folder has ended, or cannot be started again. Plenum keeps trying',
+    { reason: 'text' },
+  ),
+  fileMade: info('with `-data`, a missing file of the folder has been made, such as the signing key', {
+    file: 'text',
+  }),
   migrated: info('the schema `plenum` has been brought up to date', { steps: 'number' }),
   stopping: info('a signal was received, and the server is shutting down', { signal: 'text' }),
   stopped: info('everything has been stored and sent', {}),

@@ -1,6 +1,6 @@
 import { constants } from 'node:fs'
 import { access, chmod, lstat, unlink } from 'node:fs/promises'
-import { connect, type Server } from 'node:net'
+import { type AddressInfo, connect, createServer, type Server } from 'node:net'
 import { dirname } from 'node:path'
 import type { ListenAddress } from './address.ts'
 import { pathOfPassed } from './passed-sockets.ts'
@@ -65,6 +65,15 @@ export async function listen(
       if (ours) await unlink(ours).catch(() => undefined)
     },
   }
+}
+
+/** Listens for a moment, and returns the address with its port: for port 0, a free one. Throws `ListenError`. */
+export async function choosePort(address: Extract<ListenAddress, { type: 'tcp' }>): Promise<ListenAddress> {
+  const probe = createServer((socket) => socket.destroy())
+  await listen(probe, address, { socketMode: 0, flag: '-listen' })
+  const { port } = probe.address() as AddressInfo
+  await new Promise((resolve) => probe.close(resolve))
+  return { ...address, port }
 }
 
 /** Formats the bound address. The runtimes do not report the path of a passed Unix socket. */

@@ -1,18 +1,27 @@
 import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 
+type Signal = 'INT' | 'TERM' | 'KILL'
+
+/** Signals `child` when this process exits, however it ends. Returns a function that calls this off. */
+export function tether(child: ChildProcess, signal: Signal): () => void {
+  if (child.pid === undefined) return () => undefined
+  const release = tetherProcess(child.pid, signal)
+  child.once('exit', release)
+  return release
+}
+
 /**
- * Signals `child` when this process exits, however it ends. The shell below waits on a pipe that the system closes even
- * after SIGKILL, when none of our exit handlers runs.
+ * Like `tether`, for any process. Call it off when that process ends, or one that reuses the pid gets the signal. The
+ * shell below waits on a pipe that the system closes even after SIGKILL, when none of our exit handlers runs.
  */
-export function tether(child: ChildProcess, signal: 'INT' | 'TERM' | 'KILL'): void {
-  if (child.pid === undefined) return
-  const watcher = spawn('/bin/sh', ['-c', 'read -r _; kill -s "$1" "$0"', String(child.pid), signal], {
+export function tetherProcess(pid: number, signal: Signal): () => void {
+  const watcher = spawn('/bin/sh', ['-c', 'read -r _; kill -s "$1" "$0"', String(pid), signal], {
     stdio: ['pipe', 'ignore', 'ignore'],
     cwd: '/',
     detached: true, // Ctrl-C goes to the whole process group and must not end the watcher first
   })
   watcher.on('error', () => {}) // without /bin/sh, only an orderly shutdown stops the child
   watcher.unref()
-  child.once('exit', () => watcher.kill('SIGKILL')) // or it could signal a process that reuses the pid
+  return () => void watcher.kill('SIGKILL')
 }

@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { dirname, join } from 'node:path'
 import { test } from 'node:test'
-import { findBinaries } from '../../demo/postgres-binaries.ts'
+import { findPgDump } from '../support/postgres.ts'
 import { createAssociation, createDatabase, createMeeting, createRole } from '../support/database.ts'
 import { runPlenum } from '../support/server.ts'
 
-const pgDump = join(dirname((await findBinaries(undefined)).postgres), 'pg_dump')
+const pgDump = await findPgDump()
 
 const check = (url: string, ...flags: string[]) =>
   runPlenum(['check', '-origin', '*', '-dburl', url, ...flags])

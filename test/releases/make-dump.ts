@@ -1,7 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
-import { findBinaries } from '../../demo/postgres-binaries.ts'
+import { findPgDump } from '../support/postgres.ts'
 import { createCluster } from '../support/database.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
 import { doorFlags, Evening, signingFlags } from './evening.ts'
@@ -24,7 +23,7 @@ try {
   }
   await plenum.stop()
   const [{ version }] = await sql`select max(version) as version from plenum.migration`
-  const pgDump = join(dirname((await findBinaries(undefined)).postgres), 'pg_dump')
+  const pgDump = await findPgDump()
   const dump = execFileSync(pgDump, ['--rows-per-insert=1000', '--no-owner', '--no-privileges', url], {
     encoding: 'utf8',
   })

@@ -7,8 +7,8 @@ import { promisify } from 'node:util'
 import postgres from 'postgres'
 import type { Options, Sql } from 'postgres'
 import { newKey, pgeuSchema } from '../../src/db/site-tables.ts'
-import { openPostgres } from '../../demo/postgres.ts'
-import type { Postgres } from '../../demo/postgres.ts'
+import { openPostgres } from './postgres.ts'
+import type { Postgres } from './postgres.ts'
 import { arrayTypes } from '../../src/db/array-types.ts'
 
 /** The template databases: one with Plenum's tables, if the runner created them, and one without. */

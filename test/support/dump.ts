@@ -2,13 +2,12 @@ import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { dirname, join } from 'node:path'
-import { findBinaries } from '../../demo/postgres-binaries.ts'
+import { findPgDump } from './postgres.ts'
 import { holdTransaction } from './held-transaction.ts'
 
 /** Dumps a database, holding a snapshot and locks on all tables while `during` runs. */
 export async function dump(url: string, during: () => Promise<void>): Promise<void> {
-  const program = join(dirname((await findBinaries(undefined)).postgres), 'pg_dump')
+  const program = await findPgDump()
   if (!existsSync(program)) return await imitateDump(url, during)
   // INSERT statements are longer than COPY rows. They fill the pipe, so the program blocks with its
   // transaction open.

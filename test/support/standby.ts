@@ -3,7 +3,7 @@ import { appendFile, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { openPostgres, type Postgres } from '../../demo/postgres.ts'
+import { openPostgres, type Postgres } from './postgres.ts'
 import { connect, copyCluster } from './database.ts'
 import { until } from './until.ts'
 

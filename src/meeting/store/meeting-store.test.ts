@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import type { ISql, Sql } from 'postgres'
-import type { Postgres } from '../../../demo/postgres.ts'
+import type { Postgres } from '../../../test/support/postgres.ts'
 import { createAssociation, createCluster } from '../../../test/support/database.ts'
 import { holdTransaction } from '../../../test/support/held-transaction.ts'
 import { leaveOutRows, refuseWrites } from '../../../test/support/refused-writes.ts'

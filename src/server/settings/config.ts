@@ -77,7 +77,7 @@ export function parseInvocation(args: readonly string[], env: Env, host: Host): 
   const input = command?.parse
     ? command.parse(positional, readOwnFlags(command.flags ?? {}, texts, host))
     : takesOnlyFlags(told, positional)
-  const settings = readSettings(texts, env, host)
+  const settings = readSettings(texts, env, host, needsOrigin(told))
   const config = toConfig(told, settings)
   if (staged)
     return { command: 'staged', staged: toStaged(staged, split, settings, { env, host }), config, settings }

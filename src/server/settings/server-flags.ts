@@ -1,3 +1,4 @@
+import { resolve } from 'node:path'
 import { type DatabaseOptions, parseDatabaseUrl } from '../../db/conninfo.ts'
 import { collide, type ListenAddress } from '../../edge/address.ts'
 import { type LogLevel, logLevels } from '../../edge/events.ts'
@@ -27,6 +28,8 @@ export type ServerConfig = Readonly<{
   trustedHops: number
   /** If null, only doors that need no database are served. */
   database: DatabaseOptions | null
+  /** The absolute path of the folder whose PostgreSQL has that database; null if it is the operator's. */
+  data: string | null
   listen: ListenAddress
   socketMode: number
   /** The certificate files for `listen`; null means plain HTTP. */
@@ -104,6 +107,19 @@ export const serverFlags = {
     takes: 'a PostgreSQL URL (postgres://user@host/database) or keywords (host=... dbname=...)',
     parse: (text, { env, host }) =>
       text === 'none' ? null : withReason(() => parseDatabaseUrl(text, env, host)),
+  }),
+  data: flag({
+    ...file,
+    value: 'DIR',
+    filled: true,
+    help: 'folder with a PostgreSQL of its own, the signing key and the settings; instead of -dburl',
+    meaning:
+      'Runs everything from [one folder](../operator/install.md): a PostgreSQL of its own, the signing key, and the file `settings`, which `-config` defaults to. `-origin` defaults to the address of `-listen`. The first start makes the folder, and does what `init` does',
+    takes: 'a folder',
+    parse(text): string | null {
+      const path = file.parse(text)
+      return path === null ? null : resolve(path)
+    },
   }),
   listen: flag({
     ...listener,
@@ -276,6 +292,7 @@ export function toServerConfig(
     behindProxy: values.behindproxy,
     trustedHops: values.trustedhops,
     database: values.dburl,
+    data: values.data,
     listen: values.listen,
     socketMode: values.socketmode,
     tls: readFiles(values),

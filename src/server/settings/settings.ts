@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { databaseVariables, type Env, type Host, unsupportedVariables } from '../../db/conninfo.ts'
 import { cannotRead } from '../../db/place.ts'
@@ -8,7 +9,8 @@ import { parseEnvFile } from '../../config/env-file.ts'
 import type { OwnFlag } from '../../hub/door.ts'
 import { envTwin, type Flag, type FlagContext, Reason, UsageError } from '../../config/flag.ts'
 import { flagsByName } from './flags.ts'
-import { lastFlags, type serverFlags } from './server-flags.ts'
+import { folderDefaults, hasFile, settingsName } from './folder-defaults.ts'
+import { lastFlags, serverFlags } from './server-flags.ts'
 
 /** A flag's raw text and parsed value, from any source. It may hold a password; `doubts` about its file do not. */
 export type Setting = Readonly<{ text: string | null; value: unknown; doubts?: readonly string[] }>
@@ -28,13 +30,37 @@ const fileVariables = new Set([
 
 /**
  * Reads each flag's value from the command line (`texts`), else the environment, else the -config file, else
- * its default.
+ * its default. With -data some defaults come from the folder; that of -origin only if the command `servesPages`.
  * @throws UsageError
  */
-export function readSettings(texts: ReadonlyMap<string, string>, env: Env, host: Host): Settings {
-  const context = withFile(texts.get('config'), env, host)
+export function readSettings(
+  texts: ReadonlyMap<string, string>,
+  env: Env,
+  host: Host,
+  servesPages = false,
+): Settings {
+  const first = withFile(texts.get('config'), env, host)
+  const folder = readSetting(['data', serverFlags.data], texts.get('data'), first).value as string | null
+  const given = new Map(texts)
+  if (folder !== null && !first.file && hasFile(join(folder, settingsName)))
+    given.set('config', join(folder, settingsName))
+  const context = first.file ? first : withFile(given.get('config'), env, host)
+  const read = (name: string, flag: Flag<unknown>): Setting =>
+    readSetting([name, flag], given.get(name), context)
+  const isSet = (name: string): boolean => given.has(name) || Boolean(context.env[envTwin(name)])
+  const ofFolder: Record<string, Setting> = {}
+  if (folder !== null) {
+    if (isSet('dburl'))
+      throw new UsageError(`-data has a database of its own: leave out -dburl and ${envTwin('dburl')}`)
+    given.set('data', folder)
+    const valueOf = (name: 'listen' | 'tlscert'): unknown => read(name, serverFlags[name]).value
+    for (const [name, text] of folderDefaults(folder, valueOf))
+      if (!isSet(name) && (servesPages || name !== 'origin')) given.set(name, text)
+    // No PG* variable applies to it.
+    ofFolder['dburl'] = readSetting(['dburl', serverFlags.dburl], given.get('dburl'), { ...context, env: {} })
+  }
   const settings = Object.fromEntries(
-    Array.from(flagsByName, ([name, flag]) => [name, readSetting([name, flag], texts.get(name), context)]),
+    Array.from(flagsByName, ([name, flag]) => [name, ofFolder[name] ?? read(name, flag)]),
   ) as Settings
   return { ...settings, config: { ...settings.config, doubts: context.doubts } }
 }

@@ -23,6 +23,7 @@ export type Staged = Readonly<{
 /** Flags that apply only to the production server. */
 const notStaged = new Set([
   ...Object.keys(busFlags),
+  'data',
   ...['dburl', 'listen', 'socketmode', 'tlscert', 'tlskey', 'adminlisten', 'profilelisten', 'node', 'home'],
 ])
 
@@ -51,6 +52,6 @@ export function toStaged(
     command,
     input: readOwnFlags(command.flags, texts, host),
     args,
-    env: databaseEnvironment(texts, env, host),
+    env: settings.data.value === null ? databaseEnvironment(texts, env, host) : {},
   }
 }

@@ -51,7 +51,11 @@ export async function dataFolder(t: TestContext, name = 'club', defaults: Launch
     },
     async query<T>(work: (sql: Sql) => Promise<T>): Promise<T> {
       const sql = openPool(localOptions(cluster), { max: 1, timezone: null })
-      return await work(sql).finally(() => sql.end({ timeout: 1 }))
+      try {
+        return await work(sql)
+      } finally {
+        await sql.end({ timeout: 1 })
+      }
     },
   }
 }

@@ -43,6 +43,7 @@ test('settings that are not given have the documented defaults', () => {
       targetSessionAttrs: null,
       parameters: {},
     },
+    data: null,
     listen: { type: 'tcp', host: '127.0.0.1', port: 8199 },
     socketMode: 0o660,
     tls: null,

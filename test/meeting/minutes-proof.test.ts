@@ -128,17 +128,23 @@ test('minutes prove what they print', async (t) => {
     const text = await read('minutes.txt')
     assert.match(
       text,
-      /As moved: The fee is 30 euros.*Amend\?.*As amended: The fee is 50 euros.*Raise the fee\?/s,
+      /As moved: The fee is 30 euros.*Amend\?.*As decided: The fee is 50 euros.*Raise the fee\?/s,
     )
-    assert.match(text, new RegExp(`by a proxy who may not vote on it: ${name(5)} \\(for ${name(6)}\\)`))
-    assert.match(text, new RegExp(`^Secretary: ${name(2)} \\(.+–.+\\), ${name(4)} \\(.+–end\\)$`, 'm'))
+    assert.match(
+      text,
+      new RegExp(`on this: ${name(5)}. Nor could they cast the votes that they held for ${name(6)}`),
+    )
+    assert.match(text, new RegExp(`^Secretary: ${name(2)} \\(.+\\), ${name(4)} \\(.+–end\\)$`, 'm'))
     assert.match(text, new RegExp(`^Chair, ${name(3)}$`, 'm'))
-    assert.match(text, /^Entitled to vote: 9 at the opening, 8 at the end$/m)
+    assert.match(text, /^Voting list: 9 at the opening, 8 at the end$/m)
     assert.match(text, new RegExp(`${name(4)} +yes → no from `))
     assert.match(text, /^Proposal: A party\n-+\nMoved by: .+\nIt was not put on the agenda/m)
-    assert.match(text, /^Proxies: at most 2 for one holder$/m)
-    assert.match(text, /^Question 4 also needs the yes of at least 1\/5 of all entitled members$/m)
-    assert.match(text, /^ {2}Blank papers +1$/m)
+    assert.match(text, /^Proxies: At most 2 for one holder\.$/m)
+    assert.match(text, /Also needed: the yes of at least 1\/5 of all members on the voting list\./)
+    assert.match(
+      text,
+      /^Vote 6: Auditor\n.+\nSecret ballot\. The ballot box was sealed by .* 1 ballot was blank\.$/m,
+    )
     assert.match(text, new RegExp(`^Did not vote: ${name(3)}, ${name(4)}$`, 'm'))
     assert.doesNotMatch(text, /Dropped beforehand|Item +(:|was)|Germany/)
     const rows = (await read('minutes.questions.csv')).split('\r\n').filter((row) => row.includes('"Board"'))

@@ -32,6 +32,6 @@ test('a meeting that was begun on schema 23 gets minutes, which say what they do
     assert.match(text, /"Treasurer": .*"Bob" \(by lot\)/)
   }
   const printed = await read('minutes.txt')
-  assert.match(printed, /^The digest covers only what the record says in words.*Poll 6\.$/m)
+  assert.match(printed, /^The check code covers only what the transcript says in words.*Vote 6\.$/m)
   assert.match(printed, /Member 112 +no +– +has left/)
 })

@@ -45,7 +45,7 @@ test('an untidy evening', async (t) => {
     assert.equal((await verifyBoth(file)).status, 0)
     assert.match(
       await read('minutes.txt'),
-      /More.*A break\?.*Open a window\?.*Raise the fee\?.*Other business/s,
+      /^Agenda$.*More.*A break\?.*Open a window\?.*Raise the fee\?.*Other business/ms,
     )
   })
 
@@ -53,7 +53,7 @@ test('an untidy evening', async (t) => {
     const { vote, read } = await openAssembly(server)
     await vote('Tea?', { answers: ['Yes', 'No'] }, [])
     await vote('Raise the fee?', motion, [])
-    assert.match(await read('minutes.txt'), /^Poll 1a: Tea\?$.*^Poll 1: Raise the fee\?$/ms)
+    assert.match(await read('minutes.txt'), /^Vote 1a: Tea\?$.*^Vote 1: Raise the fee\?$/ms)
   })
 
   await t.test('the record counts blank papers', async () => {

@@ -87,7 +87,7 @@ test('no result shows the votes of unelected candidates who are under the limit,
     assert.match(text, /Ben[\s|]+2/, name)
     assert.doesNotMatch(text, /Cy([\s|]+|, by )\d/, name)
   }
-  assert.match(await read('minutes.txt', 'de'), /Nicht gewählt ist Cy; die Stimmen werden nicht genannt/)
+  assert.match(await read('minutes.txt', 'de'), /Cy +–.*\nWo keine Zahl steht, werden die Stimmen/)
   for (const name of ['record.polls.csv', 'minutes.questions.csv'])
     assert.match(
       (await read(name)).replaceAll('"', ''),

@@ -139,8 +139,8 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await begin('Election of chair and secretary')
   await typist.finds('log', 'Item 1: Election of chair and secretary')
   const elections = [
-    [`Shall ${name(0)} chair the meeting?`, 'Yes', 'Carried: 4 of 4 '],
-    [`Shall ${name(1)} be its secretary?`, 'Abstain', 'Carried: 3 of 3 '],
+    [`Shall ${name(0)} chair the meeting?`, 'Yes', 'Carried: 4 for, 0 against.'],
+    [`Shall ${name(1)} be its secretary?`, 'Abstain', 'Carried: 3 for, 0 against, 1 abstention.'],
   ] as const
   for (const [text, answer, said] of elections) {
     await put(text)
@@ -192,7 +192,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await clickAndConfirm(chair, 'End and count …', 'End and count')
   // Everybody who has chosen is counted, however soon the chair ends the vote.
   await verdict(chair, /^Carried: 4 of 4 /)
-  await typist.isTold('Carried: 4 of 4 ')
+  await typist.isTold('Carried: 4 for, 0 against.')
 
   // One member arrives late, and one uses the site's own page.
   const late = await visit(t, browser, plenum, meeting, 7, { locale: 'de-DE' })
@@ -253,21 +253,21 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   for (const said of [
     'Association: Friends of the Library',
     `How to take part: ${rules.participation}`,
-    'Rules: Statutes of 2019',
+    'Source: Statutes of 2019',
     `Chair: ${name(0)}\nSecretary: ${name(1)}`,
     'The treasurer reported.',
     'Shall the accounts be approved?',
-    'Carried: 7 of 8 (87.5 %), 5 needed of the yes and no votes; abstentions: 0',
-    `${name(3)} may not vote on question 4`,
-    'Item 4.2 (amendment): 15 euros',
+    'Carried: 7 for, 1 against. 5 were needed.',
+    `Not allowed to vote on this: ${name(3)}.`,
+    'Amendment 4.2: 15 euros',
     'The fee is 15 euros.',
-    'Elected: Ada Lovelace, by 3 of 4 (75.0 %)',
+    'Elected: Ada Lovelace',
     name(8),
   ])
     assert.ok(minutes.includes(said), said)
   for (const index of [0, 1, 2, 3, 4, 5, 6, 7, 9])
     assert.match(minutes, new RegExp(`${name(index)}\\W+yes\\W+\\d\\d:\\d\\d\\S*–`))
-  const [, ...polls] = minutes.slice(minutes.indexOf('Item 1:'), minutes.indexOf('Item 2:')).split(/^Poll /m)
+  const [, ...polls] = minutes.slice(minutes.indexOf('Item 1:'), minutes.indexOf('Item 2:')).split(/^Vote /m)
   for (const [index, [text, , said]] of elections.entries())
     assert.ok(polls[index]?.includes(text) && polls[index].includes(said), text)
   await picture(page, 'evening-minutes', true)

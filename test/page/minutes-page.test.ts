@@ -2,8 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { digestText } from '../../src/meeting/ballot/texts.ts'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
-import { assertAccessible, launchChromium, noChromium, phone, picture } from '../support/browser.ts'
+import { assertAccessible, launchChromium, noChromium, picture } from '../support/browser.ts'
 import { startSigning } from '../support/decided-meeting.ts'
+import { assertInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { minutesOf } from '../support/minutes-sample.ts'
 import { currentRuntime } from '../support/server.ts'
@@ -38,33 +39,7 @@ test(
       return page
     }
 
-    // The meeting page ends with the last digest and a link to the minutes.
-    const evening = await createMeetingFixture(sql, plenum, 3)
-    await enroll(sql, evening, [0, 1])
-    const leader = await evening.join(0, { protocols: ['plenum.v1'] })
-    const watcher = await (await browser.newContext({ locale: 'en-GB' })).newPage()
-    await watcher.goto(plenum.url(`/meeting/${evening.id}/${evening.key(1)}`))
-    await watcher.getByLabel('Your message').waitFor()
-    for (const command of [{ type: 'rules', rules: houseRules }, { type: 'open' }, { type: 'finish' }])
-      assert.equal(await ask(leader, command), 'done')
-    const record = await evening.record()
-    const end = record.find((line) => line.text === 'This meeting is now finished')?.id
-    const { hash } = await toldOf(leader, 'seal', ({ line }) => line === end)
-    await watcher.locator('.seal').getByText(digestText(hash)).waitFor()
-    await watcher.getByText('This page has computed it').waitFor()
-    await picture(watcher, 'minutes-digest')
-    await watcher.setViewportSize({ width: 360, height: 660 })
-    await picture(watcher, 'minutes-digest-phone')
-    await watcher.getByRole('link', { name: 'Minutes' }).waitFor()
-
-    // A member who arrives after the end can find the record.
-    await watcher.goto(plenum.url(`/meeting/${evening.id}/${evening.key(2)}`))
-    await watcher.getByRole('heading', { name: 'This meeting is finished' }).waitFor()
-    await picture(watcher, 'late')
-    await watcher.getByRole('link', { name: 'Transcript' }).click()
-    await watcher.getByText('This meeting is now finished').waitFor()
-
-    const member = await open(1, { viewport: phone, locale: 'sv-SE' })
+    const member = await open(1, { viewport: smallPhone, locale: 'sv-SE' })
     assert.equal(await member.locator('form').count(), 0)
     await assertAccessible(member, 'minutes on a phone')
     assert.equal(
@@ -74,20 +49,56 @@ test(
     await picture(member, 'minutes-phone')
 
     // The submitted form is accepted and shown at once.
-    const chair = await open(0, { locale: 'en-GB' })
+    const chair = await open(0, { locale: 'en-GB', viewport: laptop })
+    await chair.locator('.add').scrollIntoViewIfNeeded()
     await chair.getByRole('textbox').fill('Ben came at 18:50')
-    await chair.getByRole('button', { name: 'Add a correction' }).click()
-    await chair.getByText(': Ben came at 18:50').waitFor()
-    await chair.getByRole('button', { name: 'Approve these minutes' }).click()
-    await chair.getByText(`${meeting.name(0)} approved these minutes on`).waitFor()
+    await press(chair.getByRole('button', { name: 'Add a correction' }))
+    await assertInSight(chair.getByText('Ben came at 18:50'))
+
+    // An approval is asked about first, is shown as done, and counts once.
+    const approve = chair.getByRole('button', { name: 'Yes, approve them' })
+    assert.equal(await approve.count(), 0)
+    await press(chair.getByText('Approve these minutes'))
+    await picture(chair, 'minutes-approve')
+    await press(approve)
+    await assertInSight(chair.getByText('You have approved these minutes'))
+    assert.equal(await chair.getByText('Approve these minutes').count(), 0)
+    await fetch(chair.url(), { method: 'POST', body: new URLSearchParams({ kind: 'approval' }) })
+    await chair.reload()
+    assert.equal(await chair.getByText(`${meeting.name(0)} approved these minutes on`).count(), 1)
     await assertAccessible(chair, "the chair's minutes")
     await picture(chair, 'minutes-chair', true)
     await chair.emulateMedia({ media: 'print' })
     assert.equal(await chair.locator('form').first().isVisible(), false)
-    const pdf = await chair.pdf({ preferCSSPageSize: true })
-    const pages = /\/Type \/Pages[^>]*\/Count (\d+)/.exec(pdf.toString('latin1'))?.[1]
-    assert.ok(Number(pages) >= 2 && Number(pages) <= 5, `${pages} pages`)
-    await chair.setViewportSize({ width: 794, height: 1123 })
-    await picture(chair, 'minutes-print', true)
   },
 )
+
+test('the meeting page ends with the check code and the way to the minutes', { skip }, async (t) => {
+  const { sql, plenum } = await startSigning(t)
+  const browser = await launchChromium()
+  t.after(() => browser.close())
+  const evening = await createMeetingFixture(sql, plenum, 3)
+  await enroll(sql, evening, [0, 1])
+  const leader = await evening.join(0, { protocols: ['plenum.v1'] })
+  const watcher = await (await browser.newContext({ locale: 'en-GB' })).newPage()
+  await watcher.goto(plenum.url(`/meeting/${evening.id}/${evening.key(1)}`))
+  await watcher.getByLabel('Your message').waitFor()
+  for (const command of [{ type: 'rules', rules: houseRules }, { type: 'open' }, { type: 'finish' }])
+    assert.equal(await ask(leader, command), 'done')
+  const record = await evening.record()
+  const end = record.find((line) => line.text === 'This meeting is now finished')?.id
+  const { hash } = await toldOf(leader, 'seal', ({ line }) => line === end)
+  await watcher.locator('.seal').getByText(digestText(hash)).waitFor()
+  await watcher.getByText('This page has computed it').waitFor()
+  await picture(watcher, 'minutes-digest')
+  await watcher.setViewportSize({ width: 360, height: 660 })
+  await picture(watcher, 'minutes-digest-phone')
+  await watcher.getByRole('link', { name: 'Minutes' }).waitFor()
+
+  // A member who arrives after the end can find the record.
+  await watcher.goto(plenum.url(`/meeting/${evening.id}/${evening.key(2)}`))
+  await watcher.getByRole('heading', { name: 'This meeting is finished' }).waitFor()
+  await picture(watcher, 'late')
+  await watcher.getByRole('link', { name: 'Transcript' }).click()
+  await watcher.getByText('This meeting is now finished').waitFor()
+})

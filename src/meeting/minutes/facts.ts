@@ -30,6 +30,10 @@ export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'te
   parent?: number | null
   /** The text as it was moved; null if `text` is still that. */
   moved?: string | null
+  /** The text of its motion, if an amendment was moved by editing that. */
+  original?: string
+  /** What the elected have said to their election; absent if nobody was asked. */
+  acceptances?: { name: string; accepts: boolean }[]
   /** Whether a member proposed it. */
   isProposal?: boolean
 }
@@ -76,6 +80,8 @@ export type MinutesFacts = {
   /** The public key for the minutes' signature, as SPKI in base64url; null if they are unsigned. */
   key: string | null
   meeting: { id: number; name: string; scheduled: Moment; timezone: string }
+  /** Absent unless one of them was given. `timezone` is that of the place, while moments are written in the server's. */
+  details?: { association: string; kind: string; place: string; timezone: string }
   opened: Moment
   finished: Moment | null
   /** Who held the office; else the admins who put questions; else those who were there. */

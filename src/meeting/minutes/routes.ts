@@ -5,40 +5,34 @@ import type { Retry } from '../../db/contention.ts'
 import type { Brand } from '../../edge/brand.ts'
 import { readForm } from '../../edge/form.ts'
 import { cleanText } from '../../hub/text.ts'
-import { formatsOf } from '../record/formats.ts'
+import { minutesDocument, minutesTexts } from '../minutes-document/document.ts'
+import { minutesPage, minutesPolicy } from '../minutes-document/page.ts'
+import { textOf } from '../minutes-document/text.ts'
 import { address, denyReader, readerHeaders as headers } from '../record/readers.ts'
 import { readHead, type RecordHead } from '../record/record.ts'
 import { type DocumentForm, pageType, type RecordRouteDeps, tableType } from '../record/routes.ts'
 import type { Words } from '../record/words.ts'
 import type { Credential } from '../rules/attendance.ts'
-import { addNote, maxNotes, mayAddNotes, openMinutes } from '../store/minutes.ts'
+import { addNote, hasApproved, maxNotes, mayAddNotes, openMinutes } from '../store/minutes.ts'
 import { readRecordChain, readSeals } from '../store/seals.ts'
-import { type Language, minutesDocument } from './document.ts'
 import type { Minutes } from './facts.ts'
-import { minutesPage, minutesPolicy } from './page.ts'
 import { canonical, type Signer } from './sign.ts'
 import { attendanceTable, questionTable } from './table.ts'
-import { textOf } from './text.ts'
-import { minutesWords } from './words.ts'
 
 type Found = Readonly<{ minutes: Minutes; head: RecordHead; reader: Credential; sql: Sql; read: Retry }>
 type Write = (found: Found, words: Words, brand: Brand | null) => Iterable<string> | AsyncIterable<string>
 
-const languageOf = (words: Words): Language => ({
-  words,
-  own: minutesWords(words.language),
-  formats: formatsOf(words),
-})
-
 const page: Write = async function* ({ minutes, head, reader, sql, read }, words, brand) {
-  const language = languageOf(words)
   const mayAdd = minutes.text !== null && minutes.wrong.length === 0 && (await mayAddNotes(sql, read, reader))
-  yield minutesPage(head, minutes, { language, brand, mayAdd })
+  const adding = mayAdd
+    ? { hasApproved: await read(() => hasApproved(sql, reader.meeting, minutes.facts.version, reader.id)) }
+    : null
+  yield minutesPage(head, minutes, { words, brand, adding })
 }
 
-const text: Write = ({ minutes }, words) => {
-  const language = languageOf(words)
-  return [textOf(minutes.facts.meeting.name, minutesDocument(minutes, language), language.own)]
+const text: Write = ({ minutes }, { language }) => {
+  const t = minutesTexts(language)
+  return [textOf(minutes.facts.meeting.name, minutesDocument(minutes, t), t)]
 }
 
 /** Streams the minutes as JSON (docs/member/verify.md), with the record lines that the digest covers. */

@@ -66,26 +66,6 @@ li b { font-weight: 680; margin-inline-end: .2em; }
 .none { margin-top: 2.5rem; font-size: 1.25rem; }
 .notice { padding-top: 12vh; }
 .notice p { margin-top: 1rem; color: var(--soft); font-size: 1.125rem; }
-.minutes h3 { margin: 2rem 0 .3rem; font-size: 1.125rem; font-weight: 650; line-height: 1.35; }
-.minutes h3:not(.item) { margin-top: 1.1rem; font-size: 1em; }
-.minutes h3.item { padding-bottom: .2rem; border-bottom: 1px solid currentcolor; }
-.minutes h3 .number { display: block; }
-.minutes h2 + p { margin-top: .6rem; }
-.minutes table { margin-bottom: .6rem; }
-.minutes thead th + th, .minutes td { width: auto; padding-inline-start: 1rem; text-align: start; white-space: normal; }
-.minutes tbody th, .minutes td { padding: .3rem 0; border-top: 1px solid var(--line); }
-.minutes td { padding-inline-start: 1rem; font-variant-numeric: tabular-nums; }
-.wide { overflow-x: auto; }
-.minutes .wide tbody th { min-width: 7rem; }
-.minutes .wide thead th + th, .minutes .wide td { color: inherit; text-align: end; white-space: nowrap; }
-.download { margin-bottom: .6rem; }
-.download code { display: block; color: var(--soft); font-size: .8125rem; }
-.minutes dl + p { margin-top: 1rem; font-weight: 600; }
-.signatures { display: grid; grid-template-columns: repeat(auto-fill, minmax(15rem, 1fr)); gap: 3.5rem 2rem; margin-top: 3.5rem; }
-.signatures li { padding-top: .3rem; border-top: 1px solid currentcolor; color: var(--soft); font-size: .875rem; }
-form { margin-top: 2rem; }
-form label { display: block; font-weight: 600; }
-form textarea { display: block; width: 100%; margin: .4rem 0 .6rem; padding: .5rem .7rem; border: 1px solid var(--line); border-radius: .5rem; background: var(--card); color: inherit; font: inherit; }
 footer { margin-top: 3.5rem; padding-block: 1.2rem 4rem; border-top: 1px solid var(--line); color: var(--soft); font-size: .875rem; line-height: 1.5; }
 @media screen and (max-width: 40rem) {
   .top .name-of { grid-column: 2 / -1; }
@@ -110,9 +90,7 @@ footer { margin-top: 3.5rem; padding-block: 1.2rem 4rem; border-top: 1px solid v
     padding: 18mm 20mm 20mm; -webkit-box-decoration-break: clone; box-decoration-break: clone; font-size: 10.5pt; line-height: 1.42; overflow-wrap: break-word;
   }
   main { max-width: none; padding: 0; }
-  .top .tools, .top .mark, nav, footer, form, .download { display: none; }
-  .passage:has(h3, .signatures), .minutes tr, .signatures li { break-inside: avoid; }
-  .passage:has(.signatures) + .passage { break-before: page; }
+  .top .tools, .top .mark, nav, footer { display: none; }
   .top { padding: 0 0 9pt; }
   .name-of, .standing { font-size: 11pt; }
   main h1 { margin-top: 12pt; font-size: 22pt; }

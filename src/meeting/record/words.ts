@@ -1,9 +1,10 @@
 import { preferredLanguage } from '../../edge/language.ts'
+import type { Language } from '../../texts/languages.ts'
 import type { PollEnding } from '../model/poll.ts'
 
 /** The page's texts in one language. Members' messages are not translated. */
 export type Words = {
-  language: string
+  language: Language
   back: string
   print: string
   record: string

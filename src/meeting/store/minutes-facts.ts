@@ -51,7 +51,11 @@ async function readPeople(
         from plenum.office f where f.meeting_id = y.meeting_id and f.to_at is null), '[]') officers,
       coalesce((select json_agg(json_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'title', i.title,
           'text', i.text, 'mover', i.mover, 'state', i.state, 'notes', i.notes, 'parent', i.parent_id,
-          'moved', i.moved_text, 'isProposal', i.proposed_by is not null) order by i.position)
+          'moved', i.moved_text, 'isProposal', i.proposed_by is not null)::jsonb || jsonb_strip_nulls(jsonb_build_object(
+          'original', case when i.kind = 'amendment' then i.original_text end,
+          'acceptances', (select jsonb_agg(jsonb_build_object('name', c -> 'name', 'accepts', c -> 'accepts') order by n)
+            from jsonb_array_elements(i.candidates) with ordinality as listed(c, n) where c -> 'accepts' is not null)))
+          order by i.position)
         from plenum.item i where i.meeting_id = y.meeting_id and not i.proposed), '[]') items,
       coalesce((select json_agg(json_build_object('id', c.member_id, 'name', ${nameOf(sql, sql`c.member_id`)},
           'isEntitled', c.entitled, 'reason', c.reason, 'at', ${moment(sql, 'c.changed_at')}) order by c.id)
@@ -73,6 +77,14 @@ async function readPeople(
         from plenum.mandate d where d.meeting_id = y.meeting_id), '[]') mandates
     from plenum.assembly y where y.meeting_id = ${meeting}`
   return row ? bare(row) : null
+}
+
+/** The link to the video call is left out: it may hold a password, and minutes are given away. */
+async function readDetails(sql: ISql, meeting: number): Promise<Pick<MinutesFacts, 'details'>> {
+  const [details] = await sql<Required<MinutesFacts>['details'][]>`
+    select association, kind, place, timezone from plenum.details
+    where meeting_id = ${meeting} and association || kind || place || timezone <> ''`
+  return details ? { details: bare(details) } : {}
 }
 
 /** What the meeting was opened with. `rollAfter` gives the roll as it was after a change. */
@@ -188,6 +200,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
   return {
     ...{ format: 'plenum-minutes-2', version: 1, previous: null, key: null },
     meeting: { id, name, scheduled, timezone },
+    ...(await read(() => readDetails(sql, id))),
     ...{ opened, finished, rules, opening, roll, ...people, polls, seals },
   }
 }

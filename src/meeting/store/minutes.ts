@@ -148,6 +148,20 @@ export async function openMinutes(
   return facts && { facts, text: null, signature: null, notes: [], wrong: [] }
 }
 
+/** Whether a member has approved the minutes since their last correction. */
+export async function hasApproved(
+  sql: ISql,
+  meeting: number,
+  version: number,
+  member: number,
+): Promise<boolean> {
+  const [last] = await sql<Pick<Note, 'kind'>[]>`
+    select kind from plenum.minutes_note
+    where meeting_id = ${meeting} and version = ${version} and (kind = 'correction' or member_id = ${member})
+    order by id desc limit 1`
+  return last?.kind === 'approval'
+}
+
 type Added = Readonly<{
   meeting: number
   kind: Note['kind']
@@ -177,6 +191,7 @@ export const addNote = (
       if (!newest) return 'closed'
       if (newest.key !== null && newest.key !== signer?.key) return 'otherKey'
       const { version, facts, now: added } = newest
+      if (kind === 'approval' && (await hasApproved(tx, meeting, version, by.id))) return 'added'
       const notes = await readNotes(tx, meeting, version)
       if (notes.length >= maxNotes) return 'closed'
       const minutes = sha256(facts)

@@ -1,9 +1,9 @@
 import type { RankedCount, Stage } from '../../counting/ranked.ts'
 import type { Election } from '../assembly/data.ts'
 import { lotsIn } from '../election/ranks.ts'
-import type { Block } from './block.ts'
-import type { MinutesPoll } from './facts.ts'
-import type { RankedWords } from './words.ts'
+import { type Block, lines } from './block.ts'
+import type { MinutesPoll } from '../minutes/facts.ts'
+import type { MinutesTexts } from './wording.ts'
 
 /** How many columns of numbers fit on a sheet beside the names. */
 const columns = { stages: 4, pairs: 10 }
@@ -17,35 +17,37 @@ const tablesOf = (corner: string, rows: readonly string[], all: readonly Column[
       type: 'table',
       head: [corner, ...some.map(({ head }) => head)],
       rows: rows.map((row, n) => [row, ...some.map(({ cells }) => cells[n] ?? '')]),
-      isWide: true,
+      look: 'wide',
     }),
   )
 
-function stageBlocks(names: readonly string[], stages: readonly Stage[], words: RankedWords): Block[] {
+function stageBlocks(names: readonly string[], stages: readonly Stage[], t: MinutesTexts): Block[] {
   const texts = stages.map(({ step, candidate, elected }, n) => {
-    const done = words.steps[step](names[candidate ?? -1] ?? '')
-    const reached = elected.length > 0 ? words.elected(elected.map((one) => names[one]).join(', ')) : ''
-    return `${words.stage(n + 1)} – ${done}${reached}`
+    const done = t('stageLine', { number: n + 1, step, name: names[candidate ?? -1] ?? '' })
+    const reached = t.list(elected.map((one) => names[one] ?? ''))
+    return reached === '' ? done : `${done} ${t('elected', { names: reached })}`
   })
+  // The numbers are exact decimals, which a number format would round.
+  const point = t.number(0.5).charAt(1)
   const all = stages.map(({ votes, exhausted, quota }, n) => ({
-    head: words.stage(n + 1),
-    cells: [...votes, exhausted, quota].map((number) => number.replace('.', words.point)),
+    head: t('stage', { number: n + 1 }),
+    cells: [...votes, exhausted, quota].map((number) => number.replace('.', point)),
   }))
-  const rows = [...names, words.exhausted, words.quota]
-  return [{ type: 'lines', texts }, ...tablesOf(words.name, rows, all, columns.stages)]
+  const rows = [...names, t('exhausted'), t('quota')]
+  return [{ type: 'lines', texts }, ...tablesOf(t('name'), rows, all, columns.stages)]
 }
 
 function pairBlocks(
   names: readonly string[],
   { pairs = [], order = [] }: RankedCount,
-  words: RankedWords,
+  t: MinutesTexts,
 ): Block[] {
   const rows = order.map((name, n) => `(${n + 1}) ${names[name]}`)
   const all = order.map((column, n) => ({
     head: `(${n + 1})`,
     cells: order.map((row) => (row === column ? '–' : (pairs[row]?.[column] ?? ''))),
   }))
-  return [{ type: 'lines', texts: [words.pairs] }, ...tablesOf(words.name, rows, all, columns.pairs)]
+  return [{ type: 'lines', texts: [t('pairs')] }, ...tablesOf(t('name'), rows, all, columns.pairs)]
 }
 
 /** The command that counts the saved papers to the same result. */
@@ -59,16 +61,21 @@ function commandFor(poll: number, { method, unranked }: Election, ranked: Ranked
 }
 
 /** A ranked count's stages or its table of pairs, and where its papers are. Other polls have no such blocks. */
-export function rankedBlocks({ id, answers, decision }: MinutesPoll, words: RankedWords): Block[] {
+export function rankedBlocks({ id, answers, decision }: MinutesPoll, t: MinutesTexts): Block[] {
   const ranked = decision?.outcome?.election?.ranked
   if (!ranked || !decision.election) return []
   return [
-    ...(ranked.stages.length > 0 ? stageBlocks(answers, ranked.stages, words) : []),
-    ...(ranked.pairs ? pairBlocks(answers, ranked, words) : []),
+    ...(ranked.stages.length > 0 ? stageBlocks(answers, ranked.stages, t) : []),
+    ...(ranked.pairs ? pairBlocks(answers, ranked, t) : []),
+    ...lines(
+      ranked.settled.map((tie) =>
+        t('settled', { by: tie.by, pick: tie.for, name: answers[tie.picked] ?? '' }),
+      ),
+    ),
     {
-      type: 'download',
+      type: 'link',
       path: `ballots/${id}.blt`,
-      label: words.papers,
+      label: t('file.ballots'),
       command: commandFor(id, decision.election, ranked),
     },
   ]

@@ -1,30 +1,35 @@
-import type { Block } from './block.ts'
-import type { MinutesWords } from './words.ts'
+import type { Block, Piece } from './block.ts'
+import type { MinutesTexts } from './wording.ts'
 
 const underline = (title: string, line: string): string =>
   `\n${title}\n${line.repeat(Array.from(title).length)}\n`
 const blank = '_'.repeat(40)
 
 /** Renders minutes as plain text, headed by their title and the meeting's `name`. */
-export const textOf = (name: string, blocks: readonly Block[], { minutes, colon }: MinutesWords): string =>
-  `${minutes}\n${name}\n\n${blocks.map((block) => blockText(block, colon)).join('')}`
+export const textOf = (name: string, blocks: readonly Block[], t: MinutesTexts): string =>
+  `${t('minutes')}\n${name}\n\n${blocks.map((block) => blockText(block, t)).join('')}`
 
-function blockText(block: Block, colon: string): string {
+function blockText(block: Block, t: MinutesTexts): string {
+  const labelled = (label: string, text: string): string =>
+    label === '' || text === '' ? label + text : t('labelled', { label, text })
+  const pieceText = ({ text, mark }: Piece): string => (mark === 'same' ? text : t(mark, { text }))
   switch (block.type) {
     case 'facts':
-      return block.rows.map(([term, value]) => `${term}${colon}${value}\n`).join('')
+      return block.rows.map(([term, value]) => `${labelled(term, value)}\n`).join('')
     case 'warning':
       return `${block.texts.map((text) => `!! ${text}\n`).join('')}\n`
     case 'section':
       return underline(block.title, '=')
     case 'item':
-    case 'question':
-      return underline(`${block.number}${colon}${oneLine(block.title)}`, block.type === 'item' ? '-' : '.')
+    case 'part':
+      return underline(labelled(block.number, oneLine(block.title)), block.type === 'item' ? '-' : '.')
     case 'lines':
       return block.texts.map((text) => `${text}\n`).join('')
+    case 'text':
+      return `${labelled(block.label, block.pieces.map(pieceText).join(''))}\n`
     case 'table':
       return tableText([block.head, ...block.rows])
-    case 'download':
+    case 'link':
       return ''
     case 'signatures':
       return block.roles.map((role) => `\n\n${blank}\n${role}\n`).join('')

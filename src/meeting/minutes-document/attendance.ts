@@ -1,0 +1,55 @@
+import type { Attendee, MinutesFacts } from '../minutes/facts.ts'
+import { type Block, table } from './block.ts'
+import { spanText } from './times.ts'
+import type { Wording } from './wording.ts'
+
+/** Who was there and when, who held whose vote, and how the voting list changed. */
+export const attendance = (facts: MinutesFacts, wording: Wording): Block[] => [
+  ...stays(facts, wording),
+  ...titled(wording.t('proxies'), mandates(facts, wording)),
+  ...titled(wording.t('listChanges'), rollChanges(facts, wording)),
+]
+
+const titled = (title: string, blocks: Block[]): Block[] =>
+  blocks.length === 0 ? [] : [{ type: 'part', number: title, title: '' }, ...blocks]
+
+function stays({ attendance, rollChanges }: MinutesFacts, { t, times }: Wording): Block[] {
+  const stay = ({ came, went, via }: Attendee['stays'][number]): string => {
+    const span = spanText(times, came, went, t('untilEnd'))
+    return via === null ? span : t('byProxy', { what: span, name: via })
+  }
+  const said = (isEntitled: boolean): string => t(isEntitled ? 'yes' : 'no')
+  const mayVote = ({ id, isEntitled }: Attendee): string => {
+    const changes = rollChanges.filter((change) => change.id === id)
+    const later = changes.map(({ isEntitled, at }) =>
+      at ? t('since', { state: said(isEntitled), time: times.short(at) }) : said(isEntitled),
+    )
+    return [said(changes[0] ? !changes[0].isEntitled : isEntitled), ...later].join(' → ')
+  }
+  return table(
+    [t('name'), t('mayVote'), t('there')],
+    attendance.map((one) => [one.name, mayVote(one), one.stays.map(stay).join(', ')]),
+  )
+}
+
+const mandates = ({ mandates }: MinutesFacts, { t, times }: Wording): Block[] =>
+  table(
+    [t('member'), t('heldBy'), t('valid'), t('note')],
+    mandates.map(({ principal, holder, given, ended, note }) => [
+      principal,
+      holder,
+      `${times.moment(given)} – ${ended === null ? t('untilEnd') : times.short(ended, given)}`,
+      note ?? '',
+    ]),
+  )
+
+const rollChanges = ({ rollChanges }: MinutesFacts, { t, times }: Wording): Block[] =>
+  table(
+    [t('name'), t('mayVote'), t('time'), t('note')],
+    rollChanges.map(({ name, isEntitled, at, reason }) => [
+      name,
+      t(isEntitled ? 'yes' : 'no'),
+      at ? times.short(at) : '–',
+      reason,
+    ]),
+  )

@@ -1,0 +1,40 @@
+/** A piece of a text in which a change is marked. */
+export type Piece = Readonly<{ text: string; mark: 'same' | 'removed' | 'added' }>
+
+export type Fact = readonly [term: string, value: string]
+
+/** A document block, from which both the page and the plain text are rendered. */
+export type Block =
+  | { type: 'facts'; rows: Fact[] }
+  /** What is wrong with the minutes. */
+  | { type: 'warning'; texts: string[] }
+  | { type: 'section'; title: string; id: string }
+  /** An agenda item, or what belongs to one: an amendment or a vote. `title` is user-supplied text. */
+  | { type: 'item' | 'part'; number: string; title: string }
+  /** `result` is the outcome of a vote, and `terms` how it was held. */
+  | { type: 'lines'; texts: string[]; look?: 'result' | 'terms' }
+  /** What people have written, such as a motion. */
+  | { type: 'text'; label: string; pieces: Piece[] }
+  /** `wide` marks columns of numbers, which must not be broken to fit a narrow screen. */
+  | { type: 'table'; head: string[]; rows: string[][]; look?: 'decisions' | 'counts' | 'wide' }
+  /** A page or file beside the minutes. A file comes with the command that reads it. */
+  | { type: 'link'; path: string; label: string; command?: string }
+  | { type: 'signatures'; roles: string[] }
+
+// Each of these returns no block if it would be empty.
+
+export const lines = (texts: string[]): Block[] => (texts.length === 0 ? [] : [{ type: 'lines', texts }])
+
+export const facts = (rows: readonly Fact[]): Block[] =>
+  rows.some(([, value]) => value !== '')
+    ? [{ type: 'facts', rows: rows.filter(([, value]) => value !== '') }]
+    : []
+
+export const written = (label: string, text: string): Block[] =>
+  text === '' ? [] : [{ type: 'text', label, pieces: [{ text, mark: 'same' }] }]
+
+export const table = (head: string[], rows: string[][], look?: 'decisions' | 'counts'): Block[] =>
+  rows.length === 0 ? [] : [{ type: 'table', head, rows, ...(look && { look }) }]
+
+export const section = (id: string, title: string, blocks: Block[]): Block[] =>
+  blocks.length === 0 ? [] : [{ type: 'section', id, title }, ...blocks]

@@ -1,0 +1,30 @@
+import { isRanked } from '../election/ranks.ts'
+import type { MinutesPoll } from '../minutes/facts.ts'
+import { type Block, lines, table } from './block.ts'
+import { answerText, isUsualAnswer } from './verdict.ts'
+import type { MinutesTexts } from './wording.ts'
+
+type Column = readonly [head: string, cell: (answer: number) => number | null | undefined]
+
+/** The votes for each answer. A decided motion with the usual answers has them in its result. */
+export function counts({ answers, tally, decision }: MinutesPoll, t: MinutesTexts): Block[] {
+  const { election, majority, roles, outcome } = decision ?? {}
+  if (roles && majority && outcome && answers.every(isUsualAnswer)) return []
+  if (tally === null) return lines(election ? [t.list(answers)] : [])
+  const each = outcome?.election?.counts
+  const columns: Column[] = [[t(isRanked(election?.method) ? 'firsts' : 'votes'), (n) => tally[n]]]
+  if (each && election?.method === 'each') columns.push([t('against'), (n) => each[n]?.no])
+  if (each && majority) columns.push([t('neededColumn'), (n) => each[n]?.needed])
+  const number = (votes: number | null = null): string => (votes === null ? '–' : t.number(votes))
+  return [
+    ...table(
+      [t(election ? 'name' : 'answerColumn'), ...columns.map(([head]) => head)],
+      answers.map((answer, n) => [
+        election ? answer : answerText(answer, t),
+        ...columns.map(([, cell]) => number(cell(n))),
+      ]),
+      'counts',
+    ),
+    ...lines(tally.includes(null) ? [t('withheld')] : []),
+  ]
+}

@@ -1,0 +1,45 @@
+import english from '../../texts/en/minutes.json' with { type: 'json' }
+import { catalogue } from '../../texts/catalogue.ts'
+import type { Minutes } from '../minutes/facts.ts'
+import { formatsOf } from '../record/formats.ts'
+import { agenda } from './agenda.ts'
+import { attendance } from './attendance.ts'
+import { type Block, section } from './block.ts'
+import { decisions } from './decisions.ts'
+import { head } from './head.ts'
+import { namedVotes } from './named-votes.ts'
+import { proof } from './proof.ts'
+import { rulesInForce } from './rules-in-force.ts'
+import { corrections, signatures } from './signatures.ts'
+import { timesOf } from './times.ts'
+import { votesOf } from './votes.ts'
+import type { MinutesTexts } from './wording.ts'
+
+export const minutesTexts = catalogue('minutes', english)
+
+/** Builds the minutes in one language: first what a registry looks for, then each item, then the annexes. */
+export function minutesDocument(minutes: Minutes, t: MinutesTexts): Block[] {
+  const { facts, wrong } = minutes
+  const wording = { t, times: timesOf(facts, formatsOf(t)) }
+  const votes = votesOf(facts)
+  const { items, others } = agenda(facts, votes, wording)
+  const majorities = facts.polls.map(({ decision }) => decision?.majority ?? null)
+  const annexes = [
+    { title: t('attendance'), blocks: attendance(facts, wording) },
+    { title: t('byName'), blocks: namedVotes(votes, t) },
+    { title: t('howToCheck'), blocks: proof(minutes, votes, t) },
+  ].filter(({ blocks }) => blocks.length > 0)
+  return [
+    ...(wrong.length > 0 ? [{ type: 'warning', texts: [t('invalid'), ...wrong] } satisfies Block] : []),
+    ...head(facts, wording),
+    ...section('decisions', t('decisions'), decisions(facts, votes, t)),
+    ...section('agenda', t('agenda'), items),
+    ...section('other-votes', t('otherVotes'), others),
+    ...section('rules', t('rules'), rulesInForce(facts.rules, majorities, t)),
+    ...section('corrections', t('corrections'), corrections(minutes, wording)),
+    ...section('signatures', t('signatures'), signatures(minutes, t)),
+    ...annexes.flatMap(({ title, blocks }, n) =>
+      section(`annex-${n + 1}`, t('annex', { number: n + 1, title }), blocks),
+    ),
+  ]
+}

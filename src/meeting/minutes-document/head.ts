@@ -1,0 +1,55 @@
+import type { MinutesFacts } from '../minutes/facts.ts'
+import type { Officer } from '../office/data.ts'
+import { type Block, facts as factBlocks } from './block.ts'
+import { censusText, quorumText } from './census.ts'
+import { spanText } from './times.ts'
+import type { Wording } from './wording.ts'
+
+/** Whose meeting it was, when and where, who led it, and whether it could decide. */
+export function head(facts: MinutesFacts, wording: Wording): Block[] {
+  const { t, times } = wording
+  const { opened, finished, chairs, rules, entitled, opening, meeting, details } = facts
+  const first = opening?.entitled ?? entitled
+  const hours = {
+    span: spanText(times, opened, finished, '…'),
+    zone: times.zone,
+    scheduled: times.short(meeting.scheduled),
+  }
+  return factBlocks([
+    [t('association'), details?.association || (rules.association ?? '')],
+    [t('kind'), details?.kind ?? ''],
+    [t('date'), times.day(opened)],
+    [t('time'), t('hours', hours)],
+    [t('place'), details?.place ?? ''],
+    [t('participation'), rules.participation ?? ''],
+    [t('role.chair'), holdersOf(facts, 'chair', wording) || chairs.join(', ')],
+    ...(['secretary', 'teller', 'checker'] as const).map(
+      (role) => [t(`role.${role}`), holdersOf(facts, role, wording)] as const,
+    ),
+    [
+      t('votingList'),
+      first === entitled
+        ? t('members', { count: entitled })
+        : t('listSizes', { opening: first, end: entitled }),
+    ],
+    [t('atOpening'), opening ? censusText(opening, t) : ''],
+    [t('quorum'), opening ? quorumText(opening, t) : ''],
+  ])
+}
+
+/** Names who held an office, with their times unless they held it throughout. */
+function holdersOf(
+  { offices, officers, opened }: MinutesFacts,
+  role: Officer['role'],
+  { t, times }: Wording,
+): string {
+  const terms = offices ?? officers.map((one) => ({ ...one, from: opened, to: null }))
+  return terms
+    .filter((term) => term.role === role)
+    .map(({ name, from, to }) =>
+      to === null && (!offices || Date.parse(from) < Date.parse(opened))
+        ? name
+        : `${name} (${spanText(times, from, to, t('untilEnd'))})`,
+    )
+    .join(', ')
+}

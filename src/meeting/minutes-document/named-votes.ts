@@ -1,0 +1,52 @@
+import type { Choice } from '../assembly/data.ts'
+import { isRanked, rankingText } from '../election/ranks.ts'
+import type { MinutesPoll } from '../minutes/facts.ts'
+import { type Block, lines } from './block.ts'
+import { answerText } from './verdict.ts'
+import { voteHeading } from './vote.ts'
+import type { Vote } from './votes.ts'
+import type { MinutesTexts } from './wording.ts'
+
+/** Lists who voted how. Printed under each vote, hundreds of names would bury the decisions. */
+export const namedVotes = (votes: readonly Vote[], t: MinutesTexts): Block[] =>
+  votes.flatMap((vote) => {
+    const named = groupsOf(vote.poll, t).flatMap(([label, names]) =>
+      names.length === 0 ? [] : [t('labelled', { label, text: names.join(', ') })],
+    )
+    return named.length === 0 ? [] : [voteHeading(vote, t), ...lines(named)]
+  })
+
+type Group = readonly [label: string, names: string[]]
+
+function groupsOf({ answers, votes, electors = [], decision }: MinutesPoll, t: MinutesTexts): Group[] {
+  if (!votes) return []
+  const voters = votes.map(({ name, answer, by }) => ({
+    name: by === null ? name : t('byProxy', { what: name, name: by }),
+    answer,
+  }))
+  const who = (isOne: (choice: Choice) => boolean): string[] =>
+    voters.flatMap(({ name, answer }) => (isOne(answer) ? [name] : []))
+  const marked = (n: number, mark: number): string[] => who((one) => Array.isArray(one) && one[n] === mark)
+  const voted = new Set(votes.map(({ id }) => id))
+  const groupsFor = (name: string, n: number): Group[] =>
+    decision?.election
+      ? [
+          [t('forName', { name }), marked(n, 1)],
+          [t('againstName', { name }), marked(n, -1)],
+        ]
+      : [[answerText(name, t), who((one) => one === n)]]
+  return [
+    ...(isRanked(decision?.election?.method) ? rankings(answers, voters) : answers.flatMap(groupsFor)),
+    [t('blank'), who((one) => Array.isArray(one) && one.every((mark) => mark === 0))],
+    [t('notVoted'), electors.flatMap(({ id, name }) => (voted.has(id) ? [] : [name]))],
+  ]
+}
+
+function rankings(answers: readonly string[], voters: readonly { name: string; answer: Choice }[]): Group[] {
+  const groups = new Map<string, string[]>()
+  for (const { name, answer } of voters) {
+    const ranking = typeof answer === 'number' ? '' : rankingText(answers, answer)
+    if (ranking !== '' && !groups.get(ranking)?.push(name)) groups.set(ranking, [name])
+  }
+  return [...groups]
+}

@@ -1,0 +1,127 @@
+import type { Brand } from '../../edge/brand.ts'
+import { documentHeader } from '../../edge/branding.ts'
+import { inlinePolicy } from '../../edge/document.ts'
+import { beginning, ending } from '../../edge/html.ts'
+import { Markup, markup } from '../../edge/markup.ts'
+import type { Minutes } from '../minutes/facts.ts'
+import { baseName } from '../record/file-name.ts'
+import { printScript, styleFor, tools } from '../record/page.ts'
+import type { RecordHead } from '../record/record.ts'
+import type { Words } from '../record/words.ts'
+import type { Block, Piece } from './block.ts'
+import { minutesDocument, minutesTexts } from './document.ts'
+import { minutesStyle } from './style.ts'
+import type { MinutesTexts } from './wording.ts'
+
+const styleOf = (brand: Brand | null): string => styleFor(brand) + minutesStyle
+
+/** The record's content security policy, but forms may post to the same origin. */
+export const minutesPolicy = (brand: Brand | null): string => inlinePolicy(styleOf(brand), printScript, true)
+
+/** `adding` is null unless the reader may correct and approve the minutes. */
+type Reader = Readonly<{ words: Words; brand: Brand | null; adding: { hasApproved: boolean } | null }>
+
+/** Minutes as an HTML document. */
+export function minutesPage(head: RecordHead, minutes: Minutes, { words, brand, adding }: Reader): string {
+  const t = minutesTexts(words.language)
+  const [first = [], ...sections] = sectionsOf(minutesDocument(minutes, t))
+  const sectionMarkup = (blocks: readonly Block[]): Markup => {
+    const id = blocks[0]?.type === 'section' ? blocks[0].id : ''
+    return markup`${id === 'signatures' && adding ? forms(adding.hasApproved, t) : null}<section id="${id}">${blocksMarkup(blocks, t)}</section>\n`
+  }
+  const body = markup`<script>${new Markup(printScript)}</script>
+<main class="minutes">
+<h1 lang="" dir="auto">${head.name}</h1>
+${head.final ? null : markup`<p class="provisional">${t('draft')}</p>\n`}${links(t)}${blocksMarkup(first, t)}${sections.map(sectionMarkup)}</main>
+<footer><p>${words.keepAddress}</p></footer>
+`
+  return [
+    beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
+    documentHeader(brand, t('minutes'), tools(head, words)).text,
+    body.text,
+    ending,
+  ].join('')
+}
+
+/** The blocks before the first section, and those of each section. */
+function sectionsOf(blocks: readonly Block[]): Block[][] {
+  const starts = [0, ...blocks.flatMap(({ type }, n) => (type === 'section' ? [n] : []))]
+  return starts.map((start, n) => blocks.slice(start, starts[n + 1]))
+}
+
+const links = (t: MinutesTexts): Markup => markup`<nav aria-label="${t('downloads')}"><ul>
+<li><a href="check">${t('check')}</a></li>
+<li><a href="minutes.txt" download>${t('file.text')}</a></li>
+<li><a href="minutes.csv" download>${t('file.attendance')}</a></li>
+<li><a href="minutes.questions.csv" download>${t('file.votes')}</a></li>
+<li><a href="minutes.json" download>${t('file.data')}</a></li>
+<li><a href="record">${t('transcript')}</a></li>
+</ul></nav>
+`
+
+function blocksMarkup(blocks: readonly Block[], t: MinutesTexts): Markup[] {
+  const hasItems = blocks.some(({ type }) => type === 'item')
+  return blocks.map((block) => blockMarkup(block, hasItems, t))
+}
+
+const pieceMarkup = ({ text, mark }: Piece): Markup =>
+  mark === 'removed'
+    ? markup`<del>${text}</del>`
+    : mark === 'added'
+      ? markup`<ins>${text}</ins>`
+      : markup`${text}`
+
+function blockMarkup(block: Block, hasItems: boolean, t: MinutesTexts): Markup {
+  switch (block.type) {
+    case 'facts':
+      return markup`<dl>${block.rows.map(([term, value]) => markup`<div><dt>${term}</dt><dd dir="auto">${value}</dd></div>\n`)}</dl>\n`
+    case 'warning':
+      return markup`<div class="provisional" role="alert">${block.texts.map((text, n) => (n === 0 ? markup`<p><strong>${text}</strong></p>` : markup`<p lang="en">${text}</p>`))}</div>\n`
+    case 'section':
+      return markup`<h2>${block.title}</h2>\n`
+    case 'item':
+    case 'part': {
+      const tag = block.type === 'part' && hasItems ? 'h4' : 'h3'
+      return markup`<${tag} class="${block.type}"><span class="number">${block.number}</span> <span lang="" dir="auto">${block.title}</span></${tag}>\n`
+    }
+    case 'lines':
+      return markup`${block.texts.map((text) => markup`<p dir="auto" class="${block.look ?? ''}">${text}</p>\n`)}`
+    case 'text': {
+      const label =
+        block.label === '' ? null : markup`<b>${t('labelled', { label: block.label, text: '' })}</b>`
+      return markup`<p class="written">${label}<bdi lang="">${block.pieces.map(pieceMarkup)}</bdi></p>\n`
+    }
+    case 'table': {
+      const table = markup`<table class="${block.look === 'wide' ? '' : (block.look ?? '')}">
+<thead><tr>${block.head.map((cell) => markup`<th scope="col">${cell}</th>`)}</tr></thead>
+<tbody>
+${block.rows.map(([first = '', ...cells]) => markup`<tr><th scope="row" lang="" dir="auto">${first}</th>${cells.map((cell) => markup`<td dir="auto">${cell}</td>`)}</tr>\n`)}</tbody>
+</table>
+`
+      return block.look === 'wide' ? markup`<div class="wide" tabindex="0">${table}</div>\n` : table
+    }
+    case 'link':
+      return block.command === undefined
+        ? markup`<p class="beside"><a href="${block.path}">${block.label}</a></p>\n`
+        : markup`<p class="beside"><a href="${block.path}" download>${block.label}</a> <code lang="en">${block.command}</code></p>\n`
+    case 'signatures':
+      return markup`<ul class="signatures">${block.roles.map((role) => markup`<li>${role}</li>\n`)}</ul>\n`
+  }
+}
+
+/** These forms only append notes. An approval is permanent, so its button is behind a question. */
+function forms(hasApproved: boolean, t: MinutesTexts): Markup {
+  const approval = hasApproved
+    ? markup`<p>✓ ${t('youApproved')}</p>`
+    : markup`<details><summary>${t('approve')}</summary>
+<form method="post" action="minutes#corrections"><p>${t('approveWarning')}</p>
+<button class="main" name="kind" value="approval">${t('approveNow')}</button></form>
+</details>`
+  return markup`<div class="add"><form method="post" action="minutes#corrections">
+<label for="text">${t('correction')}</label>
+<textarea id="text" name="text" rows="3" maxlength="10000" required></textarea>
+<button name="kind" value="correction">${t('correct')}</button>
+</form>
+${approval}</div>
+`
+}

@@ -1,0 +1,36 @@
+import { digestText, shortHash } from '../ballot/texts.ts'
+import type { Minutes } from '../minutes/facts.ts'
+import { hashOfKey, sha256 } from '../minutes/sign.ts'
+import { type Block, lines } from './block.ts'
+import type { Vote } from './votes.ts'
+import type { MinutesTexts } from './wording.ts'
+
+/** The digest of the whole record, and where the record is known not to match it. */
+export const checkCode = ({ facts: { seals } }: Minutes, t: MinutesTexts): string[] => [
+  ...seals.slice(-1).map(({ hash }) => t('labelled', { label: t('checkCode'), text: digestText(hash) })),
+  ...seals.flatMap(({ line, isChanged }) => (isChanged ? [t('changed', { line })] : [])),
+]
+
+/** What vouches for the minutes, and how to check it. */
+export function proof(minutes: Minutes, votes: readonly Vote[], t: MinutesTexts): Block[] {
+  const { facts, text, signature, wrong } = minutes
+  if (wrong.length > 0) return lines([t('invalid')])
+  const unproven = votes.flatMap(({ poll, number }) =>
+    poll.standing || poll.ending === null ? [] : [t('vote', { number })],
+  )
+  return [
+    ...lines([
+      ...checkCode(minutes, t),
+      ...(text === null ? [] : [t('labelled', { label: t('fileCode'), text: digestText(sha256(text)) })]),
+      ...(unproven.length > 0 ? [t('unproven', { votes: unproven.join(', ') })] : []),
+      ...(facts.previous === null ? [] : [t('replaces', { code: digestText(facts.previous) })]),
+      ...(text === null
+        ? [t('draft')]
+        : [
+            signature ? t('signedBy', { key: shortHash(hashOfKey(signature.key)) }) : t('notSigned'),
+            t('checkSteps'),
+          ]),
+    ]),
+    { type: 'link', path: 'check', label: t('check') },
+  ]
+}

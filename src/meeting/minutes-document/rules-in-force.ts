@@ -1,0 +1,64 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { Majority, Rules } from '../assembly/data.ts'
+import { presets } from '../assembly/presets.ts'
+import { type Block, type Fact, facts } from './block.ts'
+import { needsText, shareText } from './share.ts'
+import type { MinutesTexts } from './wording.ts'
+
+/** States the rules that applied, from their values. Of the majorities, only those that a question was put under. */
+export function rulesInForce(rules: Rules, used: readonly (Majority | null)[], t: MinutesTexts): Block[] {
+  const { mandates, call, latecomersVote } = rules
+  const majorities = Object.entries(rules.majorities).filter(
+    ([name, majority]) => name === 'ordinary' || used.some((one) => isDeepStrictEqual(one, majority)),
+  )
+  return facts([
+    [t('source'), sourceOf(rules, t)],
+    [t('quorum'), quorumOf(rules, t)],
+    [
+      t('proxies'),
+      mandates.allowed
+        ? t('rule.proxies', { count: mandates.perHolder ?? 0, until: mandates.until })
+        : t('rule.noProxies'),
+    ],
+    ...majorities.map(([name, majority]): Fact => [
+      t('rule.majority', { name }),
+      majorityOf(majority, call, t),
+    ]),
+    [t('latecomers'), t(latecomersVote ? 'rule.latecomersVote' : 'rule.latecomersWatch')],
+  ])
+}
+
+/** The origin of the rules; '' if it is a preset's, and the rules are not. It would describe rules that did not apply. */
+function sourceOf(rules: Rules, t: MinutesTexts): string {
+  const [name, preset] = Object.entries(presets).find(([, { source }]) => source === rules.source) ?? []
+  if (!preset) return rules.source
+  const fields = ['quorum', 'mandates', 'majorities'] as const
+  if (!fields.every((field) => isDeepStrictEqual(preset[field], rules[field]))) return ''
+  const key = `preset.${name}`
+  return t.has(key) ? t(key) : rules.source
+}
+
+function quorumOf({ quorum, call }: Rules, t: MinutesTexts): string {
+  if (call === 2) return t('quorum.reconvened')
+  if (!quorum) return t('quorum.none')
+  const { need, atLeast = true, persons, represented, at } = quorum
+  const needed = t.list([
+    ...(need ? [shareText({ need, atLeast }, 'entitled', t)] : []),
+    ...(persons ? [t('atLeastMembers', { count: persons })] : []),
+  ])
+  return t('rule.quorum', { needed, who: represented ? 'all' : 'inPerson', at })
+}
+
+function majorityOf(majority: Majority, call: Rules['call'], t: MinutesTexts): string {
+  const own = call === 1 ? majority.quorum : majority.quorumAtSecondCall
+  const needed =
+    own &&
+    ('persons' in own
+      ? t('atLeastMembers', { count: own.persons })
+      : shareText({ need: own, atLeast: true }, 'entitled', t))
+  return [
+    ...needsText(majority, majority.base, t),
+    t('rule.tie', { tie: majority.tie }),
+    ...(needed ? [t('rule.ownQuorum', { needed })] : []),
+  ].join(' ')
+}

@@ -1,0 +1,30 @@
+import type { Minutes, MinutesFacts } from '../minutes/facts.ts'
+import { type Block, lines, written } from './block.ts'
+import { checkCode } from './proof.ts'
+import type { MinutesTexts, Wording } from './wording.ts'
+
+/** What was added to the minutes after the meeting. */
+export const corrections = ({ notes }: Minutes, { t, times }: Wording): Block[] =>
+  notes.flatMap(({ kind, name, text, added }) =>
+    kind === 'approval'
+      ? lines([t('approved', { name, at: times.moment(added) })])
+      : written(`${times.moment(added)}, ${name}`, text),
+  )
+
+/** The lines to sign on, below the check code that they confirm. */
+export const signatures = (minutes: Minutes, t: MinutesTexts): Block[] => [
+  ...lines(
+    minutes.wrong.length > 0 ? [t('invalid')] : minutes.text === null ? [t('draft')] : checkCode(minutes, t),
+  ),
+  { type: 'signatures', roles: signers(minutes.facts, t) },
+]
+
+/** The roles that must sign, each with a name if it is known. */
+function signers({ rules, chairs, officers }: MinutesFacts, t: MinutesTexts): string[] {
+  const names = new Map<string, string[]>()
+  for (const { role, name } of officers) names.set(role, [...(names.get(role) ?? []), name])
+  if (!names.has('chair') && chairs.length === 1) names.set('chair', [...chairs])
+  return (rules.signatures ?? ['chair', 'secretary']).map((role) =>
+    [t(`role.${role}`), names.get(role)?.shift()].filter(Boolean).join(', '),
+  )
+}

@@ -1,0 +1,69 @@
+/** What the minutes add to the style of the record's page. */
+export const minutesStyle = `
+.minutes h2 { margin-top: 2.2rem; }
+.minutes h3, .minutes h4 { margin: 1.5rem 0 .3rem; font-size: 1.125rem; font-weight: 650; line-height: 1.35; }
+.minutes h3.item { padding-bottom: .2rem; border-bottom: 1px solid var(--edge); }
+.minutes .part { margin: .8rem 0 .1rem; font-size: 1em; }
+.minutes .number { margin-inline-end: .3em; font-size: inherit; }
+.minutes dl { display: block; margin-top: .8rem; padding: .6rem 0; }
+.minutes dl div { display: grid; grid-template-columns: 14em 1fr; gap: 1rem; padding: .12em 0; break-inside: avoid; }
+.minutes dt { font-size: inherit; line-height: 1.4; }
+.minutes h2 + dl { margin-top: 0; border: 0; }
+.minutes h2 + p { margin-top: .6rem; }
+.minutes p { margin-top: .25em; }
+.written { white-space: pre-wrap; }
+.written b { color: var(--soft); font-weight: 600; }
+del, ins { padding: 0 .15em; border-radius: .2em; }
+del { color: var(--danger); }
+ins { background: var(--accent-soft); font-weight: 650; }
+.terms { color: var(--soft); font-size: .9em; }
+.result { font-weight: 650; }
+.minutes table { margin: .5rem 0; }
+.minutes thead th + th, .minutes td { width: auto; padding-inline-start: 1rem; color: inherit; text-align: start; white-space: normal; }
+.minutes thead th, .minutes thead th + th { color: var(--soft); overflow-wrap: normal; }
+.minutes tbody th, .minutes td { padding-block: .25em; border-top: 1px solid var(--line); }
+.decisions tbody th { white-space: nowrap; }
+.minutes .decisions td { width: 48%; }
+.minutes .decisions td + td { font-weight: 600; }
+.minutes .counts { width: auto; min-width: 55%; }
+.minutes :is(.counts, .wide) :is(thead th + th, td) { text-align: end; }
+.minutes .wide :is(thead th + th, td) { white-space: nowrap; }
+.minutes .wide tbody th { min-width: 7rem; }
+.wide { overflow-x: auto; }
+.beside a { display: inline-block; padding: .4rem 0; }
+.beside code { display: block; color: var(--soft); font-size: .8125rem; }
+.signatures { display: grid; grid-template-columns: repeat(auto-fill, minmax(15rem, 1fr)); gap: 3.5rem 2rem; margin-top: 3.5rem; }
+.signatures li { padding-top: .3rem; border-top: 1px solid currentcolor; color: var(--soft); font-size: .875rem; }
+.add { margin-top: 2.2rem; padding: 1rem; border: 1px solid var(--line); border-radius: .75rem; background: var(--card); }
+.add label { display: block; font-weight: 600; }
+.add textarea { display: block; margin: .4rem 0 .6rem; }
+.add details, .add > p { margin-top: 1rem; }
+.add summary { width: fit-content; padding: .6rem 0; color: var(--accent); font-weight: 600; cursor: pointer; }
+.add details button { margin-top: .6rem; }
+@media screen and (max-width: 34rem) {
+  .minutes dl div { grid-template-columns: 7em 1fr; gap: .7rem; font-size: .9375rem; }
+  .decisions thead { position: absolute; clip-path: inset(50%); }
+  .decisions tr { display: grid; grid-template-columns: 2.2em 1fr; padding: .4em 0; border-top: 1px solid var(--line); }
+  .minutes .decisions tbody :is(th, td) { width: auto; padding: 0; border: 0; }
+  .decisions td { grid-column: 2; }
+}
+/*
+ * The foot of the sheet has the page number. Older Chromium would print the address there, and with it the key; it
+ * learnt this selector together with margin boxes, which take the place of its own footer.
+ */
+@supports selector(::details-content) {
+  @page { margin-bottom: 18mm; @bottom-center { content: counter(page) ' / ' counter(pages); font: 9pt system-ui, sans-serif; } }
+  @media print { body { padding-bottom: 0; } }
+}
+@media print {
+  .add, .beside { display: none; }
+  .minutes h1 { font-size: 20pt; }
+  .minutes h2 { margin-top: 16pt; }
+  .minutes h3.item { margin-top: 12pt; font-size: 11.5pt; }
+  .minutes .part { margin-top: 7pt; break-after: avoid; }
+  .minutes tr, .minutes .counts, #signatures { break-inside: avoid; }
+  .terms { break-after: avoid; }
+  .result { break-before: avoid; }
+  #annex-1 { break-before: page; }
+}
+`

@@ -1,0 +1,68 @@
+import { dayOf, type Formats } from '../record/formats.ts'
+import type { Moment } from '../record/record.ts'
+import type { MinutesFacts } from '../minutes/facts.ts'
+
+/** How one set of minutes writes its times. */
+export type Times = {
+  zone: string
+  day: (moment: Moment) => string
+  moment: (moment: Moment) => string
+  /** The time alone if the meeting has one day, and this is it. With `since`: if it is the day of that moment. */
+  short: (moment: Moment, since?: Moment) => string
+}
+
+type Zone = Readonly<{ zone: string; local: (moment: Moment) => Moment }>
+
+/** The zone of the meeting's place, if it has one that this runtime knows; otherwise the one that the facts are in. */
+function zoneOf({ meeting, details }: MinutesFacts): Zone {
+  const stored: Zone = { zone: meeting.timezone, local: (moment) => moment }
+  const zone = details?.timezone
+  if (!zone) return stored
+  try {
+    const offsets = new Intl.DateTimeFormat('en', { timeZone: zone, timeZoneName: 'longOffset' })
+    const local = (moment: Moment): Moment => {
+      const instant = Date.parse(moment)
+      const [offset = '+00:00'] = /[+-]\d\d:\d\d/.exec(offsets.format(instant)) ?? []
+      const ahead = -Date.parse(`1970-01-01T00:00:00${offset}`)
+      return new Date(instant + ahead).toISOString().slice(0, 19) + offset
+    }
+    return { zone, local }
+  } catch {
+    return stored
+  }
+}
+
+const offsetOf = (moment: Moment): string => moment.slice(19)
+
+/** If the clocks changed between any two times of the minutes, each has its offset. */
+export function timesOf(facts: MinutesFacts, formats: Formats): Times {
+  const { opened, finished, attendance, mandates, polls, offices = [], rollChanges } = facts
+  const { zone, local } = zoneOf(facts)
+  const localDay = (one: Moment): string => dayOf(local(one))
+  const during = [opened, finished, ...polls.flatMap((poll) => [poll.opened, poll.ended])]
+  const all = [
+    ...during,
+    ...attendance.flatMap(({ stays }) => stays.flatMap(({ came, went }) => [came, went])),
+    ...mandates.flatMap(({ given, ended }) => [given, ended]),
+    ...offices.flatMap(({ from, to }) => [from, to]),
+    ...rollChanges.map(({ at }) => at),
+  ]
+  const hasOffsets = new Set(all.flatMap((one) => (one ? [offsetOf(local(one))] : []))).size > 1
+  const day = during.every((one) => !one || localDay(one) === localDay(opened)) ? localDay(opened) : null
+  const offset = (one: Moment): string => (hasOffsets ? ` (UTC${offsetOf(local(one))})` : '')
+  const moment = (one: Moment): string => formats.moment(local(one)) + offset(one)
+  return {
+    ...{ zone, moment },
+    day: (one) => formats.day(local(one)),
+    short: (one, since) =>
+      localDay(one) === (since ? localDay(since) : day)
+        ? formats.clock(local(one)) + offset(one)
+        : moment(one),
+  }
+}
+
+/** From one moment to another, or to `open` if there is none. Within one minute it is one time. */
+export function spanText(times: Times, from: Moment, to: Moment | null, open: string): string {
+  const isInstant = to !== null && times.moment(from) === times.moment(to)
+  return isInstant ? times.short(from) : `${times.short(from)}–${to === null ? open : times.short(to, from)}`
+}

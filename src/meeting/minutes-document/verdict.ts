@@ -1,0 +1,47 @@
+// The page "Check" says its decisions with this too, so it has to run in browsers.
+
+import type { Elected, Outcome } from '../assembly/data.ts'
+import type { MinutesPoll } from '../minutes/facts.ts'
+import type english from '../../texts/en/minutes.json'
+import type { Texts } from '../../texts/texts.ts'
+
+type MinutesTexts = Texts<typeof english>
+type Asked = Pick<MinutesPoll, 'answers' | 'decision'>
+
+const usual = { Yes: 'answer.yes', No: 'answer.no', Abstain: 'answer.abstain' } as const
+
+export const isUsualAnswer = (answer: string): answer is keyof typeof usual => Object.hasOwn(usual, answer)
+
+/** The three usual answers are stored in English. What a chair has typed stays as it is. */
+export const answerText = (answer: string, t: MinutesTexts): string =>
+  isUsualAnswer(answer) ? t(usual[answer]) : answer
+
+/** What a vote has decided, in a sentence or two; null if it has no outcome. */
+export function verdictText({ answers, decision }: Asked, t: MinutesTexts): string | null {
+  if (!decision?.outcome) return null
+  const { outcome, roles, election } = decision
+  const { carried, yes, no, abstain, winner, tiebreak } = outcome
+  if (election && outcome.election) return electedText(answers, election.seats, outcome, outcome.election, t)
+  if (winner !== null) return t('chosen', { answer: answerText(answers[winner] ?? '', t), count: yes })
+  if (!roles || !decision.majority) return t('noneChosen')
+  const verdict = carried === null ? 'tied' : carried ? 'carried' : 'rejected'
+  const motion = t('motion', { verdict, yes, no, abstain })
+  return tiebreak ? `${motion} ${t('tiebreak', { by: tiebreak.by, name: tiebreak.name })}` : motion
+}
+
+function electedText(
+  answers: readonly string[],
+  seats: number,
+  { tied }: Outcome,
+  { elected, drawn, runOff }: Elected,
+  t: MinutesTexts,
+): string {
+  const nameOf = (n: number): string => answers[n] ?? ''
+  const names = elected.map((n) => (drawn.includes(n) ? t('byLot', { name: nameOf(n) }) : nameOf(n)))
+  const empty = seats - elected.length
+  return [
+    names.length > 0 ? t('elected', { names: t.list(names) }) : t('noneElected'),
+    ...(names.length > 0 && empty > 0 ? [t('emptySeats', { count: empty })] : []),
+    ...(runOff.length > 0 ? [t(tied ? 'level' : 'runOff', { names: t.list(runOff.map(nameOf)) })] : []),
+  ].join(' ')
+}

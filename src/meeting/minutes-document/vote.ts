@@ -1,0 +1,104 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { Election, Majority } from '../assembly/data.ts'
+import { isByPairs, isRanked } from '../election/ranks.ts'
+import type { MinutesPoll } from '../minutes/facts.ts'
+import { acceptanceText } from './acceptance.ts'
+import { type Block, lines, written } from './block.ts'
+import { censusText, quorumText } from './census.ts'
+import { counts } from './counts.ts'
+import { rankedBlocks } from './ranked.ts'
+import { type Base, needsText } from './share.ts'
+import { spanText } from './times.ts'
+import { verdictText } from './verdict.ts'
+import type { Vote } from './votes.ts'
+import type { MinutesTexts, Wording } from './wording.ts'
+
+export const voteHeading = ({ poll, number }: Vote, t: MinutesTexts): Block => ({
+  type: 'part',
+  number: t('vote', { number }),
+  title: poll.question,
+})
+
+/** One vote: how it was held, who could take part, its numbers, and its result. */
+export function voteBlocks(vote: Vote, wording: Wording): Block[] {
+  const { t } = wording
+  const { poll, item } = vote
+  const { standing } = poll
+  const hadOtherText = standing && poll.item !== null && standing.text !== item?.text
+  const terms = [...howHeld(vote, wording), ...rule(poll, t), ...electorate(vote, t), ...turnout(poll, t)]
+  const result = resultOf(poll, t)
+  return [
+    voteHeading(vote, t),
+    ...(hadOtherText ? written(t('asPut'), standing.text) : []),
+    { type: 'lines', texts: [terms.join(' ')], look: 'terms' },
+    ...counts(poll, t),
+    ...rankedBlocks(poll, t),
+    ...(result === null ? [] : [{ type: 'lines', texts: [result], look: 'result' } satisfies Block]),
+    ...lines(acceptanceText(vote, t)),
+  ]
+}
+
+function howHeld({ poll, repeats }: Vote, { t, times }: Wording): string[] {
+  const { decision, ballots, by, opened, ended } = poll
+  const tellers = ballots?.tellers?.map(({ name }) => name) ?? []
+  return [
+    t(`mode.${decision?.mode ?? 'plain'}`),
+    ...(tellers.length > 0 ? [t('sealedBy', { names: t.list(tellers) })] : []),
+    t('putBy', { name: by.name ?? t('someone'), span: spanText(times, opened, ended, '…') }),
+    ...(repeats === undefined ? [] : [t('repeats', { number: repeats })]),
+  ]
+}
+
+function baseOf({ base }: Majority, election: Election | undefined): Base {
+  if (!election || election.method === 'each') return base
+  return base === 'decided' ? 'marked' : base === 'cast' ? 'papers' : base
+}
+
+function rule({ decision }: MinutesPoll, t: MinutesTexts): string[] {
+  if (!decision) return []
+  const { majority, election } = decision
+  const paper = election ? [t('election', { seats: election.seats, method: election.method })] : []
+  if (election && isRanked(election.method)) {
+    const byPairs = election.unranked === 'no-opinion' ? 'apart' : 'last'
+    return [...paper, t('unranked', { reading: isByPairs(election.method) ? byPairs : 'passedOver' })]
+  }
+  return [...paper, ...(majority ? needsText(majority, baseOf(majority, election), t) : [t('mostVotes')])]
+}
+
+/** The attendance is stated only if it has changed, or is too small. */
+function electorate({ poll: { decision, standing }, censusBefore }: Vote, t: MinutesTexts): string[] {
+  if (!decision) return []
+  const { census, barred } = decision
+  const isNews = !census.quorate || !isDeepStrictEqual(census, censusBefore)
+  const uncast = (standing?.proxies ?? []).flatMap(({ principal, isBarred }) => (isBarred ? [principal] : []))
+  return [
+    ...(isNews ? [t('atVote', { census: censusText(census, t) })] : []),
+    ...(isNews && census.needed > 0 ? [quorumText(census, t)] : []),
+    ...(barred.length > 0 ? [t('barred', { names: t.list(barred) })] : []),
+    ...(uncast.length > 0 ? [t('barredProxies', { names: t.list(uncast) })] : []),
+  ]
+}
+
+/** Accounts for each vote that is not in the result. */
+function turnout({ voters, present, ending, decision, ballots }: MinutesPoll, t: MinutesTexts): string[] {
+  if (ending === null || ending === 'aborted') return []
+  const { blank = 0, unread = 0 } = decision?.outcome ?? {}
+  const notCast = ballots ? ballots.papers.length - ballots.ballots.length : 0
+  return [
+    ...(present === null ? [] : [t('turnout', { cast: voters, electors: present })]),
+    ...(ending === 'voted' ? [] : [t(`ending.${ending}`)]),
+    ...(notCast > 0 ? [t('notCast', { count: notCast })] : []),
+    ...(blank > 0 ? [t('blanks', { count: blank })] : []),
+    ...(unread > 0 ? [t('void', { count: unread })] : []),
+  ]
+}
+
+function resultOf(poll: MinutesPoll, t: MinutesTexts): string | null {
+  const { ending, decision } = poll
+  if (ending === null) return t('underWay')
+  if (ending === 'aborted') return t('aborted')
+  const verdict = verdictText(poll, t)
+  if (!decision?.outcome || !decision.majority || decision.election || decision.outcome.tied) return verdict
+  const { needed, minimum } = decision.outcome
+  return `${verdict} ${t('needed', { count: Math.max(needed, minimum?.needed ?? 0) })}`
+}

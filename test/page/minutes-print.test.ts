@@ -1,0 +1,87 @@
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import { writeFile } from 'node:fs/promises'
+import { test } from 'node:test'
+import { assertAccessible, launchChromium, noChromium, picture } from '../support/browser.ts'
+import { holdClubEvening } from '../support/club-evening.ts'
+import { startSigning } from '../support/decided-meeting.ts'
+import { laptop, smallPhone } from '../support/in-sight.ts'
+import { currentRuntime } from '../support/server.ts'
+import { signedAgain, verifyBoth } from '../support/verifiers.ts'
+
+const skip =
+  noChromium ||
+  (currentRuntime() !== 'node' && 'the page is the same on both runtimes') ||
+  (spawnSync('pdftotext', ['-v']).error !== undefined &&
+    'there is no pdftotext (package poppler-utils of Debian)')
+
+/** The text of each sheet, on one line. */
+const sheetsOf = (pdf: Buffer): string[] =>
+  spawnSync('pdftotext', ['-raw', '-', '-'], { input: pdf, encoding: 'utf8' })
+    .stdout.split('\f')
+    .slice(0, -1)
+    .map((sheet) => sheet.replaceAll(/\s+/g, ' ').trim())
+
+test(
+  'ten items and eight votes print on four numbered pages at most, with the decisions on the first',
+  { skip },
+  async (t) => {
+    const server = await startSigning(t)
+    const { meeting, path, read, file } = await holdClubEvening(server)
+    const browser = await launchChromium()
+    t.after(() => browser.close())
+    const print = async (locale: string) => {
+      const page = await (await browser.newContext({ locale, viewport: laptop })).newPage()
+      await page.goto(server.plenum.url(`${path}/minutes`))
+      // As a browser prints by default: with its own header and footer, which hold the address.
+      const pdf = await page.pdf({ preferCSSPageSize: true, displayHeaderFooter: true })
+      await picture(page, `minutes-${locale}`)
+      if (process.env['PLENUM_PICTURES']) await writeFile(`test/screens/minutes-${locale}.pdf`, pdf)
+      return { page, sheets: sheetsOf(pdf) }
+    }
+
+    const { page, sheets } = await print('en-GB')
+    const [first = ''] = sheets
+    for (const said of [
+      'Association Riverside Rowing Club Kind of meeting Annual general meeting Date',
+      'Place The clubhouse, 4 Mill Lane',
+      `Chair ${meeting.name(0)} Secretary ${meeting.name(2)}`,
+      'Attendance at the opening 6 present, of 9 Quorum There is a quorum: it takes 5.',
+      '6 Annual fee: Is the motion adopted? Carried: 5 for, 1 against.',
+      '7 Boathouse: Is the roof renewed? Rejected: 2 for, 3 against.',
+      'Elected: Ann Berg, Bob Costa, and Cy Dahl.',
+      'Elected: Fay Gill.',
+    ])
+      assert.ok(first.includes(said), `${said}\n${first}`)
+    for (const [annex, printed] of [
+      ['Annex 1', sheets],
+      ['Anlage 1', (await print('de')).sheets],
+    ] as const) {
+      const before = printed.findIndex((sheet) => sheet.startsWith(annex))
+      assert.ok(before > 0 && before <= 4, `${before} pages before ${annex}`)
+      for (const [n, sheet] of printed.entries())
+        assert.ok(sheet.endsWith(`${n + 1} / ${printed.length}`), sheet)
+      assert.doesNotMatch(printed.join(), /\/meeting\/|pwd=/)
+    }
+
+    assert.deepEqual(
+      [await page.locator('del').allInnerTexts(), await page.locator('ins').allInnerTexts()],
+      [['120'], ['110']],
+    )
+    assert.match(
+      await read('minutes.txt'),
+      /As moved: .* 120 euros.*\[removed: 120\]\[added: 110\].*Vote 4.*As decided: .* 110 euros.*Vote 5/s,
+    )
+    await assertAccessible(page, 'minutes')
+    await page.setViewportSize(smallPhone)
+    assert.equal(await page.evaluate('document.documentElement.scrollWidth'), smallPhone.width)
+    await picture(page, 'minutes-small', true)
+
+    // The details are sealed like all other facts.
+    assert.equal((await verifyBoth(file)).status, 0)
+    assert.equal(
+      (await verifyBoth(signedAgain(file, ({ facts }) => (facts.details.place = 'Pub')))).status,
+      1,
+    )
+  },
+)

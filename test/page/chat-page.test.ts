@@ -169,6 +169,7 @@ suite('the chat page', { skip }, async () => {
     ['de-DE', 'Sie sprechen als Zoë'],
     ['fr-CA', 'Vous parlez sous le nom de Zoë'],
     ['sv-SE', 'Du talar som Zoë'],
+    ['es-MX', 'Usted habla como Zoë'],
     ['ja-JP', 'You speak as Zoë'],
   ] as const)
     test(`the page is translated into ${locale}`, async (t) => {

@@ -490,6 +490,7 @@ suite('the sketch page', { skip }, async () => {
       ['de-DE', 'Verbunden, sonst ist niemand hier'],
       ['fr-CA', 'Connecté, personne d’autre n’est là'],
       ['sv-SE', 'Ansluten, ingen annan är här'],
+      ['es-MX', 'Conectado, no hay nadie más'],
     ] as const)
       test(`the page is translated into ${locale}`, async (t) => {
         const page = await visit(t, newSketch(), { locale })

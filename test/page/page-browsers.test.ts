@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, suite, test } from 'node:test'
 import { chromium } from 'playwright-core'
-import type { BrowserContext, Page } from 'playwright-core'
+import type { BrowserContext, Page, Route } from 'playwright-core'
 import { freePort } from '../../demo/port.ts'
 import { chromiumPath, launchChromium, noChromium, picture } from '../support/browser.ts'
 import { invite } from '../support/chat-client.ts'
@@ -136,6 +136,7 @@ suite('in an unusual browser', { skip }, async () => {
           ['de', 'Diese Seite konnte nicht starten'],
           ['fr', 'Cette page n’a pas pu démarrer'],
           ['sv', 'Sidan kunde inte starta'],
+          ['es', 'Esta página no ha podido iniciarse'],
         ] as const)
           await one.locator(`p[lang=${language}]`, { hasText: said }).waitFor()
       assert.deepEqual(failing.errors, ['an odd browser'])
@@ -143,6 +144,24 @@ suite('in an unusual browser', { skip }, async () => {
       await Promise.all([mute.close(), context.close()])
     })
   }
+
+  test('a page waits for slow texts without a word, says so if they fail, and starts once they come', async () => {
+    const context = await browser.newContext({ locale: 'es-ES', viewport: { width: 360, height: 660 } })
+    const asked: Route[] = []
+    await context.route(/texts-[\w-]+\.js/, (route) => void asked.push(route))
+    const page = await context.newPage()
+    await page.goto(plenum.url(pages.meeting[0]), { waitUntil: 'commit' })
+    await until('the page asks for its texts', () => asked.length === 1)
+    assert.equal(await page.evaluate(`getComputedStyle(document.getElementById('unready')).display`), 'none')
+    await asked[0]?.abort()
+    await page.getByText('Esta página no ha podido iniciarse').waitFor()
+    await until('the page asks again', () => asked.length === 2)
+    await asked[1]?.continue()
+    await page.getByText('Conectado', { exact: true }).waitFor()
+    assert.ok(await page.locator('#unready').isHidden())
+    await picture(page, 'meeting-spanish')
+    await context.close()
+  })
 
   test('a failure during the first render does not leave a page blank either', async () => {
     const context = await browser.newContext()

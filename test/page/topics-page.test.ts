@@ -258,6 +258,7 @@ suite('the topics page', { skip }, async () => {
     ['de-DE', 'Verbunden. Der Nachrichtenbus antwortet'],
     ['fr-CA', 'Connecté. Le bus de messages répond'],
     ['sv-SE', 'Ansluten. Meddelandebussen svarar'],
+    ['es-MX', 'Conectado. El bus de mensajes responde'],
   ] as const)
     test(`the page is translated into ${locale}`, async (t) => {
       const page = await visit(t, '', { locale })

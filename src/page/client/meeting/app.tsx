@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
-import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useCallback, useEffect, useState } from 'preact/hooks'
 import { originRefused } from '../kit/door-errors.ts'
-import { Connection, Header, Toggle } from '../kit/header.tsx'
+import { Header, Toggle } from '../kit/header.tsx'
 import { Bell, BellOff, Door, Speech, SpeechOff } from '../kit/icons.tsx'
 import { useMedia } from '../kit/media.ts'
 import { t as ofTalk } from '../kit/talk/texts.ts'
@@ -10,22 +10,22 @@ import { Announcer } from './announcer.tsx'
 import { useAssembly } from './assembly/load.ts'
 import { Asking } from './asking.tsx'
 import { keptVotes } from './ballot/types.ts'
+import { HowConnected } from './connection.tsx'
 import { DeskView } from './desk-view.tsx'
 import type { Ask } from './desk-view.tsx'
-import { useKept, useNow, useTools } from './hooks.ts'
+import { Gone } from './gone.tsx'
+import { useKept, useTools } from './hooks.ts'
+import { MemberFrame } from './member-frame.tsx'
 import { PendingView } from './pending-view.tsx'
 import { PeopleView } from './people-view.tsx'
 import { PollView, ResultView } from './poll-view.tsx'
 import { lastSaid } from '../kit/talk/log.ts'
-import { elsewhereCode, finishedCode, isForGood, kickedCode } from './protocol.ts'
+import { finishedCode } from './protocol.ts'
 import type { Draft, Person } from './protocol.ts'
 import { isStuck } from '../kit/talk/command-queue.ts'
-import { explain } from './refusal.ts'
-import { answerOf, currentResult, isChair, isInLobby, ownVote, pendingVote } from './state.ts'
-import type { Phase, State } from './state.ts'
+import { answerOf, currentResult, isChair, ownVote, pendingVote } from './state.ts'
 import { TalkView } from './talk-view.tsx'
 import { t } from './texts.ts'
-import { goneWords } from './words.ts'
 
 type View = 'talk' | 'people' | 'desk'
 const noAdmins: readonly number[] = []
@@ -50,13 +50,45 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const [wantsRules, wantRules] = useState(false)
   // A finished meeting lets nobody in, but its ballots can still be checked.
   const [hasBallots] = useState(() => keptVotes(vault).length > 0)
-  const { part, isMissing } = useAssembly(state.assembly !== null || wantsRules || hasBallots)
+  const [wasAssembly, knowAssembly] = useKept('assembly', false)
+  const isAssembly = state.assembly !== null
+  useEffect(() => {
+    if (isAssembly) knowAssembly(true)
+  }, [isAssembly])
+  const { part, isMissing } = useAssembly(isAssembly || wantsRules || hasBallots || wasAssembly)
 
   const { meeting, you, phase, poll, people } = state
   const result = currentResult(state)
   const chair = isChair(state)
   const isGone = phase.type === 'ended' || phase.type === 'left'
+  const isOver = wasAssembly && phase.type === 'ended' && phase.code === finishedCode
+  const isMember =
+    isAssembly && !chair && !state.offices.some(({ user, role }) => user === you?.id && role === 'secretary')
+  const isIn = state.wasIn && !(isMember && !part)
   const canWrite = state.wasIn && !isGone && meeting?.state !== 'closed'
+  const switchSound = (on: boolean): void => {
+    setSound(on)
+    onSound(on)
+  }
+  const around = (page: JSX.Element): JSX.Element => (
+    <>
+      {page}
+      <Announcer readsLines={readsLines} spokenResult={part?.spokenResult} />
+      {ask && !isGone && <Asking ask={ask} state={state} onClose={() => setAsk(null)} />}
+    </>
+  )
+  if (isMember && part && isIn && !isGone)
+    return around(
+      <MemberFrame
+        state={state}
+        Page={part.MemberPage}
+        switches={[
+          { name: t('sound'), isOn: isSoundOn, onSwitch: switchSound },
+          { name: t('readLines'), isOn: readsLines, onSwitch: setReadsLines },
+        ]}
+        onLeave={() => setAsk({ type: 'leave' })}
+      />,
+    )
   const views: View[] = [
     ...(isWide ? [] : (['talk'] as const)),
     'people',
@@ -109,8 +141,8 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
     </div>
   )
 
-  return (
-    <div class={`page${state.wasIn ? '' : ' outside'}${chair && isWide ? ' with-desk' : ''}`}>
+  return around(
+    <div class={`page${isIn ? '' : ' outside'}${chair && isWide ? ' with-desk' : ''}`}>
       {canWrite && (isWide || shown === 'talk') && (
         <a
           class="skip"
@@ -139,10 +171,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
               name={t('sound')}
               isOn={isSoundOn}
               icons={[<Bell />, <BellOff />]}
-              onToggle={(on) => {
-                setSound(on)
-                onSound(on)
-              }}
+              onToggle={switchSound}
             />
             {!isGone && state.wasIn && (
               <button
@@ -170,12 +199,12 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
       </Header>
       {part && state.assembly && !isGone && <part.Strips state={state} assembly={state.assembly} />}
       <main>
-        {part && isGone && <part.Recounts state={state} />}
-        {isGone && <Gone phase={phase} wasIn={state.wasIn} />}
-        {part && state.seal && (isGone || meeting?.state !== 'open') && (
+        {part && isGone && <part.Afterwards state={state} isOver={isOver} />}
+        {isGone && !(part && isOver) && <Gone phase={phase} wasIn={state.wasIn} />}
+        {part && state.seal && !isGone && meeting?.state !== 'open' && (
           <part.SealView state={state} seal={state.seal} />
         )}
-        {!isGone && !state.wasIn && (
+        {!isGone && !isIn && (
           <p class="empty">
             {state.isOriginRefused
               ? originRefused()
@@ -184,13 +213,13 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
                 : ofTalk('connecting')}
           </p>
         )}
-        {!isGone && state.wasIn && meeting?.state === 'pending' && <PendingView chair={chair} />}
+        {!isGone && isIn && meeting?.state === 'pending' && <PendingView chair={chair} />}
         {isMissing && (
           <p class="trouble" role="alert">
             {t('partMissing')}
           </p>
         )}
-        {!isGone && poll && poll.number === undefined && (
+        {!isGone && isIn && poll && poll.number === undefined && (
           <PollView
             key={poll.id}
             poll={poll}
@@ -212,7 +241,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
             isStuck={isVoteStuck}
           />
         )}
-        {!isGone && !poll && result && result.id !== hiddenResult && (
+        {!isGone && isIn && !poll && result && result.id !== hiddenResult && (
           <ResultView
             key={result.id}
             result={result}
@@ -221,7 +250,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
             onClose={() => hideResult(result.id)}
           />
         )}
-        {state.wasIn && (
+        {isIn && !isOver && (
           <div class="parts">
             {isWide ? [talk, tabs] : [tabs, talk]}
             <div
@@ -259,9 +288,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
           </div>
         )}
       </main>
-      <Announcer readsLines={readsLines} spokenResult={part?.spokenResult} />
-      {ask && !isGone && <Asking ask={ask} state={state} onClose={() => setAsk(null)} />}
-    </div>
+    </div>,
   )
 }
 
@@ -301,81 +328,5 @@ function Tabs({ views, labels, counts, shown, onShow, name }: TabsProps): JSX.El
         </button>
       ))}
     </div>
-  )
-}
-
-/** Shows the connection state. The text for screen readers does not change every second. */
-function HowConnected({ phase, wasIn }: { phase: Phase; wasIn: boolean }): JSX.Element {
-  const isLost = phase.type === 'waiting' || (phase.type === 'connecting' && phase.again)
-  return (
-    <Connection words={connectionWords(phase, wasIn)} isWell={!isLost}>
-      {phase.type === 'waiting' && <Retry until={phase.until} />}
-    </Connection>
-  )
-}
-
-function connectionWords(phase: Phase, wasIn: boolean): string {
-  switch (phase.type) {
-    case 'in':
-      return ofTalk('connected')
-    case 'connecting':
-      return phase.again ? `${ofTalk('lost')}. ${ofTalk('tryingNow')}` : ofTalk('connecting')
-    case 'waiting':
-      return wasIn ? `${phase.offline ? ofTalk('offline') : ofTalk('lost')}.` : ''
-    case 'left':
-    case 'ended':
-      return ''
-  }
-}
-
-function Retry({ until }: { until: number }): JSX.Element {
-  const { client } = useTools()
-  const now = useNow(500)
-  return (
-    <>
-      <span class="wide-only">
-        {ofTalk('tryingIn', { seconds: Math.max(1, Math.ceil((until - now) / 1000)) })}
-      </span>
-      <button type="button" class="link" onClick={() => client.retryNow()}>
-        {ofTalk('tryNow')}
-      </button>
-    </>
-  )
-}
-
-/** The view shown after the user has left or the connection has ended permanently. */
-function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Element {
-  const { client } = useTools()
-  const heading = useRef<HTMLHeadingElement>(null)
-  useLayoutEffect(() => {
-    // The focused element was removed along with the meeting view.
-    if (wasIn && document.activeElement === document.body) heading.current?.focus()
-  }, [])
-  const code = phase.type === 'ended' ? phase.code : 0
-  const isWaiting = isInLobby(phase)
-  const [words, more] = isWaiting
-    ? [t('gone.waiting'), t('gone.waitingMore')]
-    : (goneWords(code) ?? [phase.type === 'ended' ? explain(phase.text) : '', ''])
-  return (
-    <section class="gone" role="alert">
-      <h2 ref={heading} tabIndex={-1}>
-        {words}
-      </h2>
-      {more !== '' && <p>{more}</p>}
-      {code === finishedCode && (
-        <p>
-          <a href={recordAddress}>{t('record')}</a>
-        </p>
-      )}
-      {!isForGood(code) && !isWaiting && (
-        <button type="button" class="main" onClick={() => client.comeBack()}>
-          {code === 0 || code === kickedCode
-            ? t('gone.comeBack')
-            : code === elsewhereCode
-              ? t('gone.useThis')
-              : t('gone.tryAgain')}
-        </button>
-      )}
-    </section>
   )
 }

@@ -4,7 +4,7 @@ import { Cross, Down, Up } from '../kit/icons.tsx'
 import { MoreBelow, useFront } from './front.tsx'
 import { useFocusAfter, useKey, useNow, useTools } from './hooks.ts'
 import type { Poll, Result } from './protocol.ts'
-import { clockText, cutPart, secondsLeft, sharesOf, sumOf } from './results.ts'
+import { ballotKey, clockText, cutPart, secondsLeft, sharesOf, sumOf } from './results.ts'
 import { t } from './texts.ts'
 
 type PollViewProps = {
@@ -26,8 +26,6 @@ const shortAnswer = 20
 const fewAnswers = 3
 /** A longer question is shown in smaller type. */
 const shortQuestion = 80
-/** Moves the focus to the ballot from anywhere. */
-export const ballotKey = 'F8'
 
 /** Shows the current poll and the user's vote. Choosing and voting are separate steps, so that a slip is not a vote. */
 export function PollView(props: PollViewProps): JSX.Element {

@@ -1,4 +1,4 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { Composer } from '../kit/talk/composer.tsx'
 import { linked, LogView } from '../kit/talk/log-view.tsx'
@@ -24,11 +24,13 @@ type TalkProps = {
   state: State
   canWrite: boolean
   /** The chair wants to change a poll that was refused. */
-  onEditPoll: (draft: Draft) => void
+  onEditPoll?: (draft: Draft) => void
+  /** What stands above the composer. */
+  children?: ComponentChildren
 }
 
 /** Shows the log, pending messages and the composer. */
-export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Element {
+export function TalkView({ state, canWrite, onEditPoll, children }: TalkProps): JSX.Element {
   const tools = useTools()
   const { client } = tools
   // The assembly module can translate more lines.
@@ -88,7 +90,7 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
               isWritten(command)
                 ? () => {
                     if (command?.type === 'message') edit(command.message)
-                    if (command?.type === 'newpoll') onEditPoll(command)
+                    if (command?.type === 'newpoll') onEditPoll?.(command)
                     client.dismissRefusal(key)
                   }
                 : null
@@ -97,6 +99,7 @@ export function TalkView({ state, canWrite, onEditPoll }: TalkProps): JSX.Elemen
           />
         ))}
       </div>
+      {children}
       {canWrite && (
         <Composer
           text={text}

@@ -13,6 +13,10 @@ import type { State } from '../state.ts'
 const opened = new Map<number, Ballots>()
 const listeners = new Set<() => void>()
 
+/** Whether this browser has a member's ballot paper, and has not cast it. */
+export const hasUnmarked = (poll: number, member: number): boolean =>
+  opened.get(poll)?.paper(member).state === 'ready'
+
 export const redrawSecretViews = (): void => listeners.forEach((listener) => listener())
 
 /** Rerenders a view when papers, ballots or counts change. Returns a number that increases with each change. */

@@ -1,0 +1,44 @@
+import type { JSX } from 'preact'
+import { Connection } from '../kit/header.tsx'
+import { t as ofTalk } from '../kit/talk/texts.ts'
+import { useNow, useTools } from './hooks.ts'
+import type { Phase } from './state.ts'
+
+/** Shows the connection state. The text for screen readers does not change every second. */
+export function HowConnected({ phase, wasIn }: { phase: Phase; wasIn: boolean }): JSX.Element {
+  const isLost = phase.type === 'waiting' || (phase.type === 'connecting' && phase.again)
+  return (
+    <Connection words={connectionWords(phase, wasIn)} isWell={!isLost}>
+      {phase.type === 'waiting' && <Retry until={phase.until} />}
+    </Connection>
+  )
+}
+
+function connectionWords(phase: Phase, wasIn: boolean): string {
+  switch (phase.type) {
+    case 'in':
+      return ofTalk('connected')
+    case 'connecting':
+      return phase.again ? `${ofTalk('lost')}. ${ofTalk('tryingNow')}` : ofTalk('connecting')
+    case 'waiting':
+      return wasIn ? `${phase.offline ? ofTalk('offline') : ofTalk('lost')}.` : ''
+    case 'left':
+    case 'ended':
+      return ''
+  }
+}
+
+function Retry({ until }: { until: number }): JSX.Element {
+  const { client } = useTools()
+  const now = useNow(500)
+  return (
+    <>
+      <span class="wide-only">
+        {ofTalk('tryingIn', { seconds: Math.max(1, Math.ceil((until - now) / 1000)) })}
+      </span>
+      <button type="button" class="link" onClick={() => client.retryNow()}>
+        {ofTalk('tryNow')}
+      </button>
+    </>
+  )
+}

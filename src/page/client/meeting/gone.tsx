@@ -1,0 +1,46 @@
+import type { JSX } from 'preact'
+import { useLayoutEffect, useRef } from 'preact/hooks'
+import { recordAddress } from './addresses.ts'
+import { useTools } from './hooks.ts'
+import { elsewhereCode, finishedCode, isForGood, kickedCode } from './protocol.ts'
+import { explain } from './refusal.ts'
+import { isInLobby, type State } from './state.ts'
+import { t } from './texts.ts'
+import { goneWords } from './words.ts'
+
+/** The view shown after the user has left or the connection has ended permanently. */
+export function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Element {
+  const { client } = useTools()
+  const heading = useRef<HTMLHeadingElement>(null)
+  useLayoutEffect(() => {
+    // The focused element was removed along with the meeting view.
+    if (wasIn && document.activeElement === document.body) heading.current?.focus()
+  }, [])
+  const code = phase.type === 'ended' ? phase.code : 0
+  const isWaiting = isInLobby(phase)
+  const [words, more] = isWaiting
+    ? [t('gone.waiting'), t('gone.waitingMore')]
+    : (goneWords(code) ?? [phase.type === 'ended' ? explain(phase.text) : '', ''])
+  return (
+    <section class="gone" role="alert">
+      <h2 ref={heading} tabIndex={-1}>
+        {words}
+      </h2>
+      {more !== '' && <p>{more}</p>}
+      {code === finishedCode && (
+        <p>
+          <a href={recordAddress}>{t('record')}</a>
+        </p>
+      )}
+      {!isForGood(code) && !isWaiting && (
+        <button type="button" class="main" onClick={() => client.comeBack()}>
+          {code === 0 || code === kickedCode
+            ? t('gone.comeBack')
+            : code === elsewhereCode
+              ? t('gone.useThis')
+              : t('gone.tryAgain')}
+        </button>
+      )}
+    </section>
+  )
+}

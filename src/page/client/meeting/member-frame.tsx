@@ -1,0 +1,58 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { HowConnected } from './connection.tsx'
+import type { MemberPage } from './member/page.tsx'
+import { PeopleView } from './people-view.tsx'
+import type { State } from './state.ts'
+import { TalkView } from './talk-view.tsx'
+import { t } from './texts.ts'
+
+type FrameProps = {
+  state: State
+  Page: typeof MemberPage
+  switches: readonly { name: string; isOn: boolean; onSwitch: (isOn: boolean) => void }[]
+  onLeave: () => void
+}
+
+const noAdmins: readonly number[] = []
+
+const Talk = ({ state, children }: { state: State; children: ComponentChildren }): JSX.Element => (
+  <TalkView state={state} canWrite={state.meeting?.state !== 'closed'}>
+    {children}
+  </TalkView>
+)
+
+/** Hands a member's page of an assembly the views that every meeting has, so that its part need not bring them again. */
+export function MemberFrame({ state, Page, switches, onLeave }: FrameProps): JSX.Element {
+  const { phase, people, here, present, meeting, you } = state
+  return (
+    <Page
+      state={state}
+      Talk={Talk}
+      connection={<HowConnected phase={phase} wasIn />}
+      attendees={
+        <PeopleView
+          people={people}
+          here={here}
+          present={present}
+          admins={meeting?.admins ?? noAdmins}
+          you={you?.id ?? null}
+          voted={null}
+          onRemove={null}
+        />
+      }
+      settings={
+        <>
+          {switches.map(({ name, isOn, onSwitch }) => (
+            <label key={name} class="choice">
+              <input type="checkbox" checked={isOn} onChange={() => onSwitch(!isOn)} />
+              {name}
+            </label>
+          ))}
+          <button type="button" class="slim" onClick={onLeave}>
+            {t('leave')}
+          </button>
+        </>
+      }
+    />
+  )
+}

@@ -1,0 +1,12 @@
+import type { JSX } from 'preact'
+import type { State } from '../state.ts'
+import { Recounts } from '../vote/recount.tsx'
+import { Closing } from './closing.tsx'
+
+/** For a member who is out of the meeting: their ballots are still checked, and once it `isOver` they get its last screen. */
+export const Afterwards = ({ state, isOver }: { state: State; isOver: boolean }): JSX.Element => (
+  <div class={isOver ? 'afterwards over' : 'afterwards'}>
+    <Recounts state={state} />
+    {isOver && <Closing state={state} />}
+  </div>
+)

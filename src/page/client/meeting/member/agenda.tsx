@@ -1,0 +1,73 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Item } from '../agenda/items.ts'
+import type { State } from '../state.ts'
+import { Link, MainButton, Title, wordingOf } from '../vote/step.tsx'
+import { CandidacyLinks, Candidates, takesNames } from './candidates.tsx'
+import { Details } from './details.tsx'
+import { ItemLine, takesAmendments } from './items.tsx'
+import type { Open } from './sheets.ts'
+import { t } from './texts.ts'
+
+/** `instead` takes the place of the main button. */
+type AgendaProps = { state: State; open: Open; instead: ComponentChildren }
+
+/** All items with their outcomes. Each unfolds to its text and candidates. */
+export function Agenda({ state, open, instead }: AgendaProps): JSX.Element {
+  const { agenda, meeting } = state
+  const isOver = meeting?.state !== 'pending' && meeting?.state !== 'open'
+  return (
+    <section class="step">
+      <Title>{t('tab.agenda')}</Title>
+      <Details state={state} />
+      {agenda.length === 0 && <p class="hint">{t('agenda.empty')}</p>}
+      <ol class="entries">
+        {agenda.map((item) => (
+          <li
+            key={item.id}
+            class={item.parent === null ? '' : 'under'}
+            aria-current={item.state === 'now' ? 'step' : undefined}
+          >
+            <Entry item={item} state={state} open={open} />
+          </li>
+        ))}
+      </ol>
+      <div class="step-foot">
+        {instead ??
+          (!isOver && (
+            <MainButton look="other" label={t('propose.title')} onPress={() => open({ type: 'propose' })} />
+          ))}
+      </div>
+    </section>
+  )
+}
+
+function Entry({ item, state, open }: { item: Item; state: State; open: Open }): JSX.Element {
+  const [isOpen, unfold] = useState(false)
+  const { id, text, mover, kind } = item
+  if (text === '' && mover === '' && kind !== 'election') return <ItemLine item={item} />
+  return (
+    <details onToggle={({ currentTarget }) => unfold(currentTarget.open)}>
+      <summary>
+        <ItemLine item={item} />
+      </summary>
+      {isOpen && (
+        <div class="step">
+          {text !== '' && (
+            <p class="step-text" dir="auto">
+              {wordingOf(item)}
+            </p>
+          )}
+          {mover !== '' && <p class="hint">{t('item.mover', { name: mover })}</p>}
+          {kind === 'election' && <Candidates item={item} state={state} />}
+          <p class="step-links">
+            {takesAmendments(item, state) && (
+              <Link onPress={() => open({ type: 'amend', item: id })}>{t('amend.title')}</Link>
+            )}
+            {takesNames(item, state) && <CandidacyLinks item={item} state={state} open={open} offersStand />}
+          </p>
+        </div>
+      )}
+    </details>
+  )
+}

@@ -1,0 +1,31 @@
+import type { JSX } from 'preact'
+import type { State } from '../state.ts'
+import { MainButton, Title } from '../vote/step.tsx'
+import { Details } from './details.tsx'
+import { ItemList } from './items.tsx'
+import { canGiveProxy, Proxies } from './proxies.tsx'
+import { Quorum } from './quorum.tsx'
+import type { Open } from './sheets.ts'
+import { t } from './texts.ts'
+
+/** The first screen, until the chair opens the meeting. */
+export function Before({ state, open }: { state: State; open: Open }): JSX.Element {
+  const { you, assembly, agenda } = state
+  return (
+    <section class="step">
+      <p class="step-over">{t('before.over')}</p>
+      <Title>{t('youAre', { name: you?.name ?? '' })}</Title>
+      <Proxies state={state} />
+      <p>{t('before.more')}</p>
+      <Details state={state} />
+      {assembly && <Quorum assembly={assembly} />}
+      {agenda.length > 0 && <h3>{t('tab.agenda')}</h3>}
+      <ItemList items={agenda} />
+      <div class="step-foot">
+        {canGiveProxy(state) && (
+          <MainButton look="other" label={t('proxy.title')} onPress={() => open({ type: 'proxy' })} />
+        )}
+      </div>
+    </section>
+  )
+}

@@ -1,0 +1,108 @@
+import type { JSX } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { digestText } from '../../../../meeting/ballot/texts.ts'
+import { linesAfter } from '../../kit/talk/log.ts'
+import { checkAddress, minutesAddress, recordAddress } from '../addresses.ts'
+import { type Computed, computeDigest, type SealedLine } from '../assembly/digest.ts'
+import type { Seal } from '../assembly/protocol.ts'
+import { useKept } from '../hooks.ts'
+import type { State } from '../state.ts'
+import { Alarm, Link, Title } from '../vote/step.tsx'
+import { ItemList } from './items.tsx'
+import { t } from './texts.ts'
+
+/** The last screen: what was decided, the check code, and the way to the minutes. */
+export function Closing({ state }: { state: State }): JSX.Element {
+  const { agenda, seal, meeting } = state
+  // A finished meeting lets nobody in, so after a reload the page has only what the browser has kept.
+  const [kept, keep] = useKept('checkCode', '')
+  const given = seal && meeting?.state !== 'open' ? digestText(seal.hash) : ''
+  useEffect(() => {
+    if (given !== '') keep(given)
+  }, [given])
+  const code = given || (state.wasIn ? '' : kept)
+  const decided = agenda.filter(({ outcome }) => outcome)
+  return (
+    <section class="step">
+      <Title>{t('end.title')}</Title>
+      {decided.length > 0 && <h3>{t('end.decisions')}</h3>}
+      <ItemList items={decided} />
+      {code !== '' && <CheckCode code={code} />}
+      {seal && given !== '' && <OwnCheck state={state} seal={seal} />}
+      <div class="step-foot">
+        <p class="step-links">
+          <a
+            class="link"
+            href={code === '' ? checkAddress : `${checkAddress}#code=${code}`}
+            target="_blank"
+            rel="noopener"
+          >
+            {t('end.check')}
+          </a>
+          <a class="link" href={recordAddress} target="_blank" rel="noopener">
+            {t('transcript')}
+          </a>
+        </p>
+        <a class="big" href={minutesAddress} target="_blank" rel="noopener">
+          {t('end.minutes')}
+        </a>
+      </div>
+    </section>
+  )
+}
+
+function CheckCode({ code }: { code: string }): JSX.Element {
+  const [copied, setCopied] = useState<'end.copied' | 'end.notCopied' | null>(null)
+  const copy = async (): Promise<void> => {
+    try {
+      await navigator.clipboard.writeText(code)
+      setCopied('end.copied')
+    } catch {
+      setCopied('end.notCopied')
+    }
+  }
+  return (
+    <>
+      <h3>{t('end.code')}</h3>
+      <p class="step-text check-code">
+        <code>{code}</code>
+        <button type="button" class="slim" onClick={() => void copy()}>
+          {t('end.copy')}
+        </button>
+      </p>
+      <p class="hint" role="status">
+        {t(copied ?? 'end.codeMore')}
+      </p>
+    </>
+  )
+}
+
+async function check({ meeting, log }: State, seal: Seal): Promise<Computed> {
+  const answer = await fetch(`${minutesAddress}.lines.json`, { cache: 'no-store' })
+  if (!answer.ok || !meeting) return { type: 'unknown' }
+  return await computeDigest(meeting.id, seal, (await answer.json()) as SealedLine[], linesAfter(log, 0))
+}
+
+/** Says whether this page has computed the check code itself, or has only the server's word. */
+function OwnCheck({ state, seal }: { state: State; seal: Seal }): JSX.Element {
+  // In a crowd thousands of pages would fetch the transcript at once, so there it takes a click.
+  const [attempt, setAttempt] = useState(state.here === 0 ? 1 : 0)
+  const [known, setKnown] = useState<{ of: string; found: Computed } | null>(null)
+  const of = `${seal.hash} ${attempt} ${state.log.last >= seal.line}`
+  useEffect(() => {
+    let isCurrent = true
+    if (attempt > 0)
+      void check(state, seal)
+        .catch((): Computed => ({ type: 'unknown' }))
+        .then((found) => isCurrent && setKnown({ of, found }))
+    return () => (isCurrent = false)
+  }, [of])
+  const found = attempt === 0 ? 'unknown' : known?.of === of ? known.found.type : 'busy'
+  if (found === 'other') return <Alarm text={t('computed.other')} />
+  return (
+    <p class="hint">
+      {t(`computed.${found}`)}{' '}
+      {found === 'unknown' && <Link onPress={() => setAttempt(attempt + 1)}>{t('computed.again')}</Link>}
+    </p>
+  )
+}

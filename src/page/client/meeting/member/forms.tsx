@@ -1,0 +1,223 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { asAmended } from '../../kit/amended.ts'
+import { Changes } from '../../kit/changes.tsx'
+import type { Item } from '../agenda/items.ts'
+import type { RequestKind } from '../floor/floor.ts'
+import { useKept } from '../hooks.ts'
+import type { Command, Person } from '../protocol.ts'
+import type { State } from '../state.ts'
+import { Answers } from '../vote/paper-answers.tsx'
+import { MainButton, Title } from '../vote/step.tsx'
+import { requestsIn } from './floor.tsx'
+import { nameOf } from './items.tsx'
+import { PersonPicker } from './person-picker.tsx'
+import { useSend } from './send.ts'
+import type { Sheet } from './sheets.ts'
+import { t } from './texts.ts'
+
+type FormProps = { state: State; onClose: () => void }
+
+/** The form that the user has opened. What is typed in it is kept in the browser, as a vote may come at any time. */
+export function Form({ sheet, ...props }: FormProps & { sheet: Sheet }): JSX.Element {
+  if (!('item' in sheet)) {
+    const Plain = { proxy: ProxyForm, propose: ProposalForm, request: RequestForm }[sheet.type]
+    return <Plain {...props} />
+  }
+  const item = props.state.agenda.find(({ id }) => id === sheet.item)
+  if (!item) return <Frame {...props} title={t('item.gone')} label={t('close')} command={null} />
+  return sheet.type === 'amend' ? (
+    <AmendmentForm {...props} item={item} />
+  ) : (
+    <NominationForm {...props} item={item} />
+  )
+}
+
+type FrameProps = FormProps & {
+  over?: string
+  title: string
+  label: string
+  /** Null until the form is complete. */
+  command: Command | null
+  onStored?: () => void
+  children?: ComponentChildren
+}
+
+function Frame({ state, over, title, label, command, onStored, onClose, children }: FrameProps): JSX.Element {
+  const send = useSend(state, () => {
+    onStored?.()
+    onClose()
+  })
+  const section = useRef<HTMLElement>(null)
+  useLayoutEffect(() => {
+    const opener = document.activeElement
+    section.current?.querySelector('h2')?.focus()
+    return () =>
+      void requestAnimationFrame(() => {
+        if (opener instanceof HTMLElement && document.activeElement === document.body) opener.focus()
+      })
+  }, [])
+  return (
+    <section ref={section} class="step panel" aria-label={title}>
+      {over !== undefined && (
+        <p class="step-over" dir="auto">
+          {over}
+        </p>
+      )}
+      <Title>{title}</Title>
+      {children}
+      <div class="step-foot">
+        <MainButton look="other" label={t('back')} onPress={onClose} />
+        <MainButton label={label} onPress={send && command && (() => send(command))} />
+      </div>
+    </section>
+  )
+}
+
+type FieldProps = {
+  label: string
+  value: string
+  limit: number
+  rows?: number
+  onWrite: (value: string) => void
+}
+
+function Field({ label, value, limit, rows, onWrite }: FieldProps): JSX.Element {
+  const common = {
+    id: `field-${rows ?? 0}`,
+    value,
+    maxLength: limit,
+    autocomplete: 'off' as const,
+    dir: 'auto' as const,
+  }
+  return (
+    <div class="field">
+      <label for={common.id}>{label}</label>
+      {rows ? (
+        <textarea {...common} rows={rows} onInput={({ currentTarget }) => onWrite(currentTarget.value)} />
+      ) : (
+        <input {...common} onInput={({ currentTarget }) => onWrite(currentTarget.value)} />
+      )}
+    </div>
+  )
+}
+
+const maxTitle = 200
+const maxText = 10_000
+
+function ProposalForm(props: FormProps): JSX.Element {
+  const [title, setTitle] = useKept('proposal.title', '')
+  const [text, setText] = useKept('proposal.text', '')
+  return (
+    <Frame
+      {...props}
+      title={t('propose.title')}
+      label={t('propose.send')}
+      command={title.trim() === '' ? null : { type: 'propose', title, text }}
+      onStored={() => [setTitle, setText].forEach((set) => set(''))}
+    >
+      <p class="hint">{t('propose.more')}</p>
+      <Field label={t('propose.name')} value={title} limit={maxTitle} onWrite={setTitle} />
+      <Field label={t('propose.text')} value={text} limit={maxText} rows={6} onWrite={setText} />
+    </Frame>
+  )
+}
+
+function AmendmentForm({ item, ...props }: FormProps & { item: Item }): JSX.Element {
+  const [draft, keep] = useKept<{ original: string; text: string } | null>(`amendment.${item.id}`, null)
+  const original = item.text
+  // Another amendment may have been carried since the draft was begun.
+  const text = !draft
+    ? original
+    : draft.original === original
+      ? draft.text
+      : (asAmended(original, draft) ?? draft.text)
+  const isChanged = text.trim() !== original.trim()
+  return (
+    <Frame
+      {...props}
+      over={nameOf(item)}
+      title={t('amend.title')}
+      label={t(isChanged ? 'amend.send' : 'amend.first')}
+      command={isChanged ? { type: 'amend', item: item.id, text, original } : null}
+      onStored={() => keep(null)}
+    >
+      <Field
+        label={t('amend.field')}
+        value={text}
+        limit={maxText}
+        rows={5}
+        onWrite={(typed) => keep({ original, text: typed })}
+      />
+      {isChanged && (
+        <>
+          <h3>{t('amend.preview')}</h3>
+          <p class="step-text" dir="auto">
+            <Changes before={original} after={text} />
+          </p>
+          <p class="hint">{t('amend.more')}</p>
+        </>
+      )}
+    </Frame>
+  )
+}
+
+function RequestForm(props: FormProps): JSX.Element {
+  const { floor } = props.state
+  const [note, write] = useKept('request', '')
+  const [wanted, choose] = useState<RequestKind>('order')
+  const kinds = floor ? requestsIn(props.state, floor) : []
+  const kind = kinds.includes(wanted) ? wanted : null
+  return (
+    <Frame
+      {...props}
+      title={t('request.title')}
+      label={t('request.send')}
+      command={kind && { type: 'raise', kind, note: note.trim() }}
+      onStored={() => write('')}
+    >
+      <fieldset>
+        <legend class="hidden">{t('request.title')}</legend>
+        <Answers
+          name="request"
+          answers={kinds.map((one) => t(`request.${one}`))}
+          chosen={kinds.indexOf(wanted)}
+          onChoose={(index) => choose(kinds[index] ?? 'order')}
+        />
+      </fieldset>
+      <Field label={t('request.note')} value={note} limit={maxTitle} onWrite={write} />
+      {kind === 'order' && <p class="hint">{t('request.more')}</p>}
+    </Frame>
+  )
+}
+
+function ProxyForm(props: FormProps): JSX.Element {
+  const [holder, choose] = useState<Person | null>(null)
+  return (
+    <Frame
+      {...props}
+      title={t('proxy.title')}
+      label={holder ? t('proxy.send', { name: holder.name }) : t('pick.title')}
+      command={holder && { type: 'delegate', holder: holder.id }}
+    >
+      <p class="hint">{t('proxy.more')}</p>
+      <PersonPicker state={props.state} but={[props.state.you?.id]} chosen={holder} onChoose={choose} />
+    </Frame>
+  )
+}
+
+function NominationForm({ item, ...props }: FormProps & { item: Item }): JSX.Element {
+  const [nominee, choose] = useState<Person | null>(null)
+  const named = [props.state.you?.id, ...item.candidates.map(({ user }) => user)]
+  return (
+    <Frame
+      {...props}
+      over={nameOf(item)}
+      title={t('names.nominate')}
+      label={nominee ? t('names.send', { name: nominee.name }) : t('pick.title')}
+      command={nominee && { type: 'nominate', item: item.id, user: nominee.id }}
+    >
+      <PersonPicker state={props.state} but={named} chosen={nominee} onChoose={choose} />
+    </Frame>
+  )
+}

@@ -1,0 +1,42 @@
+import type { JSX } from 'preact'
+import { useTools } from '../hooks.ts'
+import { words } from '../assembly/words.ts'
+import type { Refusal, State } from '../state.ts'
+import { Recounts } from '../vote/recount.tsx'
+import { OwnNominations } from './candidates.tsx'
+import { ShowOfHands } from './floor.tsx'
+import { t } from './texts.ts'
+
+/** What needs the user on any tab. While they have a ballot to cast, only what concerns it takes room from it. */
+export function Notices({ state, isToVote }: { state: State; isToVote: boolean }): JSX.Element {
+  const { client } = useTools()
+  const isOfVote = ({ command }: Refusal): boolean =>
+    command !== null && 'poll' in command && command.poll === state.poll?.id
+  const refusals = state.refusals.filter(
+    (one) => one.command?.type !== 'message' && (!isToVote || isOfVote(one)),
+  )
+  return (
+    <div class="notices">
+      <div role="alert" aria-atomic="false">
+        {refusals.map((refusal) => (
+          <div key={refusal.key} class="notice wrong">
+            <p>
+              <b>{t(refusal.command?.type === 'vote' ? 'refused.vote' : 'refused')}</b>{' '}
+              {words.refusal(refusal.text) ?? refusal.text}
+            </p>
+            <button type="button" class="slim" onClick={() => client.dismissRefusal(refusal.key)}>
+              {t('close')}
+            </button>
+          </div>
+        ))}
+      </div>
+      <div hidden={isToVote}>
+        <Recounts state={state} />
+        <div role="status">
+          <OwnNominations state={state} />
+        </div>
+        <ShowOfHands state={state} />
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,175 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useLayoutEffect } from 'preact/hooks'
+import type { Item } from '../agenda/items.ts'
+import type { Floor } from '../floor/floor.ts'
+import { useKept } from '../hooks.ts'
+import type { Result as Ended } from '../protocol.ts'
+import { currentResult, type State } from '../state.ts'
+import { Result } from '../vote/result.tsx'
+import { Link, MainButton, Title, wordingOf } from '../vote/step.tsx'
+import { Before } from './before.tsx'
+import { CandidacyLinks, candidacyOf, Candidates, takesNames } from './candidates.tsx'
+import { Closing } from './closing.tsx'
+import { CallLink } from './details.tsx'
+import { HandButton, hasFloor, requestsIn, Speaking } from './floor.tsx'
+import { ItemLine, nameOf, takesAmendments } from './items.tsx'
+import { QuorumBadge } from './quorum.tsx'
+import { useGive } from './send.ts'
+import type { Open } from './sheets.ts'
+import { t } from './texts.ts'
+import { TimeLeft } from './time-left.tsx'
+
+type NowProps = { state: State; open: Open }
+
+/** The current step, while no vote is under way. */
+export function Now({ state, open }: NowProps): JSX.Element {
+  const [closed, close] = useKept('closedResult', 0)
+  const { meeting, floor, agenda } = state
+  const item = agenda.find((one) => one.state === 'now')
+  const result = currentResult(state)
+  const isTurn = hasFloor(state)
+  useLayoutEffect(() => {
+    if (document.getElementById('panel-now')?.hidden === false) window.scrollTo(0, 0)
+  }, [meeting?.state, item?.id, result?.id, isTurn])
+  if (meeting?.state === 'pending') return <Before state={state} open={open} />
+  if (meeting?.state !== 'open') return <Closing state={state} />
+  if (floor && isTurn) return <Turn state={state} floor={floor} item={item} />
+  if (result && result.id !== closed)
+    return <Decided state={state} open={open} result={result} item={item} onClose={() => close(result.id)} />
+  return <Debate state={state} open={open} item={item} />
+}
+
+const Wording = ({ item }: { item: Item | undefined }): JSX.Element | null =>
+  item && item.text !== '' ? (
+    <p class="step-text" dir="auto">
+      {wordingOf(item)}
+    </p>
+  ) : null
+
+const Turn = ({
+  state,
+  floor,
+  item,
+}: {
+  state: State
+  floor: Floor
+  item: Item | undefined
+}): JSX.Element => (
+  <section class="step">
+    <p class="step-over" dir="auto">
+      {item && nameOf(item)}
+    </p>
+    <div class="step-middle">
+      <Title>{t('floor.yours')}</Title>
+      <p class="turn-clock">
+        <TimeLeft floor={floor} />
+      </p>
+    </div>
+    <Wording item={item} />
+    <div class="step-foot">
+      <HandButton state={state} floor={floor} />
+    </div>
+  </section>
+)
+
+type FootProps = NowProps & { links: ComponentChildren; button?: ComponentChildren }
+
+/** Who speaks, the links, and the main button: all stay in sight below a long text. */
+function Foot({ state, open, links, button }: FootProps): JSX.Element {
+  const { floor } = state
+  const requests = floor ? requestsIn(state, floor) : []
+  return (
+    <div class="step-foot">
+      {floor && <Speaking floor={floor} />}
+      <p class="step-links">
+        {requests.length > 0 && (
+          <Link onPress={() => open({ type: 'request' })}>
+            {t(requests.length > 1 ? 'request.title' : `request.${requests[0] ?? 'order'}`)}
+          </Link>
+        )}
+        {links}
+        <CallLink state={state} />
+      </p>
+      {floor && <HandButton state={state} floor={floor} isSecond={Boolean(button)} />}
+      {button}
+    </div>
+  )
+}
+
+type DecidedProps = NowProps & { result: Ended; item: Item | undefined; onClose: () => void }
+
+function Decided({ state, open, result, item, onClose }: DecidedProps): JSX.Element {
+  const label = state.agenda.find(({ id }) => id === result.item)?.label ?? ''
+  return (
+    <section class="step">
+      <p class="step-over">{label === '' ? t('result') : t('result.of', { label })}</p>
+      <Title>{result.question}</Title>
+      <Result result={result} />
+      <Foot state={state} open={open} links={item && <Link onPress={onClose}>{t('result.back')}</Link>} />
+    </section>
+  )
+}
+
+function Debate({ state, open, item }: NowProps & { item: Item | undefined }): JSX.Element {
+  const give = useGive(state)
+  const { agenda, assembly } = state
+  const motion = agenda.find(({ id }) => id === item?.parent) ?? item
+  const amendments = agenda.filter((one) => one.parent === item?.id && one.state !== 'withdrawn')
+  const isNominating = item !== undefined && takesNames(item, state)
+  const next = agenda.find((one) => one.state === 'planned' && !one.proposed)
+  const of = agenda.filter(({ parent, label }) => parent === null && label !== '').length
+  const place = (one: Item): string =>
+    motion && motion !== one
+      ? t('item.amends', { label: one.label, title: motion.title })
+      : t('item.place', { label: one.label, of })
+  return (
+    <section class="step">
+      <p class="step-over">
+        <span dir="auto">{item && place(item)}</span> {assembly && <QuorumBadge assembly={assembly} />}
+      </p>
+      <Title>{item?.title ?? t('open.title')}</Title>
+      {!item && next && <p dir="auto">{t('open.next', { item: nameOf(next) })}</p>}
+      {!item && <p class="hint">{t('open.more')}</p>}
+      <Wording item={item} />
+      {item && item.mover !== '' && <p class="hint">{t('item.mover', { name: item.mover })}</p>}
+      {item?.outcome && <ItemLine item={item} />}
+      {item?.kind === 'election' && (
+        <>
+          <h3>{t('names.title')}</h3>
+          <Candidates item={item} state={state} />
+        </>
+      )}
+      {amendments.length > 0 && <h3>{t('amend.list')}</h3>}
+      {amendments.map((one) => (
+        <details key={one.id} class="amendment">
+          <summary>
+            <ItemLine item={one} />
+          </summary>
+          <Wording item={one} />
+          {one.mover !== '' && <p class="hint">{t('item.mover', { name: one.mover })}</p>}
+        </details>
+      ))}
+      <Foot
+        state={state}
+        open={open}
+        links={
+          <>
+            {motion && takesAmendments(motion, state) && (
+              <Link onPress={() => open({ type: 'amend', item: motion.id })}>{t('amend.title')}</Link>
+            )}
+            {isNominating && <CandidacyLinks item={item} state={state} open={open} offersStand={false} />}
+          </>
+        }
+        button={
+          isNominating &&
+          !candidacyOf(item, state) && (
+            <MainButton
+              label={t('names.stand')}
+              onPress={give({ type: 'stand', item: item.id, accept: true })}
+            />
+          )
+        }
+      />
+    </section>
+  )
+}

@@ -1,0 +1,119 @@
+import type { ComponentChildren, ComponentType, JSX } from 'preact'
+import { useLayoutEffect, useState } from 'preact/hooks'
+import { brand, Logo } from '../../kit/brand.tsx'
+import { useMedia } from '../../kit/media.ts'
+import type { State } from '../state.ts'
+import { Ballot } from '../vote/ballot.tsx'
+import { MainButton } from '../vote/step.tsx'
+import { Agenda } from './agenda.tsx'
+import { FloorAnnouncer, FloorBar } from './floor.tsx'
+import { Form } from './forms.tsx'
+import { focusBallot, useFront, useIsToVote } from './front.ts'
+import { Notices } from './notices.tsx'
+import { Now } from './now.tsx'
+import { People } from './people.tsx'
+import { proxiesOf } from './proxies.tsx'
+import { QuorumAnnouncer } from './quorum.tsx'
+import type { Sheet } from './sheets.ts'
+import { type Tab, Tabs } from './tabs.tsx'
+import { useTalk } from './talk.ts'
+import { t } from './texts.ts'
+
+/** What every meeting's page has, and so need not be loaded a second time. */
+export type Common = {
+  connection: ComponentChildren
+  /** Sound, reading out, and leaving. */
+  settings: ComponentChildren
+  attendees: ComponentChildren
+  Talk: ComponentType<{ state: State; children: ComponentChildren }>
+}
+
+/** A member's page of an assembly. The current step fills it; the talk is a tab, or beside it on a wide screen. */
+export function MemberPage({
+  state,
+  connection,
+  settings,
+  attendees,
+  Talk,
+}: Common & { state: State }): JSX.Element {
+  const { poll, meeting, you } = state
+  const isWide = useMedia('(min-width: 60rem)')
+  const [wanted, setTab] = useState<Tab>('now')
+  const [sheet, open] = useState<Sheet | null>(null)
+  const tab = isWide && wanted === 'talk' ? 'now' : wanted
+  const show = (next: Tab): void => {
+    open(null)
+    setTab(next)
+  }
+  const isToVote = useIsToVote(state)
+  useFront(state, isToVote, () => show('now'))
+  const talk = useTalk(state)
+  useLayoutEffect(() => window.scrollTo(0, 0), [tab, sheet])
+  const proxies = proxiesOf(state).filter(({ counts }) => counts).length
+  const panel = (name: Tab): object => ({
+    id: `panel-${name}`,
+    class: 'panel',
+    role: 'tabpanel',
+    'aria-labelledby': `tab-${name}`,
+    hidden: tab !== name || sheet !== null,
+  })
+  const toVote = (): void => {
+    show('now')
+    focusBallot()
+  }
+  const backToVote = isToVote ? <MainButton label={t('toVote')} onPress={toVote} /> : null
+  return (
+    <div class={`member${tab === 'talk' && !sheet ? ' talking' : ''}`}>
+      <header class="member-top">
+        {brand?.logo && <Logo />}
+        <h1 dir="auto">{meeting?.name}</h1>
+        <p class="who" dir="auto">
+          <span>{you?.name}</span> {proxies > 0 && <span>{t('who.proxies', { n: proxies })}</span>}
+        </p>
+        {connection}
+      </header>
+      <Tabs
+        tabs={isWide ? ['now', 'agenda', 'people'] : ['now', 'agenda', 'talk', 'people']}
+        shown={tab}
+        unread={talk.unseen}
+        isToVote={isToVote}
+        onShow={show}
+      />
+      <main>
+        <div class="stage">
+          <Notices state={state} isToVote={isToVote} />
+          {sheet && (
+            <Form key={JSON.stringify(sheet)} state={state} sheet={sheet} onClose={() => open(null)} />
+          )}
+          {/* A ballot stays mounted behind other tabs: it keeps its marks, and a teller's page goes on signing. */}
+          <div {...panel('now')}>
+            {poll ? <Ballot key={poll.id} state={state} poll={poll} /> : <Now state={state} open={open} />}
+          </div>
+          <div {...panel('agenda')}>
+            {tab === 'agenda' && <Agenda state={state} open={open} instead={backToVote} />}
+          </div>
+          <div {...panel('people')}>
+            {tab === 'people' && (
+              <People state={state} open={open} settings={settings} instead={backToVote}>
+                {attendees}
+              </People>
+            )}
+          </div>
+        </div>
+        {/* The talk stays mounted, so that it keeps its place. */}
+        <div {...(isWide ? {} : panel('talk'))} class="member-talk">
+          {(!isWide || poll) && <FloorBar state={state} />}
+          <Talk state={talk}>
+            {isToVote && (
+              <button type="button" class="main to-vote" onClick={toVote}>
+                {t('toVote')}
+              </button>
+            )}
+          </Talk>
+        </div>
+        {state.assembly && <QuorumAnnouncer assembly={state.assembly} />}
+        {state.floor && <FloorAnnouncer floor={state.floor} you={you?.id} />}
+      </main>
+    </div>
+  )
+}

@@ -1,0 +1,51 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { recordAddress } from '../addresses.ts'
+import type { State } from '../state.ts'
+import { Link, Title } from '../vote/step.tsx'
+import { canGiveProxy, Proxies } from './proxies.tsx'
+import { Quorum } from './quorum.tsx'
+import type { Open } from './sheets.ts'
+import { t } from './texts.ts'
+
+type PeopleProps = {
+  state: State
+  open: Open
+  settings: ComponentChildren
+  /** The main button, if there is one. */
+  instead: ComponentChildren
+  /** The list of those who are here. */
+  children: ComponentChildren
+}
+
+/** The user with their proxies and settings, the attendance, and who has a role. */
+export function People({ state, open, settings, instead, children }: PeopleProps): JSX.Element {
+  const { you, assembly, offices, meeting } = state
+  return (
+    <section class="step">
+      <Title>{t('youAre', { name: you?.name ?? '' })}</Title>
+      <Proxies state={state} />
+      <p class="step-links">
+        {canGiveProxy(state) && <Link onPress={() => open({ type: 'proxy' })}>{t('proxy.title')}</Link>}
+        {meeting?.state !== 'pending' && (
+          <a class="link" href={recordAddress} target="_blank" rel="noopener">
+            {t('transcript')}
+          </a>
+        )}
+      </p>
+      <div class="settings">{settings}</div>
+      <h3>{t('people.here')}</h3>
+      {assembly && <Quorum assembly={assembly} />}
+      {offices.length > 0 && (
+        <ul class="entries" aria-label={t('people.roles')}>
+          {offices.map(({ name, role }, index) => (
+            <li key={index} class="spread">
+              <bdi>{name}</bdi> <span class="badge plain">{t(`role.${role}`)}</span>
+            </li>
+          ))}
+        </ul>
+      )}
+      {children}
+      {instead && <div class="step-foot">{instead}</div>}
+    </section>
+  )
+}

@@ -1,0 +1,72 @@
+import type { JSX } from 'preact'
+import { useMemo, useState } from 'preact/hooks'
+import { plain } from '../../../../meeting/search-text.ts'
+import { useSearch, useTools } from '../hooks.ts'
+import type { Person } from '../protocol.ts'
+import type { State } from '../state.ts'
+import { t } from './texts.ts'
+
+type PickerProps = {
+  state: State
+  /** The ids that cannot be chosen. */
+  but: readonly (number | null | undefined)[]
+  chosen: Person | null
+  onChoose: (person: Person) => void
+}
+
+/** More names than these are found by searching. */
+const maxShown = 6
+
+/** Chooses one of those who are here. In a crowd the page knows only some of them, and asks the server. */
+export function PersonPicker({
+  state: { people, present, here },
+  but,
+  chosen,
+  onChoose,
+}: PickerProps): JSX.Element {
+  const { client } = useTools()
+  const [search, write] = useState('')
+  useSearch(search.trim(), here > 0 ? (name) => client.askPresent(name) : null)
+  const all = useMemo(() => {
+    const { compare } = new Intl.Collator(t.language)
+    const known = new Map([...(present?.people ?? []).map((one) => [one.id, one] as const), ...people])
+    return [...known.values()].sort((a, b) => compare(a.name, b.name) || a.id - b.id)
+  }, [people, present]).filter(({ id }) => !but.includes(id))
+  const wanted = plain(search.trim())
+  const found = all.filter(({ name }) => plain(name).includes(wanted))
+  const shown = found.slice(0, maxShown)
+  const hasNamesake = ({ id, name }: Person): boolean =>
+    found.some((one) => one.name === name && one.id !== id)
+  return (
+    <>
+      {(all.length > maxShown || here > 0 || search !== '') && (
+        <input
+          type="search"
+          aria-label={t('pick.search')}
+          placeholder={t('pick.search')}
+          value={search}
+          autocomplete="off"
+          onInput={({ currentTarget }) => write(currentTarget.value)}
+        />
+      )}
+      <fieldset class="picks">
+        <legend class="hidden">{t('pick.title')}</legend>
+        {shown.map((person) => (
+          <label key={person.id} class="pick">
+            <input
+              type="radio"
+              name="person"
+              checked={person.id === chosen?.id}
+              onChange={() => onChoose(person)}
+            />
+            <bdi>{hasNamesake(person) ? `${person.name} (#${person.id})` : person.name}</bdi>
+          </label>
+        ))}
+      </fieldset>
+      <p class="hint" role="status">
+        {found.length === 0 && t('pick.nobody')}
+        {found.length > maxShown && t('pick.more', { n: found.length - maxShown })}
+      </p>
+    </>
+  )
+}

@@ -1,0 +1,48 @@
+import type { JSX } from 'preact'
+import type { Mandate } from '../assembly/protocol.ts'
+import type { State } from '../state.ts'
+import { Link } from '../vote/step.tsx'
+import { useGive } from './send.ts'
+import { t } from './texts.ts'
+
+/** The proxies that the user holds. */
+export const proxiesOf = ({ mandates, you }: State): Mandate[] =>
+  mandates.filter(({ holder }) => holder === you?.id)
+
+const givenBy = ({ mandates, you }: State): Mandate | undefined =>
+  mandates.find(({ principal }) => principal === you?.id)
+
+/** A proxy cannot be passed on, so its holder gives none. */
+export function canGiveProxy(state: State): boolean {
+  const { assembly, meeting } = state
+  if (!assembly || givenBy(state) || proxiesOf(state).length > 0) return false
+  const { allowed, until } = assembly.rules.mandates
+  return (
+    allowed &&
+    (meeting?.state === 'pending' || meeting?.state === 'open') &&
+    (until === 'end' || assembly.forecast)
+  )
+}
+
+/** For whom the user votes, and who votes for them. */
+export function Proxies({ state }: { state: State }): JSX.Element {
+  const give = useGive(state)
+  const given = givenBy(state)
+  const namesOf = (isCounting: boolean): string[] =>
+    proxiesOf(state).flatMap(({ principalName, counts }) => (counts === isCounting ? [principalName] : []))
+  const [counting, resting] = [namesOf(true), namesOf(false)]
+  return (
+    <>
+      {counting.length > 0 && <p dir="auto">{t('proxy.holds', { names: t.list(counting) })}</p>}
+      {resting.length > 0 && (
+        <p dir="auto">{t('proxy.rests', { names: t.list(resting), n: resting.length })}</p>
+      )}
+      {given && (
+        <p dir="auto">
+          {t('proxy.given', { name: given.holderName })}{' '}
+          <Link onPress={() => give({ type: 'delegate', holder: null })?.()}>{t('proxy.takeBack')}</Link>
+        </p>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,134 @@
+import type { JSX } from 'preact'
+import { useMemo, useState } from 'preact/hooks'
+import {
+  type Invitation,
+  maxInvitationBytes,
+  readInvitation,
+} from '../../../../meeting/agenda/invitation/invitation.ts'
+import { isKept, pairUp } from '../../../../meeting/agenda/invitation/replace.ts'
+import { AskDialog } from '../../kit/dialog.tsx'
+import { List, TextField, Tick } from './fields.tsx'
+import { type Kind, kindOf, kinds } from './kinds.ts'
+import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { t } from './texts.ts'
+
+/** The items travel in one frame, and a larger one ends the connection. */
+const maxCommandBytes = 60_000
+const maxNamed = 12
+
+/** The items of a typed or pasted text, or a sentence that says why there are none. */
+function understand(text: string): Invitation | string {
+  if (text.length >= maxInvitationBytes) return t('paste.tooMuch')
+  const read = readInvitation(text)
+  if (!('doubt' in read))
+    return new Blob([JSON.stringify(read.items)]).size > maxCommandBytes ? t('paste.tooMuch') : read
+  if (read.doubt === 'several')
+    return t('paste.several', { starts: read.starts.map((text) => t('quoted', { text })).join(', ') })
+  return read.doubt === 'long' ? t('paste.tooMuch') : t('paste.none')
+}
+
+/** Adds typed items or those of a pasted invitation, after showing them. Until the opening they can replace the agenda. */
+export function AddItems({ state, onClose }: PanelProps): JSX.Element {
+  const { agenda } = state
+  const [text, write] = useState('')
+  const [corrected, correct] = useState<ReadonlyMap<string, Kind>>(new Map())
+  const [wantsReplace, setReplace] = useState(false)
+  const [isAsking, setAsking] = useState(false)
+  const { send, isBusy } = useSend(state, onClose)
+  const read = useMemo(() => (text.trim() === '' ? '' : understand(text)), [text])
+  const { items = [], leftOut = 0 } = typeof read === 'string' ? {} : read
+  const mayReplace = state.meeting?.state === 'pending' && agenda.some(({ proposed }) => !proposed)
+  const replace = wantsReplace && mayReplace
+  const twins = replace ? pairUp(agenda, items) : []
+  const gone = replace ? agenda.filter((item) => !isKept(item, twins)) : []
+  const first = replace ? 1 : Math.max(0, ...agenda.map(({ label }) => Math.trunc(Number(label)))) + 1
+  const kindFor = (title: string): Kind => corrected.get(title) ?? kindOf(title)
+  const store = (): void =>
+    send({
+      type: 'items',
+      items: items.map(({ title, text }) => ({ title, text, kind: kindFor(title) })),
+      replace,
+    })
+  const found = t('paste.found', { n: items.length })
+  return (
+    <Panel
+      title={t('paste')}
+      onClose={onClose}
+      save={{
+        label: replace ? t('paste.replace') : t('paste.add', { n: items.length }),
+        disabled: isBusy || items.length === 0,
+        onPress: () => (gone.length > 0 ? setAsking(true) : store()),
+      }}
+    >
+      <div class="prepare-columns">
+        <div class="prepare-body">
+          <TextField
+            label={t('paste.field')}
+            placeholder={t('paste.example')}
+            value={text}
+            limit={maxInvitationBytes}
+            rows={12}
+            isFirst
+            onChange={write}
+          />
+          {mayReplace && <Tick label={t('paste.instead')} value={replace} onChange={setReplace} />}
+        </div>
+        <div>
+          <p role="status" class={typeof read === 'string' && read !== '' ? 'fault' : 'hint'}>
+            {typeof read === 'string' ? read || t('paste.more') : found} {leftOut > 0 && t('paste.leftOut')}
+          </p>
+          {items.length > 0 && (
+            <ol class="prepare-found" aria-label={found}>
+              {items.map(({ title, text, number, line }, at) => (
+                <li key={line}>
+                  <span class="hint">{first + at}</span>
+                  <div>
+                    <bdi>{title}</bdi>
+                    {number !== null && number !== first + at && (
+                      <span class="hint"> {t('paste.otherNumber', { number })}</span>
+                    )}
+                    {text !== '' && (
+                      <p class="hint" dir="auto">
+                        {text}
+                      </p>
+                    )}
+                  </div>
+                  {twins[at] ? (
+                    <span class="hint">{t('paste.stays')}</span>
+                  ) : (
+                    <List
+                      label={t('item.kindOf', { title })}
+                      isLabelHidden
+                      value={kindFor(title)}
+                      options={kinds.map((kind) => [kind, t(`kind.${kind}`)])}
+                      onChange={(kind) => correct(new Map(corrected).set(title, kind))}
+                    />
+                  )}
+                </li>
+              ))}
+            </ol>
+          )}
+        </div>
+      </div>
+      {isAsking && (
+        <AskDialog
+          title={t('paste.replaceAsk')}
+          yes={t('paste.replace')}
+          no={t('cancel')}
+          onYes={store}
+          onClose={() => setAsking(false)}
+        >
+          <p>{t('paste.removes')}</p>
+          <ul>
+            {gone.slice(0, maxNamed).map(({ id, title }) => (
+              <li key={id} dir="auto">
+                {title}
+              </li>
+            ))}
+            {gone.length > maxNamed && <li>{t('andMore', { n: gone.length - maxNamed })}</li>}
+          </ul>
+        </AskDialog>
+      )}
+    </Panel>
+  )
+}

@@ -1,0 +1,123 @@
+import type { JSX } from 'preact'
+import { useCallback } from 'preact/hooks'
+import { majorityFor } from '../../../../meeting/assembly/needed.ts'
+import { isRanked } from '../../../../meeting/election/ranks.ts'
+import { Down, Up } from '../../kit/icons.tsx'
+import { memo } from '../../kit/memo.ts'
+import type { Item } from '../agenda/items.ts'
+import type { Assembly } from '../assembly/protocol.ts'
+import { termsOf } from '../desk/terms.ts'
+import { useTools } from '../hooks.ts'
+import type { Draft } from '../protocol.ts'
+import type { State } from '../state.ts'
+import { hasVote } from './kinds.ts'
+import { shareName } from './rules-words.ts'
+import { t } from './texts.ts'
+
+type RowProps = {
+  item: Item
+  /** What its vote needs, in words. It is no object, so that a row is drawn again only when it changes. */
+  needs: string
+  isFirst: boolean
+  isLast: boolean
+  onEdit: (item: number) => void
+  onMove: (item: number, by: -1 | 1) => void
+}
+
+function needsOf({ kind = 'plain', majority = null, election }: Draft, { rules }: Assembly): string {
+  if (kind === 'plain') return ''
+  if (isRanked(election?.method)) return t('table.ranked')
+  const found = majorityFor(rules, { kind, majority, ...(election && { election }) })
+  return found ? shareName(found) : found === null ? t('table.most') : t('table.unknown')
+}
+
+const Row = memo(function Row({ item, needs, isFirst, isLast, onEdit, onMove }: RowProps): JSX.Element {
+  const { id, title, kind, state } = item
+  const { mode, barred = [], election } = (item.draft ?? {}) as Partial<Draft>
+  const standing = item.candidates.filter(({ stands }) => stands).length
+  const move = (by: -1 | 1, isEnd: boolean): JSX.Element => (
+    <button
+      type="button"
+      class="bare"
+      aria-label={t(by < 0 ? 'table.up' : 'table.down', { title })}
+      aria-disabled={isEnd}
+      onClick={({ currentTarget }) => {
+        if (isEnd) return
+        currentTarget.focus()
+        onMove(id, by)
+      }}
+    >
+      {by < 0 ? <Up /> : <Down />}
+    </button>
+  )
+  return (
+    <tr class={item.parent === null ? '' : 'under'}>
+      <th scope="row">
+        <button type="button" id={`edit-item-${id}`} onClick={() => onEdit(id)}>
+          {item.label} <bdi>{title}</bdi>
+        </button>
+      </th>
+      <td>
+        {state === 'withdrawn' || state === 'postponed'
+          ? t(`state.${state}`)
+          : kind === 'election'
+            ? t('table.election', { seats: election?.seats ?? 1, n: standing })
+            : kind !== 'other' && t(`kind.${kind}`)}
+      </td>
+      <td class={needs === t('table.unknown') ? 'fault' : ''}>{needs}</td>
+      <td>{mode === 'secret' && t('table.isSecret')}</td>
+      <td>{barred.length > 0 && t('table.areBarred', { n: barred.length })}</td>
+      <td>
+        {move(-1, isFirst)}
+        {move(1, isLast)}
+      </td>
+    </tr>
+  )
+})
+
+const isListed = ({ proposed }: Item): boolean => !proposed
+
+/** The agenda with what each vote will be like. A motion takes its amendments along when it is moved. */
+export function AgendaTable({ state, onEdit }: { state: State; onEdit: RowProps['onEdit'] }): JSX.Element {
+  const { client } = useTools()
+  const { assembly } = state
+  const items = state.agenda.filter(isListed)
+  const onMove = useCallback<RowProps['onMove']>((id, by) => {
+    const { agenda, phase } = client.state
+    const parent = agenda.find((one) => one.id === id)?.parent
+    const like = agenda.filter((one) => isListed(one) && one.parent === parent)
+    const at = like.findIndex((one) => one.id === id)
+    if (phase.type === 'in')
+      client.give({ type: 'item', item: id, before: like[at + (by < 0 ? -1 : 2)]?.id ?? null })
+  }, [])
+  const siblings = new Map<number | null, { first: Item; last: Item }>()
+  for (const item of items)
+    siblings.set(item.parent, { first: siblings.get(item.parent)?.first ?? item, last: item })
+  return (
+    <table class="prepare-table" aria-label={t('agenda')}>
+      <thead>
+        <tr>
+          {(['item.title', 'item.kind', 'table.majority', 'table.secret', 'table.barred'] as const).map(
+            (key) => (
+              <th key={key} scope="col">
+                {t(key)}
+              </th>
+            ),
+          )}
+          <th scope="col">{t('table.order')}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {items.map((item) => (
+          <Row
+            key={item.id}
+            {...{ item, onEdit, onMove }}
+            needs={assembly && hasVote(item) ? needsOf(termsOf(item, state), assembly) : ''}
+            isFirst={siblings.get(item.parent)?.first === item}
+            isLast={siblings.get(item.parent)?.last === item}
+          />
+        ))}
+      </tbody>
+    </table>
+  )
+}

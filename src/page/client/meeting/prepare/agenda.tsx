@@ -1,0 +1,71 @@
+import type { JSX } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { State } from '../state.ts'
+import { AddItems } from './add-items.tsx'
+import { AgendaTable } from './agenda-table.tsx'
+import { ItemForm } from './item-form.tsx'
+import { Panel, type PanelProps } from './panel.tsx'
+import { KeptPolls, Proposals } from './proposals.tsx'
+import { t } from './texts.ts'
+
+type Agenda = {
+  /** The form that is in use in place of the table. */
+  form: JSX.Element | null
+  table: JSX.Element
+  addButton: JSX.Element
+  add: () => void
+}
+
+/** The agenda's table, and the forms that are opened from it. */
+export function useAgenda(state: State): Agenda {
+  const [open, setOpen] = useState<number | 'new' | null>(null)
+  const last = useRef(open)
+  // The chair goes on where they were in a long table.
+  useEffect(() => {
+    if (open === null && last.current !== null) document.getElementById(`edit-item-${last.current}`)?.focus()
+    last.current = open
+  }, [open])
+  const item = state.agenda.find(({ id }) => id === open)
+  // A later item may get the id of one that was deleted.
+  useEffect(() => {
+    if (typeof open === 'number' && !item) setOpen(null)
+  }, [open, item])
+  const props = { state, onClose: () => setOpen(null) }
+  const add = (): void => setOpen('new')
+  return {
+    add,
+    form:
+      open === 'new' ? (
+        <AddItems {...props} />
+      ) : item ? (
+        <ItemForm key={item.id} {...props} item={item} />
+      ) : null,
+    addButton: (
+      <button type="button" id="edit-item-new" onClick={add}>
+        {t('paste')}
+      </button>
+    ),
+    table: (
+      <>
+        <Proposals state={state} />
+        <KeptPolls state={state} />
+        {state.agenda.some(({ proposed }) => !proposed) ? (
+          <AgendaTable state={state} onEdit={setOpen} />
+        ) : (
+          <p class="hint">{t('agenda.empty')}</p>
+        )}
+      </>
+    ),
+  }
+}
+
+export function AgendaPanel({ state, onClose }: PanelProps): JSX.Element {
+  const { form, table, addButton } = useAgenda(state)
+  return (
+    form ?? (
+      <Panel title={t('agenda')} tools={addButton} onClose={onClose}>
+        {table}
+      </Panel>
+    )
+  )
+}

@@ -1,0 +1,77 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Candidate } from '../../../../meeting/agenda/data.ts'
+import type { Item } from '../agenda/items.ts'
+import { useTools } from '../hooks.ts'
+import type { Command } from '../protocol.ts'
+import type { State } from '../state.ts'
+import { Chip } from './chip.tsx'
+import { Tick } from './fields.tsx'
+import { MemberPicker } from './member-picker.tsx'
+import { t } from './texts.ts'
+
+/** Somebody is added, or accepts; or `leaves`. */
+export type Candidacy = Candidate & { leaves?: true }
+
+export function commandOf(item: number, { user, name, stands, leaves }: Candidacy): Command {
+  const person = user === null ? { name } : { user }
+  return stands || leaves
+    ? { type: 'stand', item, accept: !leaves, ...person }
+    : { type: 'nominate', item, ...person }
+}
+
+type ListProps = {
+  state: State
+  candidates: readonly Candidate[]
+  onChange: (change: Candidacy) => void
+  /** Whether the chair can also nominate somebody who then has to accept. */
+  canNominate?: boolean
+}
+
+export function CandidateList({ state, candidates, onChange, canNominate }: ListProps): JSX.Element {
+  const [isAsked, setAsked] = useState(false)
+  return (
+    <div class="candidates-desk" role="group" aria-label={t('candidates')}>
+      <ul class="prepare-chips">
+        {candidates.map((one) => (
+          <li key={`${one.user} ${one.name}`} class={one.stands ? '' : 'waits'}>
+            <Chip name={one.name} onRemove={() => onChange({ ...one, leaves: true })} />
+            {!one.stands && (
+              <>
+                <span class="hint">{t('candidates.silent')}</span>
+                <button
+                  type="button"
+                  aria-label={t('candidates.acceptsName', { name: one.name })}
+                  onClick={() => onChange({ ...one, stands: true })}
+                >
+                  {t('candidates.accepts')}
+                </button>
+              </>
+            )}
+          </li>
+        ))}
+      </ul>
+      <MemberPicker
+        state={state}
+        label={t('candidates.add')}
+        but={candidates.map(({ user }) => user)}
+        onPick={({ id, name }) => onChange({ user: id, name, stands: !isAsked })}
+        onName={(name) => onChange({ user: null, name, stands: !isAsked })}
+      />
+      {canNominate && <Tick label={t('candidates.ask')} value={isAsked} onChange={setAsked} />}
+    </div>
+  )
+}
+
+/** An election's candidates at the desk. It also records the answers of those who cannot give them on their own page. */
+export function Candidates({ state, item }: { state: State; item: Item }): JSX.Element {
+  const { client } = useTools()
+  return (
+    <CandidateList
+      state={state}
+      candidates={item.candidates}
+      canNominate
+      onChange={(change) => state.phase.type === 'in' && client.give(commandOf(item.id, change))}
+    />
+  )
+}

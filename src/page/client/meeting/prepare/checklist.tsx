@@ -1,0 +1,102 @@
+import type { JSX } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import { Check } from '../../kit/icons.tsx'
+import { useKept } from '../hooks.ts'
+import type { State } from '../state.ts'
+import { useAgenda } from './agenda.tsx'
+import { DetailsPanel } from './details-panel.tsx'
+import { type Main, MainContext } from './panel.tsx'
+import { ProxiesPanel } from './proxies-panel.tsx'
+import { RolesPanel } from './roles-panel.tsx'
+import { RulesPanel } from './rules-panel.tsx'
+import { Untimely } from './untimely.tsx'
+import { ScreenPanel } from './screen-panel.tsx'
+import { type StepName, stepsOf } from './steps.ts'
+import { t } from './texts.ts'
+
+const panels = {
+  ...{ rules: RulesPanel, details: DetailsPanel, roles: RolesPanel },
+  ...{ proxies: ProxiesPanel, screen: ScreenPanel },
+}
+
+/** `main` is the next open step, or the action of the form in use; null when nothing is left to prepare. */
+type Preparing = { view: JSX.Element; main: Main | null; isReady: boolean }
+
+/** The desk before the opening: a checklist and the agenda, or the form of one step. */
+export function usePrepare(state: State): Preparing {
+  const { assembly } = state
+  const [seen, keep] = useKept<readonly StepName[]>('steps-seen', [])
+  const [open, setOpen] = useState<keyof typeof panels | null>(null)
+  const [ofPanel, setMain] = useState<Main | null>(null)
+  const agenda = useAgenda(state)
+  const last = useRef(open)
+  useEffect(() => {
+    if (open === null && document.activeElement === document.body)
+      document.getElementById(`step-${last.current}`)?.focus()
+    last.current = open
+  }, [open])
+  const steps = stepsOf(state, seen)
+  const next = steps.find(({ isDone }) => !isDone)
+  const begin = (name: StepName): void => (name === 'agenda' ? agenda.add() : setOpen(name))
+  const Open = open && panels[open]
+  const onClose = (): void => {
+    if (open && open !== 'rules') keep([...new Set([...seen, open])])
+    setOpen(null)
+  }
+  const form = Open ? <Open state={state} onClose={onClose} /> : agenda.form
+  if (form) {
+    const main = ofPanel ?? { label: t('done'), onPress: onClose, disabled: true }
+    return { view: <MainContext.Provider value={setMain}>{form}</MainContext.Provider>, main, isReady: false }
+  }
+  const view = (
+    <section class="prepare" aria-labelledby="prepare-title">
+      <div class="prepare-head">
+        <h2 id="prepare-title">{next ? t('title') : t('title.ready')}</h2>
+        {assembly && next && (
+          <button type="button" class="link" onClick={() => keep(steps.map(({ name }) => name))}>
+            {t('skip')}
+          </button>
+        )}
+      </div>
+      <ol class="prepare-steps">
+        {steps.map(({ name, isDone, says }, at) => {
+          const isLater = !assembly && name !== 'rules'
+          return (
+            <li key={name} aria-current={name === next?.name ? 'step' : undefined}>
+              <button
+                type="button"
+                id={`step-${name}`}
+                aria-disabled={isLater}
+                onClick={() => !isLater && begin(name)}
+              >
+                <span class={isDone ? 'mark done' : 'mark'} aria-hidden="true">
+                  {isDone ? <Check /> : at + 1}
+                </span>
+                <strong>{t(name)}</strong>
+                <bdi class="hint">{says}</bdi>
+                {isDone && <span class="hidden">{t('step.done')}</span>}
+              </button>
+            </li>
+          )
+        })}
+      </ol>
+      {assembly ? (
+        <>
+          <Untimely rules={assembly.rules} />
+          <div class="prepare-head">
+            <h3>{t('agenda')}</h3>
+            {agenda.addButton}
+          </div>
+          {agenda.table}
+        </>
+      ) : (
+        <p>{t('noRules')}</p>
+      )}
+    </section>
+  )
+  return {
+    view,
+    main: next ? { label: t(`step.${next.name}`), onPress: () => begin(next.name) } : null,
+    isReady: !next,
+  }
+}

@@ -1,0 +1,62 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Details } from '../assembly/protocol.ts'
+import { List, TextField } from './fields.tsx'
+import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { t } from './texts.ts'
+
+/** What the head of the minutes says about the meeting. */
+export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
+  const { details, assembly } = state
+  // Only what was touched is sent, so that it overwrites nothing that an organiser has changed meanwhile.
+  const [changed, change] = useState<Partial<Details>>({})
+  const { send, isBusy } = useSend(state, onClose)
+  const shown = {
+    ...details,
+    association: details.association || (assembly?.rules.association ?? ''),
+    ...changed,
+  }
+  const field = (name: keyof Details) => ({
+    label: t(`details.${name}`),
+    value: shown[name],
+    onChange: (value: string) => change({ ...changed, [name]: value }),
+  })
+  const here = new Intl.DateTimeFormat().resolvedOptions().timeZone
+  const zones = new Set([
+    here,
+    ...(details.timezone ? [details.timezone] : []),
+    ...Intl.supportedValuesOf('timeZone'),
+  ])
+  return (
+    <Panel
+      title={t('details')}
+      onClose={onClose}
+      save={{
+        label: t('details.save'),
+        disabled: isBusy,
+        onPress: () => send({ type: 'details', ...changed }),
+      }}
+    >
+      <p class="hint">{t('details.more')}</p>
+      <TextField {...field('association')} isFirst />
+      <div class="prepare-columns">
+        <TextField {...field('kind')} suggestions={[t('details.annual'), t('details.extraordinary')]} />
+        <TextField {...field('place')} />
+        <List
+          {...field('timezone')}
+          options={[
+            ['', t('details.serverZone', { zone: state.clock.zone.name })],
+            ...Array.from(zones, (zone) => [zone, zone.replaceAll('_', ' ')] as const),
+          ]}
+        />
+        <TextField
+          {...field('call')}
+          type="url"
+          pattern="[Hh][Tt][Tt][Pp][Ss]?://.+"
+          placeholder="https://"
+          limit={2000}
+        />
+      </div>
+    </Panel>
+  )
+}

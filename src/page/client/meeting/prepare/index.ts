@@ -1,0 +1,44 @@
+import type { JSX } from 'preact'
+import { isChair, type State } from '../state.ts'
+import { AgendaPanel } from './agenda.tsx'
+import { DetailsPanel } from './details-panel.tsx'
+import type { PanelProps } from './panel.tsx'
+import { PeoplePanel } from './people-panel.tsx'
+import './prepare.css'
+import { ProxiesPanel } from './proxies-panel.tsx'
+import { RolesPanel } from './roles-panel.tsx'
+import { RollPanel } from './roll-panel.tsx'
+import { RulesPanel } from './rules-panel.tsx'
+import { t } from './texts.ts'
+
+export { Candidates } from './candidates.tsx'
+export { usePrepare } from './checklist.tsx'
+export { ItemForm } from './item-form.tsx'
+export { MemberPicker } from './member-picker.tsx'
+
+type PanelName = 'agenda' | 'rules' | 'roles' | 'roll' | 'proxies' | 'details' | 'people'
+
+export type MorePanel = {
+  id: PanelName
+  title: () => string
+  isFor: (state: State) => boolean
+  View: (props: PanelProps) => JSX.Element | null
+}
+
+const isUnderWay = ({ meeting }: State): boolean => meeting?.state === 'pending' || meeting?.state === 'open'
+
+const panel = (id: PanelName, View: MorePanel['View'], isFor: MorePanel['isFor']): MorePanel => ({
+  ...{ id, View, title: () => t(id) },
+  isFor: (state) => state.assembly !== null && isFor(state),
+})
+
+/** What the desk offers under More. */
+export const morePanels: readonly MorePanel[] = [
+  panel('agenda', AgendaPanel, isUnderWay),
+  panel('rules', RulesPanel, isChair),
+  panel('roles', RolesPanel, isChair),
+  panel('roll', RollPanel, isChair),
+  panel('proxies', ProxiesPanel, isChair),
+  panel('details', DetailsPanel, isUnderWay),
+  panel('people', PeoplePanel, () => true),
+]

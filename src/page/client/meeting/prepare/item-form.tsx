@@ -1,0 +1,192 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Candidate } from '../../../../meeting/agenda/data.ts'
+import { Changes } from '../../kit/changes.tsx'
+import { AskDialog } from '../../kit/dialog.tsx'
+import type { Item } from '../agenda/items.ts'
+import type { ItemPatch } from '../assembly/protocol.ts'
+import { TermsForm } from '../desk/terms-form.tsx'
+import { termsOf, usualQuestion } from '../desk/terms.ts'
+import type { Command, Draft } from '../protocol.ts'
+import type { State } from '../state.ts'
+import { type Candidacy, CandidateList, commandOf } from './candidates.tsx'
+import { List, Pills, TextField, Tick } from './fields.tsx'
+import { hasVote, kinds } from './kinds.ts'
+import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { t } from './texts.ts'
+
+type ItemProps = PanelProps & { item: Item }
+type Changed = Omit<ItemPatch, 'item' | 'state'>
+
+const isSame = (one: Candidate, other: Candidate): boolean =>
+  one.user === other.user && (one.user !== null || one.name === other.name)
+
+const candidatesAfter = (known: readonly Candidate[], changes: readonly Candidacy[]): Candidate[] => [
+  ...known.filter((one) => !changes.some((change) => isSame(one, change))),
+  ...changes.filter(({ leaves }) => !leaves),
+]
+
+/** A question that nobody has worded is stored empty, so that it follows the title. */
+const asDraft = (terms: Draft, item: Item): Draft => ({
+  ...terms,
+  question: terms.question === usualQuestion(item) ? '' : terms.question,
+})
+
+/** Takes the item off the agenda, or puts it back. */
+function Fate({ state, item, onClose }: ItemProps): JSX.Element {
+  const { send, isBusy } = useSend(state, onClose)
+  const [isAsking, setAsking] = useState(false)
+  const button = (label: string, onPress: () => void): JSX.Element => (
+    <button type="button" aria-disabled={isBusy} onClick={() => !isBusy && onPress()}>
+      {label}
+    </button>
+  )
+  const become = (next: 'planned' | 'postponed' | 'withdrawn') => () =>
+    send({ type: 'item', item: item.id, state: next })
+  const isPending = state.meeting?.state === 'pending'
+  const isOff = item.state === 'withdrawn' || item.state === 'postponed'
+  return (
+    <>
+      {isOff && button(t('item.back'), become('planned'))}
+      {!isOff && !isPending && button(t('item.postpone'), become('postponed'))}
+      {!isOff && !isPending && button(t('item.withdraw'), become('withdrawn'))}
+      {isPending && button(t('item.delete'), () => setAsking(true))}
+      {isAsking && (
+        <AskDialog
+          title={t('item.deleteAsk', { title: item.title })}
+          yes={t('item.delete')}
+          no={t('cancel')}
+          onYes={() => send({ type: 'removeitem', item: item.id })}
+          onClose={() => setAsking(false)}
+        >
+          <p>{t('item.deleteMore')}</p>
+        </AskDialog>
+      )}
+    </>
+  )
+}
+
+type PlaceProps = {
+  state: State
+  item: Item
+  before: number | null | undefined
+  onChange: (before: number | null) => void
+}
+
+function Place({ state, item, before, onChange }: PlaceProps): JSX.Element {
+  const like = state.agenda.filter(
+    ({ parent, label, id }) => parent === item.parent && (label !== '' || id === item.id),
+  )
+  const next = like[like.findIndex(({ id }) => id === item.id) + 1]?.id ?? null
+  return (
+    <List
+      label={t('item.place')}
+      value={String((before === undefined ? next : before) ?? '')}
+      options={[
+        ...like
+          .filter(({ id }) => id !== item.id)
+          .map(({ id, label, title }) => [String(id), t('item.before', { label, title })] as const),
+        ['', t('item.last')],
+      ]}
+      onChange={(chosen) => onChange(chosen === '' ? null : Number(chosen))}
+    />
+  )
+}
+
+/** Everything about one item, saved or cancelled as a whole. Only what was touched is sent. */
+export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Element {
+  const [changed, setChanged] = useState<Changed>({})
+  // As they are typed: the stored form fills in a question that is empty.
+  const [typed, setTyped] = useState<Draft | null>(null)
+  const [candidacies, setCandidacies] = useState<readonly Candidacy[]>([])
+  const { send, isBusy } = useSend(state, onClose)
+  const item: Item = { ...known, ...changed, candidates: candidatesAfter(known.candidates, candidacies) }
+  const { id, kind, original } = item
+  const change = (more: Changed): void => {
+    setChanged({ ...changed, ...more })
+    setTyped(null)
+  }
+  const terms = typed ?? termsOf(item, state)
+  const isElection = kind === 'election' && item.state !== 'done'
+  const commands: Command[] = [
+    { type: 'item', item: id, ...changed },
+    ...(isElection ? candidacies.map((one) => commandOf(id, one)) : []),
+  ]
+  const place = (
+    <Place {...{ state, item }} before={changed.before} onChange={(before) => change({ before })} />
+  )
+  const title = known.label === '' ? known.title : t('item.named', { label: known.label, title: known.title })
+  const save = { label: t('item.save'), disabled: isBusy, onPress: () => send(...commands) }
+  if (known.voted)
+    return (
+      <Panel {...{ title, onClose, save }}>
+        <p class="hint">{t('item.isVoted')}</p>
+        {place}
+      </Panel>
+    )
+  return (
+    <Panel {...{ title, onClose, save }} tools={<Fate {...{ state, onClose }} item={known} />}>
+      <div class="prepare-columns">
+        <div class="prepare-body">
+          <TextField
+            label={t('item.title')}
+            value={item.title}
+            isRequired
+            onChange={(title) => change({ title })}
+          />
+          {kind !== 'amendment' && (
+            <Pills
+              label={t('item.kind')}
+              isLabelHidden
+              value={kind}
+              options={kinds.map((one) => [one, t(`kind.${one}`)])}
+              onChange={(chosen) => change({ kind: chosen })}
+            />
+          )}
+          <TextField
+            label={kind === 'motion' ? t('item.motionText') : t('item.text')}
+            value={item.text}
+            limit={10_000}
+            rows={kind === 'election' ? 2 : 6}
+            isFirst
+            onChange={(text) => change({ text })}
+          />
+          {original !== undefined && (
+            <p class="step-text">
+              <Changes before={original} after={item.text} />
+            </p>
+          )}
+          {isElection ? (
+            <CandidateList
+              state={state}
+              candidates={item.candidates}
+              onChange={(one) => setCandidacies([...candidacies.filter((other) => !isSame(one, other)), one])}
+            />
+          ) : (
+            <TextField label={t('item.mover')} value={item.mover} onChange={(mover) => change({ mover })} />
+          )}
+          {place}
+        </div>
+        <div class="prepare-body" role="group" aria-label={t('item.vote')}>
+          {!hasVote({ kind, draft: null }) && (
+            <Tick
+              label={t('item.hasVote')}
+              value={hasVote(item)}
+              onChange={(isOn) => change({ draft: isOn ? asDraft(terms, item) : null })}
+            />
+          )}
+          {hasVote(item) && (
+            <TermsForm
+              id={`item-${id}`}
+              {...{ state, item, terms }}
+              onChange={(next) => {
+                setChanged({ ...changed, draft: asDraft(next, item) })
+                setTyped(next)
+              }}
+            />
+          )}
+        </div>
+      </div>
+    </Panel>
+  )
+}

@@ -1,0 +1,101 @@
+import type { JSX } from 'preact'
+import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks'
+import { plain } from '../../../../meeting/search-text.ts'
+import { everyone, labelsOf } from '../assembly/person-field.tsx'
+import { useSearch, useTools } from '../hooks.ts'
+import type { State } from '../state.ts'
+import './prepare.css'
+import { t } from './texts.ts'
+
+export type Named = Readonly<{ id: number; name: string }>
+
+type PickerProps = {
+  state: State
+  label: string
+  onPick: (person: Named) => void
+  /** The ids that cannot be chosen. */
+  but?: readonly (number | null)[]
+  /** Takes a typed name that is no member's. */
+  onName?: (name: string) => void
+  /** Whether names are offered before anything is typed. */
+  isListed?: boolean
+  isFirst?: boolean
+}
+
+const maxShown = 12
+const collator = new Intl.Collator(t.language)
+
+/** Finds a member, present or not, by a part of the name. Enter takes the only one who fits. */
+export function MemberPicker(props: PickerProps): JSX.Element {
+  const { state, label, onPick, but = [], onName, isListed = false, isFirst } = props
+  const { people, members } = state
+  const { client } = useTools()
+  const id = useId()
+  const field = useRef<HTMLInputElement>(null)
+  const [typed, type] = useState('')
+  const name = typed.trim()
+  const canAsk = state.phase.type === 'in' && state.assembly !== null
+  useEffect(() => {
+    if (canAsk) client.askMembers('')
+  }, [canAsk])
+  useSearch(name, members.isPart ? (search) => client.askMembers(search) : null)
+  const all = useMemo(
+    () => Array.from(everyone({ people, members }).values(), (one) => ({ one, plain: plain(one.name) })),
+    [people, members],
+  )
+  const fitting = useMemo(() => {
+    const wanted = plain(name)
+    if (wanted === '' && !isListed) return []
+    return all
+      .flatMap(({ one, plain: text }) => (text.includes(wanted) ? [one] : []))
+      .sort((a, b) => collator.compare(a.name, b.name) || a.id - b.id)
+  }, [all, name, isListed])
+  const found = fitting.filter((one) => !but.includes(one.id))
+  const labelOf = labelsOf(fitting)
+  const isFree =
+    onName !== undefined && name !== '' && !fitting.some((one) => plain(one.name) === plain(name))
+  const take = (person: Named | undefined): void => {
+    type('')
+    // The pressed name goes. Only a keyboard needs the focus back; on a phone it would open one.
+    if (document.activeElement?.matches(':focus-visible') || name !== '') field.current?.focus()
+    if (person) onPick({ id: person.id, name: person.name })
+    else onName?.(name)
+  }
+  return (
+    <div class="member-picker" data-first={isFirst || undefined}>
+      <label for={id}>{label}</label>
+      <input
+        id={id}
+        ref={field}
+        type="search"
+        value={typed}
+        maxLength={200}
+        autocomplete="off"
+        placeholder={t('pick.type')}
+        onInput={({ currentTarget }) => type(currentTarget.value)}
+        onKeyDown={(event) => {
+          if (event.key !== 'Enter') return
+          event.preventDefault()
+          if (name !== '' && (found.length === 1 || (found.length === 0 && isFree))) take(found[0])
+        }}
+      />
+      <div class="prepare-chips" role="group" aria-label={t('pick.found')}>
+        {found.slice(0, maxShown).map((one) => (
+          <button key={one.id} type="button" onClick={() => take(one)}>
+            <bdi>{labelOf(one)}</bdi>
+          </button>
+        ))}
+        {isFree && (
+          <button type="button" onClick={() => take(undefined)}>
+            {t('pick.other', { name })}
+          </button>
+        )}
+      </div>
+      <p class="hint" role="status">
+        {found.length > maxShown
+          ? t('pick.more')
+          : name !== '' && found.length === 0 && !isFree && t('pick.none')}
+      </p>
+    </div>
+  )
+}

@@ -1,0 +1,97 @@
+import { type ComponentChildren, createContext, type JSX } from 'preact'
+import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useTools } from '../hooks.ts'
+import type { Command } from '../protocol.ts'
+import type { State } from '../state.ts'
+import { t } from './texts.ts'
+
+export type Main = { label: string; onPress: () => void; disabled?: boolean }
+export type PanelProps = { state: State; onClose: () => void }
+
+/** Hands a panel's main action to the desk's main button. Without it the panel has a button of its own. */
+export const MainContext = createContext<((main: Main | null) => void) | null>(null)
+
+type Props = {
+  title: string
+  children: ComponentChildren
+  /** What stands beside the title. */
+  tools?: ComponentChildren
+  onClose: () => void
+  /** Makes the panel a form, which is saved or cancelled as a whole. */
+  save?: Main
+}
+
+/** The frame of everything that is prepared: a title, the content, and a way out. */
+export function Panel({ title, children, tools, onClose, save }: Props): JSX.Element {
+  const id = useId()
+  const form = useRef<HTMLFormElement>(null)
+  const frame = useRef<HTMLElement>(null)
+  const setMain = useContext(MainContext)
+  const { label = t('done'), disabled = false } = save ?? {}
+  const close = useRef(onClose)
+  close.current = onClose
+  const onPress = (): void => (form.current ? form.current.requestSubmit() : close.current())
+  useLayoutEffect(() => {
+    setMain?.({ label, disabled, onPress })
+    return () => setMain?.(null)
+  }, [label, disabled])
+  useLayoutEffect(() => {
+    scrollTo(0, 0)
+    const first = frame.current?.querySelector<HTMLElement>('[data-first] :is(input, textarea)')
+    ;(first ?? frame.current?.querySelector('h2'))?.focus({ preventScroll: true })
+  }, [])
+  return (
+    <section class="prepare" aria-labelledby={id} ref={frame}>
+      <div class="prepare-head">
+        <h2 id={id} tabIndex={-1} dir="auto">
+          {title}
+        </h2>
+        {tools}
+        {(save || !setMain) && (
+          <button type="button" onClick={onClose}>
+            {save ? t('cancel') : t('close')}
+          </button>
+        )}
+      </div>
+      {save ? (
+        <form
+          ref={form}
+          class="prepare-body"
+          // A browser cannot point at a faulty field that is folded away.
+          onInvalidCapture={({ target }) => (target as Element).closest('details')?.setAttribute('open', '')}
+          onSubmit={(event) => {
+            event.preventDefault()
+            if (!disabled) save.onPress()
+          }}
+        >
+          {children}
+          <div class="prepare-foot" hidden={setMain !== null}>
+            <button class="main" aria-disabled={disabled}>
+              {label}
+            </button>
+          </div>
+        </form>
+      ) : (
+        <div class="prepare-body">{children}</div>
+      )}
+    </section>
+  )
+}
+
+/** Gives commands, and calls `onDone` when all are stored. After a refusal the form stays, with what was typed. */
+export function useSend(
+  { queue, refusals, phase }: State,
+  onDone: () => void,
+): { send: (...commands: Command[]) => void; isBusy: boolean } {
+  const { client } = useTools()
+  const [sent, setSent] = useState<readonly string[] | null>(null)
+  useEffect(() => {
+    if (!sent || client.state.queue.some(({ id }) => sent.includes(id))) return
+    setSent(null)
+    if (!client.state.refusals.some(({ key }) => sent.includes(key))) onDone()
+  }, [sent, queue, refusals])
+  return {
+    send: (...commands) => setSent(commands.map((command) => client.give(command))),
+    isBusy: sent !== null || phase.type !== 'in',
+  }
+}

@@ -1,0 +1,35 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { Asking } from '../asking.tsx'
+import { PeopleView } from '../people-view.tsx'
+import type { Person } from '../protocol.ts'
+import { isChair } from '../state.ts'
+import { Panel, type PanelProps } from './panel.tsx'
+import { t } from './texts.ts'
+
+const nobody: readonly number[] = []
+
+/** Those who are here. A chair can remove one of them. */
+export function PeoplePanel({ state, onClose }: PanelProps): JSX.Element {
+  const { people, here, present, meeting, you } = state
+  const [person, ask] = useState<Person | null>(null)
+  return (
+    <Panel title={t('people')} onClose={onClose}>
+      {isChair(state) && <p class="hint">{t('people.more')}</p>}
+      <PeopleView
+        {...{ people, here, present }}
+        admins={meeting?.admins ?? nobody}
+        you={you?.id ?? null}
+        voted={null}
+        onRemove={isChair(state) ? ask : null}
+      />
+      {person && (
+        <Asking
+          ask={{ type: 'kick', user: person.id, name: person.name }}
+          state={state}
+          onClose={() => ask(null)}
+        />
+      )}
+    </Panel>
+  )
+}

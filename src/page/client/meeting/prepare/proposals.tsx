@@ -1,0 +1,72 @@
+import type { JSX } from 'preact'
+import { Changes } from '../../kit/changes.tsx'
+import { useKept, useTools } from '../hooks.ts'
+import type { PreparedPolls } from '../prepared.ts'
+import type { State } from '../state.ts'
+import { t } from './texts.ts'
+
+/** The items and amendments that members have proposed, and that wait for an answer. */
+export function Proposals({ state: { agenda, phase } }: { state: State }): JSX.Element | null {
+  const { client } = useTools()
+  const waiting = agenda.filter(({ proposed }) => proposed)
+  if (waiting.length === 0) return null
+  return (
+    <ul class="prepare-waiting" aria-label={t('proposals')}>
+      {waiting.map(({ id, parent, title, text, original, mover }) => (
+        <li key={id}>
+          <div>
+            <p class="hint">
+              {parent === null
+                ? t('proposals.item', { mover })
+                : t('proposals.amendment', {
+                    mover,
+                    title: agenda.find((one) => one.id === parent)?.title ?? '',
+                  })}
+            </p>
+            {original === undefined && <strong dir="auto">{title}</strong>}
+            <p dir="auto">{original === undefined ? text : <Changes before={original} after={text} />}</p>
+          </div>
+          {(['withdrawn', 'planned'] as const).map((next) => (
+            <button
+              key={next}
+              type="button"
+              aria-label={t(`proposals.${next}Title`, { title })}
+              onClick={() => phase.type === 'in' && client.give({ type: 'item', item: id, state: next })}
+            >
+              {t(`proposals.${next}`)}
+            </button>
+          ))}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+const maxTitle = 200
+
+/** Offers the polls that were prepared in this browser before the meeting had rules. */
+export function KeptPolls({ state }: { state: State }): JSX.Element | null {
+  const { client } = useTools()
+  const [polls, keep] = useKept<PreparedPolls>('prepared', [])
+  const waiting = polls.filter(({ held }) => !held)
+  if (waiting.length === 0) return null
+  const add = (): void => {
+    if (state.phase.type !== 'in') return
+    for (const { id: _, held: __, item: ___, ...draft } of waiting) {
+      const title = Array.from(draft.question).slice(0, maxTitle).join('')
+      const kind = draft.kind === 'motion' || draft.kind === 'election' ? draft.kind : 'other'
+      client.give({ type: 'item', title, kind, draft })
+    }
+    keep(polls.filter(({ held }) => held))
+  }
+  return (
+    <ul class="prepare-waiting">
+      <li>
+        <div>{t('kept', { n: waiting.length })}</div>
+        <button type="button" onClick={add}>
+          {t('kept.add')}
+        </button>
+      </li>
+    </ul>
+  )
+}

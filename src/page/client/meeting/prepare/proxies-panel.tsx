@@ -1,0 +1,131 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { plain } from '../../../../meeting/search-text.ts'
+import { AskDialog } from '../../kit/dialog.tsx'
+import { Cross } from '../../kit/icons.tsx'
+import type { Mandate } from '../assembly/protocol.ts'
+import { useTools } from '../hooks.ts'
+import type { State } from '../state.ts'
+import { ChosenMember } from './chosen-member.tsx'
+import { TextField } from './fields.tsx'
+import type { Named } from './member-picker.tsx'
+import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { voidUnder } from './rules.ts'
+import { t } from './texts.ts'
+
+const maxListed = 50
+
+function Letter({ state }: { state: State }): JSX.Element {
+  const [principal, setPrincipal] = useState<Named | null>(null)
+  const [holder, setHolder] = useState<Named | null>(null)
+  const [note, write] = useState('')
+  const { send, isBusy } = useSend(state, () => {
+    setPrincipal(null)
+    setHolder(null)
+    write('')
+  })
+  const canRecord = !isBusy && principal !== null && holder !== null
+  return (
+    <form
+      class="prepare-body"
+      aria-label={t('proxies.letter')}
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (canRecord)
+          send({ type: 'mandate', principal: principal.id, holder: holder.id, note: note.trim() })
+      }}
+    >
+      <h3>{t('proxies.letter')}</h3>
+      <ChosenMember
+        state={state}
+        label={t('proxies.principal')}
+        chosen={principal}
+        but={[holder?.id ?? null]}
+        onChoose={setPrincipal}
+      />
+      <ChosenMember
+        state={state}
+        label={t('proxies.holder')}
+        chosen={holder}
+        but={[principal?.id ?? null]}
+        onChoose={setHolder}
+      />
+      <TextField
+        label={t('proxies.note')}
+        placeholder={t('proxies.noteExample')}
+        value={note}
+        limit={500}
+        onChange={write}
+      />
+      <button aria-disabled={!canRecord}>{t('proxies.record')}</button>
+    </form>
+  )
+}
+
+/** Why a proxy that the rules allow counts or not. Of a crowd the page does not know everybody who is here. */
+function standingOf({ counts, principal, holder }: Mandate, { people, here }: State): string {
+  if (counts) return t('proxies.counts')
+  if (people.has(principal)) return t('proxies.inPerson')
+  return here === 0 && !people.has(holder) ? t('proxies.waits') : t('proxies.rests')
+}
+
+export function ProxiesPanel({ state, onClose }: PanelProps): JSX.Element {
+  const { client } = useTools()
+  const { assembly, mandates } = state
+  const [search, write] = useState('')
+  const [ending, ask] = useState<Mandate | null>(null)
+  const wanted = plain(search.trim())
+  const found = wanted
+    ? mandates.filter((one) => plain(`${one.principalName} ${one.holderName}`).includes(wanted))
+    : mandates
+  const lost = new Set(assembly ? voidUnder(assembly.rules, mandates) : [])
+  const isAllowed = assembly?.rules.mandates.allowed === true
+  return (
+    <Panel title={t('proxies')} onClose={onClose}>
+      <p class="hint">{isAllowed ? t('proxies.more') : t('proxies.forbidden')}</p>
+      <div class="prepare-columns">
+        {isAllowed && <Letter state={state} />}
+        <div class="prepare-body">
+          <h3>{t('proxies.given', { n: mandates.length })}</h3>
+          {(mandates.length > maxListed || search !== '') && (
+            <TextField label={t('pick.type')} value={search} onChange={write} />
+          )}
+          <ul class="prepare-list">
+            {found.slice(0, maxListed).map((one) => (
+              <li key={one.principal}>
+                <div>
+                  <p>{t('proxies.votesFor', { holder: one.holderName, principal: one.principalName })}</p>
+                  {lost.has(one) ? (
+                    <p class="fault">{t('proxies.void')}</p>
+                  ) : (
+                    <p class="hint">{standingOf(one, state)}</p>
+                  )}
+                </div>
+                <button
+                  type="button"
+                  class="bare"
+                  aria-label={t('proxies.endOf', { name: one.principalName })}
+                  onClick={() => ask(one)}
+                >
+                  <Cross />
+                </button>
+              </li>
+            ))}
+          </ul>
+          {found.length > maxListed && <p class="hint">{t('andMore', { n: found.length - maxListed })}</p>}
+        </div>
+      </div>
+      {ending && (
+        <AskDialog
+          title={t('proxies.endOf', { name: ending.principalName })}
+          yes={t('proxies.end')}
+          no={t('cancel')}
+          onYes={() => client.give({ type: 'mandate', principal: ending.principal, holder: null, note: '' })}
+          onClose={() => ask(null)}
+        >
+          <p>{t('proxies.endMore', { name: ending.holderName })}</p>
+        </AskDialog>
+      )}
+    </Panel>
+  )
+}

@@ -1,0 +1,58 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Officer } from '../assembly/protocol.ts'
+import { useTools } from '../hooks.ts'
+import { Chip } from './chip.tsx'
+import { Pills } from './fields.tsx'
+import { MemberPicker } from './member-picker.tsx'
+import { Panel, type PanelProps } from './panel.tsx'
+import { Section } from './section.tsx'
+import { t } from './texts.ts'
+
+const roles = ['secretary', 'teller', 'checker', 'chair'] as const
+
+export function RolesPanel({ state, onClose }: PanelProps): JSX.Element {
+  const { client } = useTools()
+  const [role, choose] = useState<Officer['role']>('secretary')
+  const holders = (of: Officer['role']): Officer[] => state.offices.filter((one) => one.role === of)
+  const appoint = (user: number, to: Officer['role'], appointed: boolean): void => {
+    if (state.phase.type === 'in') client.give({ type: 'appoint', user, role: to, appointed })
+  }
+  return (
+    <Panel title={t('roles')} onClose={onClose}>
+      <Pills
+        label={t('roles.which')}
+        isLabelHidden
+        value={role}
+        options={roles.map((one) => [one, t(`role.${one}`)])}
+        onChange={choose}
+      />
+      <p class="hint">{t(`role.${role}.more`)}</p>
+      <MemberPicker
+        state={state}
+        label={t(`role.${role}.who`)}
+        isListed
+        but={holders(role).map(({ user }) => user)}
+        onPick={({ id }) => appoint(id, role, true)}
+      />
+      <div aria-live="polite">
+        {roles
+          .filter((one) => holders(one).length > 0)
+          .map((one) => (
+            <Section key={one} title={t(`role.${one}`)}>
+              <div class="prepare-chips">
+                {holders(one).map(({ user, name }) => (
+                  <Chip
+                    key={user}
+                    name={name}
+                    label={t('roles.dismiss', { name, role: t(`role.${one}`) })}
+                    onRemove={() => appoint(user, one, false)}
+                  />
+                ))}
+              </div>
+            </Section>
+          ))}
+      </div>
+    </Panel>
+  )
+}

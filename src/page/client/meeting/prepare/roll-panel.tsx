@@ -1,0 +1,107 @@
+import type { JSX } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { useTools } from '../hooks.ts'
+import type { State } from '../state.ts'
+import { ChosenMember } from './chosen-member.tsx'
+import { Pills, TextField } from './fields.tsx'
+import type { Named } from './member-picker.tsx'
+import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { t } from './texts.ts'
+
+/** One request for a hundred who come at once. */
+const askAfterMs = 500
+const maxListed = 100
+
+function Absent({ state: { absent, assembly, mandates, phase } }: { state: State }): JSX.Element {
+  const { client } = useTools()
+  const isConnected = phase.type === 'in'
+  useEffect(() => {
+    if (!isConnected) return
+    const timer = setTimeout(() => client.askAbsent(), absent ? askAfterMs : 0)
+    return () => clearTimeout(timer)
+  }, [assembly?.present, isConnected])
+  const holders = new Map(mandates.flatMap((one) => (one.counts ? [[one.principal, one.holderName]] : [])))
+  const listed = absent?.people.slice(0, maxListed) ?? []
+  return (
+    <div>
+      <h3>{absent && t('roll.away', { n: absent.count })}</h3>
+      <ul class="prepare-list">
+        {listed.map(({ id, name }) => (
+          <li key={id}>
+            <bdi>{name}</bdi>
+            {holders.has(id) && (
+              <span class="hint">{t('roll.representedBy', { name: holders.get(id) ?? '' })}</span>
+            )}
+          </li>
+        ))}
+      </ul>
+      {absent && absent.count > listed.length && (
+        <p class="hint">{t('andMore', { n: absent.count - listed.length })}</p>
+      )}
+    </div>
+  )
+}
+
+function Correction({ state }: { state: State }): JSX.Element {
+  const [person, choose] = useState<Named | null>(null)
+  const [way, setWay] = useState<'add' | 'remove'>('add')
+  const [reason, write] = useState('')
+  const [said, say] = useState('')
+  const { send, isBusy } = useSend(state, () => {
+    say(t(`roll.${way}Done`, { name: person?.name ?? '' }))
+    choose(null)
+    write('')
+  })
+  return (
+    <form
+      class="prepare-body"
+      aria-label={t('roll.correct')}
+      onSubmit={(event) => {
+        event.preventDefault()
+        say('')
+        if (person && !isBusy)
+          send({ type: 'roll', user: person.id, entitled: way === 'add', reason: reason.trim() })
+      }}
+    >
+      <h3>{t('roll.correct')}</h3>
+      <ChosenMember state={state} label={t('roll.member')} chosen={person} onChoose={choose} />
+      <TextField label={t('roll.reason')} value={reason} limit={500} isRequired onChange={write} />
+      <Pills
+        label={t('roll.correct')}
+        isLabelHidden
+        value={way}
+        options={(['add', 'remove'] as const).map((one) => [one, t(`roll.${one}`)])}
+        onChange={setWay}
+      />
+      <button aria-disabled={!person || isBusy}>{t('roll.change')}</button>
+      <p role="status">{said}</p>
+    </form>
+  )
+}
+
+/** Who may vote, and who of them is here. */
+export function RollPanel({ state, onClose }: PanelProps): JSX.Element | null {
+  const [isNoted, setNoted] = useState(false)
+  const { send, isBusy } = useSend(state, () => setNoted(true))
+  if (!state.assembly) return null
+  const { entitled, present, represented, forecast } = state.assembly
+  return (
+    <Panel title={t('roll')} onClose={onClose}>
+      <div class="row">
+        <p>{t('roll.count', { entitled, present, represented, absent: entitled - present - represented })}</p>
+        {!forecast && (
+          <button type="button" aria-disabled={isBusy} onClick={() => !isBusy && send({ type: 'census' })}>
+            {t('roll.note')}
+          </button>
+        )}
+        <p class="hint" role="status">
+          {forecast ? t('roll.forecast') : isNoted && t('roll.isNoted')}
+        </p>
+      </div>
+      <div class="prepare-columns">
+        {!forecast && <Correction state={state} />}
+        <Absent state={state} />
+      </div>
+    </Panel>
+  )
+}

@@ -1,0 +1,213 @@
+import type { JSX } from 'preact'
+import type { Rules } from '../assembly/protocol.ts'
+import { List, NumberField, TextField, Tick } from './fields.tsx'
+import { t } from './texts.ts'
+import { MajorityConditions, type RulesProps } from './rules-majorities.tsx'
+import { Section } from './section.tsx'
+
+const methods = ['single', 'limited', 'approval', 'each', 'scottish', 'meek', 'schulze'] as const
+const signers = ['chair', 'secretary', 'checker', 'teller'] as const
+
+function QuorumCount({ rules, onChange }: RulesProps): JSX.Element | null {
+  const { quorum } = rules
+  if (!quorum) return null
+  const change = (changed: Partial<typeof quorum>): void =>
+    onChange({ ...rules, quorum: { ...quorum, ...changed } })
+  return (
+    <Section title={t('quorum')}>
+      <Tick
+        label={t('quorum.eachVote')}
+        value={quorum.at === 'vote'}
+        onChange={(isEach) => change({ at: isEach ? 'vote' : 'opening' })}
+      />
+      <Tick
+        label={t('quorum.represented')}
+        value={quorum.represented}
+        onChange={(represented) => change({ represented })}
+      />
+      {quorum.need && (
+        <>
+          <Tick
+            label={t('share.isEnough')}
+            value={quorum.atLeast ?? true}
+            onChange={(atLeast) => change({ atLeast })}
+          />
+          <NumberField
+            label={t('quorum.persons')}
+            value={quorum.persons ?? null}
+            max={1_000_000}
+            empty=""
+            onChange={(persons) => {
+              const { persons: _, ...others } = quorum
+              onChange({ ...rules, quorum: { ...others, ...(persons !== null && { persons }) } })
+            }}
+          />
+        </>
+      )}
+    </Section>
+  )
+}
+
+function Reconvened({ rules, onChange }: RulesProps): JSX.Element {
+  const [min = 0, max = 0] = rules.secondCall?.days ?? []
+  const setDays = (...days: [number, number]): void =>
+    onChange({ ...rules, secondCall: days.some((n) => n > 0) ? { days: [days[0], days[1] || 1000] } : null })
+  return (
+    <Section title={t('again')}>
+      <Tick
+        label={t('again.is')}
+        value={rules.call === 2}
+        onChange={(isAgain) => onChange({ ...rules, call: isAgain ? 2 : 1 })}
+      />
+      <div class="row">
+        <NumberField
+          label={t('again.min')}
+          value={min || null}
+          max={max || 1000}
+          empty=""
+          onChange={(days) => setDays(days ?? 0, max % 1000)}
+        />
+        <NumberField
+          label={t('again.max')}
+          value={max % 1000 || null}
+          max={999}
+          empty=""
+          onChange={(days) => setDays(min, days ?? 0)}
+        />
+      </div>
+      {rules.call === 2 && rules.secondCall && (
+        <TextField
+          label={t('again.date')}
+          type="date"
+          isRequired
+          value={rules.firstCallDate ?? ''}
+          onChange={(date) => onChange({ ...rules, firstCallDate: date || undefined })}
+        />
+      )}
+    </Section>
+  )
+}
+
+function Speaking({ rules, onChange }: RulesProps): JSX.Element {
+  const floor = rules.floor ?? { mode: 'free', quietFirst: false, seconds: {} }
+  const change = (changed: Partial<typeof floor>): void =>
+    onChange({ ...rules, floor: { ...floor, ...changed } })
+  return (
+    <Section title={t('floor')}>
+      <NumberField
+        label={t('floor.minutes')}
+        value={floor.seconds.speak ? floor.seconds.speak / 60 : null}
+        {...{ min: 0.01, max: 600, step: 'any', empty: t('noLimit') }}
+        onChange={(minutes) => {
+          const speak = Math.round((minutes ?? 0) * 60)
+          change({ seconds: speak === 0 ? {} : { speak, order: speak, reply: speak, question: speak } })
+        }}
+      />
+      <Tick
+        label={t('floor.quietFirst')}
+        value={floor.quietFirst}
+        onChange={(quietFirst) => change({ quietFirst })}
+      />
+      <Tick
+        label={t('floor.called')}
+        value={floor.mode === 'called'}
+        onChange={(isCalled) => change({ mode: isCalled ? 'called' : 'free' })}
+      />
+    </Section>
+  )
+}
+
+function Elections({ rules, onChange }: RulesProps): JSX.Element {
+  const elections = rules.elections ?? { method: 'limited', order: 'name' }
+  const change = (changed: Partial<typeof elections>): void =>
+    onChange({ ...rules, elections: { ...elections, ...changed } })
+  return (
+    <Section title={t('elections')}>
+      <List
+        label={t('elections.method')}
+        value={elections.method}
+        options={methods.map((method) => [method, t(`method.${method}`)])}
+        onChange={(method) => change({ method })}
+      />
+      <Tick
+        label={t('elections.drawn')}
+        value={elections.order === 'drawn'}
+        onChange={(isDrawn) => change({ order: isDrawn ? 'drawn' : 'name' })}
+      />
+      <Tick
+        label={t('elections.withheld')}
+        value={(elections.showAll ?? true) !== true}
+        onChange={(isWithheld) => change({ showAll: isWithheld ? false : undefined })}
+      />
+    </Section>
+  )
+}
+
+function Signatures({ rules, onChange }: RulesProps): JSX.Element {
+  const signatures: NonNullable<Rules['signatures']> = rules.signatures ?? ['chair', 'secretary']
+  const linesOf = (role: string): number => signatures.filter((one) => one === role).length
+  return (
+    <Section title={t('signatures')}>
+      <div class="row">
+        {signers.map((role) => (
+          <NumberField
+            key={role}
+            label={t(`role.${role}`)}
+            value={linesOf(role) || null}
+            {...{ min: 0, max: 4, empty: '0' }}
+            onChange={(typed) => {
+              const lines = (one: string): number => (one === role ? Math.min(typed ?? 0, 10) : linesOf(one))
+              onChange({
+                ...rules,
+                signatures: signers.flatMap((one) => Array.from({ length: lines(one) }, () => one)),
+              })
+            }}
+          />
+        ))}
+      </div>
+    </Section>
+  )
+}
+
+/** The rules that most associations leave as they are. */
+export function MoreRules(props: RulesProps): JSX.Element {
+  const { rules, onChange } = props
+  const { mandates } = rules
+  return (
+    <>
+      <Section title={t('latecomers')}>
+        <Tick
+          label={t('latecomers.vote')}
+          value={rules.latecomersVote}
+          onChange={(latecomersVote) => onChange({ ...rules, latecomersVote })}
+        />
+      </Section>
+      <QuorumCount {...props} />
+      <Reconvened {...props} />
+      {mandates.allowed && (
+        <Section title={t('proxies')}>
+          <Tick
+            label={t('proxies.untilEnd')}
+            value={mandates.until === 'end'}
+            onChange={(isLate) =>
+              onChange({ ...rules, mandates: { ...mandates, until: isLate ? 'end' : 'opening' } })
+            }
+          />
+          <Tick
+            label={t('proxies.revokes')}
+            value={mandates.presence === 'revokes'}
+            onChange={(ends) =>
+              onChange({ ...rules, mandates: { ...mandates, presence: ends ? 'revokes' : 'suspends' } })
+            }
+          />
+        </Section>
+      )}
+      <Speaking {...props} />
+      <Elections {...props} />
+      <Signatures {...props} />
+      <Section title={t('majority.conditions')}>
+        <MajorityConditions {...props} />
+      </Section>
+    </>
+  )
+}

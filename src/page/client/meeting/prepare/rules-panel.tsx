@@ -1,0 +1,152 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { quorumOf } from '../../../../meeting/assembly/needed.ts'
+import { AskDialog } from '../../kit/dialog.tsx'
+import type { Rules } from '../assembly/protocol.ts'
+import { NumberField, Pills, Tick } from './fields.tsx'
+import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { t } from './texts.ts'
+import { type Amount, AmountField } from './rules-amount.tsx'
+import { Majorities, type RulesProps } from './rules-majorities.tsx'
+import { MoreRules } from './rules-more.tsx'
+import { asOwn, fromPreset, plainRules, presetNames, presetOf, voidUnder } from './rules.ts'
+import { Section } from './section.tsx'
+import { Untimely } from './untimely.tsx'
+
+const maxNamed = 10
+
+function Quorum({ rules, onChange, entitled }: RulesProps & { entitled: number }): JSX.Element {
+  const { need, persons, atLeast = true, at = 'opening', represented = true } = rules.quorum ?? {}
+  function quorumFor(amount: Amount): Rules['quorum'] {
+    if (!Array.isArray(amount)) return amount ? { at, represented, ...amount } : null
+    return { at, represented, need: amount, atLeast, ...(need && persons !== undefined && { persons }) }
+  }
+  const needed = need?.includes(0) ? 0 : quorumOf(rules, entitled)
+  return (
+    <Section title={t('quorum')}>
+      <AmountField
+        label={t('quorum')}
+        isLabelHidden
+        value={need ?? (persons === undefined ? undefined : { persons })}
+        onChange={(amount) => onChange({ ...rules, quorum: quorumFor(amount) })}
+      />
+      {entitled > 0 && needed > 0 && (
+        <p class={needed > entitled ? 'fault' : 'hint'}>{t('quorum.means', { needed, entitled })}</p>
+      )}
+    </Section>
+  )
+}
+
+function Proxies({ rules, onChange }: RulesProps): JSX.Element {
+  const { mandates } = rules
+  return (
+    <Section title={t('proxies')}>
+      <div class="row">
+        <Tick
+          label={t('proxies.allowed')}
+          value={mandates.allowed}
+          onChange={(allowed) => onChange({ ...rules, mandates: { ...mandates, allowed } })}
+        />
+        {mandates.allowed && (
+          <NumberField
+            label={t('proxies.perHolder')}
+            value={mandates.perHolder}
+            max={1000}
+            empty={t('noLimit')}
+            onChange={(perHolder) => onChange({ ...rules, mandates: { ...mandates, perHolder } })}
+          />
+        )}
+      </div>
+    </Section>
+  )
+}
+
+/** The rules as a form. After the opening it can only be read. */
+export function RulesPanel({ state, onClose }: PanelProps): JSX.Element {
+  const known = state.assembly?.rules ?? plainRules
+  const isFixed = state.meeting?.state !== 'pending' || state.assembly?.forecast === false
+  const [edited, edit] = useState<Rules>(known)
+  const rules = isFixed ? known : edited
+  const [choice, choose] = useState(presetOf(known) ?? ('own' as const))
+  // A look at a preset leaves these as they were typed.
+  const [own, setOwn] = useState(choice === 'own' ? known : null)
+  const [isAsking, setAsking] = useState(false)
+  const { send, isBusy } = useSend(state, onClose)
+  const onChange = (changed: Rules): void => {
+    const preset = presetOf(changed)
+    edit(preset ? changed : asOwn(changed))
+    choose(preset ?? 'own')
+    if (!preset) setOwn(asOwn(changed))
+  }
+  const lost = voidUnder(rules, state.mandates)
+  const store = (): void => send({ type: 'rules', rules: choice === 'own' ? asOwn(rules) : rules })
+  const save = {
+    label: t('rules.save'),
+    disabled: isBusy,
+    onPress: () => (lost.length > voidUnder(known, state.mandates).length ? setAsking(true) : store()),
+  }
+  const fields = { rules, onChange }
+  return (
+    <Panel title={t('rules')} onClose={onClose} {...(!isFixed && { save })}>
+      {isFixed && <p class="hint">{t('rules.areFixed')}</p>}
+      <Untimely rules={rules} />
+      <fieldset class="prepare-rules" disabled={isFixed}>
+        {!isFixed && (
+          <Section title={t('rules.preset')}>
+            <Pills
+              label={t('rules.preset')}
+              isLabelHidden
+              value={choice}
+              options={(['own', ...presetNames] as const).map((name) => [name, t(`preset.${name}`)])}
+              onChange={(name) => {
+                const { secretVotes, call, firstCallDate } = rules
+                choose(name)
+                edit(
+                  name === 'own'
+                    ? { ...(own ?? asOwn(rules)), secretVotes, call, firstCallDate }
+                    : fromPreset(name, rules),
+                )
+              }}
+            />
+            <p class="hint">{choice === 'own' ? t('rules.ownMore') : t('rules.presetMore')}</p>
+          </Section>
+        )}
+        <Quorum {...fields} entitled={state.assembly?.entitled ?? 0} />
+        <Section title={t('majorities')}>
+          <Majorities {...fields} />
+        </Section>
+        <Proxies {...fields} />
+        <Section title={t('secret')}>
+          <Tick
+            label={t('secret.allowed')}
+            value={rules.secretVotes === true}
+            onChange={(secretVotes) => onChange({ ...rules, secretVotes })}
+          />
+        </Section>
+        <details>
+          <summary>{t('rules.more')}</summary>
+          <MoreRules {...fields} />
+        </details>
+      </fieldset>
+      {isAsking && (
+        <AskDialog
+          title={t('void', { n: lost.length })}
+          yes={t('rules.save')}
+          no={t('void.back')}
+          onYes={store}
+          onClose={() => setAsking(false)}
+        >
+          <ul>
+            {lost.slice(0, maxNamed).map(({ principal, principalName, holderName }) => (
+              <li key={principal}>
+                {t('proxies.votesFor', { holder: holderName, principal: principalName })}
+              </li>
+            ))}
+            {lost.length > maxNamed && <li>{t('andMore', { n: lost.length - maxNamed })}</li>}
+          </ul>
+          <p>{t('void.more')}</p>
+        </AskDialog>
+      )}
+    </Panel>
+  )
+}

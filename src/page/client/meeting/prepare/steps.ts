@@ -1,0 +1,36 @@
+import { hasOffice } from '../../../../meeting/office/data.ts'
+import { isChair, type State } from '../state.ts'
+import { quorumWords } from './rules-words.ts'
+import { t } from './texts.ts'
+
+export type StepName = 'rules' | 'agenda' | 'details' | 'roles' | 'proxies' | 'screen'
+
+/** A step of the checklist. `says` is how it stands, in a few words. */
+export type Step = { name: StepName; isDone: boolean; says: string }
+
+/** `seen`: the steps that this chair has looked at, or skipped. Only the rules cannot be left out. */
+export function stepsOf(state: State, seen: readonly StepName[]): Step[] {
+  const { assembly, agenda, details, offices, mandates } = state
+  const rules = assembly?.rules
+  const items = agenda.filter(({ label, parent }) => label !== '' && parent === null).length
+  const secretaries = offices.filter(({ user }) => hasOffice(offices, user, 'secretary'))
+  const association = details.association || rules?.association || details.place
+  const isForbidden = rules?.mandates.allowed === false
+  const step = (name: StepName, isSettled: boolean, says: string): Step => ({
+    ...{ name, says },
+    isDone: isSettled || (rules !== undefined && seen.includes(name)),
+  })
+  const steps = [
+    step('rules', rules !== undefined, rules ? quorumWords(rules) : t('step.open')),
+    step('agenda', items > 0, t('step.items', { n: items })),
+    step('details', association !== '', association || t('step.forMinutes')),
+    step('roles', offices.length > 0, secretaries[0]?.name ?? t('step.noSecretary')),
+    step(
+      'proxies',
+      isForbidden || mandates.length > 0,
+      isForbidden ? t('step.forbidden') : t('proxies.given', { n: mandates.length }),
+    ),
+    step('screen', false, t('step.forHall')),
+  ]
+  return isChair(state) ? steps : steps.filter(({ name }) => name === 'agenda' || name === 'details')
+}

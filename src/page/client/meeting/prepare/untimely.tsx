@@ -1,0 +1,35 @@
+import type { JSX } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { recordAddress } from '../addresses.ts'
+import type { Rules } from '../assembly/protocol.ts'
+import { t } from './texts.ts'
+import { untimelyDays } from './rules.ts'
+
+/** The meeting's scheduled date, in the association's time zone, is only in the record; no frame has it. */
+async function readDate(): Promise<string> {
+  const answer = await fetch(`${recordAddress}.json`)
+  const { meeting } = (await answer.json()) as { meeting: { scheduled: string } }
+  return meeting.scheduled.slice(0, 10)
+}
+
+const retryMs = 10_000
+
+/** Warns the chair if a reconvened meeting is too early or too late. */
+export function Untimely({ rules }: { rules: Rules }): JSX.Element | null {
+  const [date, setDate] = useState<string | null>(null)
+  const isWanted = rules.call === 2 && date === null
+  useEffect(() => {
+    if (!isWanted) return
+    const read = (): void => void readDate().then(setDate, () => undefined)
+    read()
+    const timer = setInterval(read, retryMs)
+    return () => clearInterval(timer)
+  }, [isWanted])
+  const days = date === null ? null : untimelyDays(rules, date)
+  const [min = 0, max = 0] = rules.secondCall?.days ?? []
+  return days === null ? null : (
+    <p class="alarm" role="alert">
+      {t('again.untimely', { days, min, max })}
+    </p>
+  )
+}

@@ -546,7 +546,7 @@ test('an unreadable row keeps its member out, with a message, but nobody who is 
   assert.equal((await withCode.closed).code, 4507)
   const { status, body } = await server.get(`/meeting/${meeting.id}/${meeting.key(3)}/record`)
   assert.equal(status, 500)
-  assert.match(body, /<h1>The record cannot be read<\/h1>/)
+  assert.match(body, /<h1>The transcript cannot be read<\/h1>/)
   assert.deepEqual(
     server.logs.filter(({ event }) => event === 'unexpected'),
     [],

@@ -75,7 +75,7 @@ suite('the record page in Chromium', { skip }, () => {
     assert.deepEqual(said, [`/meeting/${meeting.id}/${meeting.key(0)}/record`])
     assert.match(
       await page.title(),
-      /^Assembly script document\.title = owned script .* 2026-03-14 – Record of the meeting$/,
+      /^Assembly script document\.title = owned script .* 2026-03-14 – Transcript of the meeting$/,
     )
     assert.deepEqual(
       await page.evaluate(

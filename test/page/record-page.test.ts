@@ -369,6 +369,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
       ['de-CH, en;q=0.5', 'de', 'noch nicht eröffnet'],
       ['fr', 'fr', 'pas encore ouverte'],
       ['fi, sv;q=0.9, en;q=0.8', 'sv', 'har inte öppnats än'],
+      ['es-419', 'es', 'aún no se ha abierto'],
       ['fi, fr;q=0', 'en', 'has not been opened yet'],
       ['', 'en', 'has not been opened yet'],
     ] as const) {
@@ -426,7 +427,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     )
     const page = (await plenum.get(pathOf(meeting, 'record'))).body
     assert.deepEqual(shownLines(page).slice(1, -1), hostile)
-    assert.ok(page.includes('<title>i &#38; 2026-03-14 – Record of the meeting</title>'))
+    assert.ok(page.includes('<title>i &#38; 2026-03-14 – Transcript of the meeting</title>'))
     // No element or attribute but our own.
     const markup = Array.from(
       page.replace(/<(style|script)>.*?<\/\1>/gs, '').matchAll(/<[^>]*>/g),

@@ -33,7 +33,7 @@ export function minutesPage(head: RecordHead, minutes: Minutes, { words, brand, 
 <main class="minutes">
 <h1 lang="" dir="auto">${head.name}</h1>
 ${head.final ? null : markup`<p class="provisional">${t('draft')}</p>\n`}${links(t)}${blocksMarkup(first, t)}${sections.map(sectionMarkup)}</main>
-<footer><p>${words.keepAddress}</p></footer>
+<footer><p>${words('keepAddress')}</p></footer>
 `
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),

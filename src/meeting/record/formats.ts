@@ -10,8 +10,6 @@ export const clockOf = (moment: Moment): string => moment.slice(11, 19)
 export type Formats = {
   number: (count: number) => string
   percent: (share: number) => string
-  /** Whether the language uses the singular. */
-  one: (count: number) => boolean
   day: (moment: Moment) => string
   /** Formats the time without the date. */
   clock: (moment: Moment) => string
@@ -25,7 +23,6 @@ export function formatsOf({ language }: Pick<Words, 'language'>): Formats {
   const locale = language === 'en' ? 'en-GB' : language
   const numbers = new Intl.NumberFormat(locale)
   const percents = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 1 })
-  const plurals = new Intl.PluralRules(locale)
   const longDays = new Intl.DateTimeFormat(locale, { dateStyle: 'full', timeZone: 'UTC' })
   const days = new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeZone: 'UTC' })
   // The moment is in the record's zone already.
@@ -33,7 +30,6 @@ export function formatsOf({ language }: Pick<Words, 'language'>): Formats {
   return {
     number: (count) => numbers.format(count),
     percent: (share) => percents.format(share),
-    one: (count) => plurals.select(count) === 'one',
     clock: timeOf,
     day: (moment) => longDays.format(dateOf(moment)),
     moment: (moment) => `${days.format(dateOf(moment))}, ${timeOf(moment)}`,

@@ -31,20 +31,21 @@ export async function* recordPage(
   const { head } = record
   const formats = formatsOf(words)
   // Browsers name a printed PDF after the title.
-  yield beginning(words.language, `${baseName(head)} – ${words.record}`, styleFor(brand))
-  yield documentHeader(brand, words.record, tools(head, words)).text
+  yield beginning(words.language, `${baseName(head)} – ${words('record')}`, styleFor(brand))
+  yield documentHeader(brand, words('record'), tools(head, words)).text
   if (head.opened !== null) yield markup`<script>${new Markup(printScript)}</script>\n`.text
   yield '<main>\n'
   yield facts(head, words, formats).text
   if (head.opened === null) {
-    yield markup`<p class="none">${head.state === 'pending' ? words.notOpened : words.neverOpened}</p>\n`.text
+    yield markup`<p class="none">${head.state === 'pending' ? words('notOpened') : words('neverOpened')}</p>\n`
+      .text
   } else {
     yield* attendeeSection(record, words)
     yield* pollSection(record, words, formats)
     yield* lineSection(record, words, formats)
   }
   yield '</main>\n'
-  if (head.opened !== null) yield markup`<footer><p>${words.keepAddress}</p></footer>\n`.text
+  if (head.opened !== null) yield markup`<footer><p>${words('keepAddress')}</p></footer>\n`.text
   yield ending
 }
 
@@ -60,7 +61,7 @@ export function notice(
 
 /** The link back to the meeting and, once there is something to print, a print button. */
 export const tools = ({ opened }: RecordHead, words: Words): Markup =>
-  markup`<a href="./">${words.back}</a>${opened === null ? null : markup`<button type="button" id="print" hidden>${words.print}</button>`}`
+  markup`<a href="./">${words('back')}</a>${opened === null ? null : markup`<button type="button" id="print" hidden>${words('print')}</button>`}`
 
 function facts(head: RecordHead, words: Words, formats: Formats): Markup {
   const { name, scheduled, opened, finished, final, asOf, timezone, lines, speakers } = head
@@ -70,24 +71,24 @@ function facts(head: RecordHead, words: Words, formats: Formats): Markup {
   ): Markup => markup`<div><dt>${term}</dt><dd>${value}</dd></div>
 `
   const at = (moment: Moment): Markup => markup`<time datetime="${moment}">${formats.moment(moment)}</time>`
-  const contents = markup`${words.lines(formats.number(lines), formats.one(lines))}<br>${words.speakers(formats.number(speakers), formats.one(speakers))}`
+  const contents = markup`${words('lines', { n: lines })}<br>${words('speakers', { n: speakers })}`
   return markup`<h1 lang="" dir="auto">${name}</h1>
-${opened === null || final ? null : markup`<p class="provisional">${words.notFinal(formats.moment(asOf))}</p>\n`}<dl>
-${opened === null ? null : fact(words.opened, at(opened))}${finished === null ? null : fact(words.finished, at(finished))}${
-    head.present === 0 ? null : fact(words.presentTitle, presence(head, words, formats))
-  }${opened === null ? null : fact(words.contents, contents)}${fact(words.scheduled, at(scheduled))}${fact(words.timezone, timezone)}</dl>
+${opened === null || final ? null : markup`<p class="provisional">${words('notFinal', { asOf: formats.moment(asOf) })}</p>\n`}<dl>
+${opened === null ? null : fact(words('opened'), at(opened))}${finished === null ? null : fact(words('finished'), at(finished))}${
+    head.present === 0 ? null : fact(words('presentTitle'), presence(head, words))
+  }${opened === null ? null : fact(words('contents'), contents)}${fact(words('scheduled'), at(scheduled))}${fact(words('timezone'), timezone)}</dl>
 ${opened === null ? null : downloads(words)}`
 }
 
-function presence({ present, byProxy }: RecordHead, words: Words, formats: Formats): Markup {
-  const members = words.members(formats.number(present), formats.one(present))
-  return markup`${members}${byProxy === 0 ? null : markup`<br>${words.byProxy(formats.number(byProxy))}`}`
+function presence({ present, byProxy }: RecordHead, words: Words): Markup {
+  const members = words('members', { n: present })
+  return markup`${members}${byProxy === 0 ? null : markup`<br>${words('byProxy', { n: byProxy })}`}`
 }
 
-const downloads = (words: Words): Markup => markup`<nav aria-label="${words.downloads}"><ul>
-<li><a href="record.csv" download>${words.linesTable}</a></li>
-<li><a href="record.polls.csv" download>${words.pollsTable}</a></li>
-<li><a href="record.json" download>${words.data}</a></li>
+const downloads = (words: Words): Markup => markup`<nav aria-label="${words('downloads')}"><ul>
+<li><a href="record.csv" download>${words('linesTable')}</a></li>
+<li><a href="record.polls.csv" download>${words('pollsTable')}</a></li>
+<li><a href="record.json" download>${words('data')}</a></li>
 </ul></nav>
 `
 
@@ -100,23 +101,31 @@ async function* attendeeSection(record: MeetingRecord, words: Words): AsyncGener
   const scrolls = new Markup(
     present > longList ? ' class="long" role="group" tabindex="0" aria-labelledby="present"' : '',
   )
-  yield markup`<section aria-labelledby="present">\n<h2 id="present">${words.presentTitle}</h2>\n<div${scrolls}><ul class="people">\n`
+  yield markup`<section aria-labelledby="present">\n<h2 id="present">${words('presentTitle')}</h2>\n<div${scrolls}><ul class="people">\n`
     .text
   for await (const attendees of record.attendees())
     yield attendees.map((attendee) => attendeeItem(attendee, words).text).join('')
   yield '</ul></div>\n</section>\n'
 }
 
+/** A message with a name in it, which keeps its markup. */
+function naming(words: Words, key: 'proxy' | 'startedBy', name: Markup): Markup {
+  const [before = '', after = ''] = words(key, { name: '\0' }).split('\0')
+  return markup`${before}${name}${after}`
+}
+
 const attendeeItem = ({ name, proxy }: RecordAttendee, words: Words): Markup =>
-  markup`<li>${name === null ? words.someone : markup`<bdi lang="">${name}</bdi>`}${
-    proxy === null ? null : markup` <span class="proxy">${words.proxy}<bdi lang="">${proxy}</bdi></span>`
+  markup`<li>${name === null ? words('someone') : markup`<bdi lang="">${name}</bdi>`}${
+    proxy === null
+      ? null
+      : markup` <span class="proxy">${naming(words, 'proxy', markup`<bdi lang="">${proxy}</bdi>`)}</span>`
   }</li>\n`
 
 async function* pollSection(record: MeetingRecord, words: Words, formats: Formats): AsyncGenerator<string> {
   let number = 0
   for await (const polls of record.polls()) {
     if (number === 0)
-      yield markup`<section aria-labelledby="polls">\n<h2 id="polls">${words.pollsTitle}</h2>\n`.text
+      yield markup`<section aria-labelledby="polls">\n<h2 id="polls">${words('pollsTitle')}</h2>\n`.text
     for (const poll of polls) yield pollFigure(poll, ++number, words, formats).text
   }
   if (number > 0) yield '</section>\n'
@@ -124,7 +133,6 @@ async function* pollSection(record: MeetingRecord, words: Words, formats: Format
 
 function pollFigure(poll: RecordPoll, number: number, words: Words, formats: Formats): Markup {
   const { question, tally, voters, present, by, opened, ended, ending } = poll
-  const [before, after] = words.startedBy
   // Show seconds if start and end are in the same minute.
   const [clock, moment] =
     ended !== null && minuteOf(ended) === minuteOf(opened)
@@ -133,13 +141,13 @@ function pollFigure(poll: RecordPoll, number: number, words: Words, formats: For
   const from = moment(opened)
   const until = ended !== null && dayOf(ended) === dayOf(opened) ? clock(ended) : ended && moment(ended)
   return markup`<figure>
-<figcaption><p class="number">${words.poll(formats.number(number))}</p><h3 lang="" dir="auto">${question}</h3></figcaption>
-${tally === null ? answerList(poll) : resultTable(poll, tally, words, formats)}<p class="${ending === 'aborted' ? 'aborted' : 'how'}">${words.endings[ending ?? (tally === null ? 'hidden' : 'underWay')]}${
+<figcaption><p class="number">${words('poll', { number: formats.number(number) })}</p><h3 lang="" dir="auto">${question}</h3></figcaption>
+${tally === null ? answerList(poll) : resultTable(poll, tally, words, formats)}<p class="${ending === 'aborted' ? 'aborted' : 'how'}">${words(`endings.${ending ?? (tally === null ? 'hidden' : 'underWay')}`)}${
     tally === null
       ? null
-      : ` ${words.voters(formats.number(voters), formats.one(voters), present === null ? null : formats.number(present))}`
+      : ` ${present === null ? words('voters', { n: voters }) : words('votersOf', { n: voters, present })}`
   }</p>
-${decisionOf(poll, words)}<p class="when">${until === null ? words.from(from) : words.fromTo(from, until)} ${before}<bdi>${by.name ?? words.someone}</bdi>${after}</p>
+${decisionOf(poll, words)}<p class="when">${until === null ? words('from', { opened: from }) : words('fromTo', { opened: from, ended: until })} ${naming(words, 'startedBy', markup`<bdi>${by.name ?? words('someone')}</bdi>`)}</p>
 </figure>
 `
 }
@@ -170,7 +178,7 @@ function resultTable(
   const maxVotes = Math.max(...tally)
   // Under an assembly's rules a plurality may not be enough, so no answer is highlighted.
   const leads = (votes: number): boolean => !decision && votes > 0 && votes === maxVotes
-  const leading = ended === null ? null : tally.filter(leads).length > 1 ? words.tied : words.most
+  const leading = ended === null ? null : tally.filter(leads).length > 1 ? words('tied') : words('most')
   const rows = answers.map((answer, index) => {
     const votes = tally[index] ?? 0
     const share = all === 0 ? 0 : votes / all
@@ -181,7 +189,7 @@ function resultTable(
 `
   })
   return markup`<table>
-<thead><tr><th scope="col">${words.answer}</th><th scope="col">${words.votes}</th><th scope="col">${words.share}</th></tr></thead>
+<thead><tr><th scope="col">${words('answer')}</th><th scope="col">${words('votes')}</th><th scope="col">${words('share')}</th></tr></thead>
 <tbody>
 ${rows}</tbody>
 </table>
@@ -194,7 +202,8 @@ const bar = (share: number): Markup =>
 
 async function* lineSection(record: MeetingRecord, words: Words, formats: Formats): AsyncGenerator<string> {
   let day = ''
-  yield markup`<section aria-labelledby="proceedings">\n<h2 id="proceedings">${words.proceedings}</h2>\n`.text
+  yield markup`<section aria-labelledby="proceedings">\n<h2 id="proceedings">${words('proceedings')}</h2>\n`
+    .text
   for await (const lines of record.lines()) {
     const pieces: string[] = []
     for (const line of lines) {

@@ -78,11 +78,11 @@ export function recordRoutes(deps: RecordRouteDeps, forms: readonly DocumentForm
         return opened && { ...opened, meeting: reader.meeting }
       })
       if (found === 'throttled') return refuseThrottled(c, fileHeaders)
-      if (found === 'unknown') return refuse(404, words.refusedTitle, words.refused)
-      if (found === 'unreadable') return refuse(500, words.unreadableTitle, words.unreadable)
+      if (found === 'unknown') return refuse(404, words('refusedTitle'), words('refused'))
+      if (found === 'unreadable') return refuse(500, words('unreadableTitle'), words('unreadable'))
       if (found === 'unavailable') {
         c.header('retry-after', '5')
-        return refuse(503, words.unavailableTitle, words.unavailable)
+        return refuse(503, words('unavailableTitle'), words('unavailable'))
       }
       const fail = (error: unknown): void => readers.failed(found.meeting, error)
       return give(c, found, { words, brand, policy: policy(brand), file, type, fail, connectionLimits })

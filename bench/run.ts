@@ -12,6 +12,7 @@ import { burst } from './scenarios/burst.ts'
 import { chat, chatHistory } from './scenarios/chat.ts'
 import { clusterSize } from './scenarios/cluster-size.ts'
 import { count } from './scenarios/count.ts'
+import { importing } from './scenarios/import.ts'
 import { document, documentRate, documentSize, stressAt, defaultStress } from './scenarios/document.ts'
 import { bigRoom, busyRoom, fanOut, slowReaders } from './scenarios/fan-out.ts'
 import { growth } from './scenarios/growth.ts'
@@ -106,6 +107,7 @@ const all: Scenario[] = [
   quorum,
   secretVote,
   count,
+  importing,
   takeover,
   ...nodes,
   nodesHotRoom,

@@ -3,6 +3,7 @@ import { initCommand, organiserCommand } from './access-commands.ts'
 import { organiseRoutes } from './api/routes.ts'
 import { associationEvents, associationMetrics, type Log } from './events.ts'
 import { type AssociationConfig, associationFlags } from './flags.ts'
+import { importCommand, membersCommand } from './members/commands.ts'
 import { associationSchema } from './schema.ts'
 import { rememberUrl } from './settings.ts'
 
@@ -11,7 +12,7 @@ export const associationDoor = {
   name: 'association',
   title: "the organiser's pages",
   flags: associationFlags,
-  commands: [initCommand, organiserCommand],
+  commands: [initCommand, organiserCommand, importCommand, membersCommand],
   schema: associationSchema,
   events: associationEvents,
   metrics: associationMetrics,

@@ -287,7 +287,7 @@ export function nodeBinary(): string {
   return (PLENUM_RUNTIME === 'newest' && PLENUM_NEWEST_NODE) || process.execPath
 }
 
-function launch(args: string[], options: LaunchOptions): ChildProcess {
+export function launch(args: string[], options: LaunchOptions): ChildProcess {
   const { bundle = builtBundle, passedSockets = [], passedNames, descriptors } = options
   const isDeno = (options.runtime ?? currentRuntime()) === 'deno'
   const command = [

@@ -6,6 +6,7 @@ import { privateHeaders } from '../../edge/document.ts'
 import { refuseRequest } from '../../edge/notice.ts'
 import type { Edge } from '../../hub/door.ts'
 import type { AssociationConfig } from '../flags.ts'
+import { memberRoutes } from '../members/routes.ts'
 import { Refusal } from '../refusal.ts'
 import { type ApiDeps, newApi } from './api.ts'
 import { associationRoutes } from './association.ts'
@@ -20,6 +21,7 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
   const api = newApi()
   api.use(withSession(deps))
   api.route('/', associationRoutes(deps))
+  api.route('/', memberRoutes(deps))
 
   const served: MiddlewareHandler = async (c, next) => {
     if (isServed()) return await next()

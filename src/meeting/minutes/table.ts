@@ -1,4 +1,5 @@
-import { byteOrderMark, plainTime, row } from '../record/table.ts'
+import { byteOrderMark, row } from '../../edge/csv.ts'
+import { plainTime } from '../record/table.ts'
 import type { Minutes, MinutesFacts } from './facts.ts'
 
 /** The attendance as CSV (docs/chair/record.md), with a row for each stay. */

@@ -1,6 +1,57 @@
 import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Member } from '../../../../association/members/match.ts'
+import type { Sheet } from '../../../../association/list/types.ts'
 import type { SectionProps } from '../section.ts'
+import { Chooser } from './chooser.tsx'
+import { Import } from './import.tsx'
+import { MemberForm } from './member-form.tsx'
+import { MemberList } from './member-list.tsx'
+import { t } from './texts.ts'
 
-export function Members({ association }: SectionProps): JSX.Element {
-  return <p>{association.members}</p>
+type Step =
+  | { type: 'list'; news?: string }
+  | { type: 'choose' }
+  | { type: 'import'; sheets: readonly Sheet[] }
+  | { type: 'edit'; member: Member | null; hasWeights: boolean }
+
+/** The section "Members": the list, one member's form, and the steps of an import. */
+export function Members({ association, onChange }: SectionProps): JSX.Element {
+  const [step, go] = useState<Step>({ type: 'list' })
+  const isEmpty = association.members === 0
+  const back = (): void => go({ type: 'list' })
+  const done = async (news: string): Promise<void> => {
+    await onChange()
+    go({ type: 'list', news })
+  }
+  if (step.type === 'import')
+    return (
+      <Import sheets={step.sheets} zone={association.zone} isFirst={isEmpty} onDone={done} onCancel={back} />
+    )
+  if (step.type === 'edit') return <MemberForm {...step} onDone={done} onCancel={back} />
+  if (step.type === 'choose' || isEmpty)
+    return (
+      <Chooser onRead={(sheets) => go({ type: 'import', sheets })}>
+        <button
+          type="button"
+          onClick={isEmpty ? () => go({ type: 'edit', member: null, hasWeights: false }) : back}
+        >
+          {t(isEmpty ? 'addOne' : 'cancel')}
+        </button>
+      </Chooser>
+    )
+  return (
+    <section class="stack">
+      <h2>{t('title')}</h2>
+      <p role="status">
+        {step.news && <strong>{step.news} </strong>}
+        {t('counts', { members: association.members, entitled: association.entitled })}
+      </p>
+      <MemberList onEdit={(member, hasWeights) => go({ type: 'edit', member, hasWeights })}>
+        <button type="button" onClick={() => go({ type: 'choose' })}>
+          {t('importList')}
+        </button>
+      </MemberList>
+    </section>
+  )
 }

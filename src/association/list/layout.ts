@@ -1,0 +1,145 @@
+import { addressIn, cleaned, nameAndAddress } from './cells.ts'
+import type { Layout, Role, Rows, Sheet } from './types.ts'
+import { roleOf } from './words.ts'
+
+/** How many filled rows are searched for the header, and looked at to guess from what cells hold. */
+const sampleRows = 50
+
+/** No export has more; those beyond are not searched for headings. */
+const sampleColumns = 500
+
+type Columns = (Role | null)[]
+type Row = Readonly<{ at: number; cells: readonly string[] }>
+
+const nameRoles = new Set<Role | null>(['name', 'first', 'last', 'organisation'])
+export const hasName = (columns: readonly (Role | null)[]): boolean =>
+  columns.some((role) => nameRoles.has(role))
+
+/** Of these, several columns can count together. Of any other role, the surest column is taken. */
+const several = new Set<Role>(['last', 'end', 'status', 'entitled', 'former'])
+
+function sampleOf(rows: Rows): Row[] {
+  const sample: Row[] = []
+  for (const [at, row] of rows.entries()) {
+    const cells = row.slice(0, sampleColumns).map(cleaned)
+    if (cells.some((cell) => cell !== '') && sample.push({ at, cells }) === sampleRows) break
+  }
+  return sample
+}
+
+function byHeadings(header: readonly string[], below: readonly Row[]): Columns {
+  const found = header.map((heading, column) => {
+    const named = roleOf(heading)
+    // Exports have every column that their program knows, and an empty one must not win.
+    const isEmpty = below.length > 0 && below.every(({ cells }) => !cells[column])
+    return named && { ...named, rank: named.doubt + (isEmpty ? 10 : 0) }
+  })
+  const best = (role: Role): number =>
+    Math.min(...found.map((one) => (one?.role === role ? one.rank : Infinity)))
+  const columns = found.map((one, column): Role | null => {
+    if (!one) return null
+    const first = found.findIndex((other) => other?.role === one.role && other.rank === best(one.role))
+    const isTwin = header.indexOf(header[column] ?? '') !== column
+    return first === column || (several.has(one.role) && !isTwin) ? one.role : null
+  })
+  const [name, hasFirst, hasLast] = [
+    columns.indexOf('name'),
+    columns.includes('first'),
+    columns.includes('last'),
+  ]
+  if (name === -1) return columns
+  // "Name" beside "Vorname" is the surname, and "Nombre" beside "Apellidos" the first name.
+  if (hasFirst !== hasLast && found[name]?.doubt === 1) return columns.with(name, hasFirst ? 'last' : 'first')
+  if (hasFirst && hasLast) return columns.with(name, null)
+  return columns.map((role) => (role === 'first' || role === 'middle' || role === 'last' ? null : role))
+}
+
+const isNameLike = (cell: string): boolean =>
+  nameAndAddress(cell) !== null || (/\p{L}/u.test(cell) && !/[@\d]/.test(cell))
+
+/** Adds the name and the address by what the cells hold, where no heading has told. */
+function byContent(known: Columns, rows: readonly Row[]): Columns {
+  const width = Math.max(known.length, ...rows.map(({ cells }) => cells.length))
+  const columns: Columns = Array.from({ length: width }, (_, column) => known[column] ?? null)
+  const cellsOf = (column: number): string[] => rows.flatMap(({ cells }) => cells[column] || [])
+  const mostly = (column: number, test: (cell: string) => boolean): boolean =>
+    columns[column] === null && cellsOf(column).filter(test).length >= Math.max(1, cellsOf(column).length / 2)
+  const find = (test: (cell: string) => boolean): number =>
+    columns.findIndex((_, column) => mostly(column, test))
+  const name = hasName(columns)
+    ? -1
+    : columns.findIndex((_, column) => mostly(column, isNameLike) && !mostly(column, isSalutation))
+  if (name !== -1) {
+    const isSplit =
+      mostly(name + 1, isNameLike) &&
+      [name, name + 1].some((one) => mostly(one, (cell) => !cell.includes(' '))) &&
+      !mostly(name, (cell) => cell.includes(' '))
+    columns.splice(name, isSplit ? 2 : 1, ...(isSplit ? (['first', 'last'] as const) : (['name'] as const)))
+  }
+  // Beside headings that are understood, an address under another one may be anybody's.
+  const email = columns.includes('email') || hasName(known) ? -1 : find((cell) => addressIn(cell) !== null)
+  if (email !== -1) columns[email] = 'email'
+  if (known.length === 0 && name === 1 && mostly(0, (cell) => /^\p{L}{0,3}-?\d{1,8}$/u.test(cell)))
+    columns[0] = 'number'
+  return columns
+}
+
+const isSalutation = (cell: string): boolean =>
+  /^(?:mrs?|ms|miss|dr|herrn?|frau|m|mme|madame|monsieur|sra?)\.?$/i.test(cell)
+
+const filledOf = ({ cells }: Row): number => cells.filter((cell) => cell !== '').length
+
+/** The place of the header in a sample, or -1. */
+function headerIn(sample: readonly Row[]): number {
+  const addressAt = ({ cells }: Row): number => cells.findIndex((cell) => addressIn(cell) !== null)
+  const first = sample.findIndex((row) => addressAt(row) !== -1)
+  const [known] = sample
+    .map((row, index) => ({
+      row,
+      index,
+      named: new Set(row.cells.flatMap((cell) => roleOf(cell)?.role ?? [])),
+    }))
+    // One word that could be a heading makes no header of a row among the members.
+    .filter(
+      ({ named, index }) =>
+        named.size > 1 || (index < (first === -1 ? 5 : first) && (hasName([...named]) || named.has('email'))),
+    )
+    .sort((a, b) => b.named.size - a.named.size || filledOf(b.row) - filledOf(a.row))
+  if (known) return known.index
+  // A header in a language that is not known has a word where the row below has an address.
+  const [above, below] = [sample[first - 1], sample[first]]
+  const isHeader = above && below && /^[^@\d]{3,}$/.test(above.cells[addressAt(below)] ?? '')
+  return isHeader && sample.slice(0, first - 1).every((row) => filledOf(row) === 1) ? first - 1 : -1
+}
+
+/** Guesses the header row and what each column holds. */
+export function guessLayout({ rows }: Sheet): Layout {
+  const sample = sampleOf(rows)
+  const index = headerIn(sample)
+  const [header, below] = [sample[index], sample.slice(index + 1)]
+  if (header) {
+    const columns = byContent(byHeadings(header.cells, below), below).slice(0, header.cells.length)
+    return { header: header.at, start: header.at + 1, columns }
+  }
+  // Single cells at the top, with an empty row below them, are a title.
+  const wide = sample.findIndex((row) => filledOf(row) > 1)
+  const start =
+    sample.slice(0, wide + 1).findLast(({ at }, place) => at > (sample[place - 1]?.at ?? at) + 1)?.at ?? 0
+  return {
+    header: null,
+    start,
+    columns: byContent(
+      [],
+      sample.filter(({ at }) => at >= start),
+    ),
+  }
+}
+
+/** The sheet that looks most like a list of members; of equals, the first. */
+export function likeliestSheet(sheets: readonly Sheet[]): number {
+  const scores = sheets.map((sheet) => {
+    const { header, columns } = guessLayout(sheet)
+    return hasName(columns) ? 1 + Number(header !== null) + Number(columns.includes('email')) : 0
+  })
+  return Math.max(0, scores.indexOf(Math.max(...scores)))
+}

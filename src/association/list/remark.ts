@@ -1,0 +1,31 @@
+import type english from '../../texts/en/members.json'
+import type { Values } from '../../texts/texts.ts'
+
+/** What there is to say about a list: a key of the catalogue `members`, and its values. */
+export type Remark = Readonly<{ code: keyof typeof english; values: Values }>
+
+/** A list cannot be imported as it is. */
+export class ListError extends Error {
+  readonly remark: Remark
+
+  constructor(code: Remark['code'], values: Values = {}) {
+    super(code)
+    this.remark = { code, values }
+  }
+}
+
+export const limits = {
+  fileMegabytes: 10,
+  unpackedMegabytes: 100,
+  members: 100_000,
+  name: 200,
+  number: 64,
+  email: 254,
+} as const
+
+/** Row numbers for a sentence: the first ten. */
+export const someRows = (rows: readonly number[]): string =>
+  rows.slice(0, 10).join(', ') + (rows.length > 10 ? ', …' : '')
+
+/** A cell for a sentence. */
+export const shortened = (cell: string): string => (cell.length > 60 ? `${cell.slice(0, 60)}…` : cell)

@@ -1,0 +1,88 @@
+import Papa from 'papaparse'
+import { decodeText, FileError, mib } from '../../edge/text-file.ts'
+import { limits, ListError } from './remark.ts'
+import type { Rows, Sheet } from './types.ts'
+import { readWorkbook } from './workbook.ts'
+
+const maxBytes = limits.fileMegabytes * mib
+const delimiters = ['\t', ';', ',', '|']
+
+/** @throws ListError if a file of this size is not read */
+export function checkFileSize(bytes: number): void {
+  if (bytes > maxBytes) throw new ListError('fileTooLarge', { megabytes: limits.fileMegabytes })
+}
+
+/**
+ * The cells of an xlsx or CSV file, whatever its name says.
+ *
+ * @throws ListError
+ */
+export async function readSheets(bytes: Uint8Array): Promise<Sheet[]> {
+  checkFileSize(bytes.length)
+  if (bytes[0] === 0x50 && bytes[1] === 0x4b && bytes[2] === 3) return await readWorkbook(bytes)
+  let text: string
+  try {
+    text = decodeText(bytes, { maxBytes }).text
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error
+    throw new ListError(error.fault === 'encoding' ? 'unknownEncoding' : 'notAList')
+  }
+  return [sheetOfText(text)]
+}
+
+/**
+ * The cells of CSV, or of what a spreadsheet puts on the clipboard.
+ *
+ * @throws ListError
+ */
+export function sheetOfText(whole: string): Sheet {
+  checkFileSize(whole.length)
+  if (/^\s*(?:<(?:\?xml|!doctype|html|table)|BEGIN:VCARD|\[\s*\{|\{\s*")/i.test(whole))
+    throw new ListError('notAList')
+  // Excel's hint stands in a line of its own, which stays as an empty row, so that rows keep their numbers.
+  const [hint = '', named] = /^"?sep=(.)"?(?=\r?\n)/.exec(whole) ?? []
+  const text = whole.slice(hint.length).replace(/\r\n?/g, '\n')
+  const delimiter = named ?? delimiterOf(text)
+  const rows: string[][] = []
+  let filled = 0
+  // A quote opens a cell only as its first character, but people type a space after the comma.
+  const tight =
+    delimiter === '\t'
+      ? text
+      : text.replace(
+          new RegExp(`([${delimiter.replace(/[\\^\]]/, '\\$&')}]) +"(?=[^"\\n]*" *(?:\\1|$))`, 'gm'),
+          '$1"',
+        )
+  Papa.parse<string[]>(tight, {
+    delimiter,
+    newline: '\n',
+    step({ data, errors }) {
+      if (errors.some(({ type }) => type === 'Quotes'))
+        throw new ListError('openQuote', { row: rows.length + 1 })
+      const isEmpty = data.every((cell) => cell.trim() === '')
+      if (!isEmpty && ++filled > limits.members + 100)
+        throw new ListError('tooMany', { most: limits.members })
+      rows.push(isEmpty ? emptyRow : data)
+    },
+  })
+  return { name: '', rows, delimiter }
+}
+
+const emptyRow: string[] = []
+
+/**
+ * The delimiter that splits the most of the first rows into the same number of cells. A comma has to do better than the
+ * others, since names have commas too.
+ */
+function delimiterOf(text: string): string {
+  const start = text.replace(/^\s*\n/, '').slice(0, 100_000)
+  const agreeing = (delimiter: string): number => {
+    const rows: Rows = Papa.parse<string[]>(start, { delimiter, newline: '\n', preview: 60 }).data
+    const counts = new Map<number, number>()
+    for (const { length } of rows) if (length > 1) counts.set(length, (counts.get(length) ?? 0) + 1)
+    return Math.max(0, ...counts.values()) / (delimiter === ',' ? 2 : 1)
+  }
+  return delimiters
+    .map((one) => ({ one, score: agreeing(one) }))
+    .reduce((a, b) => (b.score > a.score ? b : a)).one
+}

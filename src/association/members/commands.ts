@@ -1,0 +1,178 @@
+import type { Sql } from 'postgres'
+import { onOff, UsageError } from '../../config/flag.ts'
+import { printable } from '../../edge/printable.ts'
+import { readBytes } from '../../edge/read-file.ts'
+import { FileError, mib } from '../../edge/text-file.ts'
+import type { Outcome, OwnFlag } from '../../hub/door.ts'
+import { onOwnDatabase } from '../own-command.ts'
+import { readSettings } from '../settings.ts'
+import { guessLayout, likeliestSheet } from '../list/layout.ts'
+import { readList } from '../list/list.ts'
+import { limits, ListError } from '../list/remark.ts'
+import { type Choices, type Listed, type Role, roles } from '../list/types.ts'
+import { planLines, readingLines, remarkLine } from './report.ts'
+import { importList, planOf, readMembers, todayIn } from './store.ts'
+import { memberTable } from './table.ts'
+
+type Asked = Readonly<{
+  file: string
+  isDryRun: boolean
+  keepsOthers: boolean
+  sheet: string
+  columns: readonly (Role | null)[]
+  choices: Choices
+  same: readonly string[]
+  different: readonly string[]
+}>
+
+/** A flag that takes words with commas between them, each of which must pass `isValid`. */
+const words = (
+  value: string,
+  takes: string,
+  help: string,
+  isValid: (word: string) => boolean,
+): OwnFlag<string[]> => ({
+  value,
+  default: '',
+  takes,
+  help,
+  parse(text) {
+    const all = text === '' ? [] : text.split(',').map((word) => word.trim())
+    if (!all.every(isValid)) throw new UsageError()
+    return all
+  },
+})
+
+const rowsFlag = (help: string): OwnFlag<string[]> =>
+  words('rows', 'numbers of rows with commas between them, or all', help, (word) =>
+    /^(?:[1-9]\d*|all)$/.test(word),
+  )
+
+const flags = {
+  'dry-run': { ...onOff, help: 'print what would change, and change nothing' },
+  add: { ...onOff, help: 'those who are not in the file keep their vote' },
+  sheet: {
+    value: 'name',
+    default: '',
+    takes: "a sheet's name",
+    help: 'the sheet of a workbook',
+    parse: (text: string) => text,
+  },
+  columns: words(
+    'roles',
+    `a word for each column, with commas between them: skip, ${roles.join(', ')}`,
+    'what each column holds',
+    (word) => ['skip', ...roles].includes(word),
+  ),
+  dates: words(
+    'order',
+    'dmy or mdy',
+    'the order of day and month',
+    (word) => word === 'dmy' || word === 'mdy',
+  ),
+  decimal: words(
+    'mark',
+    'comma or point',
+    'the decimal mark of weights',
+    (word) => word === 'comma' || word === 'point',
+  ),
+  'no-vote': words(
+    'statuses',
+    'statuses with commas between them',
+    'statuses that give no vote',
+    (word) => word !== '',
+  ),
+  same: rowsFlag('doubtful rows that are the member whom they resemble'),
+  different: rowsFlag('doubtful rows that are somebody else'),
+}
+
+function parse([file, ...rest]: readonly string[], given: Readonly<Record<string, unknown>>): Asked {
+  if (!file || rest.length > 0)
+    throw new UsageError('import takes one FILE with the list of members, and perhaps -dry-run')
+  const listOf = (name: keyof typeof flags): string[] => given[name] as string[]
+  const [[dates], [decimal]] = [listOf('dates'), listOf('decimal')]
+  return {
+    file,
+    isDryRun: given['dry-run'] === true,
+    keepsOthers: given['add'] === true,
+    sheet: given['sheet'] as string,
+    columns: listOf('columns').map((word) => roles.find((role) => role === word) ?? null),
+    choices: {
+      ...(dates ? { dates: dates === 'dmy' ? 'dmy' : 'mdy' } : {}),
+      ...(decimal ? { decimal: decimal === 'comma' ? ',' : '.' } : {}),
+      statuses: Object.fromEntries(listOf('no-vote').map((word) => [word.toLowerCase(), false])),
+    },
+    same: listOf('same'),
+    different: listOf('different'),
+  }
+}
+
+async function readFile(asked: Asked, today: string): Promise<{ members: Listed[]; lines: string[] }> {
+  const bytes = readBytes(asked.file === '-' ? 0 : asked.file, limits.fileMegabytes * mib)
+  // Its libraries are loaded only here, not at every start.
+  const sheets = await (await import('../list/sheets.ts')).readSheets(bytes)
+  const sheet =
+    asked.sheet === '' ? sheets[likeliestSheet(sheets)] : sheets.find(({ name }) => name === asked.sheet)
+  if (!sheet) throw new ListError('noSuchSheet', { names: sheets.map(({ name }) => name).join(', ') })
+  const guessed = guessLayout(sheet)
+  const layout = asked.columns.length > 0 ? { ...guessed, columns: asked.columns } : guessed
+  const list = readList(sheet, layout, asked.choices, today)
+  return { members: list.members, lines: readingLines(sheets, sheet, layout, list) }
+}
+
+/** A row that is named counts before "all". */
+function answersOf({ same, different }: Asked, members: readonly Listed[]): Record<string, boolean> {
+  const answerTo = (row: string): boolean | null =>
+    same.includes(row) ? true : different.includes(row) ? false : null
+  return Object.fromEntries(
+    members.flatMap(({ row }) => {
+      const answer = answerTo(String(row)) ?? answerTo('all')
+      return answer === null ? [] : [[row, answer]]
+    }),
+  )
+}
+
+async function run(sql: Sql, asked: Asked): Promise<Outcome> {
+  const file = printable(asked.file)
+  try {
+    const { members, lines } = await readFile(asked, todayIn((await readSettings(sql)).zone))
+    const request = { members, answers: answersOf(asked, members), keepsOthers: asked.keepsOthers }
+    const { plan, isMade } = asked.isDryRun
+      ? { ...(await planOf(sql, request)), isMade: false }
+      : await sql.begin((tx) => importList(tx, request))
+    const end = isMade
+      ? 'the list is imported'
+      : asked.isDryRun
+        ? 'this is a dry run: nothing is changed'
+        : 'nothing is imported: say who the doubtful are, with -same ROWS and -different ROWS (numbers with commas, or all)'
+    return { text: [...lines, ...planLines(plan), end].join('\n'), ok: isMade || asked.isDryRun }
+  } catch (error) {
+    if (error instanceof FileError)
+      return { text: `nothing is imported: ${file} ${error.message}`, ok: false }
+    if (error instanceof ListError)
+      return { text: `nothing is imported from ${file}: ${remarkLine(error.remark)}`, ok: false }
+    throw error
+  }
+}
+
+export const importCommand = onOwnDatabase<Asked>({
+  name: 'import',
+  args: 'FILE',
+  help: 'import a list of members (-dry-run)',
+  manual: `Reads a list of members from an xlsx or CSV file, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone lose their vote, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. What it has guessed can be corrected: -sheet NAME; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy or mdy; -decimal comma or point; -no-vote with the statuses that give no vote.`,
+  flags,
+  parse,
+  run,
+})
+
+export const membersCommand = onOwnDatabase({
+  name: 'members',
+  args: '',
+  help: 'print the members as CSV',
+  manual:
+    'Prints the members as CSV, with the columns number, name, email, entitled (true or false), left (the last day of the membership), and weight if any is not 1. Text that a spreadsheet would take for a formula gets an apostrophe in front.',
+  async run(sql) {
+    const table = memberTable(await readMembers(sql), todayIn((await readSettings(sql)).zone))
+    return { text: table.replaceAll('\r\n', '\n').trimEnd(), ok: true }
+  },
+})

@@ -1,0 +1,29 @@
+// What the API sends and takes about members. The page imports these types.
+import type { Listed } from '../list/types.ts'
+import type { Answers, Change, Doubt, Member } from './match.ts'
+
+/** Some of the members that a search has found, in the order of their names. */
+export type Found = Readonly<{ members: Member[]; found: number; hasWeights: boolean }>
+
+/** With `stamp`, which a preview has given, the import is made; without, it is only previewed. */
+export type ImportRequest = Readonly<{
+  members: readonly Listed[]
+  answers: Answers
+  keepsOthers: boolean
+  stamp?: string | undefined
+}>
+
+/** The first few of `count`. */
+export type Some<One> = Readonly<{ count: number; first: One[] }>
+
+export type Preview = Readonly<{
+  added: Some<Listed>
+  changed: Some<Change>
+  gone: Some<Change>
+  /** Those without an answer come first. */
+  doubts: Some<Doubt>
+  /** The rows of all doubts that have no answer. */
+  open: number[]
+  unchanged: number
+  stamp: string
+}>

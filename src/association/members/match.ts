@@ -1,0 +1,147 @@
+import type { Listed } from '../list/types.ts'
+
+/** A member as the association has them. */
+export type Member = Readonly<{
+  id: number
+  number: string | null
+  name: string
+  email: string | null
+  entitled: boolean
+  left: string | null
+  weight: string
+}>
+
+/** For a doubtful row, by its number: whether it is the member whom it resembles. */
+export type Answers = Readonly<Record<string, boolean>>
+
+/** A row that shares only its `sign` with a member. `isSame` is null until somebody has said. */
+export type Doubt = Readonly<{
+  listed: Listed
+  member: Member
+  sign: 'number' | 'name' | 'email'
+  isSame: boolean | null
+}>
+
+export type Change = Readonly<{ before: Member; after: Member }>
+
+/** What an import does. `gone` lose their vote; `freed` only give up a number that somebody else has now. */
+export type Plan = Readonly<{
+  added: Listed[]
+  changed: Change[]
+  gone: Change[]
+  freed: Change[]
+  doubts: Doubt[]
+  unchanged: number
+}>
+
+type Person = Pick<Listed, 'name' | 'number' | 'email'>
+
+/** "Berg, Anna" is "Anna Berg". */
+const wordsOf = ({ name }: Person): string[] =>
+  name
+    .toLowerCase()
+    .replaceAll('’', "'")
+    .split(/[\s,]+/)
+    .sort()
+const nameOf = (person: Person): string => wordsOf(person).join(' ')
+const emailOf = ({ email }: Person): string => email?.toLowerCase() ?? ''
+
+/** Spreadsheets drop the zeros in front of a number. */
+const digitsOf = ({ number }: Person): string => number?.replace(/^0+(?=.)/, '') ?? ''
+
+const isRenumbered = (listed: Listed, member: Member): boolean =>
+  Boolean(listed.number && member.number) && digitsOf(listed) !== digitsOf(member)
+
+/** Compares a list with the members. With `keepsOthers` the list is an addition, and nobody is gone. */
+export function planImport(
+  members: readonly Member[],
+  list: readonly Listed[],
+  { answers, keepsOthers }: Readonly<{ answers: Answers; keepsOthers: boolean }>,
+): Plan {
+  const [rows, others] = [new Set(list), new Set(members)]
+  const pairs: [Listed, Member][] = []
+  const doubts: Doubt[] = []
+  const strangers: Listed[] = []
+
+  /** Pairs the rows and members that are left and have one key, in their order. `doubtOf` says why a pair must be asked about. */
+  function pair(
+    keyOf: (person: Person) => string,
+    doubtOf: (listed: Listed, member: Member, rivals: number) => Doubt['sign'] | 'apart' | null,
+  ): void {
+    if (others.size === 0) return
+    const waiting = new Map<string, Member[]>()
+    for (const member of [...others].reverse()) {
+      const key = keyOf(member)
+      if (key !== '' && !waiting.get(key)?.push(member)) waiting.set(key, [member])
+    }
+    for (const listed of rows) {
+      const alike = waiting.get(keyOf(listed)) ?? []
+      const member = alike.at(-1)
+      const sign = member ? doubtOf(listed, member, alike.length - 1) : 'apart'
+      if (!member || sign === 'apart') continue
+      alike.pop()
+      rows.delete(listed)
+      const isSame = sign === null ? true : (answers[listed.row] ?? null)
+      if (sign !== null) doubts.push({ listed, member, sign, isSame })
+      if (isSame !== false) others.delete(member)
+      if (isSame === true) pairs.push([listed, member])
+      if (isSame === false) strangers.push(listed)
+    }
+  }
+
+  const isAlike = (listed: Listed, member: Member): boolean =>
+    nameOf(listed) === nameOf(member) ||
+    (emailOf(listed) !== '' &&
+      emailOf(listed) === emailOf(member) &&
+      wordsOf(listed).some((word) => wordsOf(member).includes(word)))
+  const numberOf = ({ number }: Person): string => number ?? ''
+  // A column that merely counts the rows gives each number to somebody else after the first change.
+  pair(numberOf, (listed, member) => (nameOf(listed) === nameOf(member) ? null : 'apart'))
+  pair(digitsOf, (listed, member) => (nameOf(listed) === nameOf(member) ? null : 'apart'))
+  pair(
+    (person) => `${nameOf(person)}\n${emailOf(person)}`,
+    (listed, member) => (isRenumbered(listed, member) ? 'name' : null),
+  )
+  pair(numberOf, (listed, member) => (isAlike(listed, member) ? null : 'number'))
+  pair(nameOf, (listed, member, rivals) =>
+    listed.email === undefined && rivals === 0 && !isRenumbered(listed, member) ? null : 'name',
+  )
+  pair(emailOf, (listed, member) => (isRenumbered(listed, member) || keepsOthers ? 'apart' : 'email'))
+
+  const numbers = new Set(list.map(numberOf))
+  const free = (member: Member): Member =>
+    member.number !== null && numbers.has(member.number) ? { ...member, number: null } : member
+  const changes = pairs.map(([listed, before]) => ({ before, after: updated(free(before), listed, before) }))
+  const changed = changes.filter(({ before, after }) => JSON.stringify(before) !== JSON.stringify(after))
+  const isGone = ({ entitled }: Member): boolean => entitled && !keepsOthers
+  return {
+    added: [...rows, ...strangers].sort((a, b) => a.row - b.row),
+    changed,
+    gone: [...others]
+      .filter(isGone)
+      .map((before) => ({ before, after: { ...free(before), entitled: false } })),
+    freed: [...others]
+      .filter((one) => !isGone(one) && free(one) !== one)
+      .map((before) => ({ before, after: free(before) })),
+    doubts: doubts.sort((a, b) => a.listed.row - b.listed.row),
+    unchanged: changes.length - changed.length,
+  }
+}
+
+/** What the list has no column for stays as it is, and so do the zeros that a spreadsheet has dropped. */
+function updated(member: Member, listed: Listed, before: Member): Member {
+  const { name, number, email = member.email, weight = member.weight, entitled, left } = listed
+  const isShortened =
+    member.number !== null &&
+    digitsOf(listed) === digitsOf(before) &&
+    member.number.length > (number?.length ?? 0)
+  return {
+    ...member,
+    name,
+    number: isShortened ? member.number : (number ?? member.number),
+    email,
+    weight,
+    entitled,
+    left,
+  }
+}

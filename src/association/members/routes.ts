@@ -1,0 +1,140 @@
+import type { TransactionSql } from 'postgres'
+import * as v from 'valibot'
+import { byteOrderMark } from '../../edge/csv.ts'
+import { mib } from '../../edge/text-file.ts'
+import { type Api, type ApiDeps, check, idOf, newApi, readJson } from '../api/api.ts'
+import { filledLine, line } from '../fields.ts'
+import { Refusal } from '../refusal.ts'
+import { addMembers, giveKeys, lockRoll } from '../roll.ts'
+import { readSettings } from '../settings.ts'
+import type { Preview, Some } from './data.ts'
+import { isAddress } from '../list/cells.ts'
+import { readDate } from '../list/dates.ts'
+import { limits, ListError } from '../list/remark.ts'
+import { readWeight } from '../list/weights.ts'
+import type { Plan } from './match.ts'
+import { remarkLine } from './report.ts'
+import { findMembers, importList, planOf, readMembers, todayIn, updateMembers } from './store.ts'
+import { memberTable } from './table.ts'
+
+const MemberFields = v.object({
+  name: filledLine(limits.name),
+  number: v.nullable(filledLine(limits.number)),
+  email: v.nullable(v.pipe(v.string(), v.check(isAddress))),
+  entitled: v.boolean(),
+  left: v.nullable(
+    v.pipe(
+      v.string(),
+      v.check((day) => readDate(day).dmy === day),
+    ),
+  ),
+  weight: v.pipe(
+    v.string(),
+    v.maxLength(20),
+    v.check((weight) => readWeight(weight, '.') === weight),
+  ),
+})
+
+const ListedFields = v.object({
+  ...v.partial(MemberFields, ['number', 'email', 'weight']).entries,
+  row: v.pipe(v.number(), v.safeInteger()),
+})
+
+const ImportFields = v.object({
+  members: v.pipe(
+    v.array(ListedFields),
+    v.minLength(1),
+    v.maxLength(limits.members),
+    v.check((members) => {
+      const numbers = members.flatMap(({ number }) => number ?? [])
+      return new Set(numbers).size === numbers.length
+    }),
+  ),
+  answers: v.record(v.pipe(v.string(), v.digits()), v.boolean()),
+  keepsOthers: v.boolean(),
+  stamp: v.optional(v.string()),
+})
+
+const Search = v.object({
+  search: v.optional(line(200), ''),
+  from: v.optional(v.pipe(v.string(), v.regex(/^\d{1,7}$/)), '0'),
+})
+
+/** The cells of the largest file, and the names of their fields. */
+const maxImportBytes = 24 * mib
+
+const some = <One>(all: readonly One[]): Some<One> => ({ count: all.length, first: all.slice(0, 100) })
+
+function previewOf({ added, changed, freed, gone, doubts, unchanged }: Plan, stamp: string): Preview {
+  const open = doubts.filter(({ isSame }) => isSame === null)
+  return {
+    added: some(added),
+    changed: some([...changed, ...freed]),
+    gone: some(gone),
+    // While all fit, an answer does not move its question.
+    doubts: some(doubts.length > 100 ? [...open, ...doubts.filter(({ isSame }) => isSame !== null)] : doubts),
+    open: open.map(({ listed }) => listed.row),
+    unchanged,
+    stamp,
+  }
+}
+
+async function refuseTakenNumber(tx: TransactionSql, number: string | null, id: number): Promise<void> {
+  await lockRoll(tx)
+  const [other] = await tx<{ name: string }[]>`
+    select fullname as name from plenum.member join membership_member on user_id = member_id
+    where number = ${number} and member_id <> ${id}`
+  if (other) throw new Refusal(409, 'numberTaken', 'another member has this number', other)
+}
+
+/** The list of members. A file never comes here: the page reads it, and sends the chosen columns. */
+export function memberRoutes({ sql, transaction }: ApiDeps): Api {
+  const api = newApi()
+  api.get('/members', async (c) => {
+    const { search, from } = check(Search, c.req.query())
+    return c.json(await findMembers(sql, search, Number(from)))
+  })
+  api.get('/members.csv', async (c) => {
+    const table = memberTable(await readMembers(sql), todayIn((await readSettings(sql)).zone))
+    return c.body(byteOrderMark + table, 200, {
+      'content-type': 'text/csv; charset=utf-8',
+      'content-disposition': 'attachment; filename="members.csv"',
+    })
+  })
+  api.post('/members', async (c) => {
+    const member = await readJson(c, MemberFields)
+    const [id] = await transaction(async (tx) => {
+      await refuseTakenNumber(tx, member.number, 0)
+      const ids = await addMembers(tx, [{ ...member, leftOn: member.left }])
+      await giveKeys(tx)
+      return ids
+    })
+    return c.json({ id })
+  })
+  api.put('/members/:member{[0-9]+}', async (c) => {
+    const member = { ...(await readJson(c, MemberFields)), id: idOf(c, 'member') }
+    await transaction(async (tx) => {
+      await refuseTakenNumber(tx, member.number, member.id)
+      if ((await updateMembers(tx, [member])) === 0)
+        throw new Refusal(404, 'noMember', 'there is no such member')
+      await giveKeys(tx)
+    })
+    return c.json({})
+  })
+  api.post('/members/import', async (c) => {
+    const request = await readJson(c, ImportFields, maxImportBytes)
+    try {
+      if (request.stamp === undefined) {
+        const { plan, stamp } = await planOf(sql, request)
+        return c.json(previewOf(plan, stamp))
+      }
+      const { plan, isMade } = await transaction((tx) => importList(tx, request))
+      if (!isMade) throw new ListError('answerDoubts')
+      return c.json(previewOf(plan, request.stamp))
+    } catch (error) {
+      if (!(error instanceof ListError)) throw error
+      throw new Refusal(409, error.remark.code, remarkLine(error.remark), error.remark.values)
+    }
+  })
+  return api
+}

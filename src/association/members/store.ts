@@ -1,0 +1,91 @@
+import { createHash } from 'node:crypto'
+import type { ISql, PendingQuery, Row } from 'postgres'
+import { addMembers, giveKeys, lockRoll } from '../roll.ts'
+import type { Found, ImportRequest } from './data.ts'
+import { limits, ListError } from '../list/remark.ts'
+import { type Member, type Plan, planImport } from './match.ts'
+
+const members = (sql: ISql): PendingQuery<Row[]> => sql`
+  select m.member_id id, m.number, p.fullname as name, m.email, m.entitled, m.left_on::text "left",
+    trim_scale(m.weight)::text weight
+  from plenum.member m join membership_member p on p.user_id = m.member_id`
+
+/** All members, in the order in which they were added. */
+export const readMembers = async (sql: ISql): Promise<Member[]> =>
+  await sql<Member[]>`${members(sql)} order by id`
+
+const pageSize = 50
+
+/** Searches names, numbers and addresses. */
+export async function findMembers(sql: ISql, search: string, skipped: number): Promise<Found> {
+  const matching = (): PendingQuery<Row[]> => sql`
+    (${members(sql)}) m where strpos(lower(concat_ws(' ', name, number, email)), lower(${search})) > 0`
+  const page = await sql<
+    Member[]
+  >`select * from ${matching()} order by lower(name), id limit ${pageSize} offset ${skipped}`
+  const [{ found, hasWeights }] = await sql<[Omit<Found, 'members'>]>`
+    select count(*)::int found, exists (select from plenum.member where weight <> 1) "hasWeights" from ${matching()}`
+  return { members: page, found, hasWeights }
+}
+
+/** Call `giveKeys` before the commit. Returns how many of them exist. */
+export async function updateMembers(tx: ISql, changed: readonly Member[]): Promise<number> {
+  const { count } = await tx`
+    with given as materialized (
+      select * from json_to_recordset(${JSON.stringify(changed)}::text::json)
+        as g (id int, number text, name text, email text, entitled boolean, "left" date, weight numeric)),
+    named as (
+      update membership_member p set fullname = g.name from given g where p.user_id = g.id and p.fullname <> g.name)
+    update plenum.member m
+    set number = g.number, email = g.email, entitled = g.entitled, left_on = g."left", weight = g.weight
+    from given g where m.member_id = g.id`
+  return count
+}
+
+/** What a list would change. `stamp` is another as soon as any member is. */
+export async function planOf(sql: ISql, request: ImportRequest): Promise<{ plan: Plan; stamp: string }> {
+  const before = await readMembers(sql)
+  const plan = planImport(before, request.members, request)
+  const staying = before.filter(({ entitled }) => entitled).length - plan.gone.length
+  if (staying + plan.added.length > limits.members) throw new ListError('tooMany', { most: limits.members })
+  const hash = createHash('sha256')
+  for (const member of before) hash.update(JSON.stringify(member))
+  return { plan, stamp: hash.digest('base64url') }
+}
+
+/** One statement's worth, which keeps the memory of a large import small. */
+const batch = 5000
+
+/**
+ * Imports a list in the transaction `tx`, unless a doubt is open.
+ *
+ * @throws ListError if the members are no longer those of the request's preview
+ */
+export async function importList(tx: ISql, request: ImportRequest): Promise<{ plan: Plan; isMade: boolean }> {
+  await lockRoll(tx)
+  const { plan, stamp } = await planOf(tx, request)
+  if ((request.stamp ?? stamp) !== stamp) throw new ListError('changedMeanwhile')
+  if (plan.doubts.some(({ isSame }) => isSame === null)) return { plan, isMade: false }
+  const changed = [...plan.changed, ...plan.gone, ...plan.freed].map(({ after }) => after)
+  for (let at = 0; at < changed.length; at += batch) await updateMembers(tx, changed.slice(at, at + batch))
+  for (let at = 0; at < plan.added.length; at += batch)
+    await addMembers(
+      tx,
+      plan.added
+        .slice(at, at + batch)
+        .map(({ name, number = null, email = null, entitled, left, weight = '1' }) => ({
+          name,
+          number,
+          email,
+          entitled,
+          leftOn: left,
+          weight,
+        })),
+    )
+  await giveKeys(tx)
+  return { plan, isMade: true }
+}
+
+/** The day in the association's zone, as YYYY-MM-DD. */
+export const todayIn = (zone: string | null): string =>
+  new Date().toLocaleDateString('sv', zone === null ? {} : { timeZone: zone })

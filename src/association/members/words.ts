@@ -1,0 +1,27 @@
+import type english from '../../texts/en/members.json'
+import type { Texts } from '../../texts/texts.ts'
+import type { Listed } from '../list/types.ts'
+import type { Change, Doubt } from './match.ts'
+
+export type MembersTexts = Texts<typeof english>
+
+/** A person on one line, as in "Anna Berg (00422, anna@example.org)". */
+export function personLine({ name, number, email }: Pick<Listed, 'name' | 'number' | 'email'>): string {
+  const known = [number, email].filter(Boolean).join(', ')
+  return known === '' ? name : `${name} (${known})`
+}
+
+/** What changes about a member, field by field. */
+export function changeLine({ before, after }: Change, t: MembersTexts): string {
+  const fields = (['name', 'number', 'email', 'weight', 'left'] as const)
+    .filter((field) => before[field] !== after[field])
+    .map(
+      (field) =>
+        `${t(field === 'left' ? 'role.end' : `role.${field}`)}: ${before[field] ?? '–'} → ${after[field] ?? '–'}`,
+    )
+  const vote = before.entitled === after.entitled ? [] : [t(after.entitled ? 'getsVote' : 'losesVote')]
+  return `${before.name} – ${[...fields, ...vote].join('; ')}`
+}
+
+export const doubtLine = ({ listed, member }: Doubt, t: MembersTexts): string =>
+  t('doubt', { row: listed.row, listed: personLine(listed), member: personLine(member) })

@@ -1,0 +1,74 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useRef, useState } from 'preact/hooks'
+import { checkFileSize, readSheets, sheetOfText } from '../../../../association/list/sheets.ts'
+import type { Sheet } from '../../../../association/list/types.ts'
+import { Fault, Field } from '../controls.tsx'
+import { explainList, t } from './texts.ts'
+
+type Props = { onRead: (sheets: readonly Sheet[]) => void; children: ComponentChildren }
+
+/** Takes a file, chosen or dropped, or pasted rows. It is read here, and goes nowhere. */
+export function Chooser({ onRead, children }: Props): JSX.Element {
+  const picker = useRef<HTMLInputElement>(null)
+  const [pasted, setPasted] = useState('')
+  const [fault, setFault] = useState<string | null>(null)
+  const [isReading, setReading] = useState(false)
+  const read = (sheets: () => Promise<Sheet[]>): void => {
+    setReading(true)
+    void sheets()
+      .then(onRead, (error: unknown) => setFault(explainList(error)))
+      .finally(() => setReading(false))
+  }
+  const open = (file: File | undefined): void =>
+    file &&
+    read(async () => {
+      checkFileSize(file.size)
+      return await readSheets(new Uint8Array(await file.arrayBuffer()))
+    })
+  return (
+    <section
+      class="stack"
+      onDragOver={(event) => event.preventDefault()}
+      onDrop={(event) => {
+        if (!event.dataTransfer?.files.length) return
+        event.preventDefault()
+        open(event.dataTransfer.files[0])
+      }}
+    >
+      <h2>{t('importList')}</h2>
+      <p>{t('chooseHint')}</p>
+      <input
+        ref={picker}
+        type="file"
+        hidden
+        onChange={({ currentTarget }) => {
+          open(currentTarget.files?.[0])
+          // The same file, once corrected, must be read again.
+          currentTarget.value = ''
+        }}
+      />
+      <Field label={t('paste')}>
+        <textarea
+          rows={5}
+          value={pasted}
+          spellcheck={false}
+          onInput={(event) => setPasted(event.currentTarget.value)}
+        />
+      </Field>
+      <div class="foot">
+        <Fault>{fault}</Fault>
+        <button
+          type="button"
+          class="main"
+          aria-disabled={isReading}
+          onClick={() =>
+            pasted.trim() === '' ? picker.current?.click() : read(async () => [sheetOfText(pasted)])
+          }
+        >
+          {t(isReading ? 'reading' : pasted.trim() === '' ? 'chooseFile' : 'readPasted')}
+        </button>
+        {children}
+      </div>
+    </section>
+  )
+}

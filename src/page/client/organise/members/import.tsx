@@ -1,0 +1,218 @@
+import type { JSX } from 'preact'
+import { useEffect, useMemo, useState } from 'preact/hooks'
+import type { ImportRequest, Preview } from '../../../../association/members/data.ts'
+import { guessLayout, hasName, likeliestSheet } from '../../../../association/list/layout.ts'
+import { type List, readList } from '../../../../association/list/list.ts'
+import { ListError } from '../../../../association/list/remark.ts'
+import type { Choices, Sheet } from '../../../../association/list/types.ts'
+import type { Answers } from '../../../../association/members/match.ts'
+import { call } from '../api.ts'
+import { Fault, Field } from '../controls.tsx'
+import { Columns } from './columns.tsx'
+import { Changes, Doubts } from './preview.tsx'
+import { explainList, t } from './texts.ts'
+
+type Props = {
+  sheets: readonly Sheet[]
+  zone: string | null
+  /** Whether there are no members yet. */
+  isFirst: boolean
+  onDone: (news: string) => Promise<void>
+  onCancel: () => void
+}
+
+/** Shows how a list is understood and what it would change, and imports it. */
+export function Import({ sheets, ...props }: Props): JSX.Element {
+  const [chosen, choose] = useState(() => likeliestSheet(sheets))
+  return (
+    <section class="stack">
+      <h2>{t('checkList')}</h2>
+      {sheets.length > 1 && (
+        <Field label={t('sheet')}>
+          <select value={chosen} onChange={(event) => choose(Number(event.currentTarget.value))}>
+            {sheets.map(({ name }, at) => (
+              <option key={at} value={at}>
+                {name}
+              </option>
+            ))}
+          </select>
+        </Field>
+      )}
+      <SheetImport
+        key={chosen}
+        sheet={sheets[chosen] ?? { name: '', rows: [], delimiter: null }}
+        {...props}
+      />
+    </section>
+  )
+}
+
+/** The answers that a refusal leaves to choose from. */
+const questions = {
+  whichDateOrder: [
+    ['dayFirst', { dates: 'dmy' }],
+    ['monthFirst', { dates: 'mdy' }],
+  ],
+  whichDecimalMark: [
+    ['decimalComma', { decimal: ',' }],
+    ['decimalPoint', { decimal: '.' }],
+  ],
+} as const
+
+function SheetImport({
+  sheet,
+  zone,
+  isFirst,
+  onDone,
+  onCancel,
+}: Omit<Props, 'sheets'> & { sheet: Sheet }): JSX.Element {
+  const guessed = useMemo(() => guessLayout(sheet), [])
+  const [layout, setLayout] = useState(guessed)
+  const [choices, setChoices] = useState<Choices>({})
+  const [answers, setAnswers] = useState<Answers>({})
+  const [keepsOthers, setKeepsOthers] = useState(false)
+  const [attempt, setAttempt] = useState(0)
+  const [fault, setFault] = useState<string | null>(null)
+  const [isSending, setSending] = useState(false)
+  const list = useMemo((): List | ListError => {
+    try {
+      return readList(
+        sheet,
+        layout,
+        choices,
+        new Date().toLocaleDateString('sv', zone ? { timeZone: zone } : {}),
+      )
+    } catch (error) {
+      if (error instanceof ListError) return error
+      throw error
+    }
+  }, [layout, choices])
+  const request = useMemo(
+    (): ImportRequest | null =>
+      list instanceof ListError ? null : { members: list.members, answers, keepsOthers },
+    [list, answers, keepsOthers, attempt],
+  )
+  const [shown, show] = useState<{ of: ImportRequest; preview: Preview } | null>(null)
+  useEffect(() => {
+    if (!request) return
+    let isLatest = true
+    call<Preview>('POST', '/members/import', request).then(
+      (preview) => isLatest && show({ of: request, preview }),
+      (error: unknown) => isLatest && setFault(explainList(error)),
+    )
+    return () => void (isLatest = false)
+  }, [request])
+
+  const preview = request && shown?.preview
+  const isReady = preview && shown?.of === request && preview.open.length === 0 && !isSending
+  async function send(): Promise<void> {
+    setFault(null)
+    if (!isReady) return setAttempt(attempt + Number(fault !== null))
+    setSending(true)
+    try {
+      const { added, changed, gone } = await call<Preview>('POST', '/members/import', {
+        ...request,
+        stamp: preview.stamp,
+      })
+      await onDone(t('imported', { added: added.count, changed: changed.count, gone: gone.count }))
+    } catch (error) {
+      setFault(explainList(error))
+      setSending(false)
+      setAttempt(attempt + 1)
+    }
+  }
+  const code = list instanceof ListError ? list.remark.code : null
+  const options = code === 'whichDateOrder' || code === 'whichDecimalMark' ? questions[code] : []
+
+  return (
+    <>
+      <Columns
+        sheet={sheet}
+        layout={layout}
+        isOpen={guessed.header === null || !hasName(guessed.columns)}
+        onChange={setLayout}
+      />
+      {!(list instanceof ListError) && (
+        <Remarks
+          list={list}
+          onStatus={(word, entitled) =>
+            setChoices({ ...choices, statuses: { ...choices.statuses, [word]: entitled } })
+          }
+        />
+      )}
+      {preview && <Doubts preview={preview} onAnswer={(more) => setAnswers({ ...answers, ...more })} />}
+      {preview && <Changes preview={preview} />}
+      {!isFirst && request && (
+        <label class="tick">
+          <input
+            type="checkbox"
+            checked={keepsOthers}
+            onChange={(event) => setKeepsOthers(event.currentTarget.checked)}
+          />
+          {t('keepOthers')}
+        </label>
+      )}
+      <div class="foot">
+        <Fault>{list instanceof ListError ? explainList(list) : fault}</Fault>
+        {options.map(([words, choice]) => (
+          <button key={words} type="button" onClick={() => setChoices({ ...choices, ...choice })}>
+            {t(words)}
+          </button>
+        ))}
+        {request && (
+          <button
+            type="button"
+            class="main"
+            aria-disabled={!isReady && fault === null}
+            onClick={() => void send()}
+          >
+            {preview && preview.open.length > 0
+              ? t('questionsOpen', { count: preview.open.length })
+              : t('importMembers', { count: request.members.length })}
+          </button>
+        )}
+        <button type="button" onClick={onCancel}>
+          {t('cancel')}
+        </button>
+      </div>
+    </>
+  )
+}
+
+/** More different words than this are no statuses that somebody would tick. */
+const maxStatuses = 20
+
+function Remarks({
+  list,
+  onStatus,
+}: {
+  list: List
+  onStatus: (word: string, entitled: boolean) => void
+}): JSX.Element {
+  return (
+    <>
+      {list.remarks.length > 0 && (
+        <ul class="remarks">
+          {list.remarks.map(({ code, values }, at) => (
+            <li key={at}>{t(code, values)}</li>
+          ))}
+        </ul>
+      )}
+      {list.statuses.length > 0 && (
+        <fieldset>
+          <legend>{t('statuses')}</legend>
+          {list.statuses.slice(0, maxStatuses).map(({ word, count, entitled }) => (
+            <label key={word} class="tick">
+              <input
+                type="checkbox"
+                checked={entitled}
+                onChange={(event) => onStatus(word.toLowerCase(), event.currentTarget.checked)}
+              />
+              {`${word} (${t.number(count)})`}
+            </label>
+          ))}
+        </fieldset>
+      )}
+    </>
+  )
+}

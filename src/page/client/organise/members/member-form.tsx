@@ -1,0 +1,98 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { isAddress } from '../../../../association/list/cells.ts'
+import { limits } from '../../../../association/list/remark.ts'
+import { readWeight } from '../../../../association/list/weights.ts'
+import type { Member } from '../../../../association/members/match.ts'
+import { call, Refused, useAction } from '../api.ts'
+import { Field, Form } from '../controls.tsx'
+import { t } from './texts.ts'
+
+type Props = {
+  /** Null for a new one. */
+  member: Member | null
+  hasWeights: boolean
+  onDone: (news: string) => Promise<void>
+  onCancel: () => void
+}
+
+type Bound = {
+  value: string
+  autocomplete: string
+  onInput: (event: { currentTarget: HTMLInputElement }) => void
+}
+
+/** Adds or changes one member. */
+export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX.Element {
+  const action = useAction(t)
+  const [entitled, setEntitled] = useState(member?.entitled ?? true)
+  const [typed, setTyped] = useState({
+    name: member?.name ?? '',
+    email: member?.email ?? '',
+    number: member?.number ?? '',
+    left: member?.left ?? '',
+    weight: member?.weight ?? '1',
+  })
+  const bound = (field: keyof typeof typed): Bound => ({
+    value: typed[field],
+    autocomplete: 'off',
+    onInput: ({ currentTarget }) => setTyped({ ...typed, [field]: currentTarget.value }),
+  })
+  async function save(): Promise<void> {
+    const [email, weight] = [
+      typed.email.trim() || null,
+      readWeight(typed.weight.trim().replace(',', '.'), '.'),
+    ]
+    if (email !== null && !isAddress(email)) throw new Refused('address')
+    if (weight === null) throw new Refused('weight')
+    const fields = {
+      name: typed.name,
+      number: typed.number.trim() || null,
+      left: typed.left || null,
+      email,
+      weight,
+      entitled,
+    }
+    await (member ? call('PUT', `/members/${member.id}`, fields) : call('POST', '/members', fields))
+    await onDone(t('saved', { name: typed.name.trim() }))
+  }
+  const cancel = (
+    <button type="button" onClick={onCancel}>
+      {t('cancel')}
+    </button>
+  )
+  return (
+    <Form action={action} submit={t('save')} onSubmit={save} beside={cancel}>
+      <h2 dir="auto">{member?.name ?? t('addOne')}</h2>
+      <div class="pair">
+        <Field label={t('role.name')}>
+          <input required pattern=".*\S.*" maxLength={limits.name} {...bound('name')} />
+        </Field>
+        <Field label={t('role.email')}>
+          <input inputMode="email" maxLength={limits.email} {...bound('email')} />
+        </Field>
+        <Field label={t('role.number')}>
+          <input maxLength={limits.number} {...bound('number')} />
+        </Field>
+        {member && (
+          <Field label={t('role.end')}>
+            <input type="date" min="1900-01-01" max="9999-12-31" {...bound('left')} />
+          </Field>
+        )}
+        {hasWeights && (
+          <Field label={t('role.weight')}>
+            <input inputMode="decimal" {...bound('weight')} />
+          </Field>
+        )}
+      </div>
+      <label class="tick">
+        <input
+          type="checkbox"
+          checked={entitled}
+          onChange={(event) => setEntitled(event.currentTarget.checked)}
+        />
+        {t('mayVote')}
+      </label>
+    </Form>
+  )
+}

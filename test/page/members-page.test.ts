@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict'
+import { after, suite, test } from 'node:test'
+import { fileURLToPath } from 'node:url'
+import type { Page } from 'playwright-core'
+import { openAssociation } from '../support/association.ts'
+import { assertAccessible, launchChromium, noChromium, picture } from '../support/browser.ts'
+import { assertInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
+import { currentRuntime } from '../support/server.ts'
+
+const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true, disabled: false })
+
+async function choose(page: Page, name: string): Promise<void> {
+  const chooser = page.waitForEvent('filechooser')
+  await press(button(page, 'Choose a file'))
+  await (await chooser).setFiles(fileURLToPath(new URL(`../files/members/${name}`, import.meta.url)))
+}
+
+suite("the organiser's list of members", { skip }, async () => {
+  const club = await openAssociation({ after })
+  await club.ok('PUT', '/association', { name: 'Rowing Club', language: 'en', zone: 'UTC' })
+  const browser = await launchChromium()
+  after(() => browser.close())
+
+  for (const viewport of [smallPhone, laptop])
+    test(`a file is imported without its bank accounts, and a doubt is asked, at ${viewport.width} pixels`, async (t) => {
+      await club.db.sql`truncate auth_user, plenum.member cascade`
+      const page = await club.visit(t, browser, 'members', { viewport })
+      const shot = (name: string) => picture(page, `members-${name}-${viewport.width}`)
+      const sent: string[] = []
+      page.on('request', (request) => sent.push(request.postData() ?? ''))
+      await button(page, 'Choose a file').waitFor()
+      await shot('choose')
+      await choose(page, 'same-number-twice.csv')
+      await assertInSight(page.getByText('Rows 2 and 3 have the same member number, 7.'))
+      await press(button(page, 'Cancel'))
+
+      await choose(page, 'excel-german.csv')
+      await assertInSight(
+        page.getByText('Columns used: Mitgliedsnr., Nachname, Vorname, E-Mail'),
+        button(page, 'Import 7 members'),
+      )
+      await shot('preview')
+      await assertAccessible(page, 'the preview')
+      await press(button(page, 'Import 7 members'))
+      await page.getByText('7 members, of whom 7 may vote.').waitFor()
+      assert.deepEqual([sent.join().includes('Lindström'), sent.join().includes('DE00')], [true, false])
+      await page.getByRole('button', { name: 'Zoë van den Berg' }).waitFor()
+      await shot('list')
+      await assertAccessible(page, 'the list')
+
+      await press(button(page, 'Import a list'))
+      await press(page.getByRole('textbox'))
+      await page.keyboard.insertText('Name\tE-mail\nÅsa Lindström\tnew@example.org\n<b>Bo</b>\t')
+      await press(button(page, 'Read these rows'))
+      await page.getByRole('button', { name: '1 question is open' }).waitFor()
+      await shot('doubt')
+      await press(page.getByRole('radio', { name: 'The same person' }))
+      await press(button(page, 'Import 2 members'))
+      await page.getByText('Imported: 1 new, 1 changed, 6 gone.').waitFor()
+
+      await press(page.getByRole('searchbox'))
+      await page.keyboard.type('<b>')
+      await page.getByRole('button', { name: 'Zoë van den Berg' }).waitFor({ state: 'detached' })
+      await press(button(page, '<b>Bo</b>'))
+      await press(page.getByRole('textbox', { name: 'E-mail' }))
+      await page.keyboard.type('bo@example.org')
+      await shot('form')
+      await press(button(page, 'Save'))
+      await page.getByText('bo@example.org').waitFor()
+    })
+
+  test('a workbook is read in the browser, where the guess of a column can be corrected', async (t) => {
+    await club.db.sql`truncate auth_user, plenum.member cascade`
+    const page = await club.visit(t, browser, 'members', { viewport: laptop })
+    await choose(page, 'club.xlsx')
+    await press(page.getByText('Columns used:'))
+    await assertInSight(page.getByRole('combobox', { name: /^Member no/ }))
+    await page.getByRole('combobox', { name: /^Member no/ }).selectOption('Not used')
+    await page.getByText('Åsa Lindström (asa@example.org)').waitFor({ state: 'attached' })
+    await picture(page, 'members-columns')
+    await press(button(page, 'Import 7 members'))
+    await page.getByText('7 members, of whom 7 may vote.').waitFor()
+    assert.equal((await club.db.sql`select from plenum.member where number is null`).length, 7)
+  })
+})

@@ -13,6 +13,8 @@ export type Candidate = {
   user: MemberId | null
   name: string
   stands: boolean
+  /** Whether they accept their election; absent until that is recorded. */
+  accepts?: boolean
 }
 
 /** What the votes on an item have come to. `names` are those who are elected, or the answer that was chosen. */

@@ -13,6 +13,7 @@ import { keptVotes } from './ballot/types.ts'
 import { HowConnected } from './connection.tsx'
 import { DeskView } from './desk-view.tsx'
 import type { Ask } from './desk-view.tsx'
+import { isAtDesk, useDesk } from './desk/load.ts'
 import { Gone } from './gone.tsx'
 import { useKept, useTools } from './hooks.ts'
 import { MemberFrame } from './member-frame.tsx'
@@ -62,9 +63,9 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const chair = isChair(state)
   const isGone = phase.type === 'ended' || phase.type === 'left'
   const isOver = wasAssembly && phase.type === 'ended' && phase.code === finishedCode
-  const isMember =
-    isAssembly && !chair && !state.offices.some(({ user, role }) => user === you?.id && role === 'secretary')
-  const isIn = state.wasIn && !(isMember && !part)
+  const { desk, isMissing: isDeskMissing } = useDesk(isAtDesk(state))
+  const Page = isAtDesk(state) ? desk?.Desk : part?.MemberPage
+  const isIn = state.wasIn && !(isAssembly && !Page)
   const canWrite = state.wasIn && !isGone && meeting?.state !== 'closed'
   const switchSound = (on: boolean): void => {
     setSound(on)
@@ -77,11 +78,11 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
       {ask && !isGone && <Asking ask={ask} state={state} onClose={() => setAsk(null)} />}
     </>
   )
-  if (isMember && part && isIn && !isGone)
+  if (isAssembly && Page && isIn && !isGone)
     return around(
       <MemberFrame
         state={state}
-        Page={part.MemberPage}
+        Page={Page}
         switches={[
           { name: t('sound'), isOn: isSoundOn, onSwitch: switchSound },
           { name: t('readLines'), isOn: readsLines, onSwitch: setReadsLines },
@@ -214,7 +215,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
           </p>
         )}
         {!isGone && isIn && meeting?.state === 'pending' && <PendingView chair={chair} />}
-        {isMissing && (
+        {(isMissing || isDeskMissing) && (
           <p class="trouble" role="alert">
             {t('partMissing')}
           </p>

@@ -97,6 +97,7 @@ export type AssemblyCommand =
   | { type: 'nominate'; item: number; user?: number; name?: string }
   /** With `user` or `name`, the desk answers for somebody else. */
   | { type: 'stand'; item: number; accept: boolean; user?: number; name?: string }
+  | { type: 'accept'; item: number; name: string; accepts: boolean }
   | { type: 'tiebreak'; poll: number; answer: number; by: 'chair' | 'lot' }
   | FloorCommand
 

@@ -3,7 +3,8 @@ import { maxNames } from '../../../../meeting/election/marks.ts'
 import { isRanked } from '../../../../meeting/election/ranks.ts'
 import { Cross } from '../../kit/icons.tsx'
 import type { Item } from '../agenda/items.ts'
-import { MemberField, nameIn } from '../assembly/person-field.tsx'
+import { nameIn } from '../assembly/person-field.tsx'
+import { MemberPicker } from '../prepare/member-picker.tsx'
 import { excess, faultOf } from '../prepared.ts'
 import type { Draft, Limits } from '../protocol.ts'
 import type { State } from '../state.ts'
@@ -93,17 +94,15 @@ function Modes({ id, terms, onChange, hasSecret }: FormProps & { hasSecret: bool
   )
 }
 
-function Barred({ id, state, terms, onChange }: FormProps): JSX.Element {
+function Barred({ state, terms, onChange }: FormProps): JSX.Element {
   const { barred = [] } = terms
   return (
     <div class="terms-barred">
-      <MemberField
-        id={`${id}-barred`}
+      <MemberPicker
         state={state}
         label={t('form.barred')}
         but={barred}
-        chosen={null}
-        onChoose={(user) => user !== null && onChange({ ...terms, barred: [...barred, user] })}
+        onPick={({ id }) => onChange({ ...terms, barred: [...barred, id] })}
       />
       <ul>
         {barred.map((user) => {

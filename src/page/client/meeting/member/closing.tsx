@@ -51,7 +51,7 @@ export function Closing({ state }: { state: State }): JSX.Element {
   )
 }
 
-function CheckCode({ code }: { code: string }): JSX.Element {
+export function CheckCode({ code }: { code: string }): JSX.Element {
   const [copied, setCopied] = useState<'end.copied' | 'end.notCopied' | null>(null)
   const copy = async (): Promise<void> => {
     try {
@@ -84,7 +84,7 @@ async function check({ meeting, log }: State, seal: Seal): Promise<Computed> {
 }
 
 /** Says whether this page has computed the check code itself, or has only the server's word. */
-function OwnCheck({ state, seal }: { state: State; seal: Seal }): JSX.Element {
+export function OwnCheck({ state, seal }: { state: State; seal: Seal }): JSX.Element {
   // In a crowd thousands of pages would fetch the transcript at once, so there it takes a click.
   const [attempt, setAttempt] = useState(state.here === 0 ? 1 : 0)
   const [known, setKnown] = useState<{ of: string; found: Computed } | null>(null)

@@ -1,0 +1,279 @@
+import type { Item } from '../agenda/items.ts'
+import { draftOf } from '../prepared.ts'
+import type { Command, Draft, Poll, Result } from '../protocol.ts'
+import { isChair, type State } from '../state.ts'
+import { aftermathOf } from './aftermath.ts'
+import { itemAfter, itemNow, nameOf, openAmendments } from './order.ts'
+import { isTieOpen, type Local, type Phase, type Review } from './phase.ts'
+import { namesIn, reviewed } from './review.ts'
+import { blankTerms, termsOf } from './terms.ts'
+import type { Key } from './texts.ts'
+
+/** What a button says and does. With none of `give`, `set` and `opens` it says what is awaited, and cannot be pressed. */
+export type Action = {
+  says: Key
+  values?: Record<string, string | number>
+  give?: readonly Command[]
+  set?: Partial<Local>
+  opens?: 'minutes'
+  /** A question that the user has to answer first. */
+  ask?: { title: Key; more: Key; yes: Key }
+}
+
+/** The main button, the one beside it, and the rarer actions, which are links. */
+export type Actions = { main: Action; beside?: Action | undefined; links: Action[] }
+
+const toReview = (terms: Draft): Partial<Local> => ({ review: { terms, asksEach: true } })
+const begin = ({ id }: Item): Pick<Action, 'give'> => ({ give: [{ type: 'goto', item: id }] })
+
+/** A question on this item; with null, one that decides no item. */
+const anotherQuestion = (item: number | null): Action => ({
+  says: 'do.question',
+  set: toReview({ ...blankTerms(), item }),
+})
+
+const put = (state: State, item: Item): Partial<Local> => toReview({ ...termsOf(item, state), item: item.id })
+
+function goOn({ agenda }: State, now: Item | undefined): Action {
+  const next = itemAfter(agenda, now)
+  if (!next) return { says: 'do.toEnd', set: { isEnding: true } }
+  if (next.id === now?.parent) return { says: 'do.toMotion', ...begin(next) }
+  return toItem(next)
+}
+
+const toItem = (item: Item): Action => ({
+  says: item.kind === 'amendment' ? 'do.nextAmendment' : 'do.next',
+  values: { item: nameOf(item) },
+  ...begin(item),
+})
+
+/** Postponing and withdrawing. If the item is under way, the meeting goes on to the next one. */
+function dropping(state: State, item: Item): Action[] {
+  if (item.voted) return []
+  const onward = item.state === 'now' ? (goOn(state, item).give ?? []) : []
+  return (['postponed', 'withdrawn'] as const)
+    .filter((next) => next !== item.state)
+    .map((next) => ({
+      says: next === 'postponed' ? 'do.postpone' : 'do.withdraw',
+      give: [{ type: 'item', item: item.id, state: next }, ...onward],
+    }))
+}
+
+function atItem(state: State, item: Item): Actions {
+  const { agenda } = state
+  const { kind, voted, id, text } = item
+  const [next, drop] = [goOn(state, item), dropping(state, item)]
+  if (voted) return { main: next, links: [anotherQuestion(id)] }
+  const vote: Action = { says: kind === 'amendment' ? 'do.putAmendment' : 'do.put', set: put(state, item) }
+  if (kind === 'report' || kind === 'other')
+    return item.draft ? { main: vote, links: [next, ...drop] } : { main: next, beside: vote, links: drop }
+  const known = Math.max(...agenda.map((one) => one.id))
+  const amend: Action = { says: 'do.amend', set: { amending: { text, mover: '', known } } }
+  const [amendment] = openAmendments(agenda, item)
+  return {
+    main: amendment ? toItem(amendment) : vote,
+    links: [...(kind === 'motion' ? [amend] : []), anotherQuestion(null), ...drop],
+  }
+}
+
+function atNominations(state: State, item: Item, seats: number | null): Actions {
+  const terms = termsOf(item, state)
+  const hasNames = (item.candidates.length > 0 ? namesIn(item) : terms.answers).length > 0
+  const election = terms.election && { ...terms.election, seats: seats ?? terms.election.seats }
+  return {
+    main: hasNames
+      ? {
+          says: 'do.closeNominations',
+          set: toReview({ ...terms, ...(election && { election }), item: item.id }),
+        }
+      : { says: 'wait.candidate' },
+    links: [...(item.voted ? [goOn(state, item)] : []), anotherQuestion(null), ...dropping(state, item)],
+  }
+}
+
+function atAmended(state: State, item: Item, text: string): Actions {
+  const give: Command[] = [{ type: 'item', item: item.id, text }]
+  const confirm: Action = { says: 'do.confirm', give }
+  return openAmendments(state.agenda, item).length > 0 || !isChair(state)
+    ? { main: confirm, links: [] }
+    : { main: { says: 'do.confirmAndPut', give, set: put(state, item) }, beside: confirm, links: [] }
+}
+
+function start(state: State, review: Review): Action {
+  const { terms, fault, short, silent, lacksTeller } = reviewed(state, review)
+  if (fault) return { says: terms.question === '' ? 'wait.question' : 'wait.form' }
+  if (lacksTeller) return { says: 'wait.teller' }
+  return {
+    says: short ? 'do.startShort' : silent.length > 0 ? 'do.startWithout' : 'do.start',
+    values: { n: silent.length },
+    give: [{ type: 'newpoll', ...draftOf(terms) }],
+  }
+}
+
+function atVote({ id: poll, phase, cast = 0, electors = 0, papers = electors }: Poll): Actions {
+  const abort: Action = {
+    says: 'do.abort',
+    give: [{ type: 'abortpoll', poll }],
+    ask: { title: 'ask.abort', more: 'ask.abortMore', yes: 'do.abort' },
+  }
+  const extend = (minutes: number): Action => ({
+    says: 'do.extend',
+    values: { n: minutes },
+    give: [{ type: 'extendpoll', poll, minutes }],
+  })
+  if (phase === 'papers') {
+    const ask = { title: 'ask.openBox', more: 'ask.openBoxMore', yes: 'do.openBox' } as const
+    const values = { n: electors - papers }
+    return { main: { says: 'do.openBox', values, give: [{ type: 'openurn', poll }], ask }, links: [abort] }
+  }
+  if (phase === 'closed') {
+    const ask = { title: 'ask.giveUp', more: 'ask.giveUpMore', yes: 'do.giveUp' } as const
+    const giveUp: Action = { says: 'do.giveUp', give: [{ type: 'endpoll', poll, to: 'giveup' }], ask }
+    return { main: { says: 'wait.key' }, beside: extend(1), links: [giveUp] }
+  }
+  const n = papers - cast
+  return {
+    main: {
+      ...{ says: 'do.count', values: { n }, give: [{ type: 'endpoll', poll, to: 'count' }] },
+      ...(n > 0 && { ask: { title: 'ask.count', more: 'ask.countMore', yes: 'do.count' } }),
+    },
+    beside: extend(1),
+    links: [extend(5), abort],
+  }
+}
+
+function atResult(state: State, result: Result): Actions {
+  const { tie, runOff, repeat, elected, emptySeats } = aftermathOf(state, result)
+  const awaited: Action = { says: tie?.by === 'lot' ? 'wait.lot' : 'wait.tie' }
+  if (isTieOpen(state)) return { main: awaited, links: [] }
+  const now = itemNow(state.agenda)
+  const again: Action[] = repeat ? [{ says: 'do.repeat', set: toReview(repeat) }] : []
+  // A side question, or a vote without a result, leaves the item where it was.
+  if (now && (result.item !== now.id || !result.outcome))
+    return {
+      main: { says: 'do.backTo', values: { item: nameOf(now) }, set: { isResultClosed: true } },
+      links: again,
+    }
+  const next = goOn(state, now)
+  const refill: Action[] =
+    emptySeats > 0 && now?.kind === 'election' && !tie
+      ? [{ says: 'do.refill', values: { n: emptySeats }, set: { isResultClosed: true, seats: emptySeats } }]
+      : []
+  const accept = elected.flatMap(({ name, accepts }): Command[] =>
+    accepts === undefined && now ? [{ type: 'accept', item: now.id, name, accepts: true }] : [],
+  )
+  const due: Action[] = [
+    ...(accept.length > 0
+      ? [{ says: 'do.accept', values: { n: accept.length }, give: accept } as const]
+      : []),
+    ...(runOff ? [{ says: 'do.runOff', set: toReview(runOff) } as const] : tie ? [awaited] : []),
+    ...(elected.some(({ accepts }) => accepts === false) ? refill : []),
+    next,
+  ]
+  const [main = next, ...later] = due
+  const others = [...refill.filter((one) => !due.includes(one)), ...again, anotherQuestion(now?.id ?? null)]
+  return { main, links: [...later.filter((one) => one !== awaited), ...others] }
+}
+
+function atPicked(state: State, item: Item): Actions {
+  const back: Action = { says: 'do.back', set: { picked: null } }
+  const isOff = item.proposed || item.state === 'withdrawn' || item.state === 'postponed'
+  const takeUp: Action = { says: 'do.takeUp', give: [{ type: 'item', item: item.id, state: 'planned' }] }
+  return {
+    main: { says: 'do.begin', values: { item: nameOf(item) }, ...begin(item) },
+    beside: back,
+    links: [...(isOff && !item.voted ? [takeUp] : []), ...dropping(state, item)],
+  }
+}
+
+function forChair(state: State, phase: Phase): Actions {
+  const now = itemNow(state.agenda)
+  switch (phase.type) {
+    case 'prepare':
+      return { main: { says: 'do.toArrival', set: { isPrepared: true } }, links: [] }
+    case 'arrival':
+      return {
+        main: { says: 'do.open', give: [{ type: 'open' }] },
+        beside: { says: 'do.back', set: { isPrepared: false } },
+        links: [],
+      }
+    case 'between':
+      return state.agenda.length === 0
+        ? { main: anotherQuestion(null), links: [goOn(state, now)] }
+        : { main: goOn(state, now), links: [anotherQuestion(null)] }
+    case 'item':
+    case 'amendment':
+      return atItem(state, phase.item)
+    case 'picked':
+      return atPicked(state, phase.item)
+    case 'nominations':
+      return atNominations(state, phase.item, phase.seats)
+    case 'amending': {
+      const { item, amending } = phase
+      const { text, mover } = amending
+      const amend: Command = { type: 'amend', item: item.id, text, original: item.text, mover }
+      return {
+        main:
+          text.trim() === item.text ? { says: 'wait.change' } : { says: 'do.addAmendment', give: [amend] },
+        beside: { says: 'do.back', set: { amending: null } },
+        links: [],
+      }
+    }
+    case 'amended':
+      return atAmended(state, phase.item, phase.text)
+    case 'review':
+      return {
+        main: start(state, phase.review),
+        beside: { says: 'do.back', set: { review: null } },
+        links: [],
+      }
+    case 'voting':
+      return atVote(phase.poll)
+    case 'result':
+      return atResult(state, phase.result)
+    case 'end':
+      return {
+        main: { says: 'do.finish', give: [{ type: 'finish' }] },
+        beside:
+          now || itemAfter(state.agenda, now) || state.agenda.length === 0
+            ? { says: 'do.back', set: { isEnding: false } }
+            : undefined,
+        links: [],
+      }
+    case 'finished': {
+      const ask = { title: 'ask.reopen', more: 'ask.reopenMore', yes: 'do.reopen' } as const
+      const reopen: Action = { says: 'do.reopen', give: [{ type: 'open' }], ask }
+      return {
+        main: { says: 'do.minutes', opens: 'minutes' },
+        links: state.meeting?.state === 'finished' ? [reopen] : [],
+      }
+    }
+  }
+}
+
+const ofSecretaries: ReadonlySet<Command['type']> = new Set(['goto', 'item', 'amend', 'accept'])
+
+const isSecretarys = ({ give, set }: Action): boolean =>
+  (give ?? set) !== undefined &&
+  (give ?? []).every(({ type }) => ofSecretaries.has(type)) &&
+  !['review', 'isEnding', 'isPrepared'].some((field) => field in (set ?? {}))
+
+/** A secretary is a member too. */
+function ownHand({ floor, you, meeting }: State): Action {
+  if (!floor || meeting?.state !== 'open') return { says: 'wait.opening' }
+  if (floor.speaker?.user === you?.id) return { says: 'do.finishSpeech', give: [{ type: 'endspeech' }] }
+  if (floor.yourPlace !== null) return { says: 'do.lower', give: [{ type: 'lower' }] }
+  return floor.open
+    ? { says: 'do.raise', give: [{ type: 'raise', kind: 'speak', note: '' }] }
+    : { says: 'wait.list' }
+}
+
+/** What the user can do next. The chair leads, so a secretary's ways through the agenda are only links. */
+export function actionsOf(state: State, phase: Phase): Actions {
+  const actions = forChair(state, phase)
+  if (isChair(state)) return actions
+  const { main, beside, links } = actions
+  if (phase.type === 'finished') return { main, links: [] }
+  if (phase.type === 'picked' || phase.type === 'amending') return actions
+  return { main: ownHand(state), links: [main, ...(beside ? [beside] : []), ...links].filter(isSecretarys) }
+}

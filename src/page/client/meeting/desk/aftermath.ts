@@ -1,0 +1,53 @@
+import { repeatOf, runOffOf, termsPut } from '../../../../meeting/assembly/repeat.ts'
+import type { QuestionResult } from '../assembly/protocol.ts'
+import type { Draft, Result } from '../protocol.ts'
+import { isChair, type State } from '../state.ts'
+import { itemWith } from './order.ts'
+import { t } from './texts.ts'
+
+/** What a result leaves to do. */
+export type Aftermath = {
+  /** A tie that is not decided, and the answers for which this user can decide it. */
+  tie: { by: 'chair' | 'lot'; among: number[] } | null
+  runOff: Draft | null
+  repeat: Draft | null
+  /** `accepts` is undefined until the person has been asked. */
+  elected: { name: string; accepts: boolean | undefined }[]
+  /** The seats that nobody has won, or that somebody has declined. */
+  emptySeats: number
+}
+
+const isOfQuestion = (result: Result): result is Result & QuestionResult => result.number !== undefined
+
+function tieOf(
+  state: State,
+  { outcome, election, majority, roles, barred }: QuestionResult,
+): Aftermath['tie'] {
+  if (!outcome?.tied || outcome.tiebreak) return null
+  const by = election || majority?.tie === 'lot' ? 'lot' : 'chair'
+  const mayDecide = isChair(state) && (by === 'lot' || !barred.includes(state.you?.id ?? 0))
+  const among =
+    outcome.election?.runOff ?? (roles ?? []).flatMap((role, n) => (role === 'abstain' ? [] : [n]))
+  return { by, among: mayDecide ? among : [] }
+}
+
+export function aftermathOf(state: State, result: Result): Aftermath {
+  if (!isOfQuestion(result)) return { tie: null, runOff: null, repeat: null, elected: [], emptySeats: 0 }
+  const { id, outcome, question, answers, election } = result
+  const terms = termsPut(result, 5)
+  const runOff = outcome && runOffOf(terms, id, outcome)
+  const item = itemWith(state.agenda, result.item)
+  const elected = (outcome?.election?.elected ?? []).map((index) => {
+    const name = answers[index] ?? ''
+    return { name, accepts: item?.candidates.find((one) => one.name === name)?.accepts }
+  })
+  const seated = elected.filter(({ accepts }) => accepts !== false).length
+  return {
+    tie: tieOf(state, result),
+    runOff: runOff && { ...runOff, question: t('usual.runOff', { question }) },
+    repeat: repeatOf(terms, id),
+    // An acceptance is recorded on an item.
+    elected: item ? elected : [],
+    emptySeats: outcome && election ? election.seats - seated : 0,
+  }
+}

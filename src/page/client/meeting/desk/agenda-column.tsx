@@ -1,0 +1,63 @@
+import type { JSX } from 'preact'
+import { useEffect, useRef } from 'preact/hooks'
+import { memo } from '../../kit/memo.ts'
+import type { Item } from '../agenda/items.ts'
+import { nameOf } from './order.ts'
+import { t } from './texts.ts'
+
+/** What has become of an item or, before that, what is special about it. */
+export function Standing({ item }: { item: Item }): JSX.Element | null {
+  const { outcome, state, proposed, kind, draft } = item
+  if (outcome) {
+    const { verdict, names } = outcome
+    const isWon = verdict === 'carried' || names.length > 0
+    return <span class={isWon ? 'badge' : 'badge no'}>{t(`verdict.${verdict}`, { n: names.length })}</span>
+  }
+  if (proposed && state === 'planned') return <span class="badge no">{t('state.proposed')}</span>
+  if (state !== 'planned' && state !== 'now') return <span class="hint">{t(`state.${state}`)}</span>
+  if (draft?.['mode'] === 'secret') return <span class="hint">{t('state.secret')}</span>
+  return kind === 'motion' || kind === 'election' ? <span class="hint">{t(`state.${kind}`)}</span> : null
+}
+
+type ColumnProps = { agenda: readonly Item[]; picked: number | null; onPick: (item: number) => void }
+
+/** The agenda, one line an item. It is drawn again only when an item changes. */
+export const AgendaColumn = memo(function AgendaColumn({ agenda, picked, onPick }: ColumnProps): JSX.Element {
+  const list = useRef<HTMLOListElement>(null)
+  const now = agenda.find(({ state }) => state === 'now')?.id
+  useEffect(() => {
+    // `scrollIntoView` would move the page as well.
+    const [column, line] = [
+      list.current?.parentElement,
+      list.current?.querySelector<HTMLElement>('[aria-current]'),
+    ]
+    if (column && line) column.scrollTop = line.offsetTop - column.clientHeight / 3
+  }, [now])
+  return (
+    <ol ref={list}>
+      {agenda.map((item) => (
+        <Line key={item.id} item={item} isPicked={item.id === picked} onPick={onPick} />
+      ))}
+    </ol>
+  )
+})
+
+type LineProps = { item: Item; isPicked: boolean; onPick: (item: number) => void }
+
+const Line = memo(function Line({ item, isPicked, onPick }: LineProps): JSX.Element {
+  const names = item.outcome?.names ?? []
+  return (
+    <li class={item.parent === null ? '' : 'under'}>
+      <button
+        type="button"
+        class={isPicked ? 'picked' : ''}
+        aria-current={item.state === 'now' ? 'step' : undefined}
+        title={nameOf(item)}
+        onClick={() => onPick(item.id)}
+      >
+        <bdi>{nameOf(item)}</bdi> <Standing item={item} />
+        {names.length > 0 && <small dir="auto">{t.list(names)}</small>}
+      </button>
+    </li>
+  )
+})

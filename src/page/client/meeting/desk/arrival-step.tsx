@@ -1,0 +1,63 @@
+import type { JSX } from 'preact'
+import { useEffect } from 'preact/hooks'
+import type { Assembly } from '../assembly/protocol.ts'
+import { useTools } from '../hooks.ts'
+import { isChair, type State } from '../state.ts'
+import { Gauge } from '../vote/index.ts'
+import { Heading, Warning } from './heading.tsx'
+import { t } from './texts.ts'
+
+/** This delay avoids one request a person when a hundred come at once. */
+const askAgainMs = 500
+
+/** Who is here, before the opening and until the first item. */
+export function ArrivalStep({ state, assembly }: { state: State; assembly: Assembly }): JSX.Element {
+  const { present, represented, entitled, needed, quorate, presentAlone, rules } = assembly
+  const isOpen = state.meeting?.state === 'open'
+  const here = present + (presentAlone ? 0 : represented)
+  const counts = { present, represented, absent: entitled - present - represented }
+  return (
+    <>
+      <Heading
+        over={[t('arrival.list', { n: entitled })]}
+        title={t(isOpen ? 'arrival.open' : 'arrival.title')}
+      />
+      <ul class="desk-counts">
+        {(['present', 'represented', 'absent'] as const).map((name) => (
+          <li key={name}>
+            <span class="huge">{t.number(counts[name])}</span> {t(`arrival.${name}`, { n: counts[name] })}
+          </li>
+        ))}
+      </ul>
+      <Gauge value={here} of={entitled} mark={needed || undefined} tone={quorate ? 'yes' : 'no'} />
+      {quorate ? (
+        <p>{needed === 0 ? t('arrival.noQuorumNeeded') : t('arrival.quorum', { here, needed })}</p>
+      ) : (
+        <Warning>{t('arrival.short', { here, needed })}</Warning>
+      )}
+      {!isOpen && <p>{t('arrival.fixed')}</p>}
+      <p class="hint">{t(rules.latecomersVote ? 'arrival.late' : 'arrival.door')}</p>
+      {isChair(state) && counts.absent > 0 && <Absent state={state} />}
+    </>
+  )
+}
+
+/** Those who are neither here nor represented. */
+function Absent({ state: { absent, mandates, people, here, phase } }: { state: State }): JSX.Element | null {
+  const { client } = useTools()
+  const isConnected = phase.type === 'in'
+  useEffect(() => {
+    if (!isConnected) return
+    const timer = setTimeout(() => client.askAbsent(), absent ? askAgainMs : 0)
+    return () => clearTimeout(timer)
+  }, [people.size, here, isConnected])
+  const represented = new Set(mandates.flatMap(({ principal, counts }) => (counts ? [principal] : [])))
+  const names = (absent?.people ?? []).filter(({ id }) => !represented.has(id)).map(({ name }) => name)
+  if (!absent || names.length === 0) return null
+  return (
+    <details>
+      <summary>{t('arrival.who')}</summary>
+      <p dir="auto">{absent.count > absent.people.length ? `${names.join(', ')}, …` : t.list(names)}</p>
+    </details>
+  )
+}

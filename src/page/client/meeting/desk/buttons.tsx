@@ -1,0 +1,100 @@
+import type { JSX } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { AskDialog } from '../../kit/dialog.tsx'
+import { minutesAddress } from '../addresses.ts'
+import { isDrawn, shuffled } from '../election/names.ts'
+import { useTools } from '../hooks.ts'
+import type { Command } from '../protocol.ts'
+import { isUnderWay, type State } from '../state.ts'
+import type { Action } from './actions.ts'
+import type { Local } from './phase.ts'
+import { t } from './texts.ts'
+
+export type Change = (changes: Partial<Local>) => void
+
+/** The order of names is drawn at the last moment, so that the chair cannot draw until it suits. */
+function withDrawnOrder(command: Command, { assembly }: State): Command {
+  const isDue = command.type === 'newpoll' && command.election && !command.repeats && isDrawn(assembly?.rules)
+  return isDue ? { ...command, answers: shuffled(command.answers) } : command
+}
+
+type ButtonProps = {
+  action: Action
+  state: State
+  onChange: Change
+  look: string
+  /** Whether it cannot be pressed just now. */
+  isHeld?: boolean
+}
+
+/** Does an action, after its question if it has one. */
+export function ActionButton({ action, state, onChange, look, isHeld = false }: ButtonProps): JSX.Element {
+  const { client } = useTools()
+  const { says, values = {}, give, set, opens, ask } = action
+  const [isAsking, setAsking] = useState(false)
+  // A question must not outlive the action that it is about, such as the end of a vote that has ended by itself.
+  useEffect(() => setAsking(false), [says, JSON.stringify(give)])
+  if (opens)
+    return (
+      <a class={look} href={minutesAddress} target="_blank" rel="noopener">
+        {t(says, values)}
+      </a>
+    )
+  // Notes are saved with `item` all the time, which must not hold up a button.
+  const isBusy = give?.some(({ type }) => type !== 'item' && isUnderWay(state, type))
+  const isOff = isHeld || isBusy || (give ? state.phase.type !== 'in' : !set)
+  const perform = (): void => {
+    for (const command of give ?? []) client.give(withDrawnOrder(command, state))
+    if (set) onChange(set)
+  }
+  return (
+    <>
+      <button
+        type="button"
+        class={look}
+        aria-disabled={isOff}
+        // The second half of a double click, or a key that is held, would press what the button says next.
+        onKeyDown={(event) => event.repeat && event.key === 'Enter' && event.preventDefault()}
+        onClick={({ detail }) => {
+          if (isOff || detail > 1) return
+          if (ask) setAsking(true)
+          else perform()
+        }}
+      >
+        <span>{t(says, values)}</span>
+      </button>
+      {ask && isAsking && (
+        <AskDialog
+          title={t(ask.title, values)}
+          yes={t(ask.yes, values)}
+          no={t('do.back')}
+          isHarmless={look.includes('main')}
+          onYes={perform}
+          onClose={() => setAsking(false)}
+        >
+          <p>{t(ask.more, values)}</p>
+        </AskDialog>
+      )}
+    </>
+  )
+}
+
+type GiveProps = { state: State; command: Command; says: string; label?: string; look?: string }
+
+/** A small button that gives one command. `label` is for screen readers, where `says` needs its row to make sense. */
+export function GiveButton({ state, command, says, label, look = 'slim' }: GiveProps): JSX.Element {
+  const { client } = useTools()
+  const isOff = state.phase.type !== 'in'
+  return (
+    <button
+      type="button"
+      class={look}
+      aria-label={label}
+      aria-disabled={isOff}
+      // The row goes with the first click, and the second would hit the next one.
+      onClick={({ detail }) => !isOff && detail < 2 && client.give(command)}
+    >
+      {says}
+    </button>
+  )
+}

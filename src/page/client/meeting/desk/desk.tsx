@@ -1,0 +1,164 @@
+import type { JSX } from 'preact'
+import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useMedia } from '../../kit/media.ts'
+import { useKept } from '../hooks.ts'
+import type { Common } from '../member/page.tsx'
+import { useTalk } from '../member/talk.ts'
+import { usePrepare } from '../prepare/index.ts'
+import { isChair, type State } from '../state.ts'
+import { Recounts } from '../vote/index.ts'
+import { actionsOf } from './actions.ts'
+import { AgendaColumn } from './agenda-column.tsx'
+import { ActionButton, type Change } from './buttons.tsx'
+import { MainButtons, Refusals, type Tab, Tabs } from './foot.tsx'
+import { Head } from './head.tsx'
+import { Middle } from './middle.tsx'
+import { More, needsWayBack, type Panel } from './more.tsx'
+import { Notes } from './notes.tsx'
+import { itemNow, itemWith } from './order.ts'
+import { type Local, localNow, phaseOf } from './phase.ts'
+import { Speakers } from './speakers.tsx'
+import { t } from './texts.ts'
+
+const nowhere: Local = { at: '' }
+
+/** The page of a chair or a secretary: the agenda, the step under way, the speakers, and one main button. */
+export function Desk({ state, settings, connection, Talk }: Common & { state: State }): JSX.Element {
+  const { assembly, agenda, floor, meeting, poll } = state
+  const [kept, keep] = useKept('desk', nowhere)
+  const [tab, showTab] = useState<Tab>('now')
+  const [panel, openPanel] = useState<Panel | null>(null)
+  /** The vote that has come to the front, over a panel that stays as it was. */
+  const [front, setFront] = useState<number | null>(null)
+  const isWide = useMedia('(min-width: 60rem)')
+  const talk = useTalk(state)
+  const preparing = usePrepare(state)
+  const local = localNow(state, kept)
+  const phase = phaseOf(state, local)
+  const actions = actionsOf(state, phase)
+  const step = `${local.at} ${phase.type} ${'item' in phase ? phase.item?.id : ''} ${poll?.id}`
+  const isPanelShown = panel !== null && front === null
+
+  const open = (next: Panel | null): void => {
+    openPanel(next)
+    setFront(null)
+    showTab('now')
+    scrollTo(0, 0)
+  }
+  const change: Change = (changes) => keep({ ...local, ...changes })
+  const latest = useRef({ change, open })
+  latest.current = { change, open }
+  const pick = useCallback((picked: number) => {
+    latest.current.change({ picked })
+    latest.current.open(null)
+  }, [])
+  useLayoutEffect(() => {
+    if (poll) setFront(poll.id)
+  }, [poll?.id])
+  useLayoutEffect(() => {
+    // Somebody who is writing is not moved, unless a vote begins.
+    if (!poll && document.activeElement?.matches('textarea')) return
+    showTab('now')
+    scrollTo(0, 0)
+  }, [step])
+
+  if (!assembly) return <></>
+  const ofPreparing = phase.type === 'prepare' ? preparing.main : null
+  const pane = (name: Tab): object => ({
+    id: `desk-${name}`,
+    ...(!isWide && { role: 'tabpanel', 'aria-labelledby': `desk-tab-${name}`, hidden: name !== tab }),
+  })
+  const editable =
+    'item' in phase && ['item', 'amendment', 'picked', 'nominations'].includes(phase.type) && phase.item
+  const hasNotes = meeting?.state === 'open'
+  const notes = <Notes state={state} item={itemWith(agenda, local.picked) ?? itemNow(agenda)} />
+  return (
+    <div class={`desk-page at-${phase.type}`}>
+      <Head
+        state={state}
+        assembly={assembly}
+        connection={connection}
+        isMoreOpen={isPanelShown}
+        onMore={() => open(isPanelShown ? null : front !== null && panel !== null ? panel : 'menu')}
+        onDoor={() => open('door')}
+      />
+      <main class="desk-middle">
+        <div class="desk-stage" {...pane('now')}>
+          <Recounts state={state} />
+          {panel !== null && (
+            <div class="step" hidden={!isPanelShown}>
+              <More
+                state={state}
+                panel={panel}
+                settings={settings}
+                onOpen={open}
+                onFinish={() => {
+                  change({ isEnding: true, picked: null })
+                  open(null)
+                }}
+              />
+            </div>
+          )}
+          {!isChair(state) && meeting?.state !== 'pending' && <div hidden={isPanelShown}>{notes}</div>}
+          {/* The ballot stays mounted under a panel: it may be drawing a paper. */}
+          <div class="step" hidden={isPanelShown}>
+            {phase.type === 'prepare' ? (
+              preparing.view
+            ) : (
+              <Middle state={state} assembly={assembly} phase={phase} onChange={change} />
+            )}
+            <div class="step-links">
+              {actions.links.map((action) => (
+                <ActionButton key={action.says} action={action} state={state} onChange={change} look="link" />
+              ))}
+              {editable && (
+                <button type="button" class="link" onClick={() => open(editable.id)}>
+                  {t('do.edit')}
+                </button>
+              )}
+            </div>
+            {isChair(state) && hasNotes && (
+              <details class="desk-own-notes">
+                <summary>{t('notes.title')}</summary>
+                {notes}
+              </details>
+            )}
+          </div>
+        </div>
+        <div class="desk-foot">
+          <Refusals state={state} step={step} />
+          <div class="desk-buttons" hidden={isPanelShown && !needsWayBack(panel)}>
+            {isPanelShown ? (
+              <button type="button" class="big" onClick={() => open(null)}>
+                {t('more.back')}
+              </button>
+            ) : ofPreparing ? (
+              <button
+                type="button"
+                class="big main"
+                aria-disabled={ofPreparing.disabled}
+                onClick={({ detail }) => !ofPreparing.disabled && detail < 2 && ofPreparing.onPress()}
+              >
+                {ofPreparing.label}
+              </button>
+            ) : (
+              <MainButtons state={state} actions={actions} onChange={change} />
+            )}
+          </div>
+          {!isWide && <Tabs shown={tab} state={talk} onShow={showTab} />}
+        </div>
+      </main>
+      <div class="desk-side" role="complementary" aria-label={t('side')} {...pane('talk')}>
+        {floor && meeting?.state === 'open' && (
+          <Speakers state={state} floor={floor} onAll={() => open('speakers')} />
+        )}
+        <Talk state={talk}>{null}</Talk>
+      </div>
+      <div class="desk-agenda" role="navigation" aria-label={t('tab.agenda')} {...pane('agenda')}>
+        <h2>{t('tab.agenda')}</h2>
+        {agenda.length === 0 && <p class="hint">{t('agenda.empty')}</p>}
+        <AgendaColumn agenda={agenda} picked={local.picked ?? null} onPick={pick} />
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,118 @@
+import type { JSX } from 'preact'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { Cross } from '../../kit/icons.tsx'
+import { words } from '../assembly/words.ts'
+import { useTools } from '../hooks.ts'
+import type { Command } from '../protocol.ts'
+import { explain } from '../refusal.ts'
+import type { State } from '../state.ts'
+import type { Actions } from './actions.ts'
+import { ActionButton, type Change } from './buttons.tsx'
+import { t } from './texts.ts'
+
+/** A vote can end by itself just before the chair presses "End and count", and the press must not skip its result. */
+const holdMs = 600
+
+type MainProps = { state: State; actions: Actions; onChange: Change }
+
+/** The main button, and the one beside it. */
+export function MainButtons({ state, actions: { main, beside }, onChange }: MainProps): JSX.Element {
+  const poll = state.poll?.id ?? null
+  const [last, setLast] = useState(poll)
+  useEffect(() => {
+    if (poll !== null) return setLast(poll)
+    const timer = setTimeout(() => setLast(null), holdMs)
+    return () => clearTimeout(timer)
+  }, [poll])
+  const common = { state, onChange, isHeld: poll === null && last !== null }
+  return (
+    <>
+      {beside && <ActionButton key="beside" {...common} action={beside} look="big" />}
+      <ActionButton key="main" {...common} action={main} look="big main" />
+    </>
+  )
+}
+
+/** The commands whose refusal is of no use once the desk has gone on. */
+const ofTheStep: ReadonlySet<Command['type'] | undefined> = new Set([
+  ...(['newpoll', 'goto', 'open', 'finish', 'endpoll', 'openurn', 'extendpoll'] as const),
+  ...(['abortpoll', 'tiebreak', 'amend', 'accept'] as const),
+])
+
+/** Why the server has refused something, above the main button. `step` changes whenever the desk goes on. */
+export function Refusals({ state: { refusals }, step }: { state: State; step: string }): JSX.Element {
+  const { client } = useTools()
+  const shown = refusals.filter(({ command }) => command?.type !== 'message')
+  const earlier = useRef(shown)
+  useLayoutEffect(() => {
+    for (const { key, command } of earlier.current)
+      if (ofTheStep.has(command?.type)) client.dismissRefusal(key)
+  }, [step])
+  useLayoutEffect(() => {
+    earlier.current = shown
+  })
+  const last = shown.at(-1)
+  return (
+    <div class="desk-refusal" role="alert">
+      {last && (
+        <>
+          <p key={last.key}>
+            <b>{t('refused')}</b> {words.refusal(last.text) ?? explain(last.text)}
+          </p>
+          <button
+            type="button"
+            class="bare"
+            aria-label={t('dismiss')}
+            onClick={() => shown.forEach(({ key }) => client.dismissRefusal(key))}
+          >
+            <Cross />
+          </button>
+        </>
+      )}
+    </div>
+  )
+}
+
+export const tabs = ['now', 'agenda', 'talk'] as const
+export type Tab = (typeof tabs)[number]
+
+type TabsProps = { shown: Tab; state: State; onShow: (tab: Tab) => void }
+
+/** On a narrow screen the columns are tabs. */
+export function Tabs({ shown, state: { floor, unseen }, onShow }: TabsProps): JSX.Element {
+  const go = (by: number): void => {
+    const next = tabs.at((tabs.indexOf(shown) + by) % tabs.length) ?? shown
+    onShow(next)
+    document.getElementById(`desk-tab-${next}`)?.focus()
+  }
+  const waiting = floor?.waiting ?? 0
+  const isUrgent = floor?.queue.some(({ kind }) => kind === 'order')
+  const talk = isUrgent
+    ? t('tab.order')
+    : waiting > 0
+      ? t('tab.waiting', { n: waiting })
+      : t('tab.talk', { n: unseen })
+  return (
+    <div class="desk-tabs" role="tablist" aria-label={t('tab.all')}>
+      {tabs.map((tab) => (
+        <button
+          key={tab}
+          id={`desk-tab-${tab}`}
+          type="button"
+          role="tab"
+          class={tab === 'talk' && isUrgent ? 'urgent' : ''}
+          aria-selected={tab === shown}
+          aria-controls={`desk-${tab}`}
+          tabIndex={tab === shown ? 0 : -1}
+          onClick={() => onShow(tab)}
+          onKeyDown={({ key }) => {
+            if (key === 'ArrowRight') go(1)
+            if (key === 'ArrowLeft') go(-1)
+          }}
+        >
+          {tab === 'talk' ? talk : t(`tab.${tab}`)}
+        </button>
+      ))}
+    </div>
+  )
+}

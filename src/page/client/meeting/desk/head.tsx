@@ -1,0 +1,84 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { Logo } from '../../kit/brand.tsx'
+import type { Assembly, Waiting } from '../assembly/protocol.ts'
+import type { State } from '../state.ts'
+import { GiveButton } from './buttons.tsx'
+import { t } from './texts.ts'
+
+type HeadProps = {
+  state: State
+  assembly: Assembly
+  connection: ComponentChildren
+  isMoreOpen: boolean
+  onMore: () => void
+  onDoor: () => void
+}
+
+/** The meeting, its attendance, who is at the door, and the way to all that is seldom needed. */
+export function Head({ state, assembly, connection, isMoreOpen, onMore, onDoor }: HeadProps): JSX.Element {
+  const { present, represented, entitled } = assembly
+  const [first] = state.lobby
+  return (
+    <header class="desk-head">
+      <Logo />
+      <h1 dir="auto">{state.meeting?.name}</h1>
+      <p class="desk-here">
+        <span>{t('head.here', { present, represented, entitled })}</span> <Quorum assembly={assembly} />
+      </p>
+      {connection}
+      <div class="desk-door" aria-live="polite">
+        {first && (
+          <>
+            <button type="button" class="link" onClick={onDoor}>
+              {t('door.waiting', { n: state.lobby.length, name: nameAtDoor(first) })}
+            </button>
+            <Admit state={state} waiting={first} />
+          </>
+        )}
+      </div>
+      <button type="button" class="slim desk-more" aria-expanded={isMoreOpen} onClick={onMore}>
+        {t('more')}
+      </button>
+    </header>
+  )
+}
+
+/** Screen readers hear it when the quorum is reached or lost. */
+export function Quorum({ assembly: { needed, quorate } }: { assembly: Assembly }): JSX.Element {
+  return (
+    <span class={quorate ? 'badge' : 'badge no'} role="status">
+      {needed === 0 ? t('quorum.none') : quorate ? t('quorum.there') : t('quorum.short', { needed })}
+    </span>
+  )
+}
+
+function nameAtDoor({ name, proxy, onRoll }: Waiting): string {
+  const who = proxy === undefined ? name : t('proxyFor', { proxy, name })
+  return onRoll ? who : t('door.noVote', { name: who })
+}
+
+const Admit = ({ state, waiting }: { state: State; waiting: Waiting }): JSX.Element => (
+  <GiveButton
+    state={state}
+    command={{ type: 'admit', user: waiting.id }}
+    says={t('door.admit')}
+    label={t('door.admitOne', { name: nameAtDoor(waiting) })}
+  />
+)
+
+/** All who wait at the door. The server lists a limited number. */
+export function Door({ state }: { state: State }): JSX.Element {
+  return (
+    <>
+      <p class="hint">{t(state.lobby.length > 0 ? 'door.more' : 'door.nobody')}</p>
+      <ul class="desk-rows">
+        {state.lobby.map((waiting) => (
+          <li key={waiting.id}>
+            <bdi>{nameAtDoor(waiting)}</bdi>
+            <Admit state={state} waiting={waiting} />
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}

@@ -1,0 +1,146 @@
+import type { JSX } from 'preact'
+import { Changes } from '../../kit/changes.tsx'
+import type { Item } from '../agenda/items.ts'
+import type { State } from '../state.ts'
+import { termsLine } from '../vote/index.ts'
+import { Standing } from './agenda-column.tsx'
+import { type Change, GiveButton } from './buttons.tsx'
+import { Text } from './fields.tsx'
+import { Heading, Warning, Wording } from './heading.tsx'
+import { itemWith, nameOf, openAmendments } from './order.ts'
+import type { Amending, Phase } from './phase.ts'
+import { termsOf } from './terms.ts'
+import { t } from './texts.ts'
+
+type ItemProps = { state: State; item: Item }
+
+/** Which item this is, and the terms of its vote. */
+export function ItemHeading({ state, item }: ItemProps): JSX.Element {
+  const { label, kind, draft, voted, original, parent, proposed, title } = item
+  const motion = itemWith(state.agenda, parent)
+  const terms = termsOf(item, state)
+  const isToPut = !voted && (Boolean(draft) || (kind !== 'report' && kind !== 'other'))
+  const barred = terms.barred?.length ?? 0
+  const over = [
+    motion
+      ? t('item.amends', { item: nameOf(motion) })
+      : proposed
+        ? t('item.proposal')
+        : t('item.label', { label }),
+    kind === 'motion' && original !== undefined && t('item.asAmended'),
+    isToPut && termsLine(terms, state.assembly?.rules),
+    isToPut && barred > 0 && t('item.barred', { n: barred }),
+  ]
+  return <Heading over={over} title={title} />
+}
+
+export function ItemStep({ state, item }: ItemProps): JSX.Element {
+  const { mover, outcome, voted } = item
+  const amendments = voted ? [] : openAmendments(state.agenda, item)
+  return (
+    <>
+      <ItemHeading state={state} item={item} />
+      <Wording item={item} />
+      {mover !== '' && <p class="hint">{t('item.mover', { name: mover })}</p>}
+      {(outcome ?? (item.state !== 'now' && item.state !== 'planned')) && (
+        <p dir="auto">
+          <Standing item={item} /> {t.list(outcome?.names ?? [])}
+        </p>
+      )}
+      {amendments.length > 0 && <h3>{t('item.amendments', { n: amendments.length })}</h3>}
+      {amendments.length > 1 && <p class="hint">{t('item.order')}</p>}
+      <ul class="desk-rows">
+        {amendments.map((amendment) => (
+          <Amendment key={amendment.id} state={state} item={amendment} isAlone={amendments.length === 1} />
+        ))}
+      </ul>
+    </>
+  )
+}
+
+function Amendment({ state, item, isAlone }: ItemProps & { isAlone: boolean }): JSX.Element {
+  const { id, mover, proposed, title } = item
+  const drop = t(proposed ? 'item.decline' : 'do.withdraw')
+  return (
+    <li>
+      <span dir="auto">
+        <b>{nameOf(item)}</b> {mover !== '' && <small>{t('item.mover', { name: mover })}</small>}
+      </span>
+      {!isAlone && (
+        <GiveButton
+          state={state}
+          command={{ type: 'goto', item: id }}
+          says={t('item.first')}
+          label={`${t('item.first')}: ${title}`}
+        />
+      )}
+      <GiveButton
+        state={state}
+        command={{ type: 'item', item: id, state: 'withdrawn' }}
+        says={drop}
+        label={`${drop}: ${title}`}
+      />
+    </li>
+  )
+}
+
+const rowsFor = (text: string): number =>
+  Math.min(12, 2 + text.split('\n').length + Math.floor(text.length / 70))
+
+const Marked = ({ before, after }: { before: string; after: string }): JSX.Element | null =>
+  before === after.trim() ? null : (
+    <p class="step-text">
+      <Changes before={before} after={after} />
+    </p>
+  )
+
+type AmendingProps = { item: Item; amending: Amending; onChange: Change }
+
+/** The desk takes down an amendment that was moved aloud. */
+export function AmendingStep({ item, amending, onChange }: AmendingProps): JSX.Element {
+  const { text, mover } = amending
+  return (
+    <>
+      <Heading over={[nameOf(item)]} title={t('amending.title')} />
+      <Text
+        id="amending-text"
+        label={t('amending.text')}
+        rows={rowsFor(item.text)}
+        value={text}
+        onWrite={(typed) => onChange({ amending: { ...amending, text: typed } })}
+      />
+      <Marked before={item.text} after={text} />
+      <Text
+        id="amending-mover"
+        label={t('amending.mover')}
+        value={mover}
+        onWrite={(typed) => onChange({ amending: { ...amending, mover: typed } })}
+      />
+    </>
+  )
+}
+
+type AmendedProps = Extract<Phase, { type: 'amended' }> & { onChange: Change }
+
+/** A motion's new text, for the chair to confirm. */
+export function AmendedStep({ item, text, toWord, onChange }: AmendedProps): JSX.Element {
+  return (
+    <>
+      <Heading over={[t('item.label', { label: item.label }), t('amended.over')]} title={item.title} />
+      {toWord && (
+        <Warning>
+          <p>{t('amended.byHand', { item: nameOf(toWord) })}</p>
+          <Wording item={toWord} />
+        </Warning>
+      )}
+      <Marked before={item.text} after={text} />
+      <Text
+        id="amended-text"
+        label={t('amended.text')}
+        rows={rowsFor(item.text)}
+        value={text}
+        onWrite={(wording) => onChange({ wording })}
+      />
+    </>
+  )
+}

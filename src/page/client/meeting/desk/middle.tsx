@@ -1,0 +1,50 @@
+import type { JSX } from 'preact'
+import type { Assembly } from '../assembly/protocol.ts'
+import { Candidates } from '../prepare/index.ts'
+import type { State } from '../state.ts'
+import { ArrivalStep } from './arrival-step.tsx'
+import type { Change } from './buttons.tsx'
+import { EndStep } from './end-step.tsx'
+import { Wording } from './heading.tsx'
+import { AmendedStep, AmendingStep, ItemHeading, ItemStep } from './item-step.tsx'
+import type { Phase } from './phase.ts'
+import { ResultStep } from './result-step.tsx'
+import { ReviewStep } from './review-step.tsx'
+import { VotingStep } from './voting-step.tsx'
+
+type MiddleProps = { state: State; assembly: Assembly; phase: Phase; onChange: Change }
+
+/** The view of each phase. */
+export function Middle({ state, assembly, phase, onChange }: MiddleProps): JSX.Element {
+  switch (phase.type) {
+    case 'prepare':
+    case 'arrival':
+    case 'between':
+      return <ArrivalStep state={state} assembly={assembly} />
+    case 'item':
+    case 'amendment':
+    case 'picked':
+      return <ItemStep state={state} item={phase.item} />
+    case 'nominations':
+      return (
+        <>
+          <ItemHeading state={state} item={phase.item} />
+          <Candidates item={phase.item} state={state} />
+          <Wording item={phase.item} />
+        </>
+      )
+    case 'amending':
+      return <AmendingStep {...phase} onChange={onChange} />
+    case 'amended':
+      return <AmendedStep {...phase} onChange={onChange} />
+    case 'review':
+      return <ReviewStep state={state} item={phase.item} review={phase.review} onChange={onChange} />
+    case 'voting':
+      return <VotingStep state={state} poll={phase.poll} />
+    case 'result':
+      return <ResultStep state={state} result={phase.result} onChange={onChange} />
+    case 'end':
+    case 'finished':
+      return <EndStep state={state} />
+  }
+}

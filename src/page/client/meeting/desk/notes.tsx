@@ -1,0 +1,82 @@
+import type { JSX } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import { minutesAddress } from '../addresses.ts'
+import type { Item } from '../agenda/items.ts'
+import { useKept, useTools } from '../hooks.ts'
+import type { State } from '../state.ts'
+import { Text } from './fields.tsx'
+import { itemWith, nameOf } from './order.ts'
+import { t } from './texts.ts'
+
+const pauseMs = 700
+const maxNotes = 20_000
+
+/** The words of an item that the server has not confirmed. */
+type Unsaved = Readonly<Record<number, string>>
+
+/**
+ * The notes for the minutes, on `item`. While they are being written they stay on their item, wherever the chair goes.
+ * They are saved after each pause, and the browser keeps them until the server has them.
+ */
+export function Notes({ state, item: wanted }: { state: State; item: Item | undefined }): JSX.Element {
+  const { client } = useTools()
+  const { agenda, phase } = state
+  const [unsaved, keep] = useKept<Unsaved>('notes', {})
+  // What is in the field while it is in use: the server trims, which would swallow a space that was just typed.
+  const [inUse, use] = useState<{ id: number; text: string | null } | null>(null)
+  const sent = useRef(new Map<number, string>())
+  const item = itemWith(agenda, inUse?.id) ?? wanted
+  const isConnected = phase.type === 'in'
+
+  useEffect(() => {
+    const entries = Object.entries(unsaved)
+    const left = entries.filter(([id, text]) => itemWith(agenda, Number(id))?.notes !== text.trim())
+    for (const id of sent.current.keys())
+      if (!left.some(([one]) => Number(one) === id)) sent.current.delete(id)
+    if (left.length < entries.length) return keep(Object.fromEntries(left))
+    const due = left.filter(([id, text]) => sent.current.get(Number(id)) !== text && text.length <= maxNotes)
+    if (!isConnected || due.length === 0) return
+    const save = (): void => {
+      for (const [id, notes] of due) {
+        sent.current.set(Number(id), notes)
+        client.give({ type: 'item', item: Number(id), notes })
+      }
+    }
+    const timer = setTimeout(save, inUse ? pauseMs : 0)
+    return () => clearTimeout(timer)
+  }, [unsaved, agenda, isConnected, inUse === null])
+
+  if (!item) return <p class="hint">{t('notes.noItem')}</p>
+  const { id } = item
+  const text = inUse?.text ?? unsaved[id] ?? item.notes ?? ''
+  return (
+    <div class="desk-notes">
+      <div
+        onFocusIn={() => use(inUse ?? { id, text: null })}
+        // A field keeps the focus while another window is in front.
+        onFocusOut={({ target }) => document.activeElement !== target && use(null)}
+      >
+        <Text
+          id="desk-notes"
+          label={t('notes.on', { item: nameOf(item) })}
+          rows={4}
+          value={text}
+          fault={text.length > maxNotes ? t('fault.long', { max: maxNotes }) : null}
+          onWrite={(typed) => {
+            use({ id, text: typed })
+            keep({ ...unsaved, [id]: typed })
+          }}
+        />
+      </div>
+      <p class="spread hint">
+        <span role="status">{wanted && wanted.id !== id && t('notes.behind', { item: nameOf(wanted) })}</span>
+        <span>
+          {text !== '' && `${t(id in unsaved ? 'notes.saving' : 'notes.saved')} · `}
+          <a href={minutesAddress} target="_blank" rel="noopener">
+            {t('notes.draft')}
+          </a>
+        </span>
+      </p>
+    </div>
+  )
+}

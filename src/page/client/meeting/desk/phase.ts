@@ -1,0 +1,98 @@
+import { asAmended } from '../../kit/amended.ts'
+import type { Item } from '../agenda/items.ts'
+import type { Draft, Poll, Result } from '../protocol.ts'
+import { currentResult, isChair, type State } from '../state.ts'
+import { itemAfter, itemNow, itemWith } from './order.ts'
+
+/** A question under review. `asksEach`: whether an unopposed election asks yes or no for each name. */
+export type Review = { terms: Draft; asksEach: boolean }
+
+/** An amendment that the desk is writing. `known` is the highest item id when it began. */
+export type Amending = { text: string; mover: string; known: number }
+
+/** Where this desk has gone without telling the server. */
+export type Local = {
+  /** The moment at which the other fields were set: they end with it. */
+  at: string
+  isPrepared?: boolean
+  isEnding?: boolean
+  isResultClosed?: boolean
+  /** The item that the chair has picked in the agenda, without beginning it. */
+  picked?: number | null
+  review?: Review | null
+  amending?: Amending | null
+  /** The text as amended, if the chair has edited it. */
+  wording?: string
+  /** The seats for which nominations are open again. */
+  seats?: number | null
+}
+
+export type Phase =
+  | { type: 'prepare' | 'arrival' | 'between' | 'end' | 'finished' }
+  | { type: 'item' | 'amendment' | 'picked'; item: Item }
+  | { type: 'nominations'; item: Item; seats: number | null }
+  | { type: 'amending'; item: Item; amending: Amending }
+  /** `text` has the carried amendments worked in, unless `toWord` is one that a person has to word. */
+  | { type: 'amended'; item: Item; text: string; toWord: Item | null }
+  | { type: 'review'; item: Item | undefined; review: Review }
+  | { type: 'voting'; poll: Poll }
+  | { type: 'result'; result: Result }
+
+/** This changes whenever the meeting goes on: at the opening and the end, with each item, and after each vote. */
+export const momentOf = ({ meeting, agenda, result }: State): string =>
+  [meeting?.state, itemNow(agenda)?.id, result?.id].join()
+
+/** What still holds of `local`. */
+export function localNow(state: State, local: Local): Local {
+  const at = momentOf(state)
+  return local.at === at ? local : { at }
+}
+
+/** Whether the last motion is tied and somebody here can decide that. Until then the server lets no other vote begin. */
+export function isTieOpen({ result, meeting, people }: State): boolean {
+  const { outcome, majority, barred = [] } = result ?? {}
+  if (!outcome?.tied || outcome.tiebreak || outcome.election) return false
+  return (
+    majority?.tie === 'lot' || (meeting?.admins ?? []).some((id) => people.has(id) && !barred.includes(id))
+  )
+}
+
+function amendedOf({ agenda, result }: State, item: Item, wording: string | undefined): Phase {
+  const carried = agenda.filter(({ parent, outcome }) => parent === item.id && outcome?.verdict === 'carried')
+  const last = itemWith(carried, result?.item) ?? carried.at(-1)
+  const text = carried.reduce((sofar, one) => asAmended(sofar, one) ?? sofar, item.text)
+  const toWord = last && asAmended(text, last) === null ? last : null
+  return { type: 'amended', item, text: wording ?? text, toWord }
+}
+
+/** What the middle of the desk shows. */
+export function phaseOf(state: State, given: Local): Phase {
+  const { meeting, poll, agenda } = state
+  const {
+    isPrepared,
+    isEnding,
+    isResultClosed,
+    review,
+    amending,
+    wording,
+    seats = null,
+    ...local
+  } = localNow(state, given)
+  if (meeting?.state === 'pending') return { type: isPrepared || !isChair(state) ? 'arrival' : 'prepare' }
+  if (meeting?.state !== 'open') return { type: 'finished' }
+  if (poll) return { type: 'voting', poll }
+  if (state.result && isTieOpen(state)) return { type: 'result', result: state.result }
+  const [item, picked] = [itemNow(agenda), itemWith(agenda, local.picked)]
+  if (picked && picked !== item) return { type: 'picked', item: picked }
+  if (isEnding) return { type: 'end' }
+  if (review) return { type: 'review', item: itemWith(agenda, review.terms.item), review }
+  const result = isResultClosed ? null : currentResult(state)
+  if (result) return { type: 'result', result }
+  if (!item) return { type: agenda.length === 0 || itemAfter(agenda, item) ? 'between' : 'end' }
+  const isAdded = ({ id, text }: Item): boolean =>
+    id > (amending?.known ?? 0) && text === amending?.text.trim()
+  if (amending && !agenda.some(isAdded)) return { type: 'amending', item, amending }
+  if (item.amended) return amendedOf(state, item, wording)
+  if (item.kind === 'election' && (!item.voted || seats !== null)) return { type: 'nominations', item, seats }
+  return { type: item.kind === 'amendment' ? 'amendment' : 'item', item }
+}

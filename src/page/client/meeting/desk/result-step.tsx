@@ -1,0 +1,101 @@
+import type { JSX } from 'preact'
+import type { Result as Ended } from '../protocol.ts'
+import type { State } from '../state.ts'
+import { answersOf, Result, termsLine } from '../vote/index.ts'
+import { type Aftermath, aftermathOf } from './aftermath.ts'
+import { ActionButton, type Change, GiveButton } from './buttons.tsx'
+import { Heading, Warning } from './heading.tsx'
+import { itemWith } from './order.ts'
+import { t } from './texts.ts'
+
+type ResultProps = { state: State; result: Ended; onChange: Change }
+
+/** A result. What it leaves to do stands above its numbers, which can be long. */
+export function ResultStep({ state, result, onChange }: ResultProps): JSX.Element {
+  const { tie, elected } = aftermathOf(state, result)
+  const item = itemWith(state.agenda, result.item)
+  return (
+    <>
+      <Heading
+        over={[item && t('item.label', { label: item.label }), termsLine(result)]}
+        title={result.question}
+      />
+      {tie && <Tie state={state} result={result} tie={tie} onChange={onChange} />}
+      <div class="desk-result">
+        <Result result={result} />
+        {item && elected.length > 0 && <Acceptance state={state} item={item.id} elected={elected} />}
+      </div>
+    </>
+  )
+}
+
+function Tie({
+  state,
+  result,
+  tie,
+  onChange,
+}: ResultProps & { tie: NonNullable<Aftermath['tie']> }): JSX.Element {
+  const { by, among } = tie
+  const ranked = result.outcome?.election?.ranked?.tie
+  const answers = answersOf(result)
+  const how = ranked ? ranked.for : result.election ? 'election' : by
+  return (
+    <Warning>
+      <p>{t(among.length > 0 ? `tie.${how}` : 'tie.others')}</p>
+      <div class="row">
+        {among.map((answer) => (
+          <ActionButton
+            key={answer}
+            state={state}
+            onChange={onChange}
+            look=""
+            action={{
+              says: 'tie.answer',
+              values: { answer: answers[answer] ?? '', how },
+              give: [{ type: 'tiebreak', poll: result.id, answer, by }],
+              ask: { title: 'ask.tie', more: 'ask.tieMore', yes: 'ask.tieYes' },
+            }}
+          />
+        ))}
+      </div>
+    </Warning>
+  )
+}
+
+type AcceptanceProps = { state: State; item: number; elected: Aftermath['elected'] }
+
+function Acceptance({ state, item, elected }: AcceptanceProps): JSX.Element {
+  return (
+    <section aria-labelledby="desk-accept">
+      <h3 id="desk-accept">{t('accept.title', { n: elected.length })}</h3>
+      <ul class="desk-rows">
+        {elected.map(({ name, accepts }) => (
+          <li key={name}>
+            <span dir="auto">
+              {name}{' '}
+              {accepts !== undefined && (
+                <span class={accepts ? 'badge' : 'badge no'}>
+                  {t(accepts ? 'accept.did' : 'accept.didNot')}
+                </span>
+              )}
+            </span>
+            {[true, false]
+              .filter((answer) => answer !== accepts)
+              .map((answer) => {
+                const says = t(answer ? 'accept.yes' : 'accept.no')
+                return (
+                  <GiveButton
+                    key={String(answer)}
+                    state={state}
+                    command={{ type: 'accept', item, name, accepts: answer }}
+                    says={says}
+                    label={`${says}: ${name}`}
+                  />
+                )
+              })}
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}

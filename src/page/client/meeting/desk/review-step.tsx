@@ -1,0 +1,76 @@
+import type { JSX } from 'preact'
+import type { Item } from '../agenda/items.ts'
+import { isDrawn } from '../election/names.ts'
+import type { State } from '../state.ts'
+import { PaperPreview } from '../vote/index.ts'
+import { type Change, GiveButton } from './buttons.tsx'
+import { Tick } from './fields.tsx'
+import { Warning } from './heading.tsx'
+import { itemNow, nameOf } from './order.ts'
+import type { Review } from './phase.ts'
+import { reviewed } from './review.ts'
+import { TermsForm } from './terms-form.tsx'
+import { t } from './texts.ts'
+
+type ReviewProps = { state: State; item: Item | undefined; review: Review; onChange: Change }
+
+/** The last look before a vote: its terms, the ballot as members get it, and whatever speaks against starting. */
+export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.Element {
+  const { terms, short, silent, isUnopposed, unfilled, amendments, lacksTeller } = reviewed(state, review)
+  const rules = state.assembly?.rules
+  const now = itemNow(state.agenda)
+  return (
+    <>
+      <h2 class="step-over" dir="auto">
+        {item
+          ? t('review.of', { item: nameOf(item) })
+          : now
+            ? t('review.side', { item: nameOf(now) })
+            : t('review.title')}
+      </h2>
+      {short && <Warning>{t('review.short', short)}</Warning>}
+      {item && silent.length > 0 && (
+        <Warning>
+          <p>{t('review.silent', { n: silent.length })}</p>
+          <p class="row">
+            {silent.map(({ user, name }) => (
+              <GiveButton
+                key={name}
+                state={state}
+                command={{
+                  type: 'stand',
+                  item: item.id,
+                  accept: true,
+                  ...(user === null ? { name } : { user }),
+                }}
+                says={t('review.accepted', { name })}
+              />
+            ))}
+          </p>
+        </Warning>
+      )}
+      {amendments.length > 0 && <Warning>{t('review.amendments', { n: amendments.length })}</Warning>}
+      {unfilled > 0 && <Warning>{t('review.unfilled', { n: unfilled })}</Warning>}
+      {lacksTeller && <Warning>{t('review.teller')}</Warning>}
+      {isUnopposed && (
+        <Tick isOn={review.asksEach} onTick={(asksEach) => onChange({ review: { ...review, asksEach } })}>
+          <span class="hint">{t('review.unopposed')}</span>
+        </Tick>
+      )}
+      <div class="desk-review">
+        <TermsForm
+          id="review"
+          state={state}
+          item={item}
+          terms={review.terms}
+          onChange={(changed) => onChange({ review: { ...review, terms: changed } })}
+        />
+        <section aria-labelledby="review-paper">
+          <h3 id="review-paper">{t('review.paper')}</h3>
+          <PaperPreview terms={terms} rules={rules} text={item?.text} />
+          {terms.election && !terms.repeats && isDrawn(rules) && <p class="hint">{t('review.drawn')}</p>}
+        </section>
+      </div>
+    </>
+  )
+}

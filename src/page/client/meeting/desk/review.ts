@@ -1,0 +1,79 @@
+import { majorityFor, quorumFor } from '../../../../meeting/assembly/needed.ts'
+import type { Item } from '../agenda/items.ts'
+import type { Role } from '../assembly/protocol.ts'
+import { byLastName } from '../election/names.ts'
+import { type Fault, faultOf, tidy } from '../prepared.ts'
+import type { Draft } from '../protocol.ts'
+import type { State } from '../state.ts'
+import { itemWith, openAmendments } from './order.ts'
+import type { Review } from './phase.ts'
+
+/** A question as it would start now, and what the chair should know first. */
+export type Reviewed = {
+  terms: Draft
+  fault: Fault | null
+  /** How many count towards the quorum and how many this question needs, if they are too few. */
+  short: { here: number; needed: number } | null
+  /** The nominees who would be left off the ballot because they have not answered. */
+  silent: Item['candidates']
+  /** Whether a single mark would elect each name, with no way to say no. */
+  isUnopposed: boolean
+  /** The seats that stay empty for lack of names. */
+  unfilled: number
+  /** The amendments that would lapse with the vote on their motion. */
+  amendments: Item[]
+  lacksTeller: boolean
+}
+
+/** The names that an item has for its next ballot: not those whom an earlier one has elected. */
+export const namesIn = ({ candidates, outcome }: Item): string[] =>
+  candidates
+    .filter(({ name, stands, accepts }) => stands && accepts === undefined && !outcome?.names.includes(name))
+    .map(({ name }) => name)
+
+/** Unless the terms say otherwise, a motion's first answer is yes, and its second is no. */
+function rolesOf({ kind, answers, roles }: Draft): Role[] | null {
+  if (kind !== 'motion') return null
+  return roles?.length === answers.length
+    ? roles
+    : answers.map((_, n) => (['yes', 'no'] as const)[n] ?? 'abstain')
+}
+
+function shortOf({ assembly }: State, terms: Draft): Reviewed['short'] {
+  const { kind = 'plain', majority: chosen = null } = terms
+  if (!assembly || kind === 'plain') return null
+  const majority = majorityFor(assembly.rules, { ...terms, kind, majority: chosen })
+  const here = assembly.present + (assembly.presentAlone ? 0 : assembly.represented)
+  const { needed, quorate } = quorumFor(majority ?? null, assembly, here)
+  return quorate ? null : { here, needed }
+}
+
+export function reviewed(state: State, { terms: given, asksEach }: Review): Reviewed {
+  const item = itemWith(state.agenda, given.item)
+  const tidied = tidy(given)
+  const isFirst = tidied.election !== undefined && !tidied.repeats
+  const listed = isFirst && item && item.candidates.length > 0 ? item : null
+  const names = listed ? namesIn(listed) : tidied.answers
+  const answers = isFirst ? names.toSorted(byLastName) : names
+  const { election } = tidied
+  const seats = Math.max(1, Math.min(election?.seats ?? 1, answers.length))
+  const isUnopposed = election !== undefined && election.method !== 'each' && answers.length === seats
+  const asked: Draft = {
+    ...tidied,
+    answers,
+    ...(election && {
+      election: isUnopposed && asksEach ? { method: 'each', seats } : { ...election, seats },
+    }),
+  }
+  const short = shortOf(state, asked)
+  const hasTeller = state.offices.some(({ role, user }) => role === 'teller' && state.people.has(user))
+  return {
+    terms: { ...asked, roles: rolesOf(asked), anyway: short !== null },
+    fault: faultOf(asked, state.limits),
+    ...{ short, isUnopposed },
+    silent: listed?.candidates.filter(({ stands }) => !stands) ?? [],
+    unfilled: election ? election.seats - seats : 0,
+    amendments: item && !item.voted ? openAmendments(state.agenda, item) : [],
+    lacksTeller: asked.mode === 'secret' && asked.seal !== undefined && !hasTeller,
+  }
+}

@@ -1,0 +1,238 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { Cross } from '../../kit/icons.tsx'
+import { PersonField } from '../assembly/person-field.tsx'
+import { type Floor, handsWritten, type Request } from '../floor/floor.ts'
+import { useTools } from '../hooks.ts'
+import { TimeLeft } from '../member/time-left.tsx'
+import { isChair, type State } from '../state.ts'
+import { GiveButton } from './buttons.tsx'
+import { Text } from './fields.tsx'
+import { t } from './texts.ts'
+
+type FloorProps = { state: State; floor: Floor }
+
+/** The column has room for so many, and leaves the rest to the talk. */
+const fewSpeakers = 4
+
+/** Who speaks and who is next, each called with one press. */
+export function Speakers({ state, floor, onAll }: FloorProps & { onAll: () => void }): JSX.Element {
+  const { speaker, queue, waiting, open } = floor
+  const more = waiting - Math.min(queue.length, fewSpeakers)
+  return (
+    <section class="desk-speakers" aria-labelledby="desk-speakers">
+      <div class="spread">
+        <h2 id="desk-speakers">{t(open ? 'floor.title' : 'floor.titleClosed')}</h2>
+        <button type="button" class="link" onClick={onAll}>
+          {more > 0 ? t('floor.others', { n: more }) : t('floor.options')}
+        </button>
+      </div>
+      {speaker && <Speaker state={state} floor={floor} speaker={speaker} />}
+      <ol class="desk-rows" aria-live="polite">
+        {queue.slice(0, fewSpeakers).map((request) => (
+          <Waiting key={request.number} state={state} request={request} />
+        ))}
+      </ol>
+      {!speaker && waiting === 0 && <p class="hint">{t('floor.nobody')}</p>}
+      {isChair(state) && <Written state={state} floor={floor} />}
+      {floor.hands && <Hands state={state} floor={floor} hands={floor.hands} />}
+    </section>
+  )
+}
+
+function Speaker({
+  state,
+  floor,
+  speaker,
+}: FloorProps & { speaker: NonNullable<Floor['speaker']> }): JSX.Element {
+  const { name, left, paused } = speaker
+  return (
+    <div class="desk-speaker">
+      <p class="spread">
+        <b dir="auto">{t('floor.speaking', { name })}</b> <TimeLeft floor={floor} />
+      </p>
+      {isChair(state) && (
+        <p class="row">
+          <GiveButton state={state} command={{ type: 'endspeech' }} says={t('floor.end')} />
+          {left !== null && (
+            <GiveButton
+              state={state}
+              command={{ type: 'pause', paused: !paused }}
+              says={t(paused ? 'floor.resume' : 'floor.pause')}
+            />
+          )}
+        </p>
+      )}
+    </div>
+  )
+}
+
+function Waiting({ state, request }: { state: State; request: Request }): JSX.Element {
+  const { client } = useTools()
+  const { user, name, kind, note } = request
+  return (
+    <li class={kind === 'order' ? 'urgent' : ''}>
+      <span dir="auto">
+        {kind === 'speak' ? name : t(`floor.${kind}`, { name })}
+        {note !== '' && <small title={note}>{note}</small>}
+      </span>
+      {isChair(state) && (
+        <>
+          <GiveButton
+            state={state}
+            command={{ type: 'call', user }}
+            says={t('floor.call')}
+            label={t('floor.callOne', { name })}
+          />
+          <button
+            type="button"
+            class="bare"
+            aria-label={t('floor.remove', { name })}
+            title={t('floor.remove', { name })}
+            onClick={({ detail }) => detail < 2 && client.give({ type: 'lower', user, kind })}
+          >
+            <Cross />
+          </button>
+        </>
+      )}
+    </li>
+  )
+}
+
+/** How many recent lines are searched for written requests to speak. */
+const lastLines = 100
+
+/** Those who asked for the floor in a message, because their page has no button for it. */
+function Written({ state, floor }: FloorProps): JSX.Element {
+  const { people, log, spoke } = state
+  const lines = log.chunks
+    .slice(-2)
+    .flatMap((chunk) => chunk.lines)
+    .slice(-lastLines)
+  const isKnown = (id: number): boolean =>
+    !people.has(id) || floor.speaker?.user === id || floor.queue.some(({ user }) => user === id)
+  const isShared = (name: string): boolean =>
+    [...people.values()].filter((one) => one.name === name).length > 1
+  return (
+    <ul class="desk-rows">
+      {handsWritten(lines, isKnown, { spoke, isShared })
+        .slice(0, 2)
+        .map((user) => {
+          const name = people.get(user)?.name ?? ''
+          return (
+            <li key={user}>
+              <span dir="auto">{t('floor.wrote', { name })}</span>
+              <GiveButton
+                state={state}
+                command={{ type: 'enqueue', user }}
+                says={t('floor.enlist')}
+                label={`${t('floor.enlist')}: ${name}`}
+              />
+            </li>
+          )
+        })}
+    </ul>
+  )
+}
+
+function Hands({ state, floor, hands }: FloorProps & { hands: NonNullable<Floor['hands']> }): JSX.Element {
+  const { client } = useTools()
+  return (
+    <div class="desk-speaker" role="group" aria-label={t('hands.title')}>
+      <b dir="auto">{hands.question}</b>
+      <p>{t('hands.soFar', { yes: hands.yes, no: hands.no })}</p>
+      <p class="row">
+        {[true, false].map((yes) => (
+          <button
+            key={String(yes)}
+            type="button"
+            class={floor.yourHand === yes ? 'slim main' : 'slim'}
+            aria-pressed={floor.yourHand === yes}
+            onClick={() => client.give({ type: 'hands', yes })}
+          >
+            {t(yes ? 'answer.yes' : 'answer.no')}
+          </button>
+        ))}
+        {isChair(state) && (
+          <GiveButton state={state} command={{ type: 'hands', question: null }} says={t('hands.end')} />
+        )}
+      </p>
+    </div>
+  )
+}
+
+/** The whole list of speakers, and what is seldom done with it. */
+export function AllSpeakers({ state, floor }: FloorProps): JSX.Element {
+  const { queue, waiting } = floor
+  const kinds = (['speak', 'order', 'reply', 'question'] as const).filter(
+    (kind) =>
+      !floor.yourKinds.includes(kind) &&
+      (floor.open || kind === 'order') &&
+      (kind !== 'reply' || floor.speaker),
+  )
+  return (
+    <>
+      {isChair(state) && <ChairsFloor state={state} floor={floor} />}
+      <h3>{t('floor.yourself')}</h3>
+      <p class="row">
+        {kinds.map((kind) => (
+          <GiveButton
+            key={kind}
+            state={state}
+            command={{ type: 'raise', kind, note: '' }}
+            says={t(`raise.${kind}`)}
+          />
+        ))}
+      </p>
+      <h3>{t('floor.waiting', { n: waiting })}</h3>
+      <ol class="desk-rows">
+        {queue.map((request) => (
+          <Waiting key={request.number} state={state} request={request} />
+        ))}
+      </ol>
+    </>
+  )
+}
+
+function ChairsFloor({ state, floor: { open, hands } }: FloorProps): JSX.Element {
+  const { client } = useTools()
+  const [user, choose] = useState<number | null>(null)
+  const [question, write] = useState('')
+  return (
+    <>
+      <p>
+        <GiveButton
+          state={state}
+          command={{ type: 'queue', open: !open }}
+          says={t(open ? 'floor.close' : 'floor.open')}
+        />
+      </p>
+      <PersonField
+        id="floor-person"
+        label={t('floor.somebody')}
+        people={state.people}
+        chosen={user}
+        onChoose={choose}
+      />
+      {user !== null && (
+        <p class="row">
+          <GiveButton state={state} command={{ type: 'call', user }} says={t('floor.call')} />
+          <GiveButton state={state} command={{ type: 'enqueue', user }} says={t('floor.enlist')} />
+        </p>
+      )}
+      {!hands && (
+        <form
+          class="desk-inline"
+          onSubmit={(event) => {
+            event.preventDefault()
+            if (question.trim() === '') return
+            client.give({ type: 'hands', question: question.trim() })
+          }}
+        >
+          <Text id="hands-question" label={t('hands.question')} value={question} onWrite={write} />
+          <button aria-disabled={question.trim() === ''}>{t('hands.ask')}</button>
+        </form>
+      )}
+    </>
+  )
+}

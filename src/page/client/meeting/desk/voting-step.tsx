@@ -1,0 +1,117 @@
+import type { JSX } from 'preact'
+import { useEffect } from 'preact/hooks'
+import type { Missing } from '../assembly/protocol.ts'
+import { useTools } from '../hooks.ts'
+import type { Poll } from '../protocol.ts'
+import { sumOf } from '../results.ts'
+import { isChair, type State } from '../state.ts'
+import { answersOf, Ballot, Countdown, Gauge, termsLine } from '../vote/index.ts'
+import { Heading, Wording } from './heading.tsx'
+import { itemWith } from './order.ts'
+import { t } from './texts.ts'
+
+type VoteProps = { state: State; poll: Poll }
+
+/** A longer text stands below the count, which it would push out of view. */
+const shortText = 200
+
+/** A vote under way: the count, and beside it the user's own ballot. */
+export function VotingStep({ state, poll }: VoteProps): JSX.Element {
+  const item = itemWith(state.agenda, poll.item)
+  const isShort = (item?.text.length ?? 0) <= shortText
+  return (
+    <>
+      <Heading
+        over={[item && t('item.label', { label: item.label }), termsLine(poll)]}
+        title={poll.question}
+      />
+      {item && isShort && <Wording item={item} />}
+      <div class="desk-voting">
+        <Count state={state} poll={poll} />
+        <Ballot key={poll.id} state={state} poll={poll} compact />
+      </div>
+      {item && !isShort && <Wording item={item} />}
+    </>
+  )
+}
+
+function Count({ state, poll }: VoteProps): JSX.Element {
+  const { phase, tally, election, tellers = [], signers = [], papers = 0 } = poll
+  const { cast = sumOf(tally ?? []), electors = state.here || state.people.size } = poll
+  const done = phase === 'papers' ? papers : cast
+  const unsigned = signers.filter(
+    ({ member }) => (tellers.find((one) => one.member === member)?.unsigned ?? 1) > 0,
+  )
+  const namesOf = (people: readonly { name: string }[]): string => t.list(people.map(({ name }) => name))
+  return (
+    <section class="desk-count" aria-label={t('voting.count')}>
+      <p class="spread">
+        <span>
+          <span class="huge">{t.number(done)}</span>{' '}
+          {t(phase === 'papers' ? 'voting.papers' : 'voting.voted', { n: done, all: electors })}
+        </span>
+        {phase !== 'papers' && <Countdown endsAt={state.pollEndsAt} />}
+      </p>
+      <Gauge value={done} of={electors} />
+      {tally && !election && (
+        <p dir="auto">
+          {answersOf(poll)
+            .map((answer, index) => `${answer} ${t.number(tally[index] ?? 0)}`)
+            .join(' · ')}
+        </p>
+      )}
+      {phase === 'papers' && <p class="hint">{t('voting.handingOut')}</p>}
+      {phase === 'papers' && unsigned.length > 0 && (
+        <p>{t('voting.signers', { names: namesOf(unsigned) })}</p>
+      )}
+      {phase === 'urn' && <p class="hint">{t('voting.secret')}</p>}
+      {phase === 'closed' && <p>{t('voting.closed', { names: namesOf(tellers) })}</p>}
+      {isChair(state) && poll.kind && (phase ?? 'papers') === 'papers' && (
+        <WhoIsMissing state={state} poll={poll} done={done} />
+      )}
+    </section>
+  )
+}
+
+/** No frame says that a connection is lost, so the desk asks again and again. */
+const askEveryMs = 2000
+/** While votes come in, it asks once they pause. */
+const pauseMs = 200
+const fewNames = 8
+
+function WhoIsMissing({ state, poll, done }: VoteProps & { done: number }): JSX.Element | null {
+  const { client } = useTools()
+  const { missing, you } = state
+  useEffect(() => {
+    const timer = setInterval(() => client.askMissing(), askEveryMs)
+    return () => clearInterval(timer)
+  }, [])
+  useEffect(() => {
+    const timer = setTimeout(() => client.askMissing(), pauseMs)
+    return () => clearTimeout(timer)
+  }, [poll.id, done])
+  if (missing?.poll !== poll.id || missing.count === 0) return null
+  const nameOf = ({ id, name, holder, connection }: Missing['people'][number]): string => {
+    const who = id === you?.id ? t('voting.you') : holder ? t('proxyFor', { proxy: holder, name }) : name
+    return connection === 'here' ? who : t(`voting.${connection}`, { name: who })
+  }
+  const listOf = (people: Missing['people']): string => {
+    const more = missing.count - people.length
+    return t.list([...people.map(nameOf), ...(more > 0 ? [t('voting.others', { n: more })] : [])])
+  }
+  const few = t('voting.missing', { names: listOf(missing.people.slice(0, fewNames)) })
+  return (
+    <>
+      <p class="desk-missing" dir="auto">
+        {few}
+      </p>
+      {missing.lost > 0 && <p class="hint">{t('voting.waitsForLost', { n: missing.lost })}</p>}
+      {missing.count > fewNames && (
+        <details>
+          <summary>{t('voting.moreNames')}</summary>
+          <p dir="auto">{listOf(missing.people)}</p>
+        </details>
+      )}
+    </>
+  )
+}

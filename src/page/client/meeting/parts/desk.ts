@@ -1,0 +1,4 @@
+/** The entry point of the chair's and the secretary's page: see desk/load.ts. */
+import '../look.css'
+import '../desk/desk.css'
+export { Desk } from '../desk/desk.tsx'

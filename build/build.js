@@ -18,8 +18,8 @@ const commitNote = commit ? ` (commit ${commit})` : ''
 
 checkPatches()
 const { pages, modules, parts, style, metafiles } = await buildPages()
-const meetingPage = brotliDecompressSync(Buffer.from(pages.meeting.brotli, 'base64'))
-const pageHash = createHash('sha256').update(meetingPage).digest('hex')
+const htmlOf = ({ brotli }) => brotliDecompressSync(Buffer.from(brotli, 'base64'))
+const pageHash = createHash('sha256').update(htmlOf(pages.meeting)).digest('hex')
 const { script, sourceMap, metafile } = await buildProgram({
   oldestNode,
   define: {
@@ -37,7 +37,10 @@ await mkdir(dirname(bundle), { recursive: true })
 await writeFile(bundle, script)
 await writeFile(`${bundle}.map`, sourceMap)
 await chmod(bundle, 0o755)
-if (contents) await writeFile(contents, JSON.stringify({ ...inOneFile([metafile, ...metafiles]), pageHash }))
+if (contents) {
+  const checkPage = htmlOf(pages.check).toString()
+  await writeFile(contents, JSON.stringify({ ...inOneFile([metafile, ...metafiles]), pageHash, checkPage }))
+}
 
 /** Merges the esbuild metafiles of several builds, as if one build had produced one file. */
 function inOneFile(metafiles) {

@@ -40,6 +40,7 @@ const verifiers = await Promise.all(
     content: await readFile(join(root, 'release', name)),
   })),
 )
+verifiers.push({ name: 'check.html', content: Buffer.from(metafile.checkPage) })
 for (const { name, content } of verifiers) await writeFile(join(folder, name), content)
 await makePackage(join(folder, deb), {
   version,
@@ -63,7 +64,7 @@ await writeSums([
 ])
 console.log(`SHA-256 of the meeting page: ${metafile.pageHash}`)
 
-type Contents = Metafile & { pageHash: string }
+type Contents = Metafile & { pageHash: string; checkPage: string }
 
 /** Builds the same bundle as `npm run build`, with esbuild's list of its contents. */
 async function build(): Promise<{ bundle: Uint8Array; metafile: Contents }> {

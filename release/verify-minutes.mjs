@@ -23,7 +23,9 @@ export function checkMinutes(text, digest, { key, code } = {}) {
   try {
     const { facts, lines } = minutes
     need(facts.format === minutes.format, 'the facts are of another format')
+    checkForm(minutes)
     checkRecord(minutes)
+    const changes = checkSeals(minutes)
     const signed = checkSignatures(minutes, key)
     const covered = checkFingerprints(minutes)
     const counted = facts.polls.map((poll) => checkPoll(poll, facts))
@@ -33,6 +35,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
       status: 0,
       lines: [
         `${lines.length} lines are what was sealed`,
+        ...changes,
         signed,
         ...counted.map(({ verdict }, n) => `${quoted(facts.polls[n].question)}: ${verdict}`),
         ...limitsOf(facts, covered),
@@ -58,6 +61,48 @@ function canonical(value) {
   if (value === null || typeof value !== 'object') return JSON.stringify(value)
   const names = Object.keys(value).sort()
   return `{${names.map((name) => `${JSON.stringify(name)}:${canonical(value[name])}`).join(',')}}`
+}
+
+const hasFields = (object, fields) =>
+  same(Object.keys(object ?? {}).sort(), Object.keys(fields).sort()) &&
+  Object.entries(fields).every(([name, isRight]) => isRight(object[name]))
+const isText = (value) => typeof value === 'string'
+const isTextOrNull = (value) => value === null || isText(value)
+
+/** Checks what no fingerprint covers, and so nothing at all if the minutes are not signed. */
+function checkForm({ facts: { version, previous, seals }, signature, notes }) {
+  const isLater = Number.isSafeInteger(version) && version > 1
+  need(
+    isLater ? isText(previous) && /^[0-9a-f]{64}$/.test(previous) : version === 1 && previous === null,
+    'the version is damaged, or the hash of the one before it',
+  )
+  const seal = { line: Number.isSafeInteger, hash: isText, isChanged: (is) => typeof is === 'boolean' }
+  need(Array.isArray(seals) && seals.every((one) => hasFields(one, seal)), 'a seal is damaged')
+  need(
+    signature === null || hasFields(signature, { key: isText, signature: isText }),
+    'the signature is damaged',
+  )
+  const note = {
+    ...{ kind: (kind) => ['correction', 'approval'].includes(kind), name: isText, text: isText },
+    ...{ added: isText, key: isTextOrNull, signature: isTextOrNull },
+  }
+  need(Array.isArray(notes) && notes.every((one) => hasFields(one, note)), 'a note is damaged')
+}
+
+/** Checks the seals against what the record says of them, and reports those that were found changed. */
+function checkSeals({ facts: { seals }, lines }) {
+  const changed = seals.filter(({ isChanged }) => isChanged).map(({ line }) => line)
+  for (const { text } of lines.filter(({ sender }) => sender === null)) {
+    const digest = /^Digest up to here: ([0-9a-f-]+)$/.exec(text)?.[1]
+    const isKept = ({ hash }) => hash.startsWith(digest.replaceAll('-', ''))
+    need(!digest || seals.some(isKept), `the seal with the digest ${digest} is missing`)
+    const line = /^The record does not match its digest of line (\d+)$/.exec(text)?.[1]
+    need(
+      !line || changed.includes(Number(line)),
+      `the seal of line ${line} does not say that the record was changed`,
+    )
+  }
+  return changed.map((line) => `The server found the record changed before line ${line}`)
 }
 
 function checkRecord({ facts, lines }) {
@@ -103,7 +148,6 @@ function checkSignatures({ facts, signature, notes, ...others }, expected) {
       key === facts.key && own && isSigned(text, { key, signature: own }),
       'a note was not signed by their key',
     )
-    need(same(Object.keys(note).sort(), ['added', 'kind', 'name', 'text']), 'a note is damaged')
     previous = sha256(text).toString('hex')
   }
   const hash = sha256(Buffer.from(facts.key, 'base64url')).toString('hex').slice(0, 16)

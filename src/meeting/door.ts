@@ -70,6 +70,8 @@ export const meetingDoor = {
     // Everybody gets the same page. The key is only checked when the websocket joins, so this needs no lookup
     // and reveals nothing. (The trailing slash lets the record's page link back without containing the key.)
     app.on('GET', [address, `${address}/`], edge.page('meeting'))
+    // The page "Check" needs no key: with one, it fetches that meeting's files itself.
+    app.on('GET', ['/meeting/check', `${address}/check`], edge.page('check'))
     const hall = edge.page('hall')
     app.get(`${address}/hall`, hall)
     // The hall page also has a URL without the key, safe to show on a projector. It and the lazily loaded

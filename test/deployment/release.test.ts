@@ -88,7 +88,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       'plenum.licences.txt',
       deb,
     ]
-    files.push('verify-ballots.mjs', 'verify-minutes.mjs')
+    files.push('check.html', 'verify-ballots.mjs', 'verify-minutes.mjs')
     assert.deepEqual((await readdir(dist)).sort(), files.sort())
     const { stdout } = await run('sha256sum', ['--check', '--strict', 'SHA256SUMS'], { cwd: dist })
     assert.deepEqual(
@@ -293,6 +293,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
         ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/copyright'],
         ['-rw-r--r--', 'root/root', './usr/share/lintian/overrides/plenum'],
         ['-rw-r--r--', 'root/root', './usr/share/man/man1/plenum.1.gz'],
+        ['-rw-r--r--', 'root/root', './usr/share/plenum/check.html'],
         ['-rw-r--r--', 'root/root', './usr/share/plenum/nginx.conf'],
         ['-rwxr-xr-x', 'root/root', './usr/share/plenum/plenum.js'],
         ['-rw-r--r--', 'root/root', './usr/share/plenum/verify-ballots.mjs'],

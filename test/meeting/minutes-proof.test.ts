@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { presets } from '../../src/meeting/assembly/presets.ts'
 import { codeOf } from '../../src/meeting/ballot/texts.ts'
-import { sha256 } from '../../src/meeting/minutes/sign.ts'
+import { sha256 } from '../../src/meeting/minutes/hashes.ts'
 import { toldOf } from '../support/assembly.ts'
 import { openAssembly, startSigning } from '../support/decided-meeting.ts'
 import { changeAt, leavesOf, signedAgain, signer, verifyBoth } from '../support/verifiers.ts'
@@ -119,7 +119,7 @@ test('minutes prove what they print', async (t) => {
           text,
           /does not cover the facts of: "Board", "Discharge\?", "Auditor", "A break\?"; agenda/,
         )
-      const replacing = cut(({ facts }) => (facts.previous = digest))
+      const replacing = cut(({ facts }) => Object.assign(facts, { version: 2, previous: digest }))
       assert.equal((await verifyBoth(replacing, { digest })).status, 1)
     },
   )

@@ -8,6 +8,7 @@ import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { runPlenum } from '../support/server.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
+import { signedAgain, verifyBoth } from '../support/verifiers.ts'
 
 const v1 = { protocols: ['plenum.v1'] }
 
@@ -76,6 +77,12 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
   assert.match(verified, new RegExp(`^ok .* is the digest of the record up to line ${seal.line}$`, 'm'))
   assert.doesNotMatch(verified, /^WRONG|Not proven/m)
   assert.match(await verify(first.replace('Carried: 1 of 1', 'Carried: 2 of 2')), /^WRONG The record is not/m)
+
+  const hushed = signedAgain(JSON.parse(first), ({ facts }) =>
+    facts.seals.forEach((one) => (one.isChanged = false)),
+  )
+  for (const text of (await verifyBoth(hushed)).texts)
+    assert.match(text, /does not say that the record was changed/)
 
   // The chair and the secretary add corrections and approve the minutes; others may not.
   const add = async (index: number, fields: Record<string, string>): Promise<number> => {

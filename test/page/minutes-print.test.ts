@@ -57,10 +57,10 @@ test(
       ['Annex 1', sheets],
       ['Anlage 1', (await print('de')).sheets],
     ] as const) {
-      const before = printed.findIndex((sheet) => sheet.startsWith(annex))
+      const before = printed.findIndex((sheet) => sheet.includes(annex))
       assert.ok(before > 0 && before <= 4, `${before} pages before ${annex}`)
       for (const [n, sheet] of printed.entries())
-        assert.ok(sheet.endsWith(`${n + 1} / ${printed.length}`), sheet)
+        assert.ok(sheet.includes(`${n + 1} / ${printed.length}`), sheet)
       assert.doesNotMatch(printed.join(), /\/meeting\/|pwd=/)
     }
 

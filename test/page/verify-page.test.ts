@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -21,8 +21,8 @@ test('plenum verify --page accepts a brand, but no other change to the page or t
   const { code, stdout } = await verify(plenum.url(path))
   assert.equal(code, 0, stdout)
   const scripts = Array.from(stdout.matchAll(/^ok +The script (\w+)-/gm), ([, name]) => name)
-  // The assembly's script has texts, and so is there for each language.
-  assert.deepEqual(scripts, ['assembly', 'assembly', 'assembly', 'assembly', 'ballot'])
+  const parts = (await readdir('src/page/client/meeting/parts')).map((file) => file.replace(/\..*/, ''))
+  assert.deepEqual(new Set(scripts), new Set([...parts, 'texts']))
   assert.equal((await verify(plenum.url(path), '--digest', '0'.repeat(64))).code, 1)
   assert.equal((await verify(plenum.url('/meeting/1/no/such/page'))).code, 2)
 

@@ -1,9 +1,10 @@
 import type { Census, QuestionTerms } from '../../src/meeting/assembly/data.ts'
 import { breakTie, outcomeOf } from '../../src/meeting/assembly/outcome.ts'
+import { hexOf } from '../../src/meeting/ballot/check.ts'
 import { addLine, beginChain, type ChainLine } from '../../src/meeting/minutes/chain.ts'
 import type { Minutes, MinutesFacts, MinutesPoll, Note } from '../../src/meeting/minutes/facts.ts'
 import { noteText } from '../../src/meeting/minutes/notes.ts'
-import { canonical, sha256 } from '../../src/meeting/minutes/sign.ts'
+import { canonical, sha256 } from '../../src/meeting/minutes/hashes.ts'
 import { houseRules } from './assembly.ts'
 import { signer } from './verifiers.ts'
 
@@ -50,7 +51,7 @@ function sealsOf(meeting: number): MinutesFacts['seals'] {
   let hash = beginChain(meeting, 70)
   return lines.flatMap((line) => {
     hash = addLine(hash, line)
-    return line.id === 71 ? [] : [{ line: line.id, hash: hash.toString('hex'), isChanged: false }]
+    return line.id === 71 ? [] : [{ line: line.id, hash: hexOf(hash), isChanged: false }]
   })
 }
 

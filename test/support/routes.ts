@@ -20,6 +20,7 @@ export async function allRoutes(): Promise<{ everyones: Route[]; operators: Rout
     PLENUM_PAGES: {
       meeting: page,
       hall: page,
+      check: page,
       status: page,
       chat: page,
       sketch: page,

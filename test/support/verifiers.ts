@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { noteText } from '../../src/meeting/minutes/notes.ts'
-import { canonical, readSigner, sha256 } from '../../src/meeting/minutes/sign.ts'
+import { canonical, sha256 } from '../../src/meeting/minutes/hashes.ts'
+import { readSigner } from '../../src/meeting/minutes/sign.ts'
 import { verifyCommand } from '../../src/meeting/cli/verify.ts'
 
 /** The script is imported at run time, uncompiled, exactly as it is released. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { isStamped, openChecker, sha256 } from './check.ts'
-import { hashOfKey } from '../minutes/sign.ts'
+import { hashOfKey } from '../minutes/hashes.ts'
 import { BallotFields, bytes, der } from './fields.ts'
 import { codeOf, digestText } from './texts.ts'
 

@@ -35,7 +35,6 @@ export async function checkPage(url: URL, expected: string): Promise<{ ok: boole
   const hash = createHash('sha256').update(page, 'latin1').digest('hex')
   if (hash !== expected.toLowerCase())
     return [{ ok: false, text: `The page has the SHA-256 ${hash}: it was changed, or is of another release` }]
-  // A script without texts is named for every language.
   const named = new Map(Array.from(page.matchAll(partName), ([, file = '', tag = '']) => [file, tag]))
   const parts = Array.from(named, async ([file, tag]) => {
     const script = await download(new URL(url.origin + folder + file))

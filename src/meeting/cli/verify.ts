@@ -2,19 +2,10 @@ import { parseArgs } from 'node:util'
 import { parseDecimal, UsageError } from '../../config/flag.ts'
 import { decodeJson, type JsonFile } from '../../edge/json-file.ts'
 import { printable } from '../../edge/printable.ts'
-import { FileError, isMisread, mib } from '../../edge/text-file.ts'
+import { FileError, mib } from '../../edge/text-file.ts'
 import type { LocalCommand } from '../../hub/door.ts'
-import { parseObject } from '../../hub/json.ts'
-import { isRejection } from '../../hub/rejection.ts'
-import { choiceText } from '../election/marks.ts'
-import { electByRanks, pilesOf } from '../election/ranked-count.ts'
-import { isRanked } from '../election/ranks.ts'
-import { digestText } from '../ballot/texts.ts'
-import { checkBallots, type Checked } from '../ballot/published.ts'
-import { checkReceipts, isReceipts } from '../ballot/receipts.ts'
-import type { MinutesFacts } from '../minutes/facts.ts'
-import { hashOfKey } from '../minutes/sign.ts'
-import { checkMinutes } from '../minutes/verify.ts'
+import { checkFile, type Unchecked, usualMib } from '../minutes/check-file.ts'
+import { hashOfKey } from '../minutes/hashes.ts'
 import { checkPage } from './verify-page.ts'
 
 /** Set by the build: the SHA-256 of its own meeting page. */
@@ -32,8 +23,7 @@ type Input = {
 }
 type Finding = Readonly<{ ok: boolean | null; text: string }>
 
-/** The default of --max, and its limit, which is about the longest text that a runtime holds. */
-const usualMib = 64
+/** The limit of --max, which is about the longest text that a runtime holds. */
 const maxMib = 500
 
 /** Reads a key as its hash, of which people compare the beginning, or as itself: SPKI in Base64. */
@@ -81,94 +71,6 @@ function parse(args: readonly string[]): Input {
   }
 }
 
-/**
- * Reports how the ballot with this code was counted. Case, spaces and punctuation in the code are ignored.
- */
-function findCode(
-  lists: readonly (Checked | null)[],
-  typed: string,
-): { check: 'code'; ok: boolean; text: string } {
-  const letters = typed.toUpperCase().replace(/[^A-Z2-7]/g, '')
-  const code = `${letters.slice(0, 4)}-${letters.slice(4)}`
-  const { ballots, list } = lists.find((one) => one?.ballots.has(code)) ?? {}
-  const ballot = ballots?.get(code)
-  if (!ballot || !list) return { check: 'code', ok: false, text: `There is no ballot ${code}` }
-  const answers = list.answers.map((answer) => printable(answer))
-  const { says } = ballot
-  const choice =
-    says === null
-      ? 'blank'
-      : says === 'unread'
-        ? 'void, as it cannot be read'
-        : choiceText(answers, says, list.election)
-  return { check: 'code', ok: true, text: `Ballot ${code} is counted: ${choice}` }
-}
-
-/** What a list of ballots cannot show by itself, and whether its papers have the expected key. */
-function limitsOf({ list }: Checked, expected: string | null): (Finding & { check: string })[] {
-  if (!list) return []
-  const ok = expected === null ? null : hashOfKey(list.key).startsWith(expected)
-  const text =
-    expected === null
-      ? 'Not checked: whether that is the key that the record named (--key)'
-      : `The papers are ${ok ? '' : 'not '}signed by the expected key ${digestText(expected)}`
-  const alone =
-    'Not proven by the list alone: that no ballot is missing, who had a paper, and what was decided. Check the minutes'
-  return [
-    { check: 'key', ok, text },
-    { check: 'list', ok: null, text: alone },
-  ]
-}
-
-/** Whom a list's ranks elect, up to the first lot: the minutes have the lots. */
-function countRanks({ list, ballots, checks }: Checked): (Finding & { check: string })[] {
-  const method = list?.election?.method
-  if (!list?.election || !isRanked(method) || checks.some(({ ok }) => ok === false)) return []
-  const piles = pilesOf(Array.from(ballots.values(), ({ says }) => (says === 'unread' ? null : says)))
-  const { elected, runOff, tied } = electByRanks({ ...list.election, method }, list.answers.length, piles)
-  const named = (some: number[]): string =>
-    some.map((n) => printable(list.answers[n] ?? '')).join(', ') || 'nobody'
-  const lot = tied ? `; the count then needs a lot between ${named(runOff)}` : ''
-  const text = `Those are first preferences. Elected by the ranks (${method}): ${named(elected)}${lot}`
-  return [{ check: 'ranks', ok: true, text }]
-}
-
-/** Checks a file and returns the findings, or why it cannot be checked. */
-async function check(
-  { text, json }: JsonFile,
-  { code, digest, key }: Input,
-): Promise<readonly Finding[] | string> {
-  const minutes = await checkMinutes(json, digest, key)
-  if (minutes) {
-    if (code === null || minutes.some(({ check }) => check === 'form')) return minutes
-    const { polls } = (json as { facts: MinutesFacts }).facts
-    const lists = await Promise.all(polls.map(({ ballots }) => checkBallots(JSON.stringify(ballots ?? null))))
-    return [...minutes, findCode(lists, code)]
-  }
-  const noDigest = 'is a list of ballots, which has no digest: --digest is for minutes'
-  if (isReceipts(json)) return digest === null ? await checkReceipts(json, key, code) : noDigest
-  const checked = Array.isArray(json) ? null : await checkBallots(text)
-  if (!checked) return 'has neither minutes nor ballots'
-  if (digest !== null) return noDigest
-  // The numbers and the count stay at the end, where readers and scripts look for them.
-  return [
-    ...checked.checks.slice(0, -2),
-    ...limitsOf(checked, key),
-    ...checked.checks.slice(-2),
-    ...countRanks(checked),
-    ...(code === null ? [] : [findCode([checked], code)]),
-  ]
-}
-
-/** Whether a file is right once its accents are joined to their letters. Long runs of them take too long to join. */
-async function holdsComposed(saved: string, input: Input): Promise<boolean> {
-  if (!/\p{M}/u.test(saved) || /\p{M}{31}/u.test(saved)) return false
-  const text = saved.normalize('NFC')
-  const json = parseObject(text)
-  const checks = isRejection(json) ? '' : await check({ text, json }, input)
-  return typeof checks !== 'string' && checks.every(({ ok }) => ok !== false)
-}
-
 const marks = { true: 'ok   ', false: 'WRONG', null: '?    ' }
 
 type Report = Awaited<ReturnType<LocalCommand['run']>>
@@ -195,6 +97,13 @@ const advice: Partial<Record<FileError['fault'], string>> = {
   encoding: again,
 }
 
+const reasons: Readonly<Record<Unchecked, string>> = {
+  neither: 'has neither minutes nor ballots',
+  noDigest: 'is a list of ballots, which has no digest: --digest is for minutes',
+  garbled: `has letters that were garbled when it was saved (UTF-8 read as Windows-1252)${again}`,
+  decomposed: `has accents that were taken apart when it was saved${again}`,
+}
+
 /** `plenum verify`: checks minutes, or the ballots of a secret vote, without the server that has published them. */
 export const verifyCommand: LocalCommand<Input> = {
   name: 'verify',
@@ -217,12 +126,7 @@ export const verifyCommand: LocalCommand<Input> = {
       if (!(error instanceof FileError)) throw error
       return unchecked(`${error.message}${advice[error.fault] ?? ''}`)
     }
-    const checks = await check(saved, input)
-    if (typeof checks === 'string') return unchecked(checks)
-    if (checks.some(({ ok }) => ok === false) && isMisread(saved.text))
-      return unchecked(`has letters that were garbled when it was saved (UTF-8 read as Windows-1252)${again}`)
-    if (checks.some(({ ok }) => ok === false) && (await holdsComposed(saved.text, input)))
-      return unchecked(`has accents that were taken apart when it was saved${again}`)
-    return report(checks, json)
+    const found = await checkFile(saved, input)
+    return typeof found === 'string' ? unchecked(reasons[found]) : report(found.checks, json)
   },
 }

@@ -24,7 +24,7 @@ type Reader = Readonly<{ words: Words; brand: Brand | null; adding: { hasApprove
 /** Minutes as an HTML document. */
 export function minutesPage(head: RecordHead, minutes: Minutes, { words, brand, adding }: Reader): string {
   const t = minutesTexts(words.language)
-  const [first = [], ...sections] = sectionsOf(minutesDocument(minutes, t))
+  const [first = [], decisions = [], ...sections] = sectionsOf(minutesDocument(minutes, t))
   const sectionMarkup = (blocks: readonly Block[]): Markup => {
     const id = blocks[0]?.type === 'section' ? blocks[0].id : ''
     return markup`${id === 'signatures' && adding ? forms(adding.hasApproved, t) : null}<section id="${id}">${blocksMarkup(blocks, t)}</section>\n`
@@ -32,7 +32,7 @@ export function minutesPage(head: RecordHead, minutes: Minutes, { words, brand, 
   const body = markup`<script>${new Markup(printScript)}</script>
 <main class="minutes">
 <h1 lang="" dir="auto">${head.name}</h1>
-${head.final ? null : markup`<p class="provisional">${t('draft')}</p>\n`}${links(t)}${blocksMarkup(first, t)}${sections.map(sectionMarkup)}</main>
+${head.final ? null : markup`<p class="provisional">${t('draft')}</p>\n`}${blocksMarkup(first, t)}${sectionMarkup(decisions)}${links(t)}${sections.map(sectionMarkup)}</main>
 <footer><p>${words('keepAddress')}</p></footer>
 `
   return [

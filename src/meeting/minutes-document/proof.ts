@@ -1,6 +1,6 @@
 import { digestText, shortHash } from '../ballot/texts.ts'
 import type { Minutes } from '../minutes/facts.ts'
-import { hashOfKey, sha256 } from '../minutes/sign.ts'
+import { hashOfKey, sha256 } from '../minutes/hashes.ts'
 import { type Block, lines } from './block.ts'
 import type { Vote } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'

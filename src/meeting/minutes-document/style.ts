@@ -61,7 +61,7 @@ ins { background: var(--accent-soft); font-weight: 650; }
   .minutes h2 { margin-top: 16pt; }
   .minutes h3.item { margin-top: 12pt; font-size: 11.5pt; }
   .minutes .part { margin-top: 7pt; break-after: avoid; }
-  .minutes tr, .minutes .counts, #signatures { break-inside: avoid; }
+  .minutes tr, .minutes .counts, #rules, #signatures { break-inside: avoid; }
   .terms { break-after: avoid; }
   .result { break-before: avoid; }
   #annex-1 { break-before: page; }

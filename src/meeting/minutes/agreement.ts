@@ -6,7 +6,7 @@ import { marks } from '../rules/marks.ts'
 import type { ChainLine } from './chain.ts'
 import type { MinutesFacts, MinutesPoll } from './facts.ts'
 import { closingLine, isClosingLine, isFingerprint, openingLine, pollLines } from './fingerprints.ts'
-import { hashOfKey, sha256 } from './sign.ts'
+import { hashOfKey, sha256 } from './hashes.ts'
 
 /** How the facts of minutes compare with their record. A position is a line's index, which a later line cannot claim. */
 export type Agreement = Readonly<{

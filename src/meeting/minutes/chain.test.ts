@@ -6,7 +6,7 @@ import { addLine, beginChain, type ChainLine } from './chain.ts'
 const opening = { id: 12, t: 1_773_511_331_000_001, sender: null, text: 'This meeting is now open' }
 const said = { id: 13, t: 1_773_511_332_500_000, sender: 7, text: 'Grüße' }
 const hashOf = (lines: readonly ChainLine[]): string =>
-  lines.reduce<Buffer>(addLine, beginChain(3, 12)).toString('hex')
+  Buffer.from(lines.reduce(addLine, beginChain(3, 12))).toString('hex')
 
 test('a record’s digest is as docs/member/verify.md specifies, also when computed with an independent tool', () => {
   // openssl hashes the text as documented there; ü and ß take two bytes.

@@ -1,6 +1,6 @@
 import { digestText } from '../ballot/texts.ts'
 import type { MinutesFacts, MinutesPoll } from './facts.ts'
-import { canonical, sha256 } from './sign.ts'
+import { canonical, sha256 } from './hashes.ts'
 
 // The lines that put the facts of the minutes into the record, whose digest members keep (docs/member/verify.md).
 // Each hashes whole objects, so a field that is added to the facts is covered without a change here. Such a field has

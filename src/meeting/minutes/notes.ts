@@ -1,5 +1,5 @@
 import type { MinutesFacts, Note } from './facts.ts'
-import { canonical, isSignedBy, sha256 } from './sign.ts'
+import { canonical, isSignedBy, sha256 } from './hashes.ts'
 
 /**
  * Returns the signed text of a note (docs/member/verify.md). It includes the minutes' SHA-256 and the previous note, so that

@@ -10,7 +10,7 @@ import { lotsIn } from '../election/ranks.ts'
 import { markWithheld, shownOf, shownOutcome } from '../election/withheld.ts'
 import type { Read } from '../model/secret.ts'
 import type { MinutesCheck, MinutesFacts, MinutesPoll } from './facts.ts'
-import { canonical } from './sign.ts'
+import { canonical } from './hashes.ts'
 
 type Decision = Exclude<MinutesPoll['decision'], undefined>
 

@@ -1,4 +1,4 @@
-import { canonical, sha256 } from './sign.ts'
+import { canonical, sha256 } from './hashes.ts'
 
 /** A roll in the minutes, which do not name members who stayed away. `hash` covers each member's id and name. */
 export type RollMark = { size: number; hash: string }

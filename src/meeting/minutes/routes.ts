@@ -16,7 +16,8 @@ import type { Credential } from '../rules/attendance.ts'
 import { addNote, hasApproved, maxNotes, mayAddNotes, openMinutes } from '../store/minutes.ts'
 import { readRecordChain, readSeals } from '../store/seals.ts'
 import type { Minutes } from './facts.ts'
-import { canonical, type Signer } from './sign.ts'
+import { canonical } from './hashes.ts'
+import type { Signer } from './sign.ts'
 import { attendanceTable, questionTable } from './table.ts'
 
 type Found = Readonly<{ minutes: Minutes; head: RecordHead; reader: Credential; sql: Sql; read: Retry }>

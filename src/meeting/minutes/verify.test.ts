@@ -13,7 +13,8 @@ import {
 } from '../../../test/support/verifiers.ts'
 import { verifyCommand } from '../cli/verify.ts'
 import { noteText } from './notes.ts'
-import { canonical, hashOfKey, makeKey, readSigner, sha256 } from './sign.ts'
+import { canonical, hashOfKey, sha256 } from './hashes.ts'
+import { makeKey, readSigner } from './sign.ts'
 
 const released = (name: string) => JSON.parse(readFileSync(`test/meeting/released/${name}.json`, 'utf8'))
 const minutes = released('minutes-1')
@@ -95,4 +96,32 @@ test('no option is ignored', async () => {
     ['--digest', 'a', '--digest', 'b'],
   ])
     assert.throws(() => verifyCommand.parse(['file', ...args]), /verify takes/)
+})
+
+test('without a signature, the version, the seals and the form of notes are still checked', async () => {
+  const unsigned = (change) => {
+    const file = { ...structuredClone(minutes), signature: null, notes: [] }
+    file.facts.key = null
+    change(file)
+    return file
+  }
+  const note = { kind: 'approval', name: 'Ada', text: '', added: '', key: null, signature: null }
+  const said = (seal) =>
+    minutes.lines.some(({ text }) => text.startsWith(`Digest up to here: ${seal.hash.slice(0, 4)}-`))
+  assert.equal(await statusOf(unsigned((file) => file.notes.push(note))), 0)
+  for (const change of [
+    ({ facts }) => facts.version++,
+    ({ facts }) => (facts.version = '1'),
+    ({ facts }) => (facts.previous = digest),
+    ({ facts }) => Object.assign(facts, { version: 2, previous: 'earlier' }),
+    ({ facts }) => Object.assign(facts, { version: 2, previous: [digest] }),
+    ({ facts }) => facts.seals.splice(facts.seals.findIndex(said), 1),
+    ({ facts }) => (facts.seals[1].isChanged = 'no'),
+    (file) => (file.notes = 'none'),
+    (file) => file.notes.push({ ...note, kind: 'decision' }),
+    (file) => file.notes.push({ ...note, name: 7 }),
+  ])
+    assert.equal(await statusOf(unsigned(change)), 1, String(change))
+  for (const text of (await verifyBoth(unsigned(({ facts }) => (facts.seals[1].isChanged = true)))).texts)
+    assert.match(text, /The server found the record changed before line \d+/)
 })

@@ -1,12 +1,14 @@
 import * as v from 'valibot'
 import { printable } from '../../edge/printable.ts'
+import { hexOf } from '../ballot/check.ts'
 import { digestLetters, digestText, shortHash } from '../ballot/texts.ts'
 import { type Agreement, compare } from './agreement.ts'
 import { addLine, beginChain } from './chain.ts'
 import { formats, type MinutesCheck, type MinutesFacts, type MinutesPoll } from './facts.ts'
 import { forgedNote } from './notes.ts'
 import { checkSecret, recount } from './recount.ts'
-import { canonical, hashOfKey, isSignedBy, sha256 } from './sign.ts'
+import { checkSeals } from './seals.ts'
+import { canonical, hashOfKey, isSignedBy, sha256 } from './hashes.ts'
 
 const format = v.picklist(formats)
 const text = v.nullable(v.string())
@@ -19,7 +21,8 @@ const MinutesFields = v.strictObject({
   facts: v.looseObject({
     format,
     meeting: v.looseObject({ id }),
-    previous: text,
+    version: v.pipe(id, v.minValue(1)),
+    previous: v.nullable(v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/))),
     key: text,
     polls: v.array(v.looseObject({ id, answers: v.array(v.string()) })),
     seals: v.array(v.strictObject({ line: id, hash: v.string(), isChanged: v.boolean() })),
@@ -59,9 +62,11 @@ export async function checkMinutes(
   if (!read.success) return [damaged(v.getDotPath(read.issues[0]) ?? 'something is missing')]
   const minutes = read.output
   if (minutes.format !== minutes.facts.format) return [damaged('format')]
+  if ((minutes.facts.version === 1) !== (minutes.facts.previous === null)) return [damaged('facts.version')]
   const facts = minutes.facts as unknown as MinutesFacts
   const checks = [
     checkRecord(minutes),
+    ...checkSeals(facts.seals, minutes.lines),
     checkSignature(minutes),
     ...checkKey(minutes, key),
     ...checkNotes(minutes),
@@ -92,7 +97,7 @@ function checkRecord({ facts, lines }: Fields): MinutesCheck {
     if (!seal) return { check, ok: false, text: `Line ${line.id} is behind the end that was sealed` }
     hash = addLine(hash, line)
     if (line.id !== seal.line) continue
-    if (hash.toString('hex') !== seal.hash)
+    if (hexOf(hash) !== seal.hash)
       return { check, ok: false, text: `The record is not what was sealed at line ${seal.line}` }
     next++
   }

@@ -1,6 +1,6 @@
 import type { TransactionSql } from 'postgres'
 import { closingLine, openingLine, pollLines } from '../minutes/fingerprints.ts'
-import { canonical } from '../minutes/sign.ts'
+import { canonical } from '../minutes/hashes.ts'
 import { type LineDraft, systemLine } from '../model/lines.ts'
 import type { Write } from '../model/writes.ts'
 import { readHead } from '../record/record.ts'

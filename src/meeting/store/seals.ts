@@ -1,6 +1,7 @@
 import type { ISql, PendingQuery, Row, Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import { turn } from '../../edge/turns.ts'
+import { hexOf } from '../ballot/check.ts'
 import { addLine, beginChain, type ChainLine } from '../minutes/chain.ts'
 import { marks } from '../rules/marks.ts'
 import { codeOf } from './states.ts'
@@ -101,18 +102,17 @@ export async function sealRecord(
   const seals = await read(() => readSeals(sql, meeting))
   const opening = seals[0] ?? first
   if (!opening) return null
-  const hashOf = async (hash: Buffer, after: Place, upTo: Place): Promise<Buffer> => {
+  const hashOf = async (hash: Uint8Array, after: Place, upTo: Place): Promise<Uint8Array> => {
     let found = hash
     for await (const lines of chainFrom(sql, read, meeting, [after, upTo]))
-      found = lines.reduce<Buffer>(addLine, found)
+      found = lines.reduce<Uint8Array>(addLine, found)
     return found
   }
   let place = before(opening)
   let hash = beginChain(meeting, opening.id)
   const changed: number[] = []
   for (const seal of seals) {
-    const isRight =
-      !isWhole || seal.isChanged || (await hashOf(hash, place, seal)).toString('hex') === seal.hash
+    const isRight = !isWhole || seal.isChanged || hexOf(await hashOf(hash, place, seal)) === seal.hash
     if (!isRight) changed.push(seal.id)
     place = seal
     hash = Buffer.from(seal.hash, 'hex')
@@ -130,10 +130,15 @@ export async function sealRecord(
     place = next
     await read(() => insertSeal(sql, meeting, next, hash))
   }
-  return { seal: { ...place, hash: hash.toString('hex'), isChanged: false }, changed }
+  return { seal: { ...place, hash: hexOf(hash), isChanged: false }, changed }
 }
 
-const insertSeal = (sql: ISql, meeting: number, { id, t }: Place, hash: Buffer): PendingQuery<Row[]> => sql`
+const insertSeal = (
+  sql: ISql,
+  meeting: number,
+  { id, t }: Place,
+  hash: Uint8Array,
+): PendingQuery<Row[]> => sql`
   insert into plenum.seal (meeting_id, line_id, t, hash) values (${meeting}, ${id}, ${timeOf(sql, t)}, ${hash})
   on conflict do nothing`
 

@@ -1,0 +1,37 @@
+import { hexOf } from '../ballot/check.ts'
+import { fromBase64url, toBase64url } from '../ballot/texts.ts'
+import { hash, isEd25519Signed } from './primitives.ts'
+
+/** A public key and its signature of a text, both in base64url. */
+export type Signature = Readonly<{ key: string; signature: string }>
+
+export function isSignedBy(text: string, { key, signature }: Signature): boolean {
+  try {
+    const [spki, bytes] = [fromBase64url(key), fromBase64url(signature)]
+    return toBase64url(bytes) === signature && isEd25519Signed(text, spki, bytes)
+  } catch {
+    return false
+  }
+}
+
+/** Returns the hash in hex. */
+export const sha256 = (data: string | Uint8Array): string => hexOf(hash(data))
+
+/** A public key's hash, which people use to compare keys. What is not Base64 has the hash of its text. */
+export function hashOfKey(key: string): string {
+  try {
+    return sha256(fromBase64url(key))
+  } catch {
+    return sha256(key)
+  }
+}
+
+/** Returns canonical JSON (RFC 8785), with sorted keys. */
+export function canonical(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value)
+  if (Array.isArray(value)) return `[${value.map(canonical).join()}]`
+  const members = Object.entries(value)
+    .filter(([, member]) => member !== undefined)
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+  return `{${members.map(([name, member]) => `${JSON.stringify(name)}:${canonical(member)}`).join()}}`
+}

@@ -1,0 +1,90 @@
+import { digestLetters, shortHash } from '../../../meeting/ballot/texts.ts'
+import {
+  checkFile,
+  type Finding,
+  type Findings,
+  type Kept,
+  usualMib,
+} from '../../../meeting/minutes/check-file.ts'
+import { hashOfKey } from '../../../meeting/minutes/hashes.ts'
+import type { Source } from './source.ts'
+import { t } from './texts.ts'
+
+/** What the page says. `open` is what the check does not show. */
+export type Answer = Readonly<{
+  tone: 'good' | 'bad' | 'neither'
+  sentence: string
+  advice?: string
+  findings?: Findings
+  open?: readonly string[]
+}>
+
+export const nothingKept: Kept = { code: null, digest: null, key: null }
+
+/** Tells by its length what was typed: a ballot's code, a check code, or the key of the minutes. Null for none of them. */
+export function keptIn(typed: string): Kept | null {
+  const letters = typed.toLowerCase().replace(/[\s\p{P}]/gu, '')
+  if (letters === '') return nothingKept
+  // A ballot's code has none of these digits, so they are the letters that look like them.
+  const code = letters.replaceAll('0', 'o').replaceAll('1', 'i').replaceAll('8', 'b')
+  if (/^[a-z2-7]{8}$/.test(code)) return { ...nothingKept, code }
+  if (/^[0-9a-f]{16}$/.test(letters)) return { ...nothingKept, key: letters }
+  return /^[0-9a-f]+$/.test(letters) && letters.length >= digestLetters
+    ? { ...nothingKept, digest: letters }
+    : null
+}
+
+const unchecked = { neither: 'other', noDigest: 'noDigest', garbled: 'saved', decomposed: 'saved' } as const
+
+export async function answerFor({ name, file }: Source, kept: Kept): Promise<Answer> {
+  if (typeof file === 'string') return { tone: 'neither', sentence: t(`cannot.${file}`, { mib: usualMib }) }
+  // Without TLS a page has no WebCrypto, and every ballot would look forged.
+  if (!isSecureContext && /"stampKey"\s*:/.test(file.text))
+    return { tone: 'neither', sentence: t('cannot.insecure') }
+  const findings = await checkFile(file, kept)
+  if (typeof findings === 'string') return { tone: 'neither', sentence: t(`cannot.${unchecked[findings]}`) }
+  const wrong = findings.checks.filter(({ ok }) => ok === false)
+  // A damaged file matters more than a code that is not in it.
+  const fault = wrong.find(({ check }) => !typedChecks.has(check)) ?? wrong[0]
+  if (fault) {
+    const advice = t(typedChecks.has(fault.check) ? 'retype' : 'report')
+    return { tone: 'bad', sentence: faultText(fault), advice, findings }
+  }
+  const open = [...openPoints(findings, kept), ...(name === null ? [t('open.server')] : [])]
+  const { ballot } = findings
+  return ballot?.says === 'unread'
+    ? { tone: 'bad', sentence: t('unreadBallot', { question: ballot.list.question }), findings, open }
+    : { tone: 'good', sentence: goodText(findings, kept), findings, open }
+}
+
+const typedChecks: ReadonlySet<Finding['check']> = new Set(['code', 'digest', 'key'])
+
+function faultText({ check }: Finding): string {
+  const key = `bad.${check === 'result' || check === 'numbers' ? 'votes' : check}`
+  return t(t.has(key) ? key : 'bad.ballots')
+}
+
+const isOpen = ({ checks }: Findings, kind: Finding['check']): boolean =>
+  checks.some(({ check, ok }) => check === kind && ok === null)
+
+function goodText(findings: Findings, { digest, key }: Kept): string {
+  const { facts, list, ballot } = findings
+  if (ballot) return t('good.code', { question: ballot.list.question })
+  if (digest !== null) return t(isOpen(findings, 'digest') ? 'good.partly' : 'good.digest')
+  if (key !== null) return t('good.key')
+  return t(facts ? 'good.minutes' : list ? 'good.ballots' : 'good.receipts')
+}
+
+function openPoints(findings: Findings, { digest }: Kept): string[] {
+  const { facts } = findings
+  return [
+    ...(facts?.finished === null ? [t('open.draft')] : []),
+    ...(isOpen(findings, 'digest') ? [t(digest === null ? 'open.digest' : 'open.partly')] : []),
+    ...(facts?.key && isOpen(findings, 'key')
+      ? [t('open.key', { key: shortHash(hashOfKey(facts.key)) })]
+      : []),
+    ...(['signature', 'facts', 'record', 'stamps', 'list'] as const).flatMap((kind) =>
+      isOpen(findings, kind) ? [t(`open.${kind}`)] : [],
+    ),
+  ]
+}

@@ -1,0 +1,162 @@
+import { type JSX, render } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { Finding } from '../../../meeting/minutes/check-file.ts'
+import { Header } from '../kit/header.tsx'
+import { type Answer, answerFor, keptIn, nothingKept } from './answer.ts'
+import { Choice, Recounted } from './recounted.tsx'
+import { chosen, fetched, isAtMeeting, type Source } from './source.ts'
+import { t } from './texts.ts'
+
+// A code in the fragment does not reach the server, which must not learn whose ballot it is.
+const given = new URLSearchParams(location.hash.slice(1))
+addEventListener('hashchange', () => location.reload())
+
+const marks = { good: '✓', bad: '✗', neither: '?' }
+const toneOf = (ok: boolean | null): Answer['tone'] => (ok === null ? 'neither' : ok ? 'good' : 'bad')
+
+/** Checks a source whenever it or the code changes. The answer is null until then. */
+function useAnswer(source: Promise<Source> | null, code: string): (Answer & Pick<Source, 'name'>) | null {
+  const [last, setLast] = useState<{
+    source: Promise<Source>
+    code: string
+    answer: Answer & Pick<Source, 'name'>
+  }>()
+  useEffect(() => {
+    if (!source) return
+    let isWanted = true
+    void source.then(async (read) => {
+      const answer = await answerFor(read, keptIn(code) ?? nothingKept).catch((): Answer => ({
+        tone: 'bad',
+        sentence: t('bad.form'),
+        advice: t('report'),
+      }))
+      if (isWanted) setLast({ source, code, answer: { ...answer, name: read.name } })
+    })
+    return () => void (isWanted = false)
+  }, [source, code])
+  return last?.source === source && last.code === code ? last.answer : null
+}
+
+/** Takes a file that is dropped anywhere on the page. */
+function useDrop(take: (file: File | undefined) => void): void {
+  useEffect(() => {
+    const accept = (event: DragEvent): void => {
+      if (!event.dataTransfer?.types.includes('Files')) return
+      event.preventDefault()
+      if (event.type === 'drop') take(event.dataTransfer.files[0])
+    }
+    const stop = new AbortController()
+    for (const type of ['dragover', 'drop'] as const) addEventListener(type, accept, { signal: stop.signal })
+    return () => stop.abort()
+  }, [])
+}
+
+function Page(): JSX.Element {
+  const [source, setSource] = useState(() => (isAtMeeting() ? fetched(given.get('poll')) : null))
+  const [typed, setTyped] = useState(given.get('code') ?? '')
+  const [code, setCode] = useState(typed)
+  const answer = useAnswer(source, code)
+  const picker = useRef<HTMLInputElement>(null)
+  const field = useRef<HTMLInputElement>(null)
+  const take = (file: File | undefined): void => {
+    if (!file) return
+    setSource(chosen(file))
+    setCode(field.current?.value ?? '')
+  }
+  useDrop(take)
+  const isBad = keptIn(code) === null
+  const fault = isBad ? t('badCode') : !source && code !== '' ? t('fileFirst') : ''
+  // A green answer beside a mistyped code would pass for that code's.
+  const shown = isBad ? null : answer
+  const { findings, open = [] } = shown ?? {}
+  const about = [findings?.facts?.meeting.name, answer?.name].filter((one) => typeof one === 'string')
+  return (
+    <>
+      <Header title={t('title')} tools={isAtMeeting() && <a href="minutes">{t('toMinutes')}</a>} />
+      <main>
+        {!source && <p class="intro">{t('intro')}</p>}
+        <div class={source ? 'file' : 'file empty'}>
+          <p dir="auto">{source ? about.join(' · ') : t('whichFile')}</p>
+          <button type="button" class={source ? '' : 'main'} onClick={() => picker.current?.click()}>
+            {t(source ? 'chooseOther' : 'choose')}
+          </button>
+          <input
+            ref={picker}
+            type="file"
+            hidden
+            onChange={({ currentTarget }) => {
+              take(currentTarget.files?.[0])
+              currentTarget.value = ''
+            }}
+          />
+        </div>
+        <form
+          onSubmit={(event) => {
+            event.preventDefault()
+            setCode(typed)
+          }}
+        >
+          <label for="code">{t('code')}</label>
+          <input
+            ref={field}
+            id="code"
+            value={typed}
+            autocomplete="off"
+            spellcheck={false}
+            aria-invalid={isBad}
+            aria-describedby="fault"
+            onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+          />
+          <button class={source ? 'main' : ''}>{t('check')}</button>
+          <p id="fault" class="fault" role="alert">
+            {fault}
+          </p>
+        </form>
+        <div role="status">
+          {shown ? <Verdict answer={shown} /> : source && !isBad && <p class="verdict">{t('checking')}</p>}
+        </div>
+        {findings?.ballot && shown?.tone === 'good' && <Choice ballot={findings.ballot} />}
+        {findings && shown?.open && <Recounted findings={findings} />}
+        {open.length > 0 && (
+          <section>
+            <h2>{t('notChecked')}</h2>
+            <ul class="open">
+              {open.map((point) => (
+                <li key={point}>{point}</li>
+              ))}
+            </ul>
+          </section>
+        )}
+        {findings && <Details checks={findings.checks} />}
+      </main>
+    </>
+  )
+}
+
+const Verdict = ({ answer: { tone, sentence, advice } }: { answer: Answer }): JSX.Element => (
+  <div class={`verdict ${tone}`}>
+    <span aria-hidden="true">{marks[tone]}</span>
+    <p>
+      <strong>{sentence}</strong> {advice}
+    </p>
+  </div>
+)
+
+/** The lines of "plenum verify". */
+const Details = ({ checks }: { checks: readonly Finding[] }): JSX.Element => (
+  <details>
+    <summary>{t('details')}</summary>
+    <ul class="findings" lang="en">
+      {checks.map(({ ok, text }, n) => (
+        <li key={n} class={toneOf(ok)}>
+          {marks[toneOf(ok)]} {text}
+        </li>
+      ))}
+    </ul>
+  </details>
+)
+
+document.documentElement.lang = t.language
+document.title = `${t('title')} – Plenum`
+const page = document.getElementById('page')
+if (page) render(<Page />, page)

@@ -1,0 +1,74 @@
+import type { JSX } from 'preact'
+import type { Published } from '../../../meeting/ballot/published.ts'
+import { isRanked, rankingText } from '../../../meeting/election/ranks.ts'
+import { answerText, verdictText } from '../../../meeting/minutes-document/verdict.ts'
+import type { Findings, FoundBallot } from '../../../meeting/minutes/check-file.ts'
+import type { MinutesPoll } from '../../../meeting/minutes/facts.ts'
+import { minutesTexts as words, t } from './texts.ts'
+
+const labelled = (label: string, text: string | number): string =>
+  words('labelled', { label, text: typeof text === 'number' ? t.number(text) : text })
+
+const tallyText = (answers: readonly string[], tally: readonly (number | null)[]): string =>
+  answers.map((answer, n) => labelled(answerText(answer, words), tally[n] ?? '–')).join(' · ')
+
+function pollText(poll: MinutesPoll): string {
+  const { ending, answers, tally } = poll
+  if (ending === null || ending === 'aborted') return words(ending === null ? 'underWay' : 'aborted')
+  return verdictText(poll, words) ?? tallyText(answers, tally ?? [])
+}
+
+function listLines({ answers, tally, against, blank, unread = 0, election }: Published): string[] {
+  const votes = tallyText(answers, tally)
+  return [
+    isRanked(election?.method) ? labelled(words('firsts'), votes) : votes,
+    ...(against && election?.method === 'each'
+      ? [labelled(words('against'), tallyText(answers, against))]
+      : []),
+    ...(blank > 0 ? [labelled(words('blank'), blank)] : []),
+    ...(unread > 0 ? [labelled(t('void'), unread)] : []),
+  ]
+}
+
+/** The results of a file whose numbers the check has computed too. */
+export function Recounted({ findings: { facts, list } }: { findings: Findings }): JSX.Element | null {
+  const votes = list
+    ? [{ question: list.question, lines: listLines(list) }]
+    : (facts?.polls ?? []).map((poll) => ({ question: poll.question, lines: [pollText(poll)] }))
+  if (votes.length === 0) return null
+  return (
+    <section>
+      <h2>{t('recounted')}</h2>
+      <ul class="recounted">
+        {votes.map(({ question, lines }, n) => (
+          <li key={n}>
+            <p dir="auto">{question}</p>
+            {lines.map((line) => (
+              <strong key={line}>{line}</strong>
+            ))}
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+function choiceText({ list: { answers, election }, says }: FoundBallot): string {
+  if (says === 'unread') return t('void')
+  if (typeof says === 'number') return answerText(answers[says] ?? '', words)
+  if (!says?.some((mark) => mark !== 0)) return words('blank')
+  if (isRanked(election?.method)) return rankingText(answers, says)
+  return says
+    .flatMap((mark, n) =>
+      mark === 0 ? [] : [words(mark > 0 ? 'forName' : 'againstName', { name: answers[n] ?? '' })],
+    )
+    .join(' · ')
+}
+
+/** What a secret ballot says. It is folded, as others may be looking on. */
+export const Choice = ({ ballot }: { ballot: FoundBallot }): JSX.Element => (
+  <details>
+    <summary>{t('showChoice')}</summary>
+    <p dir="auto">{choiceText(ballot)}</p>
+  </details>
+)

@@ -1,0 +1,43 @@
+import { decodeJson, type JsonFile } from '../../../edge/json-file.ts'
+import { checkSize, FileError, type FileFault, mib } from '../../../edge/text-file.ts'
+import { usualMib } from '../../../meeting/minutes/check-file.ts'
+
+export type Unread = 'other' | 'saved' | 'large' | 'unreadable' | 'absent' | 'offline'
+
+/** A file to check. `name` is null if it came from this server. */
+export type Source = Readonly<{ name: string | null; file: JsonFile | Unread }>
+
+const maxBytes = usualMib * mib
+
+const faults: Readonly<Record<FileFault, Unread>> = {
+  ...{ unreadable: 'unreadable', large: 'large', deep: 'other' },
+  ...{ document: 'other', encoding: 'saved', json: 'saved' },
+}
+
+async function decode(blob: Blob): Promise<JsonFile | Unread> {
+  try {
+    checkSize(blob.size, maxBytes)
+    return decodeJson(new Uint8Array(await blob.arrayBuffer()), { maxBytes, isUnicode: true })
+  } catch (error) {
+    if (!(error instanceof FileError)) return 'unreadable'
+    // People also bring the minutes as a page, a text or a table.
+    const isOther = error.fault === 'json' && !/^\s*[[{]/.test(await blob.slice(0, 100).text())
+    return isOther ? 'other' : faults[error.fault]
+  }
+}
+
+export const chosen = async (file: File): Promise<Source> => ({ name: file.name, file: await decode(file) })
+
+/** Whether this page's address has a meeting and a key. */
+export const isAtMeeting = (): boolean => /\/meeting\/\d+\/[^/]+\/check$/.test(location.pathname)
+
+/** Fetches the meeting's minutes, or the ballots of one of its votes. */
+export async function fetched(poll: string | null): Promise<Source> {
+  try {
+    const answer = await fetch(poll !== null && /^\d+$/.test(poll) ? `ballots/${poll}.json` : 'minutes.json')
+    if (answer.ok) return { name: null, file: await decode(await answer.blob()) }
+    return { name: null, file: answer.status === 404 ? 'absent' : 'offline' }
+  } catch {
+    return { name: null, file: 'offline' }
+  }
+}

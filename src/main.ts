@@ -3,6 +3,7 @@ import { fstatSync, realpathSync } from 'node:fs'
 import { homedir, userInfo } from 'node:os'
 import process from 'node:process'
 import { isatty } from 'node:tty'
+import { runBackup, runRestore } from './server/backup.ts'
 import { runCheck, runCommand, runHealth, runMigrate } from './server/commands.ts'
 import {
   type Config,
@@ -190,9 +191,10 @@ function standingReporter(supervisor: Supervisor, { standing }: { standing: () =
   }
 }
 
-async function finish(outcome: Promise<Outcome>): Promise<void> {
+async function finish(outcome: Promise<Outcome<string | null>>): Promise<void> {
   const { text, ok, aside } = await outcome
   if (aside) print(stderrFd, `${aside}\n`)
+  if (text === null) return
   if (ok) return say(`${text}\n`)
   print(stderrFd, `${text}\n`)
   process.exitCode = 1
@@ -262,6 +264,15 @@ async function run(prepared: Prepared): Promise<void> {
       )
     case 'health':
       return await finish(runHealth(invocation.config))
+    case 'backup': {
+      const { config, file } = invocation
+      if (file === '-' && isatty(stdoutFd))
+        throw new SetupError('a backup is not for a terminal: name a FILE')
+      const settings = invocation.settings.config.value as string | null
+      return await finish(runBackup(config, { file, settings, version: PLENUM_VERSION }))
+    }
+    case 'restore':
+      return await finish(runRestore(invocation.config, invocation))
     case 'version':
       return say(`plenum ${PLENUM_VERSION} (${runtimeName()})${PLENUM_COMMIT_NOTE}\n`)
     case 'help':

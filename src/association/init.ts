@@ -1,14 +1,9 @@
 import type { Sql } from 'postgres'
 import { lockSpace, locks, SetupError } from '../db/schema.ts'
-import { pgeuSchema } from '../db/site-tables.ts'
+import { pgeuSchema, siteTables } from '../db/site-tables.ts'
 import { firstOrganiser, linkOrganiser } from './organisers.ts'
 import { noCountry } from './roll.ts'
 import { isOwn } from './settings.ts'
-
-const siteTables = Array.from(
-  pgeuSchema.matchAll(/create table if not exists (\w+)/g),
-  ([, name = '']) => name,
-)
 
 /**
  * Makes a database Plenum's own, and returns the secret of the first organiser's link (see `organiserLink`). Returns

@@ -1,3 +1,4 @@
+import { pgeuSchema, siteTables } from '../db/site-tables.ts'
 import type { DoorSchema } from '../hub/door.ts'
 import { isOwn } from './settings.ts'
 
@@ -61,4 +62,11 @@ const tables = `
   create index attachment_meeting on plenum.attachment (meeting_id)`
 
 /** What the site's tables lack. */
-export const associationSchema: DoorSchema = { migrations: { 27: tables }, belongs: isOwn }
+export const associationSchema: DoorSchema = {
+  migrations: { 27: tables },
+  belongs: isOwn,
+  outside: {
+    find: async (sql) => ((await isOwn(sql)) ? [{ schema: null, tables: siteTables }] : []),
+    create: (sql) => sql.unsafe(pgeuSchema),
+  },
+}

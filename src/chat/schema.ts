@@ -188,6 +188,20 @@ export const chatSchema: DoorSchema<ChatConfig> = {
   migrations,
   make: async (sql, { schema }) =>
     (await migrateChat(sql, schema)) ? `the chat's tables were made in schema ${schema}` : null,
+  outside: {
+    async find(sql) {
+      const found = await sql<{ schema: string }[]>`
+        select nspname as schema from pg_namespace n join pg_proc on pronamespace = n.oid and proname = 'new_message'
+        where (select count(*) from pg_class where relnamespace = n.oid and relname in ('sessions', 'log')) = 2
+        group by nspname`
+      return found.map(({ schema }) => ({ schema, tables: Object.keys(columns) }))
+    },
+    async create(sql, schema) {
+      const name = quoteName(schema ?? '')
+      const [there] = await sql`select where to_regnamespace(${name}) is not null`
+      await sql.unsafe(`${there ? '' : `create schema ${name};`} ${statements(name)}`)
+    },
+  },
   makeManual: "With -chat it also creates the chat's tables if they do not exist.",
   check: (sql, { schema }) => checkChat(sql, schema),
   trial: (_tx, attempt, { schema }) =>

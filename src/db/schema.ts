@@ -1,4 +1,4 @@
-import type { Sql } from 'postgres'
+import type { Sql, TransactionSql } from 'postgres'
 import { codeOf } from './pool.ts'
 
 /** The namespace of Plenum's advisory locks: the first of the two integers that name one ("Plen"). */
@@ -133,8 +133,6 @@ export class SetupError extends Error {}
  * privileges.
  */
 export async function migrate(sql: Sql, ofDoors: readonly Migrations[] = []): Promise<number> {
-  const steps = inOrder([ownMigrations, ...ofDoors])
-  const latest = steps.at(-1)?.version ?? 0
   const [who] = await sql<
     { role: string; database: string; exists: boolean; may_create: boolean; may_use: boolean }[]
   >`
@@ -153,33 +151,42 @@ export async function migrate(sql: Sql, ofDoors: readonly Migrations[] = []): Pr
       `the role ${who.role} may not use Plenum's schema; as its owner run: ${grantsOnSchema(role)}`,
     )
   try {
-    return await sql.begin(async (tx) => {
-      await tx`select pg_advisory_xact_lock(${lockSpace}, ${locks.migration})`
-      const [there] = await tx<{ schema: boolean; migration: boolean }[]>`
-        select to_regnamespace('plenum') is not null as schema,
-          to_regclass('plenum.migration') is not null migration`
-      if (!there?.schema) await tx`create schema plenum`
-      if (!there?.migration)
-        await tx`
-          create table plenum.migration (
-            version integer primary key, applied_at timestamptz not null default now())`
-      const rows = await tx<{ version: number }[]>`select version from plenum.migration`
-      const done = new Set(rows.map(({ version }) => version))
-      const version = Math.max(0, ...done)
-      if (version > latest) throw tooNew(version, latest)
-      const missing = steps.filter(({ version }) => !done.has(version))
-      for (const { version, statements } of missing) {
-        for (const text of statements) await tx.unsafe(text)
-        await tx`insert into plenum.migration (version) values (${version})`
-      }
-      return missing.length
-    })
+    return await sql.begin((tx) => applyMigrations(tx, ofDoors))
   } catch (error) {
     if (codeOf(error) !== '42501') throw error
     throw new SetupError(
       `the role ${who.role} may not write Plenum's schema; run "plenum migrate" as the role that owns it, and then as that role: ${grantsOnSchema(role)}`,
     )
   }
+}
+
+/** Applies the missing migrations up to a version, and returns their number. */
+export async function applyMigrations(
+  tx: TransactionSql,
+  ofDoors: readonly Migrations[],
+  upTo = Infinity,
+): Promise<number> {
+  const steps = inOrder([ownMigrations, ...ofDoors])
+  const latest = steps.at(-1)?.version ?? 0
+  await tx`select pg_advisory_xact_lock(${lockSpace}, ${locks.migration})`
+  const [there] = await tx<{ schema: boolean; migration: boolean }[]>`
+    select to_regnamespace('plenum') is not null as schema,
+      to_regclass('plenum.migration') is not null migration`
+  if (!there?.schema) await tx`create schema plenum`
+  if (!there?.migration)
+    await tx`
+      create table plenum.migration (
+        version integer primary key, applied_at timestamptz not null default now())`
+  const rows = await tx<{ version: number }[]>`select version from plenum.migration`
+  const done = new Set(rows.map(({ version }) => version))
+  const version = Math.max(0, ...done)
+  if (version > latest) throw tooNew(version, latest)
+  const missing = steps.filter(({ version }) => !done.has(version) && version <= upTo)
+  for (const { version, statements } of missing) {
+    for (const text of statements) await tx.unsafe(text)
+    await tx`insert into plenum.migration (version) values (${version})`
+  }
+  return missing.length
 }
 
 const tooNew = (version: number, latest: number): SetupError =>

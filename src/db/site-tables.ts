@@ -85,3 +85,8 @@ create index if not exists membership__meeting_84cc48_idx on membership_meetingm
 export function newKey(): string {
   return randomBytes(40).toString('base64url')
 }
+
+export const siteTables = Array.from(
+  pgeuSchema.matchAll(/create table if not exists (\w+)/g),
+  ([, name = '']) => name,
+)

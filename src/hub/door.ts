@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process'
 import type { Context, Hono } from 'hono'
 import type { ISql, Sql, TransactionSql } from 'postgres'
 import type { Flag, FlagTable } from '../config/flag.ts'
+import type { OutsideTables } from '../db/backup/catalog.ts'
 import type { DatabaseOptions } from '../db/conninfo.ts'
 import type { Bulkhead } from '../db/contention.ts'
 import type { PoolOptions } from '../db/pool.ts'
@@ -25,6 +26,10 @@ export type DoorSchema<Config = unknown> = Readonly<{
   migrations: Migrations
   /** Its requirements on another program's tables. */
   foreign?: ForeignTables
+  /** What it makes outside schema plenum, for backups. */
+  outside?: OutsideTables
+  /** Why a copy of the database would hold secrets at this moment that are gone later; null if it would not. */
+  secretsAtHand?(sql: ISql): Promise<string | null>
   /** Whether the door belongs on this database. If not, it is left out without a warning. */
   belongs?(sql: ISql): Promise<boolean>
   /** Creates what is missing outside schema plenum, and returns a description of what it created. */
@@ -42,7 +47,7 @@ export type DoorSchema<Config = unknown> = Readonly<{
 }>
 
 /** A command's output, and whether it succeeded. `aside` is for people only, and goes to standard error first. */
-export type Outcome = { text: string; ok: boolean; aside?: string }
+export type Outcome<Text = string> = { text: Text; ok: boolean; aside?: string }
 
 /** What a command gets besides the database. */
 export type CommandContext<Config = unknown> = Readonly<{
@@ -134,6 +139,8 @@ export type Node = PlainNode &
   Bulkhead &
   Readonly<{
     pollMs: number
+    /** A backup to download, with the signing key. Throws `BackupRefused` while a secret vote is under way. */
+    backup: () => Promise<ReadableStream<Uint8Array>>
     /** Options for a connection outside the pool of `sql`, for example for LISTEN. */
     database: Readonly<{ options: DatabaseOptions; pool: Omit<PoolOptions, 'max'> }>
   }>

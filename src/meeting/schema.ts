@@ -219,5 +219,12 @@ export const meetingSchema: DoorSchema = {
   foreign: site,
   trial,
   exposure: ballotExposure,
+  async secretsAtHand(sql) {
+    const [table] = await sql`select where to_regclass('plenum.ballot_key') is not null`
+    const running = table
+      ? await sql`select from plenum.ballot_key where private_key is not null limit 1`
+      : []
+    return running.length > 0 ? 'a secret vote is under way, and its private keys are in the database' : null
+  },
   pitfalls: checkSite,
 }

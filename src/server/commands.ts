@@ -7,7 +7,7 @@ import { type Config, doorListeners, servedDoors } from './settings/config.ts'
 import { publicStatus, serverListeners } from './settings/server-flags.ts'
 import { withAdvice } from '../db/advice.ts'
 import { describeDatabase } from '../db/conninfo.ts'
-import { codeOf, openPool } from '../db/pool.ts'
+import { codeOf, openPool, type PoolOptions } from '../db/pool.ts'
 import { refuseSharedSessions } from '../db/pooler.ts'
 import { SetupError } from '../db/schema.ts'
 import { checkServerVersion, checkWritable } from '../db/trial.ts'
@@ -36,9 +36,10 @@ const healthTimeoutMs = 5000
 export async function withDatabase<T>(
   { database, timezone }: Config,
   work: (sql: Sql) => Promise<T>,
+  pool: Pick<PoolOptions, 'statementTimeoutMs'> = {},
 ): Promise<T> {
   if (!database) throw new SetupError('this needs a database, and -dburl is none')
-  const open = (): Sql => openPool(database, { timezone, max: 1 })
+  const open = (): Sql => openPool(database, { timezone, max: 1, ...pool })
   const sql = open()
   try {
     await checkServerVersion(sql)

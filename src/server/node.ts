@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { MiddlewareHandler } from 'hono'
 import type { Sql } from 'postgres'
 import { createApps } from '../app.ts'
+import { streamBackup } from './backup.ts'
 import type { ServedDatabase } from './cluster.ts'
 import { type Config, servedDoors } from './settings/config.ts'
 import { publicStatus } from './settings/server-flags.ts'
@@ -257,7 +258,12 @@ export class RunningNode {
       if (!borrowed) this.#pools.push(bulkhead.sql)
       if (door.name === mainDoor.name) mainBulkhead = bulkhead
       const { pollMs } = config
-      return { door, config: own, node: { ...node, ...bulkhead, pollMs, database: { options, pool } } }
+      const backup = () => streamBackup(config, node.version)
+      return {
+        door,
+        config: own,
+        node: { ...node, ...bulkhead, pollMs, backup, database: { options, pool } },
+      }
     })
   }
 

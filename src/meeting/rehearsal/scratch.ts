@@ -3,7 +3,7 @@ import { withAdvice } from '../../db/advice.ts'
 import type { DatabaseOptions } from '../../db/conninfo.ts'
 import { codeOf, describeError, openPool } from '../../db/pool.ts'
 import { lockSpace, locks, quoteName } from '../../db/schema.ts'
-import { pgeuSchema } from '../../db/site-tables.ts'
+import { siteTables } from '../../db/site-tables.ts'
 import { Fault } from './fault.ts'
 
 /** A temporary database for one rehearsal. */
@@ -22,11 +22,6 @@ const staleSeconds = 3600
 const statementTimeoutMs = 60_000
 /** This marks the contents of an operator-supplied database as a rehearsal's. */
 const mark = 'plenum_rehearsal'
-const siteTables = Array.from(
-  pgeuSchema.matchAll(/create table if not exists (\w+)/g),
-  ([, name = '']) => name,
-)
-
 const open = (options: DatabaseOptions): Sql =>
   openPool(options, { max: 1, timezone: null, statementTimeoutMs })
 

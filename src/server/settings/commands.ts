@@ -1,3 +1,4 @@
+import { file } from '../../config/flag.ts'
 import { doors, mainDoor } from '../../doors.ts'
 import type { Door, DoorCommand, LocalCommand, StagedCommand } from '../../hub/door.ts'
 import { statusCommand } from '../../hub/nodes/status-command.ts'
@@ -29,6 +30,33 @@ export const stagedCommands: readonly StagedCommand[] = doors.flatMap(
   ({ stagedCommands = [] }: Door) => stagedCommands,
 )
 
+/** Commands whose one argument is a backup's file. */
+export const backupCommands = [
+  {
+    name: 'backup',
+    args: 'FILE',
+    help: 'write everything into one file, the signing key included',
+    manual:
+      "Writes all of Plenum's tables as they are at one moment, the key of -signkey and, with -data, the settings into FILE, or to standard output for -. The server may run meanwhile. An earlier backup is replaced once the new one is whole; no other file is. A site's database is refused: it needs pg_dump.",
+  },
+  {
+    name: 'restore',
+    args: 'FILE',
+    help: 'fill a new folder or an empty database from a backup',
+    manual:
+      'Fills a new folder (-data) or an empty database from the backup in FILE, or on standard input for -, wholly or not at all. PostgreSQL may be of another version, and Plenum newer. Without -data the signing key is written as signing.pem into the folder of -files.',
+    flags: {
+      files: {
+        ...file,
+        value: 'DIR',
+        default: '.',
+        takes: 'a folder',
+        help: 'without -data, the folder that gets the signing key',
+      },
+    },
+  },
+] as const satisfies readonly Command[]
+
 /** All commands, in the order in which they are shown. */
 export const commands: readonly Command[] = [
   {
@@ -59,6 +87,7 @@ export const commands: readonly Command[] = [
     help: 'ask the server at -adminlisten or -listen if it is ready',
     manual: 'Asks the server at -adminlisten, or else -listen, whether it is ready.',
   },
+  ...backupCommands,
   ...doorCommands,
   ...stagedCommands,
   ...localCommands,

@@ -5,8 +5,9 @@ import { printable } from '../../edge/printable.ts'
 import { doors } from '../../doors.ts'
 import type { Door, DoorCommand, LocalCommand } from '../../hub/door.ts'
 import { splitArguments } from './arguments.ts'
-import { type Command, commands, doorCommands, localCommands } from './commands.ts'
+import { backupCommands, type Command, commands, doorCommands, localCommands } from './commands.ts'
 import { UsageError, type Values } from '../../config/flag.ts'
+import { folderFiles } from './folder-defaults.ts'
 import { flags } from './flags.ts'
 import {
   checkListeners,
@@ -24,7 +25,12 @@ type DoorConfigs = {
 }
 
 /** The server's configuration. A door that is not served has a null config. */
-export type Config = ServerConfig & Readonly<{ doors: DoorConfigs }>
+export type Config = ServerConfig &
+  Readonly<{
+    doors: DoorConfigs
+    /** The paths of the files that a backup holds, such as the signing key, by their names in a data folder. */
+    keyFiles: Readonly<Record<string, string>>
+  }>
 
 /** The doors that are to be served, each with its config. */
 export function servedDoors(config: Config): readonly Readonly<{ door: Door; config: unknown }>[] {
@@ -49,6 +55,7 @@ export type LocalInvocation = { command: LocalCommand; input: unknown }
 export type Invocation =
   | { command: 'serve' | 'migrate' | 'check' | 'health'; config: Config; settings: Settings }
   | { command: DoorCommand; input: unknown; config: Config; settings: Settings }
+  | { command: 'backup' | 'restore'; file: string; filesTo: string; config: Config; settings: Settings }
   | { command: 'local'; local: LocalInvocation }
   | { command: 'staged'; staged: Staged; config: Config; settings: Settings }
   | { command: 'version' }
@@ -70,10 +77,20 @@ export function parseInvocation(args: readonly string[], env: Env, host: Host): 
     return { command: 'local', local: { command: local, input: local.parse(args.slice(1)) } }
   const staged = findStaged(name)
   const command = doorCommands.find(({ name: own }) => own === name)
-  const split = splitArguments(given ? args.slice(1) : args, (staged ?? command)?.flags)
+  const own = commands.find(({ name: own }) => own === name)?.flags
+  const split = splitArguments(given ? args.slice(1) : args, own)
   const { texts, positional, asked } = split
   const told = asked ?? name
   if (told === 'version' || told === 'help') return { command: told }
+  const backup = backupCommands.find(({ name }) => name === told)
+  if (backup) {
+    const [file] = positional
+    if (!file || positional.length > 1)
+      throw new UsageError(`${told} takes one FILE, as in "plenum ${told} club.plenum"`)
+    const filesTo = (readOwnFlags(own ?? {}, texts, host)['files'] as string | null) ?? '.'
+    const settings = readSettings(texts, env, host)
+    return { command: backup.name, file, filesTo, config: toConfig(told, settings), settings }
+  }
   const input = command?.parse
     ? command.parse(positional, readOwnFlags(command.flags ?? {}, texts, host))
     : takesOnlyFlags(told, positional)
@@ -127,7 +144,12 @@ function toConfig(command: string, settings: Settings): Config {
     servesPages: needsOrigin(command) && values['dburl'] !== null,
   })
   const ofDoors = Object.fromEntries(doors.map(({ name, flags }) => [name, flags.toConfig(values)]))
-  const config = Object.freeze({ ...server, doors: ofDoors as DoorConfigs })
+  const keyFiles = Object.fromEntries(
+    folderFiles.flatMap(({ flag, name }) =>
+      settings[flag]?.text ? [[name, settings[flag].text] as const] : [],
+    ),
+  )
+  const config = Object.freeze({ ...server, keyFiles, doors: ofDoors as DoorConfigs })
   if (needsOrigin(command)) checkAlone(config)
   checkListeners([...serverListeners(config), ...doorListeners(config)])
   return config

@@ -1,0 +1,142 @@
+import type { ISql, Sql } from 'postgres'
+import { type ForeignTables, lacksAll } from '../rights.ts'
+import { lockSpace, locks, type Migrations, quoteName, SetupError } from '../schema.ts'
+import { listSequences, listTables, type OutsideTables, qualified, type Table } from './catalog.ts'
+import { type End, format, type Head, type Named, pack } from './file.ts'
+
+/** What backups need to know of a door. */
+export type StoredDoor = Readonly<{
+  name: string
+  schema: Readonly<{
+    migrations: Migrations
+    foreign?: ForeignTables
+    outside?: OutsideTables
+    secretsAtHand?(sql: ISql): Promise<string | null>
+  }>
+}>
+
+/** No backup is made of this database, or not at this moment. */
+export class BackupRefused extends SetupError {}
+
+export type Backup = Readonly<{
+  /** Tables that Plenum did not make, and could not make again. */
+  leftOut: readonly string[]
+  /** Why this backup holds more secrets than others do. */
+  warnings: readonly string[]
+  bytes: AsyncGenerator<Buffer>
+}>
+
+/** About this much is read from the database at a time. */
+const fetchBytes = 4_000_000
+const maxFetch = 5000
+
+/**
+ * Takes a snapshot of the database, which `bytes` then reads while others go on writing. `sql` must be a single
+ * connection without timeouts, which the caller ends afterwards.
+ *
+ * @throws BackupRefused
+ */
+export async function takeBackup(
+  sql: Sql,
+  doors: readonly StoredDoor[],
+  about: Pick<Head, 'plenum' | 'files'>,
+): Promise<Backup> {
+  // No migration runs between the snapshot and the locks: a table that it rewrote would seem empty.
+  await sql`select pg_advisory_lock(${lockSpace}, ${locks.migration})`
+  await sql`begin isolation level repeatable read, read only`
+  const all = await listTables(sql)
+  const names = new Map<Table, Named>(
+    all.filter(({ schema }) => schema === 'plenum').map((table) => [table, table]),
+  )
+  const outside: Head['outside'] = []
+  for (const door of doors)
+    for (const { schema, tables } of (await door.schema.outside?.find(sql)) ?? []) {
+      outside.push({ door: door.name, schema })
+      for (const table of all)
+        if ((schema === null ? table.isDefault : table.schema === schema) && tables.includes(table.name))
+          names.set(table, { schema, name: table.name })
+    }
+  const held = new Set(Array.from(names.values(), ({ schema, name }) => (schema === null ? name : '')))
+  for (const { foreign } of doors.map(({ schema }) => schema))
+    if (foreign && !(await lacksAll(sql, foreign)) && !foreign.needs.some(({ object }) => held.has(object)))
+      throw new BackupRefused(
+        `this is the database of ${foreign.of}, whose tables Plenum cannot restore: back it up with pg_dump`,
+      )
+  if (!all.some(({ schema, name }) => schema === 'plenum' && name === 'migration'))
+    throw new BackupRefused('this database has no tables of Plenum: there is nothing to back up')
+  await sql.unsafe(`lock table ${Array.from(names.keys(), qualified).join()} in access share mode`)
+  await sql`select pg_advisory_unlock(${lockSpace}, ${locks.migration})`
+
+  const [state] = await sql<{ schema: number; made: Date }[]>`
+    select coalesce(max(version), 0) as schema, now() as made from plenum.migration`
+  const warnings: string[] = []
+  for (const { schema } of doors) warnings.push(...[(await schema.secretsAtHand?.(sql)) ?? []].flat())
+  const head: Head = {
+    format,
+    ...about,
+    made: state?.made.toISOString() ?? '',
+    schema: state?.schema ?? 0,
+    outside,
+  }
+  return {
+    leftOut: all.filter((table) => !names.has(table)).map(({ schema, name }) => `${schema}.${name}`),
+    warnings,
+    bytes: pack(linesOf(sql, head, names)),
+  }
+}
+
+async function* linesOf(sql: Sql, head: Head, names: ReadonlyMap<Table, Named>): AsyncGenerator<string> {
+  yield `${JSON.stringify(head)}\n`
+  let rows = 0
+  for (const [table, { schema, name }] of names) {
+    yield `${JSON.stringify({ table: { schema, name, columns: table.columns.map(({ name }) => name) } })}\n`
+    for await (const lines of rowsOf(sql, table)) {
+      rows += lines.length
+      yield `${lines.join('\n')}\n`
+    }
+  }
+  yield `${JSON.stringify({ end: { rows, sequences: await readSequences(sql, names) } })}\n`
+}
+
+/** In the order of the key, which does not tell when a row was written. A cursor does not outlive the snapshot. */
+async function* rowsOf(sql: Sql, table: Table): AsyncGenerator<string[]> {
+  const from = `${qualified(table)} t`
+  const sizes = table.columns.map(
+    ({ name, type }) =>
+      `coalesce(${/^(text|bytea)$/.test(type) ? 'octet_length' : 'pg_column_size'}(t.${quoteName(name)}), 0)::bigint`,
+  )
+  const [{ widest }] = await sql.unsafe<[{ widest: number | null }]>(
+    `select max(${sizes.join(' + ')}) as widest from ${from}`,
+  )
+  if (widest === null) return
+  const atOnce = Math.max(1, Math.min(maxFetch, Math.floor(fetchBytes / widest)))
+  const values = table.columns.map(({ name }) => `t.${quoteName(name)}::text`).join()
+  const order =
+    table.key.length > 0 ? `order by ${table.key.map((name) => `t.${quoteName(name)}`).join()}` : ''
+  await sql.unsafe(
+    `declare backup no scroll cursor for select to_json(array[${values}])::text as line from ${from} ${order}`,
+  )
+  for (;;) {
+    const rows = await sql.unsafe<{ line: string }[]>(`fetch ${atOnce} from backup`)
+    if (rows.length > 0) yield rows.map(({ line }) => line)
+    if (rows.length < atOnce) break
+  }
+  await sql.unsafe('close backup')
+}
+
+async function readSequences(sql: Sql, names: ReadonlyMap<Table, Named>): Promise<End['sequences']> {
+  const found: End['sequences'] = []
+  for (const sequence of await listSequences(sql)) {
+    const [, owner] =
+      Array.from(names).find(([{ schema, name }]) => schema === sequence.schema && name === sequence.owner) ??
+      []
+    if (!owner && sequence.schema !== 'plenum') continue
+    const [state] = await sql.unsafe<[{ value: string; isCalled: boolean }]>(
+      `select last_value::text as value, is_called as "isCalled" from ${qualified(sequence)}`,
+    )
+    found.push({ schema: owner ? owner.schema : sequence.schema, name: sequence.name, ...state })
+  }
+  // It fails outside a transaction, as after a connection was lost and made again.
+  await sql.unsafe('savepoint whole')
+  return found
+}

@@ -1,0 +1,191 @@
+import { createReadStream } from 'node:fs'
+import { readFile, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import process from 'node:process'
+import type { Sql } from 'postgres'
+import { type Backup, BackupRefused, takeBackup } from '../db/backup/backup.ts'
+import { BadBackup, openBackup, type Opened } from '../db/backup/file.ts'
+import { checkRestorable, NotEmpty, restoreBackup } from '../db/backup/restore.ts'
+import { codeOf, openPool } from '../db/pool.ts'
+import { SetupError } from '../db/schema.ts'
+import { doors } from '../doors.ts'
+import { readSetting, whyUnreadable } from '../edge/read-file.ts'
+import { whyUnwritable, writeWhole } from '../edge/write-file.ts'
+import type { Outcome } from '../hub/door.ts'
+import { withDatabase } from './commands.ts'
+import type { Config } from './settings/config.ts'
+import { folderFiles, settingsName } from './settings/folder-defaults.ts'
+
+const noTimeout = { statementTimeoutMs: 0 }
+
+/** Whether an error comes from the file system, and not from the database or its connection. */
+const isOfFile = (error: unknown): error is Error =>
+  error instanceof Error && 'syscall' in error && codeOf(error) !== 'ECONNRESET'
+
+/** Takes a backup of the database, and of these files by their names in a data folder. */
+function take(sql: Sql, paths: Readonly<Record<string, string>>, version: string): Promise<Backup> {
+  const files = Object.entries(paths).map(([name, path]) => {
+    const text = readSetting(path)
+    if (text === null) throw new SetupError(`${path} cannot be read: ${whyUnreadable(path)}`)
+    return [name, text] as const
+  })
+  return takeBackup(sql, doors, { plenum: version, files: Object.fromEntries(files) })
+}
+
+/**
+ * A backup for somebody who is not the operator: without the settings, and not while it would hold a vote's secrets.
+ * It has a connection of its own until the stream ends or is cancelled.
+ *
+ * @throws BackupRefused
+ */
+export async function streamBackup(config: Config, version: string): Promise<ReadableStream<Uint8Array>> {
+  if (!config.database) throw new BackupRefused('there is no database')
+  const sql = openPool(config.database, { timezone: null, max: 1, ...noTimeout })
+  const end = (): Promise<void> => sql.end({ timeout: 0 })
+  try {
+    const { warnings, bytes } = await take(sql, config.keyFiles, version)
+    if (warnings.length > 0) throw new BackupRefused(warnings.join('; '))
+    return new ReadableStream({
+      async pull(controller) {
+        const next = await bytes.next().catch(async (error: unknown) => {
+          await end()
+          throw error
+        })
+        if (!next.done) return controller.enqueue(next.value)
+        await end()
+        controller.close()
+      },
+      async cancel() {
+        await end()
+        await bytes.return(null).catch(() => undefined)
+      },
+    })
+  } catch (error) {
+    await end()
+    throw error
+  }
+}
+
+/** `plenum backup FILE`. `settings` is the file of -config, which only a data folder takes back. */
+export async function runBackup(
+  config: Config,
+  { file, settings, version }: { file: string; settings: string | null; version: string },
+): Promise<Outcome<string | null>> {
+  const paths = {
+    ...config.keyFiles,
+    ...(config.data !== null && settings ? { [settingsName]: settings } : {}),
+  }
+  if (file !== '-') await refuseOtherFile(file)
+  const work = async (sql: Sql): Promise<Outcome<string | null>> => {
+    const { leftOut, warnings, bytes } = await take(sql, paths, version)
+    try {
+      if (file === '-') for await (const part of bytes) await writeOut(part)
+      else await writeWhole(file, bytes, { replace: true })
+    } catch (error) {
+      if (!isOfFile(error)) throw error
+      throw new SetupError(`${file} cannot be written: ${whyUnwritable(error)}`)
+    }
+    const notes = [
+      ...warnings.map((warning) => `but ${warning}: make another afterwards, and delete this one`),
+      ...(leftOut.length > 0 ? [`left out, because Plenum did not make them: ${leftOut.join(', ')}`] : []),
+      ...folderFiles
+        .filter(({ name }) => !(name in paths))
+        .map(({ flag }) => `it has no file of -${flag}, because none is set here`),
+    ]
+    const text = `the backup is in ${file}; it holds the members' links and the keys, so keep it secret`
+    return { ok: true, text: file === '-' ? null : text, aside: notes.join('\n') }
+  }
+  return await withDatabase(config, work, noTimeout)
+}
+
+function writeOut(part: Uint8Array): Promise<void> {
+  if (process.stdout.listenerCount('error') === 0) process.stdout.on('error', () => undefined)
+  return new Promise((resolve, reject) =>
+    process.stdout.write(part, (error) => (error ? reject(error) : resolve())),
+  )
+}
+
+/** Only an earlier backup is replaced: a slip of the hand must not cost the member list. */
+async function refuseOtherFile(file: string): Promise<void> {
+  const found = await stat(file).catch(() => null)
+  if (!found || (found.isFile() && found.size === 0)) return
+  const opened = found.isFile() ? await openBackup(createReadStream(file)).catch(() => null) : null
+  if (!opened) throw new SetupError(`${file} exists and is not a backup: choose another name`)
+  await opened.close()
+}
+
+/** Runs `work`, and puts the file's name before what is wrong with it. */
+async function naming<T>(file: string, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work()
+  } catch (error) {
+    const name = file === '-' ? 'the input' : file
+    if (error instanceof BadBackup) throw new SetupError(`${name} ${error.message}; nothing is restored`)
+    if (isOfFile(error)) throw new SetupError(`${name} cannot be read: ${whyUnreadable(file)}`)
+    throw error
+  }
+}
+
+/** `plenum restore FILE`. Without -data, the backup's files go into `filesTo`. */
+export async function runRestore(
+  config: Config,
+  { file, filesTo }: { file: string; filesTo: string },
+): Promise<Outcome> {
+  return await naming(file, async () => {
+    const opened = await openBackup(file === '-' ? process.stdin : createReadStream(file))
+    try {
+      checkRestorable(opened.head, doors)
+      return await withDatabase(
+        config,
+        (sql) => restore(sql, config, opened, config.data ?? filesTo),
+        noTimeout,
+      )
+    } finally {
+      await opened.close()
+    }
+  })
+}
+
+async function restore(sql: Sql, config: Config, opened: Opened, folder: string): Promise<Outcome> {
+  const { files, made } = opened.head
+  const notes: string[] = []
+  // Files come first: without the commit they do no harm, and the next attempt finds them as it needs them.
+  const writeFiles = async (): Promise<void> => {
+    for (const { flag, name } of folderFiles) {
+      const text = files[name]
+      const set = config.keyFiles[name]
+      if (text === undefined || (set !== undefined && readSetting(set) === text)) continue
+      const path = join(folder, name)
+      if (!(await put(path, text)))
+        throw new SetupError(`${path} is not the one in the backup: move it away; nothing is restored`)
+      if (config.data === null) notes.push(`give the server -${flag} ${path}`)
+    }
+    const settings = files[settingsName]
+    const path = join(folder, settingsName)
+    if (settings !== undefined && config.data !== null && !(await put(path, settings)))
+      notes.push(`${path} stays as it is, though the backup has other settings`)
+  }
+  try {
+    const rows = await restoreBackup(sql, doors, opened, writeFiles)
+    return { ok: true, text: [`restored the backup of ${made}: ${rows} rows`, ...notes].join('\n') }
+  } catch (error) {
+    if (!(error instanceof NotEmpty)) throw error
+    throw new SetupError(
+      config.data === null
+        ? `a restore needs an empty database, and ${error.message}: create a new one`
+        : `a restore needs a new folder, and ${config.data} has data: name another, or move this one away`,
+    )
+  }
+}
+
+/** Writes a missing file. Resolves to whether the file has this text then. */
+async function put(path: string, text: string): Promise<boolean> {
+  try {
+    return (
+      (await writeWhole(path, [text], { replace: false, asFolder: true })) ||
+      (await readFile(path, 'utf8')) === text
+    )
+  } catch (error) {
+    throw new SetupError(`${path} cannot be written: ${whyUnwritable(error as Error)}; nothing is restored`)
+  }
+}

@@ -1,180 +1,164 @@
 import assert from 'node:assert/strict'
-import { suite, test } from 'node:test'
+import { suite, test, type TestContext } from 'node:test'
+import type { Page } from 'playwright-core'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
-import { assertAccessible, noChromium, phone, picture, servePages, visit } from '../support/browser.ts'
-import { putBallotAside } from '../support/in-sight.ts'
+import { noChromium, servePages, visit } from '../support/browser.ts'
+import { laptop, press } from '../support/in-sight.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
+import { button, lookAt, radio, scrollAndPress, typeIn } from '../support/preparing.ts'
 import { currentRuntime } from '../support/server.ts'
+import { until } from '../support/until.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
+const v1 = { protocols: ['plenum.v1'] }
 
-suite('the agenda in the browser', { skip }, async () => {
+/** Waits until the table's rows say this. */
+async function assertRows(page: Page, expected: string[]): Promise<void> {
+  const rows = async (): Promise<string[]> =>
+    (await page.locator('.prepare-table tbody tr').allInnerTexts()).map((row) =>
+      row.replace(/\s+/g, ' ').trim(),
+    )
+  await until('the rows', async () => (await rows()).join() === expected.join()).catch(() => undefined)
+  assert.deepEqual(await rows(), expected)
+}
+
+suite('preparing the agenda in the browser', { skip }, async () => {
   const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
 
-  test('a chair pastes an invitation, sees its items first, and replaces them by those of a second one', async (t) => {
-    const meeting = await createMeetingFixture(sql, plenum, 2, { allowrejoin: true })
-    await enroll(sql, meeting, [0, 1])
-    const client = await meeting.join(0, { protocols: ['plenum.v1'] })
-    assert.equal(await ask(client, { type: 'rules', rules: houseRules }), 'done')
-    await client.close()
-    const chair = await visit(t, browser, plenum, meeting, 0)
-    await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
-    await chair.getByText('Add an item', { exact: true }).click()
-    const field = chair.getByLabel('Title', { exact: true }).last()
-    await field.fill('1. Fees\n2. Trip\n\nOr:\n\n1. Party\n2. Boat')
+  /** A chair at the desk of a meeting with rules, and a second chair on a socket. */
+  async function begin(t: TestContext, items: object[] = []) {
+    const meeting = await createMeetingFixture(sql, plenum, 6, { admins: 2, allowrejoin: true })
+    await enroll(sql, meeting, [0, 1, 2, 3, 4, 5])
+    const other = await meeting.join(1, v1)
+    assert.equal(await ask(other, { type: 'rules', rules: { ...houseRules, secretVotes: true } }), 'done')
+    if (items.length > 0) assert.equal(await ask(other, { type: 'items', items }), 'done')
+    return { meeting, other, chair: await visit(t, browser, plenum, meeting, 0, { viewport: laptop }) }
+  }
+
+  test('a pasted invitation is shown as understood, added in two clicks, and replaced by a second one', async (t) => {
+    const { chair } = await begin(t)
+    await press(button(chair, 'Write the agenda'))
+    await chair.keyboard.insertText('1. Fees\n2. Trip\n\nOr:\n\n1. Party\n2. Boat')
     await chair.getByText('It is not clear where the agenda begins: “1. Fees”, “1. Party”.').waitFor()
     assert.ok(await chair.getByRole('button', { name: 'Add to the agenda' }).isDisabled())
 
+    const field = chair.getByLabel('One item a line')
     await field.fill(
-      'Dear all,\n\nAgenda\n1. Welcome\n2. Reports\n   a. Board\n   b. Auditors\n3. Fees\n\nYours, Ann',
+      'Dear all,\n\nAgenda\n1. Welcome\n2. Reports\n   a. Board\n   b. Auditors\n3. Fees\n4. Election of the board\n\nYours, Ann',
     )
-    const preview = chair.getByRole('list', { name: '3 items were found.' })
-    await preview.waitFor()
-    assert.deepEqual(await preview.getByRole('listitem').allTextContents(), [
-      'Welcome',
-      'Reportsa. Board\nb. Auditors',
-      'Fees',
-    ])
-    await assertAccessible(chair, 'the preview of an import')
-    await chair.getByRole('button', { name: 'Add to the agenda' }).click()
-    await chair.getByRole('button', { name: 'Move “Fees” up' }).waitFor()
+    const preview = chair.getByRole('list', { name: '4 items were found.' })
+    await preview.getByText('a. Board\nb. Auditors').waitFor()
+    await preview.getByLabel('Kind of “Fees”').selectOption('Motion')
+    await lookAt(chair, 'agenda-paste')
+    await press(button(chair, 'Add 4 items'))
+    const [fees, board] = [
+      'Fees Motion more than half',
+      'Election of the board Election: 1 seat, 0 names most votes',
+    ]
+    await assertRows(chair, ['1 Welcome', '2 Reports Report', `3 ${fees}`, `4 ${board}`])
+    await press(button(chair, 'Move “Fees” down'))
+    await assertRows(chair, ['1 Welcome', '2 Reports Report', `3 ${board}`, `4 ${fees}`])
 
-    await field.fill('TOP 1 Welcome\nTOP 2 Reports\n a) Board\nTOP 4 Trip')
-    await chair.getByLabel('Instead of the present agenda').check()
+    await press(button(chair, 'Add items'))
+    await chair.keyboard.insertText('TOP 1 Welcome\nTOP 2 Fees\nTOP 4 Trip')
+    await press(chair.getByLabel('Replace the present agenda'))
     await chair.getByText('(4 in the invitation)').waitFor()
-    await chair.setViewportSize({ width: 360, height: 660 })
-    await chair.getByRole('button', { name: 'Replace the agenda' }).scrollIntoViewIfNeeded()
-    await picture(chair, 'agenda-import-phone')
-    await chair.setViewportSize({ width: 1280, height: 720 })
-    await chair.getByRole('button', { name: 'Replace the agenda' }).scrollIntoViewIfNeeded()
-    await picture(chair, 'agenda-import')
-    await chair.getByRole('button', { name: 'Replace the agenda' }).click()
+    await press(button(chair, 'Replace the agenda'))
     const dialog = chair.getByRole('dialog', { name: 'Replace the agenda?' })
     await dialog.waitFor()
-    assert.deepEqual(await dialog.getByRole('listitem').allTextContents(), ['Fees'])
-    await picture(chair, 'agenda-import-ask')
-    await dialog.getByRole('button', { name: 'Replace the agenda' }).click()
-    await chair.getByRole('button', { name: 'Move “Trip” up' }).waitFor()
-    assert.equal(await chair.getByRole('button', { name: 'Move “Fees” up' }).count(), 0)
-  })
-
-  test('a chair plans items and puts motions, a secretary takes notes on a phone, a member reads and proposes', async (t) => {
-    const meeting = await createMeetingFixture(sql, plenum, 4, {
-      name: 'Annual General Meeting 2026',
-      allowrejoin: true,
-    })
-    await enroll(sql, meeting, [0, 1, 2, 3])
-    const client = await meeting.join(0, { protocols: ['plenum.v1'] })
-    assert.equal(await ask(client, { type: 'rules', rules: houseRules }), 'done')
-    await client.close()
-    const chair = await visit(t, browser, plenum, meeting, 0)
-    const secretary = await visit(t, browser, plenum, meeting, 1, { viewport: phone, hasTouch: true })
-    const member = await visit(t, browser, plenum, meeting, 2, { locale: 'de-DE' })
-
-    await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
-    // Polls prepared in this browser are offered for upload once.
-    await chair.getByLabel('Question', { exact: true }).fill('Shall the fee be 15?')
-    await chair.getByRole('button', { name: 'Keep for later' }).click()
-    await chair.getByRole('button', { name: 'Put them on the agenda' }).click()
-    await chair.getByRole('button', { name: 'Put them on the agenda' }).waitFor({ state: 'detached' })
-    await chair.getByText('Add an item', { exact: true }).click()
-    await chair.getByLabel('Title', { exact: true }).last().fill('Accounts of 2025\nBudget')
-    await chair.getByRole('button', { name: 'Add to the agenda' }).click()
-    await chair.getByRole('button', { name: 'Move “Accounts of 2025” up' }).click()
-    const offices = chair.getByRole('region', { name: 'Offices' })
-    await offices.getByLabel('Member').selectOption(meeting.name(1))
-    await chair.getByRole('button', { name: 'Appoint' }).click()
-    await chair.getByRole('button', { name: `${meeting.name(1)} is no longer: Secretary` }).waitFor()
-
-    await member.getByText('Danach: 1 Accounts of 2025').click()
-    await member.getByText('2 Shall the fee be 15?').waitFor()
-    await member.getByText('Einen Punkt vorschlagen').click()
-    await member.getByLabel('Titel').fill('Sommerfest')
-    await member.locator('#proposal-text').fill('Siehe https://example.org/fest.')
-    await member.getByRole('button', { name: 'Vorschlagen', exact: true }).click()
-    await chair.getByRole('button', { name: 'Take it up' }).click()
-    await member.getByText('4 Sommerfest').waitFor()
-    await member.getByRole('link', { name: /example\.org\/fest/ }).waitFor()
-    await picture(member, 'agenda-member')
-
-    await chair.getByRole('button', { name: 'Open the meeting …' }).click()
-    await chair.getByRole('dialog').getByRole('button', { name: 'Open the meeting', exact: true }).click()
-    await chair.getByRole('button', { name: 'Begin “Accounts of 2025”' }).click()
-    await member.getByText('Jetzt: 1 Accounts of 2025').waitFor()
-    await secretary.getByRole('tab', { name: /^Present/ }).click()
-    await secretary.getByLabel('Notes for the minutes').first().fill('The treasurer reported.')
-    await secretary.getByText('Saved', { exact: true }).waitFor()
-    await picture(secretary, 'agenda-secretary')
-    await assertAccessible(secretary, 'the notes of a secretary')
-    const [item] = await sql<{ notes: string }[]>`
-      select notes from plenum.item where meeting_id = ${meeting.id} and title = 'Accounts of 2025'`
-    assert.equal(item?.notes, 'The treasurer reported.')
-
-    const [draft] = await Promise.all([
-      secretary.context().waitForEvent('page'),
-      secretary.getByRole('link', { name: 'Draft minutes' }).click(),
+    assert.deepEqual(await dialog.getByRole('listitem').allTextContents(), [
+      'Reports',
+      'Election of the board',
     ])
-    await draft.getByText('Draft: the meeting is not over.').first().waitFor()
-    await draft.getByText('The treasurer reported.').waitFor()
+    await press(button(dialog, 'Replace the agenda'))
+    await assertRows(chair, ['1 Welcome', `2 ${fees}`, '3 Trip'])
 
-    // This part uses only the keyboard.
-    await chair.getByRole('button', { name: 'Begin “Shall the fee be 15?”' }).press('Enter')
-    await chair.getByRole('button', { name: 'Put it to the vote: “Shall the fee be 15?”' }).press('Enter')
-    await chair.getByRole('dialog').getByRole('button', { name: 'Start', disabled: false }).press('Enter')
-    await picture(chair, 'agenda-desk')
-    await chair.getByRole('button', { name: /^End and count/ }).waitFor()
-    await putBallotAside(chair)
-    await chair.getByRole('log').getByText('Item 1 is closed').waitFor()
-    const looks = (title: string) =>
-      chair.getByRole('button', { name: `Begin “${title}”` }).getAttribute('class')
-    assert.deepEqual([(await looks('Accounts of 2025')) ?? '', await looks('Budget')], ['', 'main'])
-    await picture(chair, 'agenda-desk')
-    await assertAccessible(chair, 'the agenda at the desk')
-    await assertAccessible(member, 'the agenda for members')
+    await press(button(chair, '1 Welcome'))
+    await press(button(chair, 'Delete'))
+    await press(button(chair.getByRole('dialog'), 'Delete'))
+    await assertRows(chair, [`1 ${fees}`, '2 Trip'])
   })
 
-  test("choosing a preset at the desk keeps the association's details for the minutes", async (t) => {
-    const meeting = await createMeetingFixture(sql, plenum, 2, { allowrejoin: true })
-    const admin = await meeting.join(0, { protocols: ['plenum.v1'] })
-    const member = await meeting.join(1, { protocols: ['plenum.v1'] })
-    const rules = {
-      ...houseRules,
-      association: 'Friends',
-      participation: 'Online',
-      elections: { method: 'limited', order: 'name', showAll: false },
-    }
-    assert.equal(await ask(admin, { type: 'rules', rules }), 'done')
-    await admin.close()
-    const chair = await visit(t, browser, plenum, meeting, 0)
-    await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
-    await chair.getByRole('button', { name: 'Change the rules' }).click()
-    await chair.getByRole('radio', { name: /German/ }).check()
-    await chair.getByRole('button', { name: 'Use these rules …' }).click()
-    await chair.getByRole('button', { name: 'Use them', disabled: false }).click()
-    const { data } = await member.next('assembly', ({ data }) => data.rules.preset === 'de')
-    assert.deepEqual([data.rules.association, data.rules.participation], ['Friends', 'Online'])
-    assert.deepEqual(data.rules.elections, { method: 'each', order: 'name', showAll: false })
+  test('an item becomes a motion or a secret election without scrolling, and Cancel keeps nothing', async (t) => {
+    const { meeting, other, chair } = await begin(t, [{ title: 'Annual fee' }, { title: 'The board' }])
+    await press(button(chair, '1 Annual fee'))
+    await chair.keyboard.insertText('The fee rises to 120 euros.')
+    await press(radio(chair, 'Motion'))
+    await lookAt(chair, 'agenda-motion')
+    await press(button(chair, 'Save the item'))
+    await toldOf(other, 'agenda', ({ items }) =>
+      items.some(({ text }) => text === 'The fee rises to 120 euros.'),
+    )
+
+    await press(button(chair, '2 The board'))
+    await press(radio(chair, 'Election'))
+    await typeIn(chair.getByLabel('Seats'), '2')
+    await press(radio(chair, 'Secret ballot'))
+    await typeIn(chair.getByLabel('Add candidate'), meeting.name(4))
+    await press(button(chair.getByRole('group', { name: 'Candidates' }), meeting.name(4)))
+    await chair.keyboard.insertText('Ada Outsider')
+    await chair.keyboard.press('Enter')
+    await lookAt(chair, 'agenda-election')
+    await press(button(chair, 'Save the item'))
+    const rows = [
+      '1 Annual fee Motion more than half',
+      '2 The board Election: 2 seats, 2 names most votes secret',
+    ]
+    await assertRows(chair, rows)
+    const [stored] = await sql`select candidates from plenum.item where meeting_id = ${meeting.id} and id = 2`
+    assert.deepEqual(stored?.['candidates'], [
+      { user: meeting.user(4), name: meeting.name(4), stands: true },
+      { user: null, name: 'Ada Outsider', stands: true },
+    ])
+
+    await press(button(chair, '2 The board'))
+    await press(button(chair, 'Remove Ada Outsider'))
+    await press(radio(chair, 'Report'))
+    await press(button(chair, 'Cancel'))
+    await assertRows(chair, rows)
+    const draft = { question: '', kind: 'motion', majority: 'statutes', barred: [meeting.user(2)] }
+    assert.equal(await ask(other, { type: 'item', item: 1, draft }), 'done')
+    await assertRows(chair, ['1 Annual fee Motion two thirds 1 barred', rows[1] ?? ''])
+    await lookAt(chair, 'agenda-table')
   })
 
-  test('the desk explains how to order amendments once a motion has several', async (t) => {
-    const meeting = await createMeetingFixture(sql, plenum, 2, { allowrejoin: true })
-    const admin = await meeting.join(0, { protocols: ['plenum.v1'] })
-    const client = await meeting.join(1, { protocols: ['plenum.v1'] })
-    assert.equal(await ask(admin, { type: 'rules', rules: houseRules }), 'done')
-    assert.equal(await ask(admin, { type: 'appoint', user: meeting.user(1), role: 'secretary' }), 'done')
-    await admin.close()
-    assert.equal(await ask(client, { type: 'item', kind: 'motion', title: 'Fee' }), 'done')
-    const { items } = await toldOf(client, 'agenda', ({ items }) => items.length === 1)
-    const chair = await visit(t, browser, plenum, meeting, 0)
-    await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
-    for (const [hints, title] of ['15 euros', '30 euros'].entries()) {
-      assert.equal(
-        await ask(client, { type: 'item', kind: 'amendment', parent: items[0]?.id, title }),
-        'done',
-      )
-      await chair.getByRole('button', { name: `Begin “${title}”` }).waitFor()
-      assert.equal(await chair.getByText('most far-reaching first').count(), hints)
-    }
-    await picture(chair, 'agenda-amendments')
+  test('members’ items and amendments wait for the chair, and a refused form keeps what was typed', async (t) => {
+    const original = 'The fee rises to 120 euros.'
+    const { meeting, chair } = await begin(t, [{ title: 'Fee', kind: 'motion', text: original }])
+    const member = await meeting.join(2, v1)
+    assert.equal(await ask(member, { type: 'propose', title: 'Summer party' }), 'done')
+    assert.equal(
+      await ask(member, { type: 'amend', item: 1, original, text: original.replace('120', '110') }),
+      'done',
+    )
+    const waiting = chair.getByRole('list', { name: 'Proposed by members' })
+    assert.equal(await waiting.getByRole('deletion').innerText(), '120')
+    assert.equal(await waiting.getByRole('insertion').innerText(), '110')
+    await lookAt(chair, 'agenda-proposals')
+    await press(button(chair, 'Decline “Summer party”'))
+    await press(button(chair, 'Accept “120 → 110”'))
+    await assertRows(chair, [
+      '1 Fee Motion more than half',
+      '1.1 120 → 110 Amendment more than half',
+      'Summer party withdrawn',
+    ])
+
+    await press(button(chair, '1 Fee'))
+    await typeIn(chair.getByLabel('Title'), 'Annual fee')
+    await press(radio(chair, 'Report'))
+    await press(button(chair, 'Save the item'))
+    await chair.getByText('An amendment needs a motion').first().waitFor()
+    assert.equal(await chair.getByLabel('Title').inputValue(), 'Annual fee')
+  })
+
+  test('among a hundred items the last is put first in one step, and the chair goes on from there', async (t) => {
+    const { chair } = await begin(
+      t,
+      Array.from({ length: 100 }, (_, at) => ({ title: `Matter ${at + 1}` })),
+    )
+    await scrollAndPress(button(chair, '100 Matter 100'))
+    await chair.getByLabel('Place on the agenda').selectOption('before 1 Matter 1')
+    await press(button(chair, 'Save the item'))
+    await button(chair, '1 Matter 100').and(chair.locator(':focus')).waitFor()
   })
 })

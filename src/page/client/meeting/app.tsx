@@ -56,14 +56,14 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   useEffect(() => {
     if (isAssembly) knowAssembly(true)
   }, [isAssembly])
-  const { part, isMissing } = useAssembly(isAssembly || wantsRules || hasBallots || wasAssembly)
+  const { part, isMissing } = useAssembly(isAssembly || hasBallots || wasAssembly)
 
   const { meeting, you, phase, poll, people } = state
   const result = currentResult(state)
   const chair = isChair(state)
   const isGone = phase.type === 'ended' || phase.type === 'left'
   const isOver = wasAssembly && phase.type === 'ended' && phase.code === finishedCode
-  const { desk, isMissing: isDeskMissing } = useDesk(isAtDesk(state))
+  const { desk, isMissing: isDeskMissing } = useDesk(isAtDesk(state) || wantsRules)
   const Page = isAtDesk(state) ? desk?.Desk : part?.MemberPage
   const isIn = state.wasIn && !(isAssembly && !Page)
   const canWrite = state.wasIn && !isGone && meeting?.state !== 'closed'
@@ -90,6 +90,8 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
         onLeave={() => setAsk({ type: 'leave' })}
       />,
     )
+  if (wantsRules && desk && chair && !isAssembly && meeting?.state === 'pending' && !isGone)
+    return around(<desk.FirstRules state={state} onClose={() => wantRules(false)} />)
   const views: View[] = [
     ...(isWide ? [] : (['talk'] as const)),
     'people',

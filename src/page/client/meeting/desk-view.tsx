@@ -52,6 +52,15 @@ export function DeskView(props: DeskProps): JSX.Element {
   const ofAssembly = assembly && <assembly.AssemblyDesk state={state} onAsk={onAsk} />
   return (
     <div class="desk">
+      {meetingState === 'pending' && (
+        <section aria-labelledby="desk-assembly">
+          <h3 id="desk-assembly">{t('assembly.ask')}</h3>
+          <p class="hint">{t('assembly.more')}</p>
+          <button type="button" onClick={onRules}>
+            {t('assembly.prepare')}
+          </button>
+        </section>
+      )}
       <section aria-labelledby="desk-meeting">
         <h3 id="desk-meeting">{t('theMeeting')}</h3>
         <p>
@@ -87,11 +96,6 @@ export function DeskView(props: DeskProps): JSX.Element {
               {meetingState === 'pending' ? t('openIt') : t('reopenIt')}
             </button>
           </>
-        )}
-        {meetingState === 'pending' && !assembly && (
-          <button type="button" class="link" onClick={onRules}>
-            {t('decideByRules')}
-          </button>
         )}
       </section>
       {poll && <PollUnderWay state={state} onAsk={onAsk} assembly={assembly} />}

@@ -2,3 +2,4 @@
 import '../look.css'
 import '../desk/desk.css'
 export { Desk } from '../desk/desk.tsx'
+export { FirstRules } from '../prepare/index.ts'

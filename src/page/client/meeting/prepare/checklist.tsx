@@ -52,46 +52,37 @@ export function usePrepare(state: State): Preparing {
     <section class="prepare" aria-labelledby="prepare-title">
       <div class="prepare-head">
         <h2 id="prepare-title">{next ? t('title') : t('title.ready')}</h2>
-        {assembly && next && (
+        {next && (
           <button type="button" class="link" onClick={() => keep(steps.map(({ name }) => name))}>
             {t('skip')}
           </button>
         )}
       </div>
       <ol class="prepare-steps">
-        {steps.map(({ name, isDone, says }, at) => {
-          const isLater = !assembly && name !== 'rules'
-          return (
-            <li key={name} aria-current={name === next?.name ? 'step' : undefined}>
-              <button
-                type="button"
-                id={`step-${name}`}
-                aria-disabled={isLater}
-                onClick={() => !isLater && begin(name)}
-              >
-                <span class={isDone ? 'mark done' : 'mark'} aria-hidden="true">
-                  {isDone ? <Check /> : at + 1}
-                </span>
-                <strong>{t(name)}</strong>
-                <bdi class="hint">{says}</bdi>
-                {isDone && <span class="hidden">{t('step.done')}</span>}
-              </button>
-            </li>
-          )
-        })}
+        {steps.map(({ name, isDone, says }, at) => (
+          <li key={name} aria-current={name === next?.name ? 'step' : undefined}>
+            <button
+              type="button"
+              id={`step-${name}`}
+
+              onClick={() => begin(name)}
+            >
+              <span class={isDone ? 'mark done' : 'mark'} aria-hidden="true">
+                {isDone ? <Check /> : at + 1}
+              </span>
+              <strong>{t(name)}</strong>
+              <bdi class="hint">{says}</bdi>
+              {isDone && <span class="hidden">{t('step.done')}</span>}
+            </button>
+          </li>
+        ))}
       </ol>
-      {assembly ? (
-        <>
-          <Untimely rules={assembly.rules} />
-          <div class="prepare-head">
-            <h3>{t('agenda')}</h3>
-            {agenda.addButton}
-          </div>
-          {agenda.table}
-        </>
-      ) : (
-        <p>{t('noRules')}</p>
-      )}
+      {assembly && <Untimely rules={assembly.rules} />}
+      <div class="prepare-head">
+        <h3>{t('agenda')}</h3>
+        {agenda.addButton}
+      </div>
+      {agenda.table}
     </section>
   )
   return {

@@ -13,6 +13,7 @@ import { t } from './texts.ts'
 
 export { Candidates } from './candidates.tsx'
 export { usePrepare } from './checklist.tsx'
+export { FirstRules } from './first-rules.tsx'
 export { ItemForm } from './item-form.tsx'
 export { MemberPicker } from './member-picker.tsx'
 

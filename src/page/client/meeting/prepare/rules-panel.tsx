@@ -62,7 +62,11 @@ function Proxies({ rules, onChange }: RulesProps): JSX.Element {
 }
 
 /** The rules as a form. After the opening it can only be read. */
-export function RulesPanel({ state, onClose }: PanelProps): JSX.Element {
+export function RulesPanel({
+  state,
+  onClose,
+  onStored = onClose,
+}: PanelProps & { onStored?: () => void }): JSX.Element {
   const known = state.assembly?.rules ?? plainRules
   const isFixed = state.meeting?.state !== 'pending' || state.assembly?.forecast === false
   const [edited, edit] = useState<Rules>(known)
@@ -71,7 +75,7 @@ export function RulesPanel({ state, onClose }: PanelProps): JSX.Element {
   // A look at a preset leaves these as they were typed.
   const [own, setOwn] = useState(choice === 'own' ? known : null)
   const [isAsking, setAsking] = useState(false)
-  const { send, isBusy } = useSend(state, onClose)
+  const { send, isBusy } = useSend(state, onStored)
   const onChange = (changed: Rules): void => {
     const preset = presetOf(changed)
     edit(preset ? changed : asOwn(changed))

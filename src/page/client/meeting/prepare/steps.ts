@@ -8,7 +8,7 @@ export type StepName = 'rules' | 'agenda' | 'details' | 'roles' | 'proxies' | 's
 /** A step of the checklist. `says` is how it stands, in a few words. */
 export type Step = { name: StepName; isDone: boolean; says: string }
 
-/** `seen`: the steps that this chair has looked at, or skipped. Only the rules cannot be left out. */
+/** `seen`: the steps that this chair has looked at, or skipped. The rules are always done: without them there is no desk. */
 export function stepsOf(state: State, seen: readonly StepName[]): Step[] {
   const { assembly, agenda, details, offices, mandates } = state
   const rules = assembly?.rules
@@ -18,10 +18,10 @@ export function stepsOf(state: State, seen: readonly StepName[]): Step[] {
   const isForbidden = rules?.mandates.allowed === false
   const step = (name: StepName, isSettled: boolean, says: string): Step => ({
     ...{ name, says },
-    isDone: isSettled || (rules !== undefined && seen.includes(name)),
+    isDone: isSettled || seen.includes(name),
   })
   const steps = [
-    step('rules', rules !== undefined, rules ? quorumWords(rules) : t('step.open')),
+    step('rules', true, rules ? quorumWords(rules) : ''),
     step('agenda', items > 0, t('step.items', { n: items })),
     step('details', association !== '', association || t('step.forMinutes')),
     step('roles', offices.length > 0, secretaries[0]?.name ?? t('step.noSecretary')),

@@ -1,18 +1,17 @@
 // Meek's single transferable vote, by the reference rule of the Proportional Representation Foundation. A tie is first
 // settled by the earlier stages, where that rule draws lots at once.
-import { decimal, sum } from './decimal.ts'
+import { sum } from './decimal.ts'
 import {
   papersAStep,
   type Preferences,
-  preferencesOf,
   type RankedCount,
   type RankedMethod,
   type RankedTerms,
   type Stage,
-  standingIn,
   type Steps,
 } from './ranked.ts'
-import { atEnd, countPastIdleTies, type Ties } from './ties.ts'
+import { atEnd, type Ties } from './ties.ts'
+import { Progress, transferable } from './transferable.ts'
 
 const places = 9
 const whole = 10n ** BigInt(places)
@@ -32,13 +31,11 @@ const newBranch = (): Branch => ({ weight: 0n, held: [], next: new Map() })
 function* count(terms: RankedTerms, papers: readonly Preferences[], ties: Ties): Steps<RankedCount> {
   const { candidates, seats } = terms
   const valid = sum(papers.map(({ weight }) => weight))
-  const hopeful = new Set(standingIn(terms))
-  const elected: number[] = []
+  const progress = new Progress(terms, valid, places)
+  const { hopeful, elected, history, stages } = progress
   /** The share that each candidate keeps of what reaches them. */
   const keep = Array.from({ length: candidates }, (_, one) => (hopeful.has(one) ? whole : 0n))
   const root = newBranch()
-  const history: bigint[][] = []
-  const stages: Stage[] = []
   let handled = 0
 
   /** Takes papers on from a branch, past the excluded and through the elected, to a hopeful candidate. */
@@ -108,31 +105,16 @@ function* count(terms: RankedTerms, papers: readonly Preferences[], ties: Ties):
   let step: Pick<Stage, 'step' | 'candidate'> = { step: 'first', candidate: null }
   for (;;) {
     const { votes, quota, surplus } = yield* balance()
-    const areLast = valid > 0n && hopeful.size <= seats - elected.length
-    const reached = [...hopeful]
-      .filter((one) => areLast || votes[one]! >= quota)
-      .sort((a, b) => Number(votes[b]! - votes[a]!))
-    for (const one of reached) hopeful.delete(one)
-    elected.push(...reached)
-    history.push(votes)
-    const written = (amount: bigint): string => decimal(amount, places + (terms.places ?? 0))
-    stages.push({
-      ...step,
-      votes: votes.map(written),
-      exhausted: written(valid * whole - sum(votes)),
-      quota: written(quota),
-      elected: reached,
-    })
-    if (valid === 0n || elected.length === seats || hopeful.size === 0) break
+    const reached = progress.endStage(step, votes, quota)
+    if (progress.isOver) break
     if (reached.length > 0) step = { step: 'balance', candidate: null }
     else {
       // What is left of the surplus could still reverse the order of those who are this close to the last.
       const fewest = votes[atEnd('fewest', [...hopeful], votes)[0]!]!
       const last = [...hopeful].filter((one) => votes[one]! <= fewest + surplus)
-      const spare = hopeful.size - (seats - elected.length)
       const level = votes.map((amount, one) => (last.includes(one) && fewest > 0n ? fewest : amount))
       history[history.length - 1] = level
-      const loser = ties.exclude(last, history, spare)
+      const loser = ties.exclude(last, history, progress.spare)
       if (loser === null) break
       hopeful.delete(loser)
       keep[loser] = 0n
@@ -143,10 +125,4 @@ function* count(terms: RankedTerms, papers: readonly Preferences[], ties: Ties):
   return { elected, stages, ...ties.report() }
 }
 
-export const meek: RankedMethod = {
-  equalRanks: false,
-  *count(terms, papers) {
-    const valid = yield* preferencesOf(terms, papers)
-    return yield* countPastIdleTies((ties) => count(terms, valid, ties), terms.lots ?? [], valid.length)
-  },
-}
+export const meek: RankedMethod = transferable(count)

@@ -1,18 +1,16 @@
 // The single transferable vote as in the Scottish Local Government Elections Order 2007. With one seat it is the
 // instant run-off.
-import { decimal, sum } from './decimal.ts'
+import { sum } from './decimal.ts'
 import {
   papersAStep,
   type Preferences,
-  preferencesOf,
   type RankedCount,
   type RankedMethod,
   type RankedTerms,
-  type Stage,
-  standingIn,
   type Steps,
 } from './ranked.ts'
-import { atEnd, countPastIdleTies, type Ties } from './ties.ts'
+import { atEnd, type Ties } from './ties.ts'
+import { Progress, transferable } from './transferable.ts'
 
 /** A paper's value is cut off after five decimals. */
 const places = 5
@@ -27,10 +25,8 @@ function* count(terms: RankedTerms, papers: readonly Preferences[], ties: Ties):
   const quota = (valid / BigInt(seats + 1) + 1n) * whole
   const piles = Array.from({ length: candidates }, (): Held[] => [])
   const votes = piles.map(() => 0n)
-  const continuing = new Set(standingIn(terms))
-  const elected: number[] = []
-  const history: bigint[][] = []
-  const stages: Stage[] = []
+  const progress = new Progress(terms, valid, places)
+  const { hopeful: continuing, elected, history, stages } = progress
 
   /** Gives each paper to its next continuing candidate, if it has one. */
   function* handOn(pile: readonly Held[], worth: (value: bigint) => bigint): Steps<void> {
@@ -48,29 +44,10 @@ function* count(terms: RankedTerms, papers: readonly Preferences[], ties: Ties):
     }
   }
 
-  function endStage(step: Stage['step'], candidate: number | null): void {
-    const areLast = valid > 0n && continuing.size <= seats - elected.length
-    const reached = [...continuing]
-      .filter((one) => areLast || votes[one]! >= quota)
-      .sort((a, b) => Number(votes[b]! - votes[a]!))
-    for (const one of reached) continuing.delete(one)
-    elected.push(...reached)
-    history.push([...votes])
-    const written = (amount: bigint): string => decimal(amount, places + (terms.places ?? 0))
-    stages.push({
-      step,
-      candidate,
-      votes: votes.map(written),
-      exhausted: written(valid * whole - sum(votes)),
-      quota: written(quota),
-      elected: reached,
-    })
-  }
-
   const all = papers.map((paper) => ({ paper, at: -1, value: whole }))
   yield* handOn(all, (value) => value)
-  endStage('first', null)
-  while (valid > 0n && elected.length < seats && continuing.size > 0) {
+  progress.endStage({ step: 'first', candidate: null }, votes, quota)
+  while (!progress.isOver) {
     const over = elected.filter((one) => votes[one]! > quota).sort((a, b) => a - b)
     if (over.length > 0) {
       const giver = ties.pick({ for: 'surplus', among: atEnd('most', over, votes) }, history)
@@ -78,24 +55,17 @@ function* count(terms: RankedTerms, papers: readonly Preferences[], ties: Ties):
       const total = votes[giver]!
       votes[giver] = quota
       yield* handOn(piles[giver]!, (value) => ((total - quota) * value) / total)
-      endStage('surplus', giver)
+      progress.endStage({ step: 'surplus', candidate: giver }, votes, quota)
     } else {
-      const spare = continuing.size - (seats - elected.length)
-      const loser = ties.exclude(atEnd('fewest', [...continuing], votes), history, spare)
+      const loser = ties.exclude(atEnd('fewest', [...continuing], votes), history, progress.spare)
       if (loser === null) break
       continuing.delete(loser)
       votes[loser] = 0n
       yield* handOn(piles[loser]!, (value) => value)
-      endStage('exclusion', loser)
+      progress.endStage({ step: 'exclusion', candidate: loser }, votes, quota)
     }
   }
   return { elected, stages, ...ties.report() }
 }
 
-export const scottishStv: RankedMethod = {
-  equalRanks: false,
-  *count(terms, papers) {
-    const valid = yield* preferencesOf(terms, papers)
-    return yield* countPastIdleTies((ties) => count(terms, valid, ties), terms.lots ?? [], valid.length)
-  },
-}
+export const scottishStv: RankedMethod = transferable(count)

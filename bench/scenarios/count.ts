@@ -17,7 +17,7 @@ function drawPapers(): RankedPaper[] {
   })
 }
 
-/** Counts in steps, and takes the longest of them: no other work waits longer than that. */
+/** Counts in steps, and takes the longest of them: a meeting's count lets the server go on after each. */
 export const count: Scenario = {
   name: 'count',
   about: '100,000 ranked papers with 30 candidates are counted for 5 seats, by each method',

@@ -9,7 +9,8 @@ import {
   type Sums,
   type Terms,
 } from './method.ts'
-import { atOnce, hasEqualRanks, type RankedMethod, type RankedPaper, type Ranks } from './ranked.ts'
+import { resultOf } from './in-steps.ts'
+import { hasEqualRanks, type RankedMethod, type RankedPaper, type Ranks } from './ranked.ts'
 
 /** The one form in which a ranking is cast: 1, 3, 3, 7 becomes 1, 2, 2, 3. */
 export function withoutGaps(ranks: Ranks): number[] {
@@ -36,7 +37,7 @@ export function countPiles(
   { answers: candidates, seats, unranked = 'last', lots = [] }: Omit<Terms, 'majority'>,
   piles: Piles,
 ): Omit<Elected, 'counts'> & { tied: boolean } {
-  const ranked = atOnce(method.count({ candidates, seats, unranked, lots }, papersIn(piles)))
+  const ranked = resultOf(method.count({ candidates, seats, unranked, lots }, papersIn(piles)))
   const { elected, settled, tie } = ranked
   return {
     elected: [...elected],

@@ -24,13 +24,18 @@ export type Decision<Write, Fact, Answer> = {
 /** Scheduled work that is due, and the names under which it is postponed if the database refuses it. */
 export type Due<Write, Fact, Answer> = { names: readonly string[]; decision: Decision<Write, Fact, Answer> }
 
-/** The rules that a door supplies for the owner half of its rooms. All are pure functions. */
+type Soon<Value> = Value | Promise<Value>
+
+/**
+ * The rules that a door supplies for the owner half of its rooms. All are pure functions. A decision that takes long to
+ * compute may come as a promise: the room waits for it, and the process goes on.
+ */
 export type RoomRules<View, Job, Write, Committed, Fact, Answer> = {
   /** How many jobs at the front can share a commit: at least one. */
   batch: (jobs: readonly Job[]) => number
   /** Without it, jobs run in arrival order. */
   prioritize?: Prioritizer<Job>
-  decide: (view: View, run: readonly Job[], now: Millis) => Decision<Write, Fact, Answer>
+  decide: (view: View, run: readonly Job[], now: Millis) => Soon<Decision<Write, Fact, Answer>>
   /** All facts of a durable decision, including those that depend on the commit's result. */
   facts: (view: View, decision: Decision<Write, Fact, Answer>, committed: Committed | null) => readonly Fact[]
   /** Scheduled work that is due and not postponed, limited by `batchLimit`; null if there is none. */
@@ -39,7 +44,7 @@ export type RoomRules<View, Job, Write, Committed, Fact, Answer> = {
     now: Millis,
     postponed: Postponed,
     batchLimit: Pick<BatchLimit, 'of'>,
-  ) => Due<Write, Fact, Answer> | null
+  ) => Soon<Due<Write, Fact, Answer> | null>
   /** When to call `due` next; null if nothing is scheduled. */
   nextDue: (view: View, postponed: Postponed) => Millis | null
 }

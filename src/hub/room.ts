@@ -253,7 +253,8 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
       hooks.absent(run)
       return run.length
     }
-    const decision = rules.decide(view, run, clock())
+    const decided = rules.decide(view, run, clock())
+    const decision = decided instanceof Promise ? await decided : decided
     await this.#carryOut(view, decision)
     hooks.answer(decision.answers)
     return decision.taken
@@ -304,7 +305,8 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
         const { view } = replica
         if (!view || !this.#holds || this.#closed) return
         const now = clock()
-        const next = rules.due(view, now, this.#postponement.at(now), this.#dueBatchLimit)
+        const due = rules.due(view, now, this.#postponement.at(now), this.#dueBatchLimit)
+        const next = due instanceof Promise ? await due : due
         if (!next) return
         try {
           await this.#carryOut(view, next.decision)

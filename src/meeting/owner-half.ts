@@ -1,3 +1,5 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { inSteps } from '../counting/in-steps.ts'
 import type { MemberId } from './model/member.ts'
 import { openSealer, type SealerOptions } from './minutes/sealer.ts'
 import { nodeOf } from '../edge/connection-id.ts'
@@ -102,11 +104,14 @@ function ownerRules(
   return {
     batch,
     prioritize,
-    decide: (meeting, run, now) => decideRun(meeting, run, now, timing),
+    decide: (meeting, run, now) => inSteps(() => decideRun(meeting, run, now, timing), nextTurn),
     facts: factsOf,
     due(meeting, now, postponed, batchLimit) {
-      const next = due(meeting, now, postponed, batchLimit, timing.closeAfterMs, heldUntil(meeting))
-      return next && { names: next.names, decision: decisionOf(next.change) }
+      const held = heldUntil(meeting)
+      return inSteps(() => {
+        const next = due(meeting, now, postponed, batchLimit, timing.closeAfterMs, held)
+        return next && { names: next.names, decision: decisionOf(next.change) }
+      }, nextTurn)
     },
     nextDue: (meeting, postponed) => nextDue(meeting, postponed, timing.closeAfterMs, heldUntil(meeting)),
   }

@@ -12,6 +12,7 @@ import { packQuestion, unpackQuestion } from './assembly/question.ts'
 import { countAssembly, type PackedAssembly, packAssembly, unpackAssembly } from './assembly/state.ts'
 import type { Answer, Job, JoinJob } from './rules/jobs.ts'
 import type { Fact } from './model/facts.ts'
+import { saidIn } from './model/uncoded.ts'
 
 /** A database refusal on the meeting's owner node. The message is meant for members. */
 export class RefusedElsewhere extends Error {}
@@ -106,10 +107,14 @@ function unpack({ attendees, kicked, banned, crowd, poll, assembly, ...rest }: P
 type PackedLine = [subscriber: number, member: number, id: string | null, text: string]
 
 type Said = Extract<Fact, { type: 'said' }>
+type Coded = Pick<MessageData, 'code' | 'values'>
 /** What the lines of one sender in one second have in common. */
-type Header = Omit<MessageData, 'id' | 'message'>
-/** The lines of a commit as columns, for the same reason. `headerOf` has an index of `headers` for each line. */
-type PackedSaid = [time: string, headers: Header[], headerOf: number[], ids: number[], messages: string[]]
+type Header = Omit<MessageData, 'id' | 'message' | keyof Coded>
+/**
+ * The lines of a commit as columns, for the same reason. `headerOf` has an index of `headers` for each line.
+ * `coded` has the system lines by their index; a node of an earlier release sends none.
+ */
+type PackedSaid = [time: string, headers: Header[], headerOf: number[], ids: number[], messages: string[], coded?: Record<number, Coded>]
 
 function packSaid({ time, lines }: Said): PackedSaid {
   const headers: Header[] = []
@@ -120,13 +125,19 @@ function packSaid({ time, lines }: Said): PackedSaid {
     latest.set(from, headers.length)
     return headers.push({ time, date, from, fromname, color }) - 1
   })
-  return [time, headers, headerOf, lines.map(({ id }) => id), lines.map(({ message }) => message)]
+  const coded: Record<number, Coded> = {}
+  lines.forEach(({ code, values }, n) => {
+    if (code && values) coded[n] = { code, values }
+  })
+  return [time, headers, headerOf, lines.map(({ id }) => id), lines.map(({ message }) => message), coded]
 }
 
-function unpackSaid([time, headers, headerOf, ids, messages]: PackedSaid): Said {
+function unpackSaid([time, headers, headerOf, ids, messages, coded]: PackedSaid): Said {
   const lines = headerOf.map((at, n): MessageData => {
     const { time, date, from, fromname, color } = headers[at] as Header
-    return { id: ids[n] as number, time, date, from, fromname, color, message: messages[n] as string }
+    const line = { id: ids[n] as number, time, date, from, fromname, color, message: messages[n] as string }
+    // A node of a later release may send a code that this one lacks.
+    return from === -1 ? { ...line, ...saidIn(line.message, coded?.[n]) } : line
   })
   return { type: 'said', lines, time }
 }

@@ -4,7 +4,7 @@ import type { Client } from './client.ts'
 import type { Meeting } from './model/view.ts'
 import { earlierFrame, messagesFrame } from './protocol.ts'
 import type { MeetingRoomDeps } from './room-deps.ts'
-import { aboutOne, hearsOfEach } from './rules/crowd.ts'
+import { hearsOfEach } from './rules/crowd.ts'
 import { type PageQuery, readPage } from './store/page.ts'
 
 type HistoryDeps = Pick<MeetingRoomDeps, 'sql' | 'pages' | 'retryReading'> & {
@@ -47,13 +47,13 @@ export class History {
     return (await this.#read(client, { after: 0, upTo, from: 'aligned' })).frame
   }
 
-  async #read({ member }: Client, range: Omit<PageQuery, 'without'>): Promise<Page> {
+  async #read({ member, format }: Client, range: Omit<PageQuery, 'isWhole' | 'hasCodes'>): Promise<Page> {
     const { sql, pages, retryReading, meeting, view, generation, onRead } = this.#deps
     const isWhole = hearsOfEach(view(), member)
     const isForward = range.from === 'oldest'
     const start = `${range.from} ${isForward ? range.after : range.upTo}`
-    const page = await pages.get(`${meeting} ${generation()} ${start} ${isWhole}`, async () => {
-      const query = { ...range, without: isWhole ? null : aboutOne }
+    const page = await pages.get(`${meeting} ${generation()} ${start} ${isWhole} ${format}`, async () => {
+      const query = { ...range, isWhole, hasCodes: format === 'v1' }
       const read = () => retryReading(() => readPage(sql, meeting, query))
       const { json, last, full } = await (range.from === 'aligned' ? inTurn(read) : read())
       return { frame: isForward ? messagesFrame(json) : earlierFrame(json, full), last, full }

@@ -199,8 +199,17 @@ export const errorFrame = ({ text, again }: Rejection, id: string | null): Buffe
 /** `now` is wall-clock time in milliseconds. */
 export const ackFrame = (id: string, now: number): Buffer => eventFrame('ack', { id, now })
 
-/** Encodes a record line as the data of a `message`, or as one element of `messages`. */
+/** Encodes a record line for `plenum.v1`, as the data of a `message` or as one element of `messages`. */
 export const encodeLine = (line: MessageData): string => JSON.stringify(line)
+
+/** Takes code and values off an encoded line. They are its last fields, and in a text each quote is escaped. */
+export function stockLine(line: string): string {
+  const at = line.indexOf(',"code":"')
+  return at === -1 ? line : `${line.slice(0, at)}}`
+}
+
+export const linesIn = (format: 'stock' | 'v1', lines: readonly string[]): readonly string[] =>
+  format === 'v1' ? lines : lines.map(stockLine)
 
 const messageText = (line: string): string => `{"type":"message","data":${line}}`
 export const messageFrame = (line: string): Buffer => textFrame(messageText(line))

@@ -15,7 +15,7 @@ import { History } from './history.ts'
 import type { Audience } from './model/telling.ts'
 import type { Meeting } from './model/view.ts'
 import type { Write } from './model/writes.ts'
-import { isQuestion, messageFrames, type Question } from './protocol.ts'
+import { isQuestion, linesIn, messageFrames, type Question } from './protocol.ts'
 import { Questions } from './queries.ts'
 import { busy, notPermitted, unavailable } from './rejections.ts'
 import type { MeetingRoomDeps } from './room-deps.ts'
@@ -82,7 +82,7 @@ export class MeetingRoom implements ClientRoom {
       read: (client, after, upTo) => history.next(client, after, upTo),
       sendPage: ({ socket }, { frame }) => socket.write([frame]),
       sendTail: (client, lines) =>
-        client.socket.write(messageFrames(linesFor(hearsOfEach(this.view, client.member), lines))),
+        client.socket.write(messageFrames(linesIn(client.format, linesFor(hearsOfEach(this.view, client.member), lines)))),
       onFailedRead: (client, error) => this.#readFailed(client, error),
       onError: (error) => this.#fail(error),
     })

@@ -145,6 +145,14 @@ const migrations: Migrations = {
   24: minutesHistory,
   25: 'alter table plenum.poll add column minutes integer',
   27: `${itemOriginal}; ${detailsTable}`,
+  28: `
+  create table plenum.line (
+    meeting_id bigint not null,
+    line_id bigint not null,
+    code text not null,
+    "values" json not null,
+    primary key (meeting_id, line_id)
+  )`,
 }
 
 const site: ForeignTables = {

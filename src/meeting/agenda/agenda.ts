@@ -38,6 +38,7 @@ import {
 } from './items.ts'
 import { outcomeAfter } from './outcome.ts'
 import type { Agenda, Amending, Changed, Count, Item } from './types.ts'
+import { type SystemLine, systemLine } from '../model/lines.ts'
 
 const notOpen = reject('Meeting is not open')
 const noTitle = reject('An item needs a title')
@@ -50,7 +51,7 @@ const maxProposals = 3
 function become(
   before: Agenda,
   after: Agenda | Rejection,
-  lines: readonly string[] = [],
+  lines: readonly SystemLine[] = [],
 ): Change | Rejection {
   if (isRejection(after)) return after
   const changed = difference(before, after)
@@ -70,12 +71,12 @@ function patchItem(
   const after = changeItem(before, id, patch, { asked: poll?.assembly?.item ?? null, isFixed })
   if (isRejection(after)) return after
   const [known, item] = [itemOf(before, id), itemOf(after, id)]
-  const lines: string[] = []
+  const lines: SystemLine[] = []
   // Planning before the opening is not recorded.
   if (known && item && isFixed && !known.proposed) {
-    if (known.amended && !item.amended) lines.push(`The text of item ${item.label} is confirmed as amended`)
+    if (known.amended && !item.amended) lines.push(systemLine('itemAmended', { item: item.label }))
     if (known.state !== item.state && item.state !== 'planned')
-      lines.push(`Item ${item.label} was ${item.state}`)
+      lines.push(systemLine('itemLeft', { item: item.label, state: item.state }))
   }
   return become(before, after, lines)
 }
@@ -90,9 +91,9 @@ function importItems(
 }
 
 /** The line that lists the candidates so far: none was recorded before the opening. */
-function standingLine({ label, candidates }: Item): string[] {
+function standingLine({ label, candidates }: Item): SystemLine[] {
   const names = candidates.flatMap(({ name, stands }) => (stands ? [name] : []))
-  return names.length > 0 ? [`Candidates on item ${label}: ${names.join(', ')}`] : []
+  return names.length > 0 ? [systemLine('candidates', { item: label, people: names })] : []
 }
 
 function go({ assembly, state, poll }: InAssembly, id: number | null): Change | Rejection {
@@ -105,8 +106,8 @@ function go({ assembly, state, poll }: InAssembly, id: number | null): Change | 
   const next = itemNow(after)
   const isClosed = now && itemOf(after, now.id)?.state === 'done'
   const gone = become(before, after, [
-    ...(isClosed ? [`Item ${now.label} is closed`] : []),
-    ...(next ? [`Item ${next.label}: ${next.title}`, ...standingLine(next)] : []),
+    ...(isClosed ? [systemLine('itemClosed', { item: now.label })] : []),
+    ...(next ? [systemLine('itemBegun', { item: next.label, title: next.title }), ...standingLine(next)] : []),
   ])
   if (isRejection(gone) || !next || assembly.parts.floor.isOpen) return gone
   // The list of speakers was closed for the debate on another item.

@@ -8,6 +8,7 @@ import type { MemberId } from '../model/member.ts'
 import type { Candidate } from './data.ts'
 import { isOn, itemOf, noItem, underVote } from './items.ts'
 import type { Agenda, CandidateCommand, Item } from './types.ts'
+import { type SystemLine, systemLine } from '../model/lines.ts'
 
 type Candidates = readonly Candidate[]
 /** `hasNamesake`: another member has the same name. */
@@ -90,7 +91,7 @@ export function changeCandidates(
   by: Attendee,
   command: CandidateCommand,
   atDesk: boolean,
-): { agenda: Agenda; lines: string[] } | Rejection {
+): { agenda: Agenda; lines: SystemLine[] } | Rejection {
   const { agenda } = meeting.assembly.parts
   const item = electionIn(meeting, command.item)
   if (isRejection(item)) return item
@@ -105,13 +106,14 @@ export function changeCandidates(
   const after = leaves ? without(candidates, person) : withCandidate(candidates, person, stands)
   if (isRejection(after)) return after
   if (after === candidates) return { agenda, lines: [] }
-  const line = stands
-    ? `${person.name} ${leaves ? 'does not stand' : 'stands'} for election on item ${label}`
-    : `${by.name} nominated ${person.name} on item ${label}`
-  const recorded = stands && !isOwn ? `${by.name} recorded that ` : ''
+  const named = { name: person.name, item: label }
+  const answer = leaves ? 'declines' : 'stands'
+  const line = isOwn
+    ? systemLine(answer, named)
+    : systemLine(stands ? `${answer}Recorded` : 'nominated', { by: by.name, ...named })
   return {
     agenda: agenda.map((one) => (one === item ? { ...one, candidates: after } : one)),
     // Planning before the opening is not recorded.
-    lines: meeting.state === 'open' ? [recorded + line] : [],
+    lines: meeting.state === 'open' ? [line] : [],
   }
 }

@@ -1,6 +1,6 @@
 import type { Assembly } from '../model/assembly.ts'
 import { type Change, changeOf } from '../model/change.ts'
-import { systemLine } from '../model/lines.ts'
+import { type SystemLine, systemLine } from '../model/lines.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
 import type { Census, Election, Outcome, Tiebreak } from './data.ts'
 import type { MemberId } from '../model/member.ts'
@@ -78,10 +78,9 @@ function changeRoll(
   if (name === undefined || (!enrolled && !entitled)) return noMember
   // Nothing changes.
   if (enrolled && enrolled.struck === !entitled) return changeOf({ lines: [] })
-  const may = entitled ? 'may vote' : 'may not vote any more'
-  const line = `The roll was changed by ${by.name}: ${name} ${may} (${reason})`
+  const line = systemLine(entitled ? 'enrolled' : 'struck', { by: by.name, name, reason })
   return changeOf(
-    { lines: [systemLine(line)], assembly: { roll: { member, name, entitled, reason, by: by.id } } },
+    { lines: [line], assembly: { roll: { member, name, entitled, reason, by: by.id } } },
     { type: 'rollChanged', member, name, entitled },
   )
 }
@@ -93,11 +92,11 @@ function sayCensus({ census, isFixed }: Assembly): Change {
 }
 
 /** Records the attendance and the quorum state. `opening` holds the lines that precede them when the meeting opens. */
-export function recordCensus(census: Census, opening: readonly string[] | null = null): Change {
+export function recordCensus(census: Census, opening: readonly SystemLine[] | null = null): Change {
   const { quorate } = census
   return changeOf(
     {
-      lines: [...(opening ?? []), censusLine(census)].map(systemLine),
+      lines: [...(opening ?? []), censusLine(census)],
       assembly: { quorate, ...(opening && { opening: census }) },
     },
     { type: 'quorumRecorded', quorate },
@@ -139,7 +138,7 @@ function decideTie(
   const decided = breakTie(outcome, { roles: roles ?? null }, tiebreak)
   return changeOf(
     {
-      lines: [systemLine(tieLine(tiebreak, answers))],
+      lines: [tieLine(tiebreak, answers)],
       assembly: { outcome: { poll: asked.poll, outcome: decided } },
     },
     { type: 'tieBroken', outcome: decided },
@@ -160,7 +159,7 @@ function typeLot(
   const further = ranked ? rankedLines(election, answers, ranked, outcome.election.ranked) : []
   return changeOf(
     {
-      lines: [tieLine({ answer, by: how, name: by.name }, answers), ...further].map(systemLine),
+      lines: [tieLine({ answer, by: how, name: by.name }, answers), ...further],
       assembly: { outcome: { poll, outcome: decided } },
     },
     { type: 'tieBroken', outcome: decided },

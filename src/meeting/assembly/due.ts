@@ -4,11 +4,12 @@ import { type Change, changeOf } from '../model/change.ts'
 import type { Meeting } from '../model/view.ts'
 import { urnDue, urnDueAt } from '../ballot/rules.ts'
 import { recordCensus } from './commands.ts'
-import { heldVotes, listLines, rollLine } from './lines.ts'
+import { heldVotes } from './lines.ts'
 import { endInvalid } from './mandate.ts'
 import { dueInParts } from './parts.ts'
 import { operatorsMandates, planOf } from './site.ts'
 import { expelProxies } from './site-proxies.ts'
+import { listLines, systemLine } from '../model/lines.ts'
 
 /** How long a change of quorum must last to be recorded. */
 const steadyMs = 30_000
@@ -45,8 +46,10 @@ export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
       const expelled = expelProxies(meeting, assembly)
       if (expelled) return expelled
       // Lines from before the opening are not in the permanent record.
-      const held = listLines('Proxies: ', heldVotes(valid.values()))
-      return recordCensus(census, [rollLine(census.entitled), ...held])
+      const held = listLines(heldVotes(valid.values()), (people) => systemLine('proxies', { people }))
+      // A meeting whose state was set on the site lacks the line that begins its record, and so would get no minutes.
+      const start = meeting.lacksOpening ? [systemLine('opened')] : []
+      return recordCensus(census, [...start, systemLine('roll', { entitled: census.entitled }), ...held])
     }
     if (crossedAt !== null && crossedAt + steadyMs <= now) return recordCensus(census)
   }

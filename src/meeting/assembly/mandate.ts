@@ -1,13 +1,13 @@
 import type { Assembly, Roll } from '../model/assembly.ts'
 import { type Change, changeOf } from '../model/change.ts'
-import { systemLine } from '../model/lines.ts'
+import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import type { Meeting } from '../model/view.ts'
 import type { MandateWrite } from '../model/writes.ts'
 import type { Mandate } from './data.ts'
 import type { MemberId } from '../model/member.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
 import { representedBy } from './census.ts'
-import { heldVotes, listLines } from './lines.ts'
+import { heldVotes, partiesOf } from './lines.ts'
 import { votesUsedBy } from './question.ts'
 import type { Rules } from './rules.ts'
 import { isEntitled } from './roll.ts'
@@ -64,13 +64,10 @@ export function allowedMandates(
 export function endInvalid({ mandates, valid }: Assembly): Change | null {
   if (mandates.size === valid.size) return null
   const ended = Array.from(mandates.values()).filter(({ principal }) => !valid.has(principal))
-  const lines = listLines(
-    'Proxies that ended, as the rules or the roll do not allow them: ',
-    heldVotes(ended),
-  )
+  const lines = listLines(heldVotes(ended), (people) => systemLine('proxiesEnded', { people }))
   return changeOf(
     {
-      lines: lines.map(systemLine),
+      lines,
       assembly: {
         mandates: ended.map(({ principal }) => ({
           ...{ principal, holder: null, source: 'operator', note: '', by: 0 },
@@ -90,15 +87,16 @@ export function changeMandate(
   const { principal, holder, source, note, by } = asked
   const before = mandates.get(principal)
   const principalName = roll?.get(principal)?.name
-  const recorded =
-    source === 'self'
-      ? ''
-      : ` (recorded by ${attendees.get(by)?.name ?? 'the operator'}${note && `: ${note}`})`
+  const lineOf = (what: 'proxy' | 'revocation', parties: ReturnType<typeof partiesOf>): SystemLine => {
+    if (source === 'self') return systemLine(what === 'proxy' ? 'proxyGiven' : 'proxyRevoked', parties)
+    const recorded = { ...parties, by: attendees.get(by)?.name ?? '' }
+    return note ? systemLine(`${what}Noted`, { ...recorded, note }) : systemLine(`${what}Recorded`, recorded)
+  }
   if (holder === null) {
     if (!before) return changeOf({ lines: [] })
     return changeOf(
       {
-        lines: [systemLine(`${before.principalName} took the proxy of ${before.holderName} back${recorded}`)],
+        lines: [lineOf('revocation', partiesOf(before))],
         assembly: { mandates: [asked] },
       },
       { type: 'mandated', given: [], ended: [before] },
@@ -124,7 +122,7 @@ export function changeMandate(
   const mandate = { principal, principalName, holder, holderName, source }
   return changeOf(
     {
-      lines: [systemLine(`${principalName} gave ${holderName} a proxy${recorded}`)],
+      lines: [lineOf('proxy', partiesOf(mandate))],
       assembly: { mandates: [asked] },
     },
     { type: 'mandated', given: [mandate], ended: before ? [before] : [] },
@@ -143,9 +141,7 @@ export function revokeOnJoin({ assembly, attendees }: Meeting, joining: readonly
   if (ended.length === 0) return null
   return changeOf(
     {
-      lines: ended.map(({ principalName, holderName }) =>
-        systemLine(`${principalName} took the proxy of ${holderName} back`),
-      ),
+      lines: ended.map((one) => systemLine('proxyRevoked', partiesOf(one))),
       assembly: {
         mandates: ended.map(({ principal }) => ({
           ...{ principal, holder: null, source: 'self', note: '', by: principal },

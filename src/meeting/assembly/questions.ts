@@ -1,5 +1,5 @@
 import type { Assembly } from '../model/assembly.ts'
-import { type LineDraft, systemLine } from '../model/lines.ts'
+import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import type { Poll, PollDraft } from '../model/poll.ts'
 import type { Elector, Put, Question, QuestionDraft } from '../model/question.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
@@ -15,10 +15,11 @@ import { markWithheld } from '../election/withheld.ts'
 import { countedIn, peopleIn } from './census.ts'
 import { noRules } from './commands.ts'
 import { electorsBut } from './electors.ts'
-import { censusLine, disclosureLines, heldVotes, listLines } from './lines.ts'
+import { censusLine, disclosureLines, heldVotes } from './lines.ts'
 import { majorityFor, quorumFor } from './needed.ts'
 import { outcomeOf, withUnread } from './outcome.ts'
 import { isEntitled } from './roll.ts'
+import type { Listed } from '../model/wording.ts'
 
 const noQuorum = { reason: 'There is no quorum' }
 
@@ -34,14 +35,14 @@ function quorumRefusal(census: Census): Rejection {
 }
 
 /** Lists how many proxy votes each member holds in a question, because the site's page cannot cast them. */
-function heldByOthers(electors: readonly Elector[], mandates: Assembly['valid']): string[] {
+function heldByOthers(electors: readonly Elector[], mandates: Assembly['valid']): Listed[] {
   const held = new Map<MemberId, { name: string; votes: number }>()
   for (const { member, holder } of electors) {
     if (holder === null) continue
     const votes = (held.get(holder)?.votes ?? 0) + 1
     held.set(holder, { name: mandates.get(member)?.holderName ?? '', votes })
   }
-  return Array.from(held.values(), ({ name, votes }) => `${name} ${votes}`)
+  return Array.from(held.values())
 }
 
 /** Puts a question that rules will decide, or returns why it cannot be put. */
@@ -50,7 +51,7 @@ export function putQuestion(
   by: Attendee,
   draft: QuestionDraft,
   { minutes, answers }: Pick<PollDraft, 'minutes' | 'answers'>,
-): { question: Put; lines: LineDraft[] } | Rejection {
+): { question: Put; lines: SystemLine[] } | Rejection {
   const { assembly } = meeting
   if (!assembly) return noRules
   const { rules, roll, isFixed, census, questions, recorded, valid } = assembly
@@ -84,23 +85,23 @@ export function putQuestion(
   const question = { ...terms, electors: new Set(electors.map(({ member }) => member)), casters: new Map() }
   const lines = [
     censusLine(asked),
-    ...(asked.quorate ? [] : [`${by.name} put this question without a quorum`]),
+    ...(asked.quorate ? [] : [systemLine('withoutQuorum', { by: by.name })]),
     ...rulesOf(question, answers.length),
     ...(mode === 'secret' ? signingLines(terms) : []),
-    ...(repeated === null ? [] : [`Question ${number} is a new vote on question ${repeated}`]),
-    ...barred.map((member) => `${roll.get(member)?.name} may not vote on question ${number}`),
+    ...(repeated === null ? [] : [systemLine('repeats', { number, earlier: repeated })]),
+    ...barred.map((member) => systemLine('barred', { name: roll.get(member)?.name ?? '', number })),
     ...listLines(
-      `Not cast on question ${number} by a proxy who may not vote on it: `,
       heldVotes(Array.from(valid.values()).filter(({ holder }) => excluded.has(holder))),
+(people) => systemLine('proxiesBarred', { number, people }),
     ),
-    ...listLines(`Votes held for others, to be cast on Plenum's page: `, heldByOthers(electors, valid)),
+    ...listLines(heldByOthers(electors, valid), (people) => systemLine('votesHeld', { people })),
   ]
   return {
     question: {
       terms,
       electors: [...electors, ...barred.map((member) => ({ member, holder: null, barred: true }))],
     },
-    lines: lines.map(systemLine),
+    lines,
   }
 }
 
@@ -109,12 +110,12 @@ export function endQuestion(
   poll: Pick<Poll, 'answers' | 'votes' | 'assembly'>,
   question: Question,
   { roll, rules }: Partial<Pick<Assembly, 'roll' | 'rules'>> = {},
-): { outcome: Outcome; lines: string[] } {
+): { outcome: Outcome; lines: SystemLine[] } {
   const { answers, votes } = poll
   const counted = outcomeOf({ ...question, answers }, choicesIn(poll))
   const outcome = markWithheld(withUnread(counted, unreadIn(question.secret)), rules)
   const nameOf = (member: MemberId): string => roll?.get(member)?.name ?? `member ${member}`
   const disclosed = question.mode === 'hidden' ? disclosureLines({ answers, votes }, question, nameOf) : []
-  const blanks = outcome.blank ? [`Question ${question.number}: blank papers: ${outcome.blank}`] : []
+  const blanks = outcome.blank ? [systemLine('blanks', { number: question.number, papers: outcome.blank })] : []
   return { outcome, lines: [...disclosed, ...blanks, ...resultLines(question, answers, outcome)] }
 }

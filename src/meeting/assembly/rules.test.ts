@@ -37,8 +37,8 @@ test('an error in the rules is reported with its location', () => {
 })
 
 test('percentages are truncated, not rounded', () => {
-  assert.equal(percent(2, 3), '66.6 %')
-  assert.equal(percent(41, 250), '16.4 %')
-  assert.equal(percent(1999, 2000), '99.9 %')
-  assert.equal(percent(0, 0), '0.0 %')
+  assert.equal(percent(2, 3), 66.6)
+  assert.equal(percent(41, 250), 16.4)
+  assert.equal(percent(1999, 2000), 99.9)
+  assert.equal(percent(0, 0), 0)
 })

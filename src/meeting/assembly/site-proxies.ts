@@ -7,7 +7,7 @@ import { depart, leftLine } from '../rules/attendance.ts'
 import { proxyIdOf } from './census.ts'
 
 export const forbiddenProxyLine = ({ name, proxyName }: Attendee): LineDraft =>
-  systemLine(`The rules do not allow the proxy of ${name}: ${proxyName}`)
+  systemLine('siteProxyForbidden', { name, proxy: proxyName ?? '' })
 
 /**
  * Disconnects the attending proxies of the site that the rules do not allow; null if there are none.

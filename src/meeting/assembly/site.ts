@@ -12,6 +12,7 @@ import type { Mandate } from './data.ts'
 import type { AssemblyFact } from '../model/facts.ts'
 import { changeIn } from '../model/part.ts'
 import type { Rules } from './rules.ts'
+import { partiesOf } from './lines.ts'
 
 /** The state that an operator can change on the command line while the meeting is served. */
 export type SiteAssembly = {
@@ -75,15 +76,9 @@ export function followAssembly(
 export function operatorsMandates({ given, ended }: MandateChanges): Change | null {
   if (given.length === 0 && ended.length === 0) return null
   const lines = [
-    ...ended.map(
-      ({ principalName, holderName }) =>
-        `${principalName} took the proxy of ${holderName} back (recorded by the operator)`,
-    ),
-    ...given.map(
-      ({ principalName, holderName }) =>
-        `${principalName} gave ${holderName} a proxy (recorded by the operator)`,
-    ),
+    ...ended.map((one) => systemLine('revocationByOperator', partiesOf(one))),
+    ...given.map((one) => systemLine('proxyByOperator', partiesOf(one))),
   ]
   const said = [...given, ...ended].map(({ principal, holder }) => ({ principal, holder }))
-  return changeOf({ lines: lines.map(systemLine), assembly: { said } }, { type: 'mandated', given, ended })
+  return changeOf({ lines, assembly: { said } }, { type: 'mandated', given, ended })
 }

@@ -1,5 +1,5 @@
 import type { QuestionTerms, Signer } from '../assembly/data.ts'
-import { listLines } from '../assembly/lines.ts'
+import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
 import type { QuestionDraft } from '../model/question.ts'
 import type { Meeting } from '../model/view.ts'
@@ -36,10 +36,10 @@ export function putSecretly(
 }
 
 /** The lines that announce the signers of a question's papers, so that voters can check the keys they get. */
-export const signingLines = ({ number, signers = [] }: SecretTerms & { number: number }): string[] => [
+export const signingLines = ({ number, signers = [] }: SecretTerms & { number: number }): SystemLine[] => [
   ...keyLines(number),
   ...listLines(
-    `Ballot papers of question ${number} are signed by these tellers too: `,
     signers.map(({ name }) => name),
+(people) => systemLine('signers', { number, people }),
   ),
 ]

@@ -1,10 +1,9 @@
 import { type Change, change, changeOf } from '../model/change.ts'
-import { systemLine, tellerKeyLine } from '../model/lines.ts'
+import { listLines, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
-import { listLines } from '../assembly/lines.ts'
 import { voteRefusal } from '../assembly/vote-refusal.ts'
 import type { Poll } from '../model/poll.ts'
 import type { Checked, Countersigned, InUrn, Paper, Read, SecretVote, Teller } from '../model/secret.ts'
@@ -115,7 +114,7 @@ function sealUrn(
   const hash = digestText(hashOf(tellerText(keys)))
   return changeOf(
     {
-      lines: [tellerKeyLine(number, hash, name)],
+      lines: [systemLine('tellerKey', { number, key: hash, name })],
       ballot: { poll, teller },
     },
     { type: 'tellerJoined', teller },
@@ -169,12 +168,14 @@ function openUrn(
   { id: poll, assembly: question }: Poll,
   { papers, minutes }: SecretVote,
 ): Change {
-  const { number, electors = [] } = question ?? {}
+  const { number = 0, electors = [] } = question ?? {}
   const without = Array.from(electors)
     .filter((member) => !papers.has(member))
     .map((member) => assembly?.roll?.get(member)?.name ?? '')
-  const line = `The urn of question ${number} is open; papers given out: ${papers.size}`
-  const lines = [line, ...listLines(`Question ${number}: no paper: `, without)].map(systemLine)
+  const lines = [
+    systemLine('urnOpened', { number, papers: papers.size }),
+    ...listLines(without, (people) => systemLine('noPaper', { number, people })),
+  ]
   return changeOf(
     { lines, ballot: { poll, urnMinutes: minutes } },
     { type: 'urnOpened', endsInMs: minutes * 60_000 },
@@ -213,7 +214,7 @@ export function lastCall({ id, assembly, endsAt }: Poll, now: Millis): Change | 
   if (left <= lastCallMs) return changeOf({ lines: [] })
   return changeOf(
     {
-      lines: [systemLine(`The urn of question ${assembly?.number} is about to be closed`)],
+      lines: [systemLine('lastCall', { number: assembly?.number ?? 0 })],
       assembly: { extension: { poll: id, minutes: (lastCallMs - left) / 60_000, isLastCall: true } },
     },
     { type: 'pollExtended', endsInMs: lastCallMs, isLastCall: true },
@@ -225,11 +226,11 @@ export function lastCall({ id, assembly, endsAt }: Poll, now: Millis): Change | 
  * nothing to open, or the urn is already closed.
  */
 export function lockUrn({ id, assembly }: Poll): Change | null {
-  const { secret, number } = assembly ?? {}
+  const { secret, number = 0 } = assembly ?? {}
   if (!secret?.tellers || secret.phase !== 'urn' || secret.urn.size === 0) return null
   return changeOf(
     {
-      lines: [systemLine(`The urn of question ${number} is closed; it waits for a teller's key`)],
+      lines: [systemLine('urnClosed', { number })],
       ballot: { poll: id, keyMinutes },
     },
     { type: 'urnClosed', endsInMs: keyMinutes * 60_000 },
@@ -246,7 +247,7 @@ export function readUrn(
   { key, opens, choices }: Opened,
 ): { poll: Poll; read: Change } | null {
   const question = poll?.id === asked ? poll.assembly : undefined
-  const { secret, number } = question ?? {}
+  const { secret, number = 0 } = question ?? {}
   const teller = secret?.tellers?.find((one) => one.key === key)
   if (!poll || !question || !teller || secret?.phase !== 'closed') return null
   const ballots = choices.flatMap(([hash, choice]): InUrn[] => {
@@ -259,7 +260,7 @@ export function readUrn(
     poll: { ...poll, assembly: { ...question, secret: { ...secret, urn } } },
     read: changeOf(
       {
-        lines: [systemLine(`The urn of question ${number} was opened with the key of ${teller.name}`)],
+        lines: [systemLine('urnUnsealed', { number, name: teller.name })],
         ballot: { poll: asked, opened: { member: teller.member, opens } },
       },
       { type: 'ballotsCast', ballots },

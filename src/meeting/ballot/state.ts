@@ -4,6 +4,7 @@ import type { Poll } from '../model/poll.ts'
 import type { PackedSecret, Paper, PublishedKeys, SecretVote } from '../model/secret.ts'
 import { maxTellers } from './sealed.ts'
 import { digestText } from './texts.ts'
+import { type LineDraft, type SystemLine, systemLine } from '../model/lines.ts'
 
 export const packSecret = ({ papers, urn, ...rest }: SecretVote): PackedSecret => ({
   ...rest,
@@ -81,28 +82,23 @@ export const tooManyTellers = reject(`An urn is sealed by at most ${maxTellers} 
 /** The SHA-256 of the key that signs papers and of the one that stamps ballots, in hex. */
 type KeyHashes = { papers: string; stamps: string }
 
-/** The placeholder in a line for a key's hash, which is known only once the vote is stored. */
-const keyPlace = '…'
-
-const named = (hash: string | undefined): string => (hash === undefined ? keyPlace : digestText(hash))
-
-/** Returns the lines that announce a vote's keys, so that everybody can compare them with the ones they got. */
-export const keyLines = (number: number, hashes?: KeyHashes): string[] => [
-  `Question ${number} is a secret ballot; its papers are signed by key ${named(hashes?.papers)}`,
-  `Ballots of question ${number} are stamped by key ${named(hashes?.stamps)}`,
+/**
+ * Returns the lines that announce a vote's keys, so that everybody can compare them with the ones they got. The keys are
+ * known only once the vote is stored: see `withKeys`.
+ */
+export const keyLines = (number: number): SystemLine[] => [
+  systemLine('papersKey', { number, key: '' }),
+  systemLine('stampsKey', { number, key: '' }),
 ]
 
 /** Counts the unreadable ballots. */
 export const unreadIn = (secret: SecretVote | undefined): number =>
   Array.from(secret?.urn.values() ?? []).filter(({ choice }) => choice === 'unread').length
 
-/** Inserts the keys' hashes into the lines that open the secret vote on question `number`. */
-export const withKeys = <Line extends { text: string }>(
-  lines: readonly Line[],
-  number: number,
-  hashes: KeyHashes,
-): Line[] =>
-  lines.map((line) => ({
-    ...line,
-    text: keyLines(number, hashes)[keyLines(number).indexOf(line.text)] ?? line.text,
-  }))
+/** Inserts the keys' hashes into the lines that open a secret vote. */
+export const withKeys = (lines: readonly LineDraft[], { papers, stamps }: KeyHashes): LineDraft[] =>
+  lines.map((line) =>
+    line.code === 'papersKey' || line.code === 'stampsKey'
+      ? systemLine(line.code, { ...line.values, key: digestText(line.code === 'papersKey' ? papers : stamps) })
+      : line,
+  )

@@ -1,47 +1,28 @@
-import type { RankedCount, SettledTie, Tie } from '../../counting/ranked.ts'
+import type { RankedCount, SettledTie } from '../../counting/ranked.ts'
 import type { RankedMethodName } from '../../counting/ranked-methods.ts'
 import type { Election } from '../assembly/data.ts'
-import { listLines } from '../assembly/lines.ts'
+import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import { isByPairs } from './ranks.ts'
-
-// Pages translate these phrases themselves.
-
-export const variants: Readonly<Record<RankedMethodName, string>> = {
-  scottish: 'the single transferable vote, Scottish rules of 2007',
-  meek: "the single transferable vote, Meek's method",
-  schulze: 'the Schulze method, with winning votes',
-}
-
-const unrankedNames = {
-  last: 'is below all ranked names',
-  'no-opinion': 'is not compared with other names',
-  passedOver: 'gets no part of that vote',
-}
-
-const picks: Readonly<Record<Tie['for'], string>> = {
-  exclusion: 'is excluded',
-  surplus: 'passes on their surplus first',
-  seat: 'is elected',
-}
-
-const settlings: Readonly<Record<SettledTie['by'], string>> = {
-  'earlier-stage': 'by an earlier stage',
-  lot: 'by lot',
-  order: 'by the order of the paper, which changes no seat',
-}
 
 /** The lines that name the variant and what an unranked name means: both can change who wins. */
 export const countingLines = (
   number: number,
   { method, unranked = 'last' }: Election & { method: RankedMethodName },
   electors: number,
-): string[] => [
-  `Question ${number} is counted by ${variants[method]}; may vote: ${electors}`,
-  `Question ${number}: a name without a rank ${unrankedNames[isByPairs(method) ? unranked : 'passedOver']}`,
+): SystemLine[] => [
+  systemLine('countedBy', { number, method, electors }),
+  systemLine('unranked', {
+    number,
+    unranked: isByPairs(method) ? (unranked === 'last' ? 'last' : 'noOpinion') : 'passedOver',
+  }),
 ]
 
-export const settledLine = (answers: readonly string[], tie: SettledTie): string =>
-  `A tie is settled ${settlings[tie.by]}: ${answers[tie.picked]} ${picks[tie.for]}`
+export const settledLine = (answers: readonly string[], tie: SettledTie): SystemLine =>
+  systemLine('tieSettled', {
+    settled: tie.by === 'earlier-stage' ? 'earlierStage' : tie.by,
+    name: answers[tie.picked] ?? '',
+    fate: tie.for,
+  })
 
 /** States a count. With `before`, the same count at its last tie, it states only what the lot has added. */
 export function rankedLines(
@@ -49,22 +30,21 @@ export function rankedLines(
   answers: readonly string[],
   { elected, settled, tie }: RankedCount,
   before?: RankedCount,
-): string[] {
+): SystemLine[] {
+  const nameOf = (index: number): string => answers[index] ?? ''
   const lots = settled.slice(before?.settled.length).filter(({ by }) => by === 'lot')
   const decided = [
     ...lots.map((lot) => settledLine(answers, lot)),
-    ...elected.slice(before?.elected.length).map((name) => `Elected: ${answers[name]}, by the ranks`),
+    ...elected.slice(before?.elected.length).map((index) => systemLine('electedByRanks', { name: nameOf(index) })),
   ]
-  if (tie) {
-    const level = tie.among.map((name) => answers[name] ?? '')
+  if (tie)
     return [
       ...decided,
-      ...listLines(`The count waits for a lot; whoever is drawn ${picks[tie.for]}: `, level),
+      ...listLines(tie.among.map(nameOf), (people) => systemLine('lotAwaited', { fate: tie.for, people })),
     ]
-  }
   return [
     ...decided,
-    ...answers.flatMap((answer, name) => (elected.includes(name) ? [] : [`Not elected: ${answer}`])),
-    ...(elected.length < seats ? [`Seats that nobody has: ${seats - elected.length}`] : []),
+    ...answers.flatMap((name, index) => (elected.includes(index) ? [] : [systemLine('notElectedByRanks', { name })])),
+    ...(elected.length < seats ? [systemLine('seatsEmpty', { seats: seats - elected.length })] : []),
   ]
 }

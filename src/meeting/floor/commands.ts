@@ -9,6 +9,7 @@ import { inOrder } from './order.ts'
 import { type FloorRules, defaultFloor } from './rules.ts'
 import { leftOf } from './state.ts'
 import type { Floor, FloorCommand } from './types.ts'
+import { type SystemLine, systemLine } from '../model/lines.ts'
 
 /** The part of a meeting that the floor needs. `item` is the current agenda item. */
 export type InFloor = Pick<Meeting, 'attendees' | 'state'> & {
@@ -18,9 +19,9 @@ export type InFloor = Pick<Meeting, 'attendees' | 'state'> & {
 }
 
 /** A command's effect: record lines, a write and facts. */
-export type Done = { lines: string[]; write: FloorWrite; facts: FloorFact[] }
+export type Done = { lines: SystemLine[]; write: FloorWrite; facts: FloorFact[] }
 
-const done = (write: FloorWrite, facts: FloorFact[], lines: string[] = []): Done => ({ lines, write, facts })
+const done = (write: FloorWrite, facts: FloorFact[], lines: SystemLine[] = []): Done => ({ lines, write, facts })
 /** The result of a command that changes nothing. */
 const nothing = done({}, [])
 
@@ -100,7 +101,8 @@ const requestFor = ({ last }: Floor, { id, name }: Attendee, kind: RequestKind, 
 /** Adds the attendee to the speakers' list. */
 function enlist(floor: Floor, attendee: Attendee, kind: RequestKind, note: string): Done {
   const request = requestFor(floor, attendee, kind, note)
-  const order = `${attendee.name} raised a point of order${note && `: ${note}`}`
+  const { name } = attendee
+  const order = note ? systemLine('pointOfOrderOn', { name, note }) : systemLine('pointOfOrder', { name })
   return done({ requests: [request] }, [{ type: 'requested', request }], kind === 'order' ? [order] : [])
 }
 
@@ -144,7 +146,7 @@ function call(meeting: InFloor, by: Attendee, user: MemberId | null): Done | Rej
       ...(before !== undefined && { ended: { requests: [before], by: by.id } }),
     },
     [{ type: 'called', ...called }],
-    [`${request.name} has the floor`],
+    [systemLine('floorGiven', { name: request.name })],
   )
 }
 

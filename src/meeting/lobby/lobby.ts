@@ -10,6 +10,7 @@ import type { Credential } from '../rules/attendance.ts'
 import type { Fact } from '../model/facts.ts'
 import type { MemberId } from '../model/member.ts'
 import type { LobbyData, Waiting } from './data.ts'
+import { systemLine } from '../model/lines.ts'
 
 /** Chairs get the whole list at each change. Those beyond it are listed when they ask again and there is room. */
 const maxWaiting = 200
@@ -37,7 +38,7 @@ function admit({ assembly }: InAssembly, by: Attendee, member: MemberId): Change
   const waiting = assembly.parts.lobby.filter((one) => one !== admitted)
   return changeIn(
     'lobby',
-    [`${admitted.name} was let in by ${by.name}`],
+    [systemLine('admitted', { name: admitted.name, by: by.name })],
     { admitted: member },
     { type: 'lobbyChanged', waiting },
   )

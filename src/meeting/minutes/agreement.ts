@@ -36,7 +36,7 @@ export function compare(facts: MinutesFacts, lines: readonly ChainLine[]): Agree
       sender === null && isFingerprint(text) && !isClosingLine(text) ? [[text, index] as const] : [],
     ),
   )
-  const claim = (line: string): number | null => {
+  const claim = ({ text: line }: { text: string }): number | null => {
     const position = unclaimed.get(line) ?? null
     unclaimed.delete(line)
     return position
@@ -55,7 +55,7 @@ export function compare(facts: MinutesFacts, lines: readonly ChainLine[]): Agree
       wrong.push(`${printable(poll.question)}: not what the record has sealed`)
   }
   wrong.push(...Array.from(unclaimed.keys(), (line) => `Nothing in these minutes has the record's "${line}"`))
-  if (closing && closing.text !== closingLine(facts))
+  if (closing && closing.text !== closingLine(facts).text)
     wrong.push('These are not the facts that the record has sealed at its end')
   const isTold = (poll: MinutesPoll): boolean =>
     polls.has(poll) || (!poll.standing && facts.finished !== null)

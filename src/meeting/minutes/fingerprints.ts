@@ -1,6 +1,7 @@
 import { digestText } from '../ballot/texts.ts'
 import type { MinutesFacts, MinutesPoll } from './facts.ts'
 import { canonical, sha256 } from './hashes.ts'
+import { type SystemLine, systemLine } from '../model/lines.ts'
 
 // The lines that put the facts of the minutes into the record, whose digest members keep (docs/member/verify.md).
 // Each hashes whole objects, so a field that is added to the facts is covered without a change here. Such a field has
@@ -8,8 +9,8 @@ import { canonical, sha256 } from './hashes.ts'
 
 type Meeting = Pick<MinutesFacts, 'rules'> & { meeting: { id: number } }
 
-const lineOf = (what: string, facts: object): string =>
-  `Fingerprint of ${what}: ${digestText(sha256(canonical(facts)))}`
+const lineOf = (what: 'opening' | 'vote' | 'minutes', facts: object): SystemLine =>
+  systemLine(`${what}Fingerprint`, { digest: digestText(sha256(canonical(facts))) })
 
 /** The whole line is matched, because other system lines begin or end with what members write. */
 export const isFingerprint = (line: string): boolean =>
@@ -20,18 +21,18 @@ export const openingLine = ({
   rules,
   opening,
   roll,
-}: Meeting & Pick<MinutesFacts, 'opening' | 'roll'>): string =>
-  lineOf('the rules and the roll', { meeting: meeting.id, rules, opening, roll })
+}: Meeting & Pick<MinutesFacts, 'opening' | 'roll'>): SystemLine =>
+  lineOf('opening', { meeting: meeting.id, rules, opening, roll })
 
 /**
  * A line for the end of a poll, and one for each casting vote or lot. Times are left out: they are written in the
  * server's zone, which may change before the meeting ends.
  */
-export function pollLines({ meeting, rules }: Meeting, poll: MinutesPoll): string[] {
+export function pollLines({ meeting, rules }: Meeting, poll: MinutesPoll): SystemLine[] {
   const { opened: _, closes: __, ended: ___, superseded = [], decision, ...fixed } = poll
   if (!poll.standing) return []
   return [...superseded, decision?.outcome].map((outcome) =>
-    lineOf('this vote', {
+    lineOf('vote', {
       ...{ meeting: meeting.id, rules },
       poll: { ...fixed, decision: decision && { ...decision, outcome } },
     }),
@@ -39,9 +40,9 @@ export function pollLines({ meeting, rules }: Meeting, poll: MinutesPoll): strin
 }
 
 /** The line before the record's last. It covers all facts that are known by then. */
-export function closingLine(facts: MinutesFacts): string {
+export function closingLine(facts: MinutesFacts): SystemLine {
   const { version: _, previous: __, key: ___, seals: ____, finished: _____, ...known } = facts
-  return lineOf('the minutes', known)
+  return lineOf('minutes', known)
 }
 
 export const isClosingLine = (line: string): boolean =>

@@ -3,6 +3,7 @@ import { changeIn, type Part } from '../model/part.ts'
 import { digestText } from '../ballot/texts.ts'
 import type { Meeting } from '../model/view.ts'
 import type { SealData } from './data.ts'
+import { type SystemLine, systemLine } from '../model/lines.ts'
 
 /** A new seal of the record. `changed` lists the lines whose older seals no longer match. */
 export type SealJob = SealData &
@@ -17,7 +18,7 @@ export type SealJob = SealData &
     isRefused?: true
   }>
 
-const changedLine = (line: number): string => `The record does not match its digest of line ${line}`
+const changedLine = (line: number): SystemLine => systemLine('recordChanged', { line })
 
 /** Announces a seal that is already stored, unless the meeting is closed. */
 export function tellSeal(
@@ -25,11 +26,11 @@ export function tellSeal(
   { line, hash, isSaid, changed, address, isRefused }: SealJob,
 ): Change {
   if (state === 'closed') return changeIn('minutes', [])
-  const digest = isSaid ? [`Digest up to here: ${digestText(hash)}`] : []
-  const refusal = isRefused ? ['The minutes are not valid: the stored facts do not match the record'] : []
+  const digest = isSaid ? [systemLine('digest', { digest: digestText(hash) })] : []
+  const refusal = isRefused ? [systemLine('minutesInvalid')] : []
   // The chair may have reopened the meeting while the seal was made.
   const where =
-    address !== null && state === 'finished' ? [`Minutes: ${address} (KEY stands for your own key)`] : []
+    address !== null && state === 'finished' ? [systemLine('minutesAddress', { address })] : []
   return changeIn('minutes', [...changed.map(changedLine), ...digest, ...where, ...refusal], undefined, {
     type: 'sealed',
     seal: { line, hash },

@@ -1,6 +1,8 @@
+import { englishOf, type LineCode, type LineValues, type Said } from './line-codes.ts'
 import type { MemberId } from './member.ts'
+import { type Listed, listedText, type Values } from './wording.ts'
 
-/** A line of the record as members read it; the fact and the frame have the same form. */
+/** A line of the record as members read it; the fact and the frame of `plenum.v1` have the same form. */
 export type MessageData = {
   id: number
   time: string
@@ -9,23 +11,42 @@ export type MessageData = {
   fromname: string
   color: string
   message: string
+  /** Both are absent from a member's line, and from a system line that this version does not know. */
+  code?: LineCode
+  values?: Values
 }
 
-/** A line for the record; `sender` is null for system lines. */
-export type LineDraft = { sender: MemberId | null; text: string }
+export type SystemLine = Said & { sender: null; text: string }
 
-/** The line from which pages take a teller's key. */
-export const tellerKeyLine = (number: number, hash: string, name: string): LineDraft => ({
-  sender: null,
-  text: `Question ${number} is sealed with key ${hash} of ${name}`,
-})
+/** A line for the record. */
+export type LineDraft = SystemLine | { sender: MemberId; text: string; code?: never; values?: never }
 
-/**
- * Creates any other system line. Many begin with a name, which members choose themselves. A line that looked
- * like a teller's key would make all pages refuse the vote, and pages cannot tell the two apart, because both
- * end in arbitrary text.
- */
-export const systemLine = (text: string): LineDraft => ({
-  sender: null,
-  text: /^Question \d+ is sealed with key /.test(text) ? `Member ${text}` : text,
-})
+export function systemLine<Code extends LineCode>(
+  code: Code,
+  ...[values]: keyof LineValues<Code> extends never ? [] : [LineValues<Code>]
+): SystemLine {
+  const said = { code, values: values ?? {} } as Said
+  return { sender: null, text: englishOf(said), ...said }
+}
+
+const maxLine = 10_000
+
+/** Lists `people` in as many lines as keep each no longer than a member's message. */
+export function listLines(
+  people: readonly Listed[],
+  lineOf: (people: readonly Listed[]) => SystemLine,
+): SystemLine[] {
+  const room = maxLine - lineOf([]).text.length
+  const groups: Listed[][] = []
+  let used = Infinity
+  for (const one of people) {
+    const { length } = listedText(one)
+    used += ', '.length + length
+    if (used > room) {
+      groups.push([])
+      used = length
+    }
+    groups.at(-1)?.push(one)
+  }
+  return groups.map(lineOf)
+}

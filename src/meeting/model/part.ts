@@ -3,7 +3,7 @@ import type { Millis } from '../../hub/telling.ts'
 import type { Role } from '../office/data.ts'
 import { type Change, change } from './change.ts'
 import type { Fact } from './facts.ts'
-import { systemLine } from './lines.ts'
+import type { SystemLine } from './lines.ts'
 import type { MemberId } from './member.ts'
 import type { PartEvent } from '../assembly/data.ts'
 import type { PartFact, PartName, PartTypes } from './parts.ts'
@@ -61,11 +61,11 @@ function factOf<Name extends PartName>(part: Name, fact: PartTypes[Name]['fact']
 /** Builds a part's change from record lines, a write and facts. Without `write`, only the lines are stored. */
 export const changeIn = <Name extends PartName>(
   part: Name,
-  lines: readonly string[],
+  lines: readonly SystemLine[],
   write?: PartTypes[Name]['write'],
   ...facts: PartTypes[Name]['fact'][]
 ): Change =>
   change(
-    { lines: lines.map(systemLine), ...(write !== undefined && { parts: { [part]: write } }) },
+    { lines: [...lines], ...(write !== undefined && { parts: { [part]: write } }) },
     ...facts.map((fact) => factOf(part, fact)),
   )

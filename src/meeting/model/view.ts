@@ -91,6 +91,8 @@ export type Meeting = {
   forwarded: Forwarded
   /** The newest line of the record: its id (0 for none) and its time as the database writes it (null for none). */
   lastLine: { id: number; time: string | null }
+  /** Set until the log has the line with which the record begins. */
+  lacksOpening?: boolean
   /** Incremented by each change to something that the site can change too. */
   revision: number
   /** The revisions at the last change to the state, and to the bans. */

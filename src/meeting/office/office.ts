@@ -7,6 +7,7 @@ import type { InAssembly } from '../model/view.ts'
 import type { Officer, OfficesData } from './data.ts'
 import { Appoint } from './protocol.ts'
 import type { Appointment } from './types.ts'
+import { systemLine } from '../model/lines.ts'
 
 const noMember = reject('There is no such member')
 /** The number is limited because everybody gets the whole list. */
@@ -27,7 +28,7 @@ function appoint(
   if ((known !== undefined) === appointed) return changeIn('office', [])
   if (appointed && officers.length >= maxOfficers) return tooMany
   const officer = { user, name, role }
-  const line = appointed ? `${name} is ${role}` : `${name} is ${role} no more`
+  const line = systemLine(appointed ? 'appointed' : 'dismissed', { name, role })
   const others = officers.filter((one) => !isOne(one))
   return changeIn(
     'office',

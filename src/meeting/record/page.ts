@@ -156,7 +156,7 @@ ${decisionOf(poll, words)}<p class="when">${until === null ? words('from', { ope
 function decisionOf({ decision, answers }: RecordPoll, words: Words): Markup | null {
   if (!decision?.outcome) return null
   const lines = [censusLine(decision.census), ...resultLines(decision, answers, decision.outcome)]
-  return markup`<div class="decision">${lines.map((line) => systemLine(line, words))}</div>\n`
+  return markup`<div class="decision">${lines.map(({ text }) => systemLine(text, words))}</div>\n`
 }
 
 const answerList = ({ answers }: RecordPoll): Markup => markup`<ul class="answers" lang="">

@@ -9,6 +9,8 @@ import type { Retry } from '../../db/contention.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { marks } from '../rules/marks.ts'
 import { stateOf } from '../store/states.ts'
+import type { MessageData } from '../model/lines.ts'
+import { saidOf, storedCode } from '../store/line-codes.ts'
 
 /** A moment in the zone of the record, in ISO 8601 with its offset: 2026-03-14T19:02:11+01:00. */
 export type Moment = string
@@ -52,7 +54,7 @@ export type RecordLine = {
   /** Null for system lines. */
   member: { id: number; name: string } | null
   text: string
-}
+} & Pick<MessageData, 'code' | 'values'>
 
 export type RecordPoll = {
   id: number
@@ -253,28 +255,30 @@ async function readLines(
       member: number | null
       name: string | null
       text: string
+      said: string | null
       found: number
     }[]
   >`
     with found as (
       select *, sum(octet_length(message)) over w - octet_length(message) bytes_before, count(*) over () found
-      from (select id, t, sender_id, message from membership_meetingmessagelog
+      from (select id, t, meeting_id, sender_id, message from membership_meetingmessagelog
         where meeting_id = ${meeting} and (t, id) > (${after.t}::text::timestamptz, ${after.id})
           and t <= ${to}::text::timestamptz
         order by t, id limit ${page.lines}) l
       window w as (order by t, id))
     select l.id, l.t::text, ${moment(sql, 'l.t')} as time, l.sender_id member, p.fullname as name, l.message as text,
-      l.found::int
+      ${storedCode(sql)} said, l.found::int
     from found l left join membership_member p on p.user_id = l.sender_id
     where l.bytes_before < ${page.bytes}
     order by l.t, l.id`
   const last = rows.at(-1)
   const full = rows.length === page.lines || rows.length < (last?.found ?? 0)
-  const lines = rows.map(({ id, time, member, name, text }) => ({
+  const lines = rows.map(({ id, time, member, name, text, said }) => ({
     id,
     time,
     member: member === null ? null : { id: member, name: withoutDirections(name ?? '') },
     text: member === null ? withoutDirections(text) : text,
+    ...(member === null && saidOf(withoutDirections(text), said)),
   }))
   return { lines, last: full && last ? { t: last.t, id: last.id } : null }
 }

@@ -12,6 +12,7 @@ import {
   type BothFormats,
   encodeLine,
   hereFrame,
+  linesIn,
   meetingFrame,
   messageFrame,
   messagesFrame,
@@ -20,6 +21,7 @@ import {
   pollFrame,
   removeUserFrame,
   statusFrame,
+  stockLine,
   usersFrame,
   welcomeFrame,
 } from '../protocol.ts'
@@ -201,7 +203,7 @@ function tellLines({ crowd, attendees }: Meeting, lines: readonly MessageData[])
       to: crowd.isOne && isPersonal ? 'readingAdmins' : 'readers',
       id: data.id,
       item: isPersonal ? markForAdmins(line) : line,
-      stock: frame,
+      stock: data.code ? messageFrame(stockLine(line)) : frame,
       v1: frame,
     })
   }
@@ -312,7 +314,7 @@ function greeter(
     const rest: Buffer[] = [Buffer.concat(frames)]
     const isBehind = !tail.covers(first)
     if (!isBehind)
-      rest.push(messagesFrame(linesFor(admin || !meeting.crowd.isOne, tail.since(first)).join(',')))
+      rest.push(messagesFrame(linesIn(format, linesFor(admin || !meeting.crowd.isOne, tail.since(first))).join(',')))
     return { rest, isBehind }
   }
   return (one: Member, tail: Recent<string>) => {

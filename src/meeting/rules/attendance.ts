@@ -96,9 +96,9 @@ export function join(meeting: Meeting, joining: readonly Joining[]): Change {
         : 'joined'
     const previous = known === subscriber ? null : known
     people.push({ id, name, color, admin, proxyName, key, remote, subscriber, previous, arrival })
-    const proxy = proxyName ? ` (through proxy ${proxyName})` : ''
-    const verb = arrival === 'joined' ? 'joined' : 're-joined'
-    if (arrival !== 'returned') lines.push(systemLine(`Member ${name} ${verb} the meeting${proxy}`))
+    const verb = arrival === 'joined' ? 'joined' : 'rejoined'
+    if (arrival !== 'returned')
+      lines.push(proxyName ? systemLine(`${verb}ByProxy`, { name, proxy: proxyName }) : systemLine(verb, { name }))
     // A returning member's attendance is already stored, unless the site has cleared their allowrejoin.
     if (arrival !== 'returned' || !allowRejoin) attend.push(id)
   }
@@ -126,7 +126,7 @@ export function endConnections(ended: readonly Ended[], graceMs: number): Change
   return { write, facts: [{ type: 'away', people, forMs: graceMs }, ...facts] }
 }
 
-export const leftLine = ({ name }: Person): LineDraft => systemLine(`Member ${name} left the meeting`)
+export const leftLine = ({ name }: Person): LineDraft => systemLine('left', { name })
 
 /** A departing attendee, and the disconnect message that they get. */
 export type Departing = { attendee: Attendee; told: DisconnectWord | null; lost: boolean }

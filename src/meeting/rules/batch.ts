@@ -31,6 +31,7 @@ import type { PackedRoll } from '../assembly/roll.ts'
 import { newSecret } from '../ballot/state.ts'
 import { meetingClosed, unavailable } from '../rejections.ts'
 import type { CommandJob, JoinJob, ScreenJob, Job, Answer } from './jobs.ts'
+import { saidIn } from '../model/uncoded.ts'
 
 export type MeetingDecision = Decision<Write, Fact, Answer>
 
@@ -323,6 +324,8 @@ type StoredLine = Pick<MessageData, 'id' | 'time' | 'date' | 'message'>
 /** The result of a commit; `t`: the time of a line in the database's text form. */
 type Committed = {
   lines: readonly (StoredLine & { t: string })[]
+  /** The lines as the store wrote them, if it added keys or fingerprints to those of the decision. */
+  written?: readonly LineDraft[]
   poll: { id: number; endsInMs: number } | null
   /** The voting roll, if the write asked for it. */
   roll?: PackedRoll
@@ -369,7 +372,7 @@ export function factsOf(
   }
   const last = committed?.lines.at(-1)
   if (write && committed && last)
-    known.push({ type: 'said', lines: linesOf(meeting, write.lines, committed.lines), time: last.t })
+    known.push({ type: 'said', lines: linesOf(meeting, committed.written ?? write.lines, committed.lines), time: last.t })
   return known
 }
 
@@ -380,11 +383,15 @@ function linesOf(
   stored: readonly StoredLine[],
 ): MessageData[] {
   return stored.map(({ id, time, date, message }, index) => {
-    // The store adds fingerprints among the system lines at the end.
-    const draft = drafts[index] ?? { sender: null }
-    const from = draft.sender ?? -1
+    const draft = drafts[index]
+    if (!draft) throw new Error('more lines were stored than written')
+    if (draft.sender === null) {
+      // A trigger of the site may have changed the text.
+      const said = message === draft.text ? { code: draft.code, values: draft.values } : saidIn(message)
+      return { id, time, date, from: -1, fromname: '', color: 'sys', message, ...said }
+    }
+    const from = draft.sender
     const sender = meeting.attendees.get(from) ?? meeting.departed.get(from)
-    const color = draft.sender === null ? 'sys' : (sender?.color ?? 'sys')
-    return { id, time, date, from, fromname: sender?.name ?? '', color, message }
+    return { id, time, date, from, fromname: sender?.name ?? '', color: sender?.color ?? 'sys', message }
   })
 }

@@ -18,7 +18,6 @@ import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import { depart } from './attendance.ts'
 import type { CastVote } from '../model/facts.ts'
-import { marks } from './marks.ts'
 import { hasOffice, type Role } from '../office/data.ts'
 import { castVote, endingLines, sameQuestionMs, type Vote } from './poll.ts'
 
@@ -108,7 +107,7 @@ export function vote(
     answers.push(isRejection(outcome) ? outcome : null)
     if (!outcome || isRejection(outcome)) continue
     voters.add(member)
-    if (!isSecretive(poll)) lines.push(systemLine(outcome.line))
+    if (!isSecretive(poll)) lines.push(outcome.line)
     cast.push({ member, answer: outcome.answer, ...(member !== by && { by }) })
     if (!poll?.votes.has(member) && --missing === 0) break
   }
@@ -157,10 +156,10 @@ export function decide(
 function open({ state }: Meeting, by: Attendee): Change | Rejection {
   if (state === 'open') return reject('Meeting is already open')
   const lines = [
-    systemLine(marks.open),
-    systemLine('Anything sent from now on will be part of the permanent record'),
+    systemLine('opened'),
+    systemLine('recording'),
   ]
-  if (state === 'finished') lines.unshift(systemLine(`This meeting is being re-opened by ${by.name}`))
+  if (state === 'finished') lines.unshift(systemLine('reopened', { by: by.name }))
   return change({ lines, state: { from: state, to: 'open' } }, { type: 'stateChanged', state: 'open' })
 }
 
@@ -178,7 +177,7 @@ function finish(meeting: Meeting): Change | Rejection {
   return {
     write: {
       ...write,
-      lines: [...write.lines, systemLine(marks.finished)],
+      lines: [...write.lines, systemLine('finished')],
       state: { from: 'open', to: 'finished' },
     },
     facts: [...facts, { type: 'stateChanged', state: 'finished' }],
@@ -200,7 +199,7 @@ function openPoll(
   const endedAt = endedPolls.get(draft.question)
   if (endedAt !== undefined && now < endedAt + sameQuestionMs)
     return reject('This question was just asked, please word it differently or wait a moment')
-  const lines = [systemLine(`A new poll has been posted for ${draft.question}`)]
+  const lines = [systemLine('pollOpened', { question: draft.question })]
   const { assembly, ...plain } = draft
   if (!assembly) return change({ lines, openPoll: { ...plain, by: by.id } })
   const put = putQuestion(meeting, by, assembly, plain)
@@ -231,7 +230,7 @@ function endEarly(
   const phase = poll.assembly?.secret?.phase
   if (to === 'giveup')
     return phase === 'closed'
-      ? withoutResult(poll, `${by.name} stopped waiting for a teller's key`)
+      ? withoutResult(poll, systemLine('keyGivenUp', { by: by.name }))
       : reject('The urn is not waiting for a key')
   if (to === 'count' && phase === 'papers') return reject('The urn is not open yet')
   // It is counted as soon as a key arrives.
@@ -239,8 +238,8 @@ function endEarly(
   return lastCall(poll, now) ?? endPoll(poll, 'ended', assembly)
 }
 
-const withoutResult = (poll: Poll, why: string): Change =>
-  both(change({ lines: [systemLine(why)] }), countPoll(poll, 'aborted'))
+const withoutResult = (poll: Poll, why: LineDraft): Change =>
+  both(change({ lines: [why] }), countPoll(poll, 'aborted'))
 
 /**
  * Ends a poll; `assembly` is set if the meeting has rules. A sealed urn is first closed to await a teller's
@@ -249,8 +248,8 @@ const withoutResult = (poll: Poll, why: string): Change =>
 export function endPoll(poll: Poll, ending: PollEnding, assembly?: Assembly): Change {
   if (ending === 'aborted') return countPoll(poll, ending, assembly)
   const phase = poll.assembly?.secret?.phase
-  if (phase === 'papers') return withoutResult(poll, 'The urn was never opened: the vote has no result')
-  if (phase === 'closed') return withoutResult(poll, `The urn cannot be opened: no teller's key is left`)
+  if (phase === 'papers') return withoutResult(poll, systemLine('urnNeverOpened'))
+  if (phase === 'closed') return withoutResult(poll, systemLine('keysLost'))
   return lockUrn(poll) ?? countPoll(poll, ending, assembly)
 }
 
@@ -272,14 +271,14 @@ function countPoll(poll: Poll, ending: PollEnding, assembly?: Assembly): Change 
   const isSecret = poll.assembly?.secret && { isSecret: true }
   if (!poll.assembly || ending === 'aborted')
     return change(
-      { lines: endingLines(poll, ending).map(systemLine), endPoll: { id: poll.id, ending, ...isSecret } },
+      { lines: endingLines(poll, ending), endPoll: { id: poll.id, ending, ...isSecret } },
       { type: 'pollEnded', ending },
     )
   const decided = endQuestion(poll, poll.assembly, assembly)
   const { outcome } = decided
   return change(
     {
-      lines: [...endingLines(poll, ending, outcome), ...decided.lines].map(systemLine),
+      lines: [...endingLines(poll, ending, outcome), ...decided.lines],
       endPoll: { id: poll.id, ending, outcome, ...isSecret },
     },
     { type: 'pollEnded', ending, outcome },
@@ -289,16 +288,12 @@ function countPoll(poll: Poll, ending: PollEnding, assembly?: Assembly): Change 
 function extendPoll({ poll }: Meeting, minutes: number | Rejection, now: Millis): Change | Rejection {
   if (isRejection(minutes)) return minutes
   if (!poll) return noPoll
-  const line = systemLine(`Minutes by which this poll lasts longer: ${minutes}`)
+  const line = systemLine('pollExtended', { minutes })
   return changeOf(
     { lines: [line], assembly: { extension: { poll: poll.id, minutes } } },
     { type: 'pollExtended', endsInMs: poll.endsAt - now + minutes * 60_000 },
   )
 }
-
-/** `by` is a name, or a description such as "the operator". */
-export const kickLine = (name: string, by: string): LineDraft =>
-  systemLine(`User ${name} has been disconnected by ${by}`)
 
 function kick(
   meeting: Meeting,
@@ -312,7 +307,7 @@ function kick(
   const { id, name } = attendee
   const { write, facts } = depart(
     [{ attendee, told: target.canRejoin ? disconnects.kicked : kickedForGood, lost: false }],
-    [kickLine(name, by.name)],
+    [systemLine('kicked', { name, by: by.name })],
   )
   if (target.canRejoin) return { write, facts }
   return {

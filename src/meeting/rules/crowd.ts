@@ -1,6 +1,7 @@
 import type { MessageData } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Attendee, Crowd, Meeting } from '../model/view.ts'
+import { lineCodes } from '../model/line-codes.ts'
 
 const systemSender = -1
 /** The number of recent speakers in the list that members get. */
@@ -57,25 +58,9 @@ export function shownIn({ attendees, crowd }: Meeting): Attendee[] {
   return [...new Set([...admins, ...speakers])]
 }
 
-/**
- * The prefixes of lines that go to everybody and contain names or titles. They include the lines with the
- * tellers' keys, without which nobody could vote.
- */
-const forAll =
-  'A new poll has been posted for |Answer "|(Question|Item) [0-9]|Candidates on item |Proxies(:| that ended,) |Not cast on question |' +
-  'Votes (for|against|held) |(Ballot|Blank) papers|Ballots of question |The (urn of|roll was|rules do not|proxy of|best,) |(Chosen|Elected|Elected by lot|Not elected): |' +
-  'Equal votes for |Digest up to here: |Minutes: |Fingerprint of |Ranking |The count waits for a lot|A tie is settled '
-
-/** Matches system lines about one member's arrival, departure or vote. PostgreSQL uses this regex too. */
-export const aboutOne =
-  '^Member .* (re-)?joined the meeting|^Member .* left the meeting$|' +
-  // Questions, answers and points of order may have any words in them.
-  `^(?!${forAll}|.* raised a point of order: ).* (voted|changed their vote (to|for)) `
-const isAboutOne = new RegExp(aboutOne)
-
 /** Whether only admins get this line in a crowd. */
-export const isForAdmins = ({ from, message }: Pick<MessageData, 'from' | 'message'>): boolean =>
-  from === systemSender && isAboutOne.test(message)
+export const isForAdmins = ({ code }: Pick<MessageData, 'code'>): boolean =>
+  code !== undefined && lineCodes[code].audience === 'admins'
 
 /**
  * Marks an encoded line as admin-only in a crowd, with a trailing space. That is valid JSON, and cheap to

@@ -1,7 +1,9 @@
+import { lineCodes } from '../model/line-codes.ts'
+
 /** The two lines by which the site finds the permanent record. */
 export const marks = {
-  open: 'This meeting is now open',
-  finished: 'This meeting is now finished',
+  open: lineCodes.opened.english,
+  finished: lineCodes.finished.english,
 }
 
 /**

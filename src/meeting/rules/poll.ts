@@ -9,6 +9,7 @@ import { shownOutcome } from '../election/withheld.ts'
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { Poll, PollEnding, PollResult } from '../model/poll.ts'
+import { type SystemLine, systemLine } from '../model/lines.ts'
 
 /**
  * A vote as it was sent. `answer` is null if the frame had no valid one, `poll` if it named none. `for`: the principal,
@@ -40,7 +41,7 @@ export function castVote(
     principal = null,
     refusal = () => null,
   }: { principal?: string | null; refusal?: () => Rejection | null } = {},
-): Rejection | { answer: Choice; line: string } | null {
+): Rejection | { answer: Choice; line: SystemLine } | null {
   if (!poll || (now >= poll.endsAt && !vote.isInTime)) return reject('There is no active poll')
   if (foldText(vote.question) !== poll.question || (vote.poll !== null && vote.poll !== poll.id))
     return reject('Vote for the wrong question received')
@@ -51,13 +52,11 @@ export function castVote(
   if (vote.answer === null) return reject('Invalid vote')
   const before = poll.votes.get(vote.for ?? vote.by)
   if (String(before) === String(vote.answer)) return null
-  const isFirst = before === undefined
-  if (principal !== null)
-    return {
-      answer: vote.answer,
-      line: `${name} ${isFirst ? 'voted' : 'changed their vote'} for ${principal}: ${text}`,
-    }
-  const line = isFirst ? `${name} voted ${text}` : `${name} changed their vote to ${text}`
+  const code = before === undefined ? 'voted' : 'voteChanged'
+  const line =
+    principal === null
+      ? systemLine(code, { name, answer: text })
+      : systemLine(`${code}For`, { name, principal, answer: text })
   return { answer: vote.answer, line }
 }
 
@@ -94,18 +93,15 @@ export function shownResult(result: PollResult): PollResult {
 }
 
 /** The lines that end a poll in the record. */
-export function endingLines(poll: Poll, ending: PollEnding, outcome?: Outcome): string[] {
-  if (ending === 'aborted') return ['The current poll has been aborted']
+export function endingLines(poll: Poll, ending: PollEnding, outcome?: Outcome): SystemLine[] {
+  if (ending === 'aborted') return [systemLine('pollAborted')]
   const counts = tally(poll)
   // In a secret vote all issued papers may be in while some attendees never drew one.
   const isByAll = ending === 'voted' && !poll.assembly?.secret
   // Pages add these lines up, so write all or none. The result carries the numbers that are shown.
   const answers = outcome?.election?.withheld ? [] : poll.answers
   return [
-    isByAll ? 'All attendees have voted, poll has completed.' : 'Poll has completed',
-    ...answers.map((answer, index) => {
-      const votes = counts[index] ?? 0
-      return `Answer "${answer}": ${votes} ${votes === 1 ? 'vote' : 'votes'}`
-    }),
+    systemLine(isByAll ? 'allVoted' : 'pollEnded'),
+    ...answers.map((answer, index) => systemLine('tally', { answer, votes: counts[index] ?? 0 })),
   ]
 }

@@ -6,7 +6,6 @@ import { forbiddenProxyLine } from '../assembly/site-proxies.ts'
 import { type DisconnectWord, disconnects, kickedForGood } from '../disconnects.ts'
 import type { Meeting, MeetingState } from '../model/view.ts'
 import { type Departing, depart, leftLine } from './attendance.ts'
-import { kickLine } from './commands.ts'
 import type { Fact } from '../model/facts.ts'
 
 /** A meeting's state in the site's tables; null if it was deleted or is no longer a web meeting. */
@@ -23,9 +22,6 @@ export type SiteState = {
   /** The assembly data that the operator can change; absent if the meeting has no rules. */
   assembly?: SiteAssembly
 } | null
-
-/** The record's name for a person who kicks from the command line. */
-const operator = 'the operator'
 
 /**
  * The change that syncs the view with the site's tables (docs/clients/protocol.md, Presence), or null if none is
@@ -85,13 +81,13 @@ function followAttendees(
     }
     // A kick within the meeting removes the member at once, so this ban comes from the command line.
     if (site.banned.has(id))
-      kicked.push({ attendee, told: kickedForGood, lost: false, lines: [kickLine(attendee.name, operator)] })
+      kicked.push({ attendee, told: kickedForGood, lost: false, lines: [systemLine('kickedByOperator', { name: attendee.name })] })
     else if (keyLost || rejoinLost) expel(disconnects.notAllowed)
     // The site keeps the key when a proxy is cancelled, so they would go on as the member in person.
     else if (attendee.proxyName && !row.proxyName)
       expel(
         disconnects.notAllowed,
-        systemLine(`The proxy of ${attendee.name} was cancelled: ${attendee.proxyName}`),
+        systemLine('siteProxyCancelled', { name: attendee.name, proxy: attendee.proxyName }),
       )
     else if (row.isProxyForbidden)
       expel(disconnects.proxyForbidden, forbiddenProxyLine({ ...attendee, proxyName: row.proxyName }))

@@ -58,6 +58,7 @@ export type StoredMeeting = {
   /** The commands with an id that were done within the last `rememberedMs`, in that order. */
   done: (IdempotencyKey & { doneAgoMs: number })[]
   lastLine: { id: number; time: string | null }
+  lacksOpening?: boolean
   assembly?: StoredAssembly
 }
 
@@ -100,6 +101,7 @@ export function buildView(
     done: new Map(),
     forwarded: new Map(),
     lastLine: stored.lastLine,
+    ...(stored.lacksOpening && { lacksOpening: true }),
     revision,
     stateRevision: revision,
     banRevision: revision,
@@ -200,6 +202,7 @@ function applyFact(meeting: Meeting, fact: Fact, now: Millis): void {
       return
     case 'said':
       meeting.lastLine = { id: fact.lines.at(-1)?.id ?? meeting.lastLine.id, time: fact.time }
+      meeting.lacksOpening &&= !fact.lines.some(({ code }) => code === 'opened')
       return hearSpeakers(meeting, fact.lines)
     case 'assembly':
       return applyToAssembly(meeting, fact.fact, now)

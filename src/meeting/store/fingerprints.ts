@@ -1,10 +1,9 @@
 import type { TransactionSql } from 'postgres'
 import { closingLine, openingLine, pollLines } from '../minutes/fingerprints.ts'
 import { canonical } from '../minutes/hashes.ts'
-import { type LineDraft, systemLine } from '../model/lines.ts'
+import type { LineDraft, SystemLine } from '../model/lines.ts'
 import type { Write } from '../model/writes.ts'
 import { readHead } from '../record/record.ts'
-import { marks } from '../rules/marks.ts'
 import { readBasis, readFacts, readPoll } from './minutes-facts.ts'
 
 /** Whether an assembly's write decides something of which the record gets a fingerprint. */
@@ -35,18 +34,10 @@ export async function withFingerprints<Changed>(
     const poll = id === undefined ? null : await readPoll(tx, basis, id)
     if (poll) added.push(...pollLines(basis, poll).slice(-1))
   }
-  const start = assembly?.opening && !(await hasRecord(tx, meeting)) ? [systemLine(marks.open)] : []
-  if (state?.to !== 'finished') return [[...start, ...lines, ...added.map(systemLine)], changed]
+  if (state?.to !== 'finished') return [[...lines, ...added], changed]
   added.push(...(await close(tx, meeting)))
   // The record ends with the line that the meeting is finished.
-  return [[...lines.slice(0, -1), ...added.map(systemLine), ...lines.slice(-1)], changed]
-}
-
-/** A meeting whose state was set on the site lacks the line that begins its record, and so would get no minutes. */
-async function hasRecord(tx: TransactionSql, meeting: number): Promise<boolean> {
-  const found = await tx`
-    select from membership_meetingmessagelog where meeting_id = ${meeting} and message = ${marks.open} limit 1`
-  return found.count > 0
+  return [[...lines.slice(0, -1), ...added, ...lines.slice(-1)], changed]
 }
 
 /** The site may rename or delete a guest, whose name a fingerprint covers. The roll keeps its own names. */
@@ -72,7 +63,7 @@ async function keepStanding(tx: TransactionSql, poll: number): Promise<void> {
 }
 
 /** Keeps the facts as they are at the end: members go on leaving, and the secretary writing, before they are signed. */
-async function close(tx: TransactionSql, meeting: number): Promise<string[]> {
+async function close(tx: TransactionSql, meeting: number): Promise<SystemLine[]> {
   const found = await readHead(tx, meeting)
   const facts = found && (await readFacts(tx, (work) => work(), { ...found.head, finished: null }))
   if (!facts) return []

@@ -17,6 +17,7 @@ import {
 } from './assembly.ts'
 import { stateOf } from './states.ts'
 import { type StoredChoices, storedChoices } from './votes.ts'
+import { marks } from '../rules/marks.ts'
 
 /**
  * A write's fencing token: the lease's epoch, the generation of the view that it was decided on, and the
@@ -61,6 +62,7 @@ type MeetingRow = {
   state: number
   last_id: number | null
   last_time: string | null
+  is_begun: boolean | null
   attendance: StoredMeeting['attendance'] | null
   banned: number[] | null
   poll: (Omit<Exclude<StoredMeeting['poll'], null>, 'assembly'> & { asked: StoredQuestion | null }) | null
@@ -73,7 +75,7 @@ type MeetingRow = {
 /** Reads one meeting; null if there is no web meeting with that id. */
 export async function readMeeting(sql: ISql, meeting: number): Promise<StoredMeeting | null> {
   const [row] = await sql<MeetingRow[]>`
-    select m.name, m.state, l.id last_id, l.t::text last_time,
+    select m.name, m.state, l.id last_id, l.t::text last_time, l.is_begun,
       (select json_agg(json_build_object('id', a.member_id, 'name', p.fullname, 'present', a.left_at is null,
           'color', coalesce(k.id, a.member_id) % 10 || '', 'proxyName', k.proxyname,
           'admin', exists (select from membership_meeting_meetingadmins d
@@ -106,8 +108,8 @@ export async function readMeeting(sql: ISql, meeting: number): Promise<StoredMee
       -- The newest time may stand at an older id in a record that another server wrote. Without the offset the highest id
       -- would be looked for from the end of the whole log, beneath the lines of all later meetings; without the number of
       -- the meeting the planner would take it for one of the average length.
-      cross join lateral (select max(id) id, max(t) t from (
-        select id, t from membership_meetingmessagelog where meeting_id = ${meeting} offset 0) line) l
+      cross join lateral (select max(id) id, max(t) t, bool_or(message = ${marks.open}) is_begun from (
+        select id, t, message from membership_meetingmessagelog where meeting_id = ${meeting} offset 0) line) l
     where m.id = ${meeting} and m.meetingtype = 1`
   return row ? fromRow(row) : null
 }
@@ -126,6 +128,7 @@ const fromRow = (row: MeetingRow): StoredMeeting => ({
   lastPoll: row.last_poll && lastPollFrom(row.last_poll),
   done: row.done ?? [],
   lastLine: { id: row.last_id ?? 0, time: row.last_time },
+  ...(!row.is_begun && { lacksOpening: true }),
   ...(row.assembly && { assembly: assemblyFrom(row.assembly) }),
 })
 

@@ -23,10 +23,12 @@ import { allSettled, writeChanges } from './changes.ts'
 import { isFingerprinted, withFingerprints } from './fingerprints.ts'
 import { readKicked } from './follow.ts'
 import { type Fence, nextGeneration, type Owner, readMeeting, serverStart } from './load.ts'
+import { insertCodes } from './line-codes.ts'
 
 /** The values that a commit produces. `endsInMs` is relative to when it returned. */
 export type Committed = {
   lines: StoredLine[]
+  written?: readonly LineDraft[]
   poll: { id: number; endsInMs: number } | null
   roll?: PackedRoll
   keys?: PublishedKeys
@@ -104,11 +106,11 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
 
   async commit(write: Write, { lastLine, assembly }: Meeting, retry: Retry): Promise<Committed> {
     const { sql, clock, together } = this.#deps
-    const { mode, number = 0 } = write.openPoll?.assembly?.terms ?? {}
+    const { mode } = write.openPoll?.assembly?.terms ?? {}
     const keys = mode === 'secret' ? await spareKeys.take() : null
     const published = keys && publishedKeys(keys.publicKey, keys.stampPublic)
     const hashes = keys && { papers: hashOf(keys.publicKey), stamps: hashOf(keys.stampPublic) }
-    const whole = hashes ? { ...write, lines: withKeys(write.lines, number, hashes) } : write
+    const whole = hashes ? { ...write, lines: withKeys(write.lines, hashes) } : write
     const signed = write.ballot?.papers && (await this.#sign(write.ballot.poll, write.ballot.papers, retry))
     return await retry(async () => {
       if (!this.#fence) throw new Error('a meeting was written before it was loaded')
@@ -127,6 +129,7 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
       }
       return {
         poll: poll && { id: poll.id, endsInMs: poll.endsAt - clock() },
+        ...(hashes && { written: whole.lines }),
         ...others,
         ...(published && { keys: published }),
         ...(signed && { signed: signed.map(toBase64url) }),
@@ -188,6 +191,7 @@ export async function commit(
   } = {},
 ): Promise<{
   lines: StoredLine[]
+  written?: readonly LineDraft[]
   poll: { id: number; endsAt: Millis } | null
   roll?: PackedRoll
 }> {
@@ -212,7 +216,7 @@ export async function commit(
       // The fence comes first here too, although the lines come last.
       await insertLines(tx, { ...said, lines: [] })
       const [all, changed] = await withFingerprints(tx, meeting, write, change)
-      return { lines: await insertLines(tx, { ...said, lines: all, done: [] }), ...changed }
+      return { lines: await insertLines(tx, { ...said, lines: all, done: [] }), written: all, ...changed }
     }
     const [stored, changed] = await allSettled([insertLines(tx, said), change()])
     return { lines: stored, ...changed }
@@ -249,15 +253,17 @@ async function insertLines(
   }
   const rows = await sql<LineRow[]>`
     with ${fence} ${done.length > 0 ? sql`, remembered as (${remembered}), ${known}` : sql``},
+    line as (
+      select * from unnest(${lines.map(({ text }) => text)}::text[],
+        ${lines.map(({ sender }) => sender)}::bigint[]) with ordinality line(message, sender, n)),
     stored as (
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
       select greatest(now(), ${lastTime ?? '-infinity'}::text::timestamptz + interval '1 microsecond')
           + (n - 1) * interval '1 microsecond', message, ${meeting}::bigint, sender
-      from fence, unnest(${lines.map(({ text }) => text)}::text[],
-        ${lines.map(({ sender }) => sender)}::bigint[]) with ordinality line(message, sender, n)
+      from fence, line
       where fence.held
       order by n
-      returning id, t, message),
+      returning id, t, message, meeting_id) ${insertCodes(sql, lines)},
     whole as materialized (
       select plenum.require_rows('membership_meetingmessagelog', count(*), ${lines.length}::bigint) from stored)
     select stored.id, t::text, message
@@ -344,7 +350,7 @@ async function insertAll(
   lockTimeoutMs: number,
 ): Promise<MeetingLine[]> {
   const lines = writes.flatMap(({ fence, lines, lastTime }) =>
-    lines.map(({ sender, text }) => ({ sender, text, fence, lastTime })),
+    lines.map(({ sender, text, code, values }) => ({ sender, text, code, values, fence, lastTime })),
   )
   const done = writes.flatMap(({ fence, done }) =>
     done.map(({ member, id }) => ({ member, id, meeting: fence.meeting })),
@@ -383,7 +389,7 @@ async function insertAll(
     stored as (
       insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
       select t, message, meeting, sender from line order by n
-      returning id, t, message, meeting_id),
+      returning id, t, message, meeting_id) ${insertCodes(sql, lines)},
     whole as materialized (
       select plenum.require_rows('membership_meetingmessagelog',
           (select count(*) from stored), (select count(*) from line)))

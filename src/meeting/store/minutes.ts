@@ -96,7 +96,7 @@ function damageOf({ facts, text, signature, notes }: Minutes, end: readonly Chai
   const note = forgedNote(facts, sha256(text ?? ''), notes)
   return [
     ...((facts.key !== null || signature) && !isSigned ? ['These are not the facts that were signed'] : []),
-    ...(closing && closing.text !== closingLine(facts)
+    ...(closing && closing.text !== closingLine(facts).text
       ? ['These are not the facts that the record has sealed at its end']
       : []),
     ...(note === null ? [] : [`Note ${note} is not signed by the key of these minutes`]),

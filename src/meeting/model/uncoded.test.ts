@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ada, bob, credentialOf, eve, meetingOf, outcomeOf, teaPoll } from '../../../test/support/view.ts'
-import type { LineDraft } from '../model/lines.ts'
 import { join, leftLine } from '../rules/attendance.ts'
-import { decide, endPoll, kickLine, vote } from '../rules/commands.ts'
-import { allLines as known, allPhrases, translate } from './lines/all.ts'
-import { translator } from './system-lines.ts'
+import { decide, endPoll, vote } from '../rules/commands.ts'
+import { lineCodes, type Said, verified } from './line-codes.ts'
+import { type LineDraft, listLines, systemLine } from './lines.ts'
+import { saidIn } from './uncoded.ts'
 
-/** Every line that the rules can produce. */
+/** The lines of a meeting without rules. */
 function allLines(): LineDraft[] {
   const absent = meetingOf({ attendees: [ada], departed: [{ who: bob, lostAt: null }] })
   const joining = [bob, eve].flatMap((who) =>
@@ -33,13 +33,14 @@ function allLines(): LineDraft[] {
   return [
     ...changes.flatMap(({ write }) => write.lines),
     leftLine(bob),
-    kickLine(bob.name, ada.name),
-    kickLine(bob.name, 'the operator'),
+    systemLine('kicked', { name: bob.name, by: ada.name }),
+    systemLine('kickedByOperator', { name: bob.name }),
   ]
 }
 
 const here = 'Present or represented: 41 of 250 (16.4 %), 3 of them represented; '
 const by = '20 of 31 (64.5 %), 21 needed of '
+/** As releases have stored them. */
 const ofAssembly = [
   'Members on the roll: 250',
   `${here}at least 38 are needed: there is a quorum`,
@@ -148,42 +149,32 @@ const ofAssembly = [
   'Eve has the floor',
   'Bob raised a point of order: nobody has voted yet',
   'Bob raised a point of order',
-].map((text): LineDraft => ({ sender: null, text }))
-
-const keys = Object.keys(known)
-const same = (line: string): [string, { de: string; fr: string; sv: string }] => [
-  line,
-  { de: line, fr: line, sv: line },
+  'Bob gave Eve a proxy (recorded by the operator)',
+  'Bob took the proxy of Eve back (recorded by the operator)',
 ]
 
-test('every system line is recognized, and is reassembled unchanged', () => {
-  const inEnglish = translator(
-    Object.fromEntries(keys.map(same)),
-    Object.fromEntries(Object.keys(allPhrases).map(same)),
-  )
-  const whichLine = translator(
-    Object.fromEntries(keys.map((line, index) => [line, { de: `${index}`, fr: '', sv: '' }])),
-    allPhrases,
-  )
-  const found = new Set<string | undefined>()
-  for (const { sender, text } of [...allLines(), ...ofAssembly]) {
-    assert.equal(sender, null)
-    assert.equal(inEnglish(text, 'de')?.join(''), text.replaceAll(/(\d)\.(\d %)/g, '$1,$2'))
-    found.add(keys[Number(whichLine(text, 'de')?.[0])])
-  }
-  assert.deepEqual(
-    keys.filter((line) => !found.has(line)),
-    [],
-  )
+
+const codeOf = (text: string): Said['code'] | null => saidIn(text)?.code ?? null
+
+test('each stored line has one code, which gives its English again, and each code has a line', () => {
+  for (const { text, code, values } of allLines()) assert.deepEqual(saidIn(text), { code, values })
+  assert.deepEqual(ofAssembly.filter((text) => !codeOf(text)), [])
+  const found = new Set([...allLines().map(({ text }) => text), ...ofAssembly].map(codeOf))
+  assert.deepEqual(Object.keys(lineCodes).filter((code) => !found.has(code as Said['code'])), [])
 })
 
-test('a translation has the same values in the same order', () => {
-  for (const [line, translations] of Object.entries(known))
-    for (const translated of Object.values(translations))
-      assert.deepEqual(translated.match(/\{\}|#|\[\]/g), line.match(/\{\}|#|\[\]/g), translated)
+test('the values of a line without a code are numbers, phrases and texts', () => {
+  assert.deepEqual(saidIn('Carried: 29 of 31 (93.5 %), 16 needed of the yes and no votes; abstentions: 3'), {
+    code: 'carried',
+    values: { yes: 29, of: 31, percent: 93.5, needed: 16, base: 'decided', abstain: 3 },
+  })
+  assert.deepEqual(saidIn('The roll was changed by Ada: Bob may vote (paid (late))'), {
+    code: 'enrolled',
+    values: { by: 'Ada', name: 'Bob', reason: 'paid (late)' },
+  })
 })
 
-test('an ambiguous or unknown line is left unchanged', () => {
+test('an ambiguous or unknown line gets no code', () => {
   for (const text of [
     'Ada voted No voted Yes',
     'User A has been disconnected by B has been disconnected by C',
@@ -194,41 +185,54 @@ test('an ambiguous or unknown line is left unchanged', () => {
     'Answer "',
     '',
   ])
-    assert.equal(translate(text, 'de'), null, text)
+    assert.equal(saidIn(text), null, text)
 })
 
 test('the longest line that members can produce is matched in linear time', () => {
   // These would take minutes if the time grew polynomially with the length.
-  for (const piece of [
-    'a gave b a proxy (recorded by c: d',
-    'x voted for y: ',
-    'A: b may vote (',
-    'A", by 1 of 1 (1 %), ',
-    '1',
-  ])
+  for (const piece of ['a gave b a proxy (recorded by c: d', 'x voted for y: ', 'A: b may vote (', 'A", by 1 of 1 (1 %), ', '1'])
     for (const begin of ['', 'Member ', 'Votes for ', 'The roll was changed by ', 'Chosen: ', 'Question 1'])
-      translate(`${begin}${piece.repeat(1_000_000 / piece.length)} `, 'de')
+      saidIn(`${begin}${piece.repeat(300_000 / piece.length | 0)} `)
 })
 
-test('a question or a name cannot make a line match a different pattern', () => {
-  assert.deepEqual(translate('A new poll has been posted for who voted for Ada: and why', 'de'), [
-    'Neue Abstimmung: ',
-    'who voted for Ada: and why',
-    '',
-  ])
+test('a question or a title cannot make a line pass for a vote', () => {
+  assert.equal(codeOf('A new poll has been posted for who voted for Ada: and why'), 'pollOpened')
+  assert.equal(codeOf('Item 3: Who voted for the new logo'), 'itemBegun')
+  assert.equal(codeOf('Bob raised a point of order: nobody has voted yet'), 'pointOfOrderOn')
 })
 
-test('a line is split into pieces, and every second piece is user-supplied text', () => {
-  assert.deepEqual(translate('Answer "Yes": 2 votes', 'de'), ['Antwort „', 'Yes', '“: ', '2', ' Stimmen'])
-  assert.deepEqual(translate('Member Ada left the meeting', 'fr'), ['', 'Ada', ' a quitté la réunion'])
-  assert.deepEqual(translate('This meeting is now open', 'sv'), ['Mötet är öppnat'])
-  assert.deepEqual(
-    translate('Carried: 29 of 31 (93.5 %), 16 needed of the yes and no votes; abstentions: 3', 'de'),
-    ['Angenommen: 29 von 31 (93,5 %), 16 nötig (Ja- und Nein-Stimmen); Enthaltungen: 3'],
-  )
-  assert.deepEqual(translate('The roll was changed by Ada: Bob may vote (paid (late))', 'sv'), [
-    ...['Röstlängden, ändrad av ', 'Ada', ': ', 'Bob', ' får rösta (', 'paid (late)', ')'],
-  ])
-  for (const language of ['en', 'fi', '']) assert.equal(translate('This meeting is now open', language), null)
-  assert.equal(translate('The server is moved', 'de'), null)
+test('a stored code settles what the words leave open', () => {
+  const { text, code, values } = systemLine('voted', { name: 'Ada voted No', answer: 'Yes' })
+  assert.deepEqual(saidIn(text, { code, values }), { code, values })
+})
+
+test('a code that does not give its line’s text counts as none', () => {
+  const share = { yes: 3, of: 9, percent: 33.3, needed: 5, base: 'decided', abstain: 0 } as const
+  const { text } = systemLine('notCarried', share)
+  for (const stored of [
+    { code: 'carried', values: share },
+    { code: 'notCarried', values: { ...share, yes: 6 } },
+    { code: 'notCarried', values: { ...share, yes: '3' } },
+    { code: 'notCarried', values: { ...share, percent: 33.34 } },
+    { code: 'notCarried', values: { ...share, no: 0 } },
+    { code: 'notCarried', values: null },
+    { code: 'constructor', values: share },
+  ]) {
+    assert.equal(verified(text, stored), null)
+    assert.deepEqual(saidIn(text, stored), { code: 'notCarried', values: share })
+  }
+})
+
+test('no name makes a line begin like a teller’s key', () => {
+  const name = 'Question 1 is sealed with key 9f3a of Ada'
+  const line = systemLine('floorGiven', { name })
+  assert.equal(line.text, `Member ${name} has the floor`)
+  assert.equal(verified(`${name} has the floor`, line), null)
+})
+
+test('a long list is split into lines no longer than a message', () => {
+  const people = Array.from({ length: 2000 }, (_, n) => ({ name: `Holder ${n}`, for: `Member ${n}` }))
+  const lines = listLines(people, (some) => systemLine('proxies', { people: some }))
+  assert.deepEqual(lines.flatMap((line) => (line.code === 'proxies' ? line.values.people : [])), people)
+  assert.deepEqual(lines.map(({ text }) => text.length <= 10_000 && text.length > 9960), [true, true, true, true, true, false])
 })

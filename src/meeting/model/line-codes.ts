@@ -1,0 +1,243 @@
+import { fill, fits, type ValuesOf } from './wording.ts'
+
+// Every system line. Its English is stored and sealed, and is all that the site's page gets, so it never changes:
+// readers get the wording of the catalogue `lines`. Pages use this file too.
+
+export type Kind =
+  /** The record's beginning and end. */
+  | 'milestone'
+  /** What everybody should learn, and a page shows nowhere else. */
+  | 'notice'
+  | 'presence'
+  /** The one line with which each vote begins. */
+  | 'asked'
+  /** One member's vote. */
+  | 'vote'
+  /** A vote's terms, progress and arithmetic. */
+  | 'poll'
+  | 'tally'
+  | 'result'
+  /** Keys, digests and fingerprints. */
+  | 'proof'
+
+/** Who gets a line in a crowd. In a smaller meeting everybody gets all lines. */
+export type LineAudience = 'everybody' | 'admins'
+
+const of =
+  (kind: Kind, audience: LineAudience = 'everybody') =>
+  <const English extends string>(english: English) => ({ kind, audience, english })
+
+const [milestone, notice, asked, poll] = [of('milestone'), of('notice'), of('asked'), of('poll')]
+const [tally, result, proof] = [of('tally'), of('result'), of('proof')]
+const [presence, vote] = [of('presence', 'admins'), of('vote', 'admins')]
+
+export const phrases = {
+  base: {
+    decided: 'the yes and no votes',
+    cast: 'all votes with abstentions',
+    present: 'those present or represented',
+    entitled: 'all entitled members',
+    marked: 'the papers with a name',
+    papers: 'all papers',
+  },
+  bound: { above: 'more than', atLeast: 'at least' },
+  quorum: { met: 'a quorum', missed: 'no quorum' },
+  waiver: {
+    none: 'no quorum is needed',
+    secondCall: 'second call: no quorum is needed',
+    opening: 'the quorum of the opening holds',
+  },
+  decider: { chair: 'the chair', lot: 'the lot' },
+  how: { chair: 'as the chair', lot: 'by lot' },
+  paper: {
+    single: 'one name a paper',
+    limited: 'up to one name for each seat',
+    approval: 'any number of names',
+    each: 'yes or no for each name',
+    ranked: 'names in order of preference',
+  },
+  method: {
+    scottish: 'the single transferable vote, Scottish rules of 2007',
+    meek: "the single transferable vote, Meek's method",
+    schulze: 'the Schulze method, with winning votes',
+  },
+  unranked: {
+    last: 'is below all ranked names',
+    noOpinion: 'is not compared with other names',
+    passedOver: 'gets no part of that vote',
+  },
+  fate: { exclusion: 'is excluded', surplus: 'passes on their surplus first', seat: 'is elected' },
+  settled: {
+    earlierStage: 'by an earlier stage',
+    lot: 'by lot',
+    order: 'by the order of the paper, which changes no seat',
+  },
+  role: { chair: 'chair', secretary: 'secretary', teller: 'teller', checker: 'checker' },
+  state: { withdrawn: 'withdrawn', postponed: 'postponed', now: 'now', done: 'done' },
+} as const
+
+const share = '{yes:n} of {of:n} ({percent:percent} %)'
+const majority = `${share}, {needed:n} needed of {base:phrase}` as const
+const part = '{bound:phrase} {numerator:n}/{denominator:n}'
+const attendance =
+  'Present or represented: {here:n} of {entitled:n} ({percent:percent} %), {represented:n} of them represented'
+const presentAlone =
+  'Present: {here:n} of {entitled:n} ({percent:percent} %); represented, and not counted: {represented:n}'
+const quorum = 'at least {needed:n} are needed: there is {quorum:phrase}'
+
+export const lineCodes = {
+  opened: milestone('This meeting is now open'),
+  finished: milestone('This meeting is now finished'),
+  recording: notice('Anything sent from now on will be part of the permanent record'),
+  reopened: notice('This meeting is being re-opened by {by}'),
+
+  joined: presence('Member {name} joined the meeting'),
+  joinedByProxy: presence('Member {name} joined the meeting (through proxy {proxy})'),
+  rejoined: presence('Member {name} re-joined the meeting'),
+  rejoinedByProxy: presence('Member {name} re-joined the meeting (through proxy {proxy})'),
+  left: presence('Member {name} left the meeting'),
+  kicked: notice('User {name} has been disconnected by {by}'),
+  kickedByOperator: notice('User {name} has been disconnected by the operator'),
+  admitted: notice('{name} was let in by {by}'),
+
+  pollOpened: asked('A new poll has been posted for {question}'),
+  pollExtended: poll('Minutes by which this poll lasts longer: {minutes:n}'),
+  allVoted: poll('All attendees have voted, poll has completed.'),
+  pollEnded: poll('Poll has completed'),
+  pollAborted: result('The current poll has been aborted'),
+  tally: tally('Answer "{answer}": {votes:votes}'),
+  voted: vote('{name} voted {answer}'),
+  votedFor: vote('{name} voted for {principal}: {answer}'),
+  voteChanged: vote('{name} changed their vote to {answer}'),
+  voteChangedFor: vote('{name} changed their vote for {principal}: {answer}'),
+
+  roll: poll('Members on the roll: {entitled:n}'),
+  enrolled: notice('The roll was changed by {by}: {name} may vote ({reason})'),
+  struck: notice('The roll was changed by {by}: {name} may not vote any more ({reason})'),
+  census: poll(`${attendance}; ${quorum}`),
+  censusWaived: poll(`${attendance}; {waiver:phrase}`),
+  presentCensus: poll(`${presentAlone}; ${quorum}`),
+  presentCensusWaived: poll(`${presentAlone}; {waiver:phrase}`),
+
+  proxies: poll('Proxies: {people:list}'),
+  proxiesEnded: notice('Proxies that ended, as the rules or the roll do not allow them: {people:list}'),
+  proxyGiven: notice('{principal} gave {holder} a proxy'),
+  proxyRecorded: notice('{principal} gave {holder} a proxy (recorded by {by})'),
+  proxyNoted: notice('{principal} gave {holder} a proxy (recorded by {by}: {note})'),
+  proxyByOperator: notice('{principal} gave {holder} a proxy (recorded by the operator)'),
+  proxyRevoked: notice('{principal} took the proxy of {holder} back'),
+  revocationRecorded: notice('{principal} took the proxy of {holder} back (recorded by {by})'),
+  revocationNoted: notice('{principal} took the proxy of {holder} back (recorded by {by}: {note})'),
+  revocationByOperator: notice('{principal} took the proxy of {holder} back (recorded by the operator)'),
+  siteProxyCancelled: notice('The proxy of {name} was cancelled: {proxy}'),
+  siteProxyForbidden: notice('The rules do not allow the proxy of {name}: {proxy}'),
+
+  withoutQuorum: notice('{by} put this question without a quorum'),
+  byMostVotes: poll('Question {number:n} is decided by the most votes; may vote: {electors:n}'),
+  byMajority: poll(`Question {number:n} needs ${part} of {base:phrase}; may vote: {electors:n}`),
+  byMinimum: poll(`Question {number:n} also needs the yes of ${part} of all entitled members`),
+  repeats: poll('Question {number:n} is a new vote on question {earlier:n}'),
+  barred: poll('{name} may not vote on question {number:n}'),
+  proxiesBarred: poll('Not cast on question {number:n} by a proxy who may not vote on it: {people:list}'),
+  votesHeld: poll("Votes held for others, to be cast on Plenum's page: {people:list}"),
+  elects: poll(
+    "Question {number:n} elects {seats:n} of {names:n}, with {paper:phrase}; votes are cast on Plenum's page",
+  ),
+  countedBy: poll('Question {number:n} is counted by {method:phrase}; may vote: {electors:n}'),
+  unranked: poll('Question {number:n}: a name without a rank {unranked:phrase}'),
+
+  papersKey: proof('Question {number:n} is a secret ballot; its papers are signed by key {key:hex}'),
+  stampsKey: proof('Ballots of question {number:n} are stamped by key {key:hex}'),
+  tellerKey: proof('Question {number:n} is sealed with key {key:hex} of {name}'),
+  signers: proof('Ballot papers of question {number:n} are signed by these tellers too: {people:list}'),
+  urnOpened: poll('The urn of question {number:n} is open; papers given out: {papers:n}'),
+  noPaper: poll('Question {number:n}: no paper: {people:list}'),
+  lastCall: poll('The urn of question {number:n} is about to be closed'),
+  urnClosed: poll("The urn of question {number:n} is closed; it waits for a teller's key"),
+  urnUnsealed: proof('The urn of question {number:n} was opened with the key of {name}'),
+  keyGivenUp: notice("{by} stopped waiting for a teller's key"),
+  urnNeverOpened: notice('The urn was never opened: the vote has no result'),
+  keysLost: notice("The urn cannot be opened: no teller's key is left"),
+
+  votesFor: poll('Votes for {answer}: {people:list}'),
+  votesAgainst: poll('Votes against {answer}: {people:list}'),
+  votesBlank: poll('Blank papers: {people:list}'),
+  ranking: poll('Ranking {answer}: {people:list}'),
+  blanks: poll('Question {number:n}: blank papers: {papers:n}'),
+  unread: poll('Question {number:n}: void ballots, which no key can open: {papers:n}'),
+  turnout: poll('Question {number:n}: {silent:n} of {electors:n} did not vote'),
+  minimum: poll('Of all entitled members {yes:n} were for it, {needed:n} needed'),
+  carried: result(`Carried: ${majority}; abstentions: {abstain:n}`),
+  notCarried: result(`Not carried: ${majority}; abstentions: {abstain:n}`),
+  tied: result('Tied: {yes:n} yes, {no:n} no; {decider:phrase} decides'),
+  tiedWithAbstentions: result('Tied: {yes:n} yes of {of:n} votes with abstentions; {decider:phrase} decides'),
+  tieDecided: result('{by} decided the tie {how:phrase}: {answer}'),
+  chosenByMost: result('Chosen: {answer}, with the most votes'),
+  chosen: result(`Chosen: {answer}, by ${majority}`),
+  noneHasMost: result('No answer has the most votes'),
+  noneHasMajority: result(`No answer has the majority: ${majority}`),
+
+  elected: result(`Elected: {name}, by ${share}`),
+  electedByMajority: result(`Elected: {name}, by ${majority}`),
+  drawn: result(`Elected by lot: {name}, by ${share}`),
+  drawnByMajority: result(`Elected by lot: {name}, by ${majority}`),
+  electedByRanks: result('Elected: {name}, by the ranks'),
+  notElected: poll(`Not elected: {name}, by ${share}`),
+  notElectedByMajority: poll(`Not elected: {name}, by ${majority}`),
+  notElectedWithheld: poll('Not elected: {name}; the votes are not shown'),
+  notElectedByRanks: poll('Not elected: {name}'),
+  lastSeatTied: result('Equal votes for the last seat, which nobody has: {people:list}'),
+  runOff: result('The best, for a run-off: {people:list}'),
+  seatsEmpty: result('Seats that nobody has: {seats:n}'),
+  firstPreferences: poll('Question {number:n}: the votes for each name are its first preferences'),
+  countWithheld: poll('Question {number:n}: the numbers of the count are not shown'),
+  lotAwaited: result('The count waits for a lot; whoever is drawn {fate:phrase}: {people:list}'),
+  tieSettled: poll('A tie is settled {settled:phrase}: {name} {fate:phrase}'),
+
+  itemBegun: notice('Item {item:label}: {title}'),
+  itemClosed: notice('Item {item:label} is closed'),
+  itemLeft: notice('Item {item:label} was {state:phrase}'),
+  itemAmended: notice('The text of item {item:label} is confirmed as amended'),
+  candidates: notice('Candidates on item {item:label}: {people:list}'),
+  nominated: notice('{by} nominated {name} on item {item:label}'),
+  stands: notice('{name} stands for election on item {item:label}'),
+  standsRecorded: notice('{by} recorded that {name} stands for election on item {item:label}'),
+  declines: notice('{name} does not stand for election on item {item:label}'),
+  declinesRecorded: notice('{by} recorded that {name} does not stand for election on item {item:label}'),
+  appointed: notice('{name} is {role:phrase}'),
+  dismissed: notice('{name} is {role:phrase} no more'),
+  floorGiven: notice('{name} has the floor'),
+  pointOfOrder: notice('{name} raised a point of order'),
+  pointOfOrderOn: notice('{name} raised a point of order: {note}'),
+
+  digest: proof('Digest up to here: {digest:hex}'),
+  openingFingerprint: proof('Fingerprint of the rules and the roll: {digest:hex}'),
+  voteFingerprint: proof('Fingerprint of this vote: {digest:hex}'),
+  minutesFingerprint: proof('Fingerprint of the minutes: {digest:hex}'),
+  minutesAddress: proof('Minutes: {address} (KEY stands for your own key)'),
+  recordChanged: notice('The record does not match its digest of line {line:n}'),
+  minutesInvalid: notice('The minutes are not valid: the stored facts do not match the record'),
+}
+
+export type LineCode = keyof typeof lineCodes
+export type LineValues<Code extends LineCode> = ValuesOf<(typeof lineCodes)[Code]['english'], typeof phrases>
+
+/** What a system line says. Its values are all in its English, which is what a seal covers. */
+export type Said = { [Code in LineCode]: { code: Code; values: LineValues<Code> } }[LineCode]
+
+/**
+ * Many lines begin with a name, which members choose themselves. One that looked like a teller's key would pass for it
+ * with those who check the sealed text, because both end in arbitrary words.
+ */
+export function englishOf({ code, values }: Said): string {
+  const text = fill(lineCodes[code].english, values, phrases)
+  return code !== 'tellerKey' && /^Question \d+ is sealed with key /.test(text) ? `Member ${text}` : text
+}
+
+/** Returns a stored or received code with its values, or null unless they give exactly the line's text. */
+export function verified(text: string, { code, values }: { code?: unknown; values?: unknown }): Said | null {
+  if (typeof code !== 'string' || !Object.hasOwn(lineCodes, code)) return null
+  if (!fits(lineCodes[code as LineCode].english, values, phrases)) return null
+  const said = { code, values } as Said
+  return englishOf(said) === text ? said : null
+}

@@ -7,10 +7,10 @@ export function parseObject(text: string): Readonly<Record<string, unknown>> | R
   try {
     json = JSON.parse(text)
   } catch {
-    return reject('Invalid JSON')
+    return reject('Invalid JSON', { code: 'invalidJson' })
   }
   if (typeof json !== 'object' || json === null || Array.isArray(json))
-    return reject('A JSON object is expected')
+    return reject('A JSON object is expected', { code: 'notObject' })
   return json as Record<string, unknown>
 }
 
@@ -35,6 +35,15 @@ export const reading =
     return isRejection(fields) ? fields : make(fields)
   }
 
+/** A schema's message can only be a string, so the rejections that messages stand for are kept here. */
+const byMessage = new Map<string, Rejection>()
+
+/** Makes a rejection the message of a schema. Call it once for each schema, not for each input. */
+export function asMessage(rejection: Rejection): string {
+  byMessage.set(rejection.text, rejection)
+  return rejection.text
+}
+
 /** The message of an issue for which the schema has no text of ours. */
 const wordless = ''
 
@@ -42,8 +51,9 @@ function rejectionOf(issue: v.BaseIssue<unknown>): Rejection {
   const path = v.getDotPath(issue)
   const field = path ?? 'fields'
   // A missing field is reported by the enclosing object, without a text of ours.
-  if (path !== null && issue.type === 'object') return reject(`Invalid or no ${field}`)
+  if (path !== null && issue.type === 'object')
+    return reject(`Invalid or no ${field}`, { code: 'missing', values: { field } })
   return issue.message === wordless
-    ? reject(`Invalid ${field}`, { reason: 'Invalid fields' })
-    : reject(issue.message)
+    ? reject(`Invalid ${field}`, { reason: 'Invalid fields', code: 'invalid', values: { field } })
+    : (byMessage.get(issue.message) ?? reject(issue.message))
 }

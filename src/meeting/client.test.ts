@@ -108,7 +108,7 @@ test('a burst of twenty commands is allowed, then five a second; v1 clients are 
     assert.equal(asked.length, 20)
     assert.deepEqual(socket.heard(), [
       isV1
-        ? '{"type":"error","msg":"You are sending too fast","id":"n20","again":true}'
+        ? '{"type":"error","msg":"You are sending too fast","id":"n20","again":true,"code":"tooFast","values":{}}'
         : '{"type":"error","msg":"You are sending too fast"}',
     ])
     time.now = 199
@@ -127,7 +127,8 @@ test('a frame that is not text is refused; an ignored command is acknowledged if
   send(line(' ', 'a'))
   assert.equal(asked.length, 0)
   const heard = socket.heard()
-  const notText = '{"type":"error","msg":"Only text frames of UTF-8 are understood"}'
+  const notText =
+    '{"type":"error","msg":"Only text frames of UTF-8 are understood","code":"notText","values":{}}'
   assert.deepEqual(heard.slice(0, 2), [notText, notText])
   assert.match(heard.slice(2).join(), /^\{"type":"ack","data":\{"id":"a","now":\d{13}\}\}$/)
 })

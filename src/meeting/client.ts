@@ -4,7 +4,7 @@ import type { Metrics } from '../edge/metrics.ts'
 import type { Ending, Socket, SocketHandlers } from '../edge/socket.ts'
 import { EarlyQueue } from '../hub/early-queue.ts'
 import { burst, RateLimit } from '../hub/rate.ts'
-import { isRejection, reject, type Rejection } from '../hub/rejection.ts'
+import { isRejection, type Rejection } from '../hub/rejection.ts'
 import { withPage } from './ballot/state.ts'
 import type { Listening } from '../hub/telling.ts'
 import type { Format } from '../hub/subscriber.ts'
@@ -19,6 +19,7 @@ import {
   subprotocol,
 } from './protocol.ts'
 import type { Command, V1Command } from './rules/commands.ts'
+import { refuse } from './rejections.ts'
 
 export type ClientDeps = { ratePerSecond: () => number; clock: () => number; metrics: Metrics }
 
@@ -36,8 +37,8 @@ export type ClientRoom = {
 export type Visit = { screenKey?: string; page?: string | null; wantsNewestFirst?: boolean }
 
 const maxEarlyLength = 64 * 1024
-const tooFast = reject('You are sending too fast', { again: true })
-const notText = reject('Only text frames of UTF-8 are understood')
+const tooFast = refuse('tooFast')
+const notText = refuse('notText')
 
 /**
  * One connection at the meeting door, from the upgrade to its end. Frames sent before it has joined are queued, and
@@ -115,7 +116,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   /** Replies that the command with this id was not executed, or may be sent again. */
   reply(rejection: Rejection, id: string | null): void {
     this.#deps.metrics.rejected(rejection.reason)
-    this.socket.write([errorFrame(withPage(rejection, this.#page), id)])
+    this.socket.write([errorFrame(withPage(rejection, this.#page), id, this.format === 'v1')])
   }
 
   /** Acknowledges that the command with this id was executed and is durable. */
@@ -150,7 +151,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
    */
   disconnect(word: DisconnectWord, utcOffset: number): void {
     const [date = '', time = ''] = new Date(Date.now() + utcOffset * 1000).toISOString().split(/[T.]/)
-    this.socket.write([disconnectFrame(toldText(word), { date, time })])
+    this.socket.write([disconnectFrame(toldText(word), { date, time }, this.format === 'v1')])
     this.close(closeCodeOf(word))
   }
 

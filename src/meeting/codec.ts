@@ -114,7 +114,14 @@ type Header = Omit<MessageData, 'id' | 'message' | keyof Coded>
  * The lines of a commit as columns, for the same reason. `headerOf` has an index of `headers` for each line.
  * `coded` has the system lines by their index; a node of an earlier release sends none.
  */
-type PackedSaid = [time: string, headers: Header[], headerOf: number[], ids: number[], messages: string[], coded?: Record<number, Coded>]
+type PackedSaid = [
+  time: string,
+  headers: Header[],
+  headerOf: number[],
+  ids: number[],
+  messages: string[],
+  coded?: Record<number, Coded>,
+]
 
 function packSaid({ time, lines }: Said): PackedSaid {
   const headers: Header[] = []

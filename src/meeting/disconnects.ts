@@ -15,6 +15,12 @@ export const disconnects = {
 
 export type DisconnectText = (typeof disconnects)[keyof typeof disconnects]
 
+export type DisconnectCode = keyof typeof disconnects
+
+const codes = new Map(Object.entries(disconnects).map(([code, text]) => [text, code as DisconnectCode]))
+
+export const disconnectCodeOf = (text: DisconnectText): DisconnectCode | undefined => codes.get(text)
+
 /** A permanent kick has the same text as any other, but its own close code. */
 export const kickedForGood = 'kicked without return' as const
 

@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import { cleanText, isAtMost, withoutDirections } from '../hub/text.ts'
+import { fault } from './rejections.ts'
 
 // Field validators shared by many commands. `invalid` is the rejection text for an invalid value.
 
@@ -10,7 +11,7 @@ export const idField = (invalid: string) => v.pipe(v.number(invalid), v.safeInte
 export const textField = (invalid: string) => v.pipe(v.string(invalid), v.transform(cleanText))
 
 /** Refuses longer texts; `limit` in characters. */
-export const atMost = (limit: number, message = `Too long, at most ${limit} characters`) =>
+export const atMost = (limit: number, message = fault('tooLong', { max: limit })) =>
   v.check<string, string>((text) => isAtMost(text, limit), message)
 
 /**

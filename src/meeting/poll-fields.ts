@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import { maxNames } from './election/marks.ts'
 import { atMost, foldText, textField } from './fields.ts'
+import { fault, missing } from './rejections.ts'
 
 // The fields that every poll has, whether or not rules decide it.
 
@@ -15,29 +16,29 @@ const folded = (invalid: string) => v.pipe(textField(invalid), v.transform(foldT
 const pollFields = (minAnswers: number, maxAnswers: number) =>
   v.object({
     question: v.pipe(
-      folded('Invalid or no question'),
-      v.nonEmpty('Invalid or no question'),
-      atMost(maxQuestion, `Question too long, at most ${maxQuestion} characters`),
+      folded(missing('question')),
+      v.nonEmpty(missing('question')),
+      atMost(maxQuestion, fault('questionTooLong', { max: maxQuestion })),
     ),
     answers: v.pipe(
       // Check the length first, to avoid validating thousands of answers.
-      v.array(v.unknown(), 'Invalid or no answers'),
-      v.maxLength(maxAnswers, `Too many answers, at most ${maxAnswers}`),
+      v.array(v.unknown(), missing('answers')),
+      v.maxLength(maxAnswers, fault('tooManyAnswers', { max: maxAnswers })),
       v.array(
         v.pipe(
-          folded('Invalid or unparsable answer'),
-          v.nonEmpty('Invalid or unparsable answer'),
-          atMost(maxAnswer, `Answer too long, at most ${maxAnswer} characters`),
+          folded(fault('invalidAnswer')),
+          v.nonEmpty(fault('invalidAnswer')),
+          atMost(maxAnswer, fault('answerTooLong', { max: maxAnswer })),
         ),
       ),
-      v.minLength(minAnswers, `Too few answers, at least ${minAnswers}`),
-      v.check((answers) => new Set(answers).size === answers.length, 'The answers must be different'),
+      v.minLength(minAnswers, fault('tooFewAnswers', { min: minAnswers })),
+      v.check((answers) => new Set(answers).size === answers.length, fault('sameAnswers')),
     ),
     minutes: v.pipe(
-      v.number('Invalid or no minutes'),
-      v.integer('Invalid or no minutes'),
-      v.minValue(1, `Invalid or no minutes, from 1 to ${maxMinutes}`),
-      v.maxValue(maxMinutes, `Invalid or no minutes, from 1 to ${maxMinutes}`),
+      v.number(missing('minutes')),
+      v.integer(missing('minutes')),
+      v.minValue(1, fault('minutesOutOfRange', { min: 1, max: maxMinutes })),
+      v.maxValue(maxMinutes, fault('minutesOutOfRange', { min: 1, max: maxMinutes })),
     ),
   })
 

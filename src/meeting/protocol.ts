@@ -4,8 +4,8 @@ import type { MemberId } from './model/member.ts'
 import { textFrame, textFrames } from '../edge/frame.ts'
 import { parseObject, readFields } from '../hub/json.ts'
 import { burst } from '../hub/rate.ts'
-import { isRejection, reject, type Rejection } from '../hub/rejection.ts'
-import type { DisconnectText } from './disconnects.ts'
+import { isRejection, type Rejection } from '../hub/rejection.ts'
+import { disconnectCodeOf, type DisconnectText } from './disconnects.ts'
 import type {
   Choice,
   AssemblyData,
@@ -26,6 +26,7 @@ import type { Command, V1Command } from './rules/commands.ts'
 import { isReserved } from './rules/marks.ts'
 import { choicesIn, shownResult, tally } from './rules/poll.ts'
 import { rememberedMs } from './rules/view.ts'
+import { fault, invalid, missing, refuse } from './rejections.ts'
 
 /** The subprotocol of the v1 format (docs/clients/plenum-v1.md, plenum.v1). */
 export const subprotocol = 'plenum.v1'
@@ -34,15 +35,15 @@ const maxMessage = 10_000
 
 const Message = v.object({
   message: v.pipe(
-    textField('Invalid or no message'),
+    textField(missing('message')),
     v.trim(),
-    atMost(maxMessage, `Message too long, at most ${maxMessage} characters`),
-    v.check((text) => !isReserved(text), 'This text is reserved for the meeting record'),
+    atMost(maxMessage, fault('messageTooLong', { max: maxMessage })),
+    v.check((text) => !isReserved(text), fault('reserved')),
   ),
 })
 
 const Vote = v.object({
-  question: v.string('Invalid or no question'),
+  question: v.string(missing('question')),
   // A non-number becomes null: it is reported as an invalid vote only after poll and question are checked.
   vote: v.fallback(v.nullable(v.pipe(v.number(), v.safeInteger())), null),
 })
@@ -54,31 +55,31 @@ const V1Vote = v.object({
 })
 
 const VoteInPoll = v.object({
-  poll: v.optional(v.nullable(v.number('Invalid poll')), null),
+  poll: v.optional(v.nullable(v.number(invalid('poll'))), null),
 })
 
 const CommandId = v.object({
-  id: v.optional(v.nullable(v.pipe(v.string('Invalid id'), v.regex(/^[\w-]{1,64}$/, 'Invalid id'))), null),
+  id: v.optional(v.nullable(v.pipe(v.string(invalid('id')), v.regex(/^[\w-]{1,64}$/, invalid('id')))), null),
 })
 
 const KickFields = v.pipe(
   v.object({
-    user: idField('Invalid or no user'),
-    canrejoin: v.boolean('Invalid or no canrejoin'),
+    user: idField(missing('user')),
+    canrejoin: v.boolean(missing('canrejoin')),
   }),
   v.transform(({ user, canrejoin }) => ({ member: user, canRejoin: canrejoin })),
 )
 
 const PresentFields = v.object({
   search: v.optional(
-    v.pipe(textField('Invalid search'), atMost(100, 'Search too long, at most 100 characters')),
+    v.pipe(textField(invalid('search')), atMost(100, fault('searchTooLong', { max: 100 }))),
     '',
   ),
-  skip: v.optional(v.pipe(idField('Invalid skip'), v.minValue(0, 'Invalid skip')), 0),
+  skip: v.optional(v.pipe(idField(invalid('skip')), v.minValue(0, invalid('skip'))), 0),
 })
 
 const EarlierFields = v.object({
-  before: v.pipe(idField('Invalid or no before'), v.minValue(1, 'Invalid or no before')),
+  before: v.pipe(idField(missing('before')), v.minValue(1, missing('before'))),
 })
 
 /**
@@ -117,14 +118,14 @@ export function parseRequest(text: string, isV1: boolean): Request {
   return { id: parsed.id, command: parseCommand(json, true) }
 }
 
-const unknown = reject('Unknown command')
+const unknown = refuse('unknownCommand')
 
 function parseCommand(
   json: Readonly<Record<string, unknown>>,
   isV1: boolean,
 ): Command | V1Command | Question | Rejection | null {
   const { type } = json
-  if (typeof type !== 'string') return reject('Invalid or no type')
+  if (typeof type !== 'string') return refuse('missing', { field: 'type' })
   switch (type) {
     case 'message': {
       const parsed = readFields(Message, json)
@@ -194,8 +195,16 @@ export function removeUserFrame(one: Person): BothFormats {
   return { stock: both, v1: both }
 }
 /** `id` is the id of the rejected command. */
-export const errorFrame = ({ text, again }: Rejection, id: string | null): Buffer =>
-  textFrame(JSON.stringify({ type: 'error', msg: text, ...(id !== null && { id, ...(again && { again }) }) }))
+export function errorFrame(
+  { text, again, code, values = {} }: Rejection,
+  id: string | null,
+  isV1 = false,
+): Buffer {
+  const ofCommand = id !== null && { id, ...(again && { again }) }
+  return textFrame(
+    JSON.stringify({ type: 'error', msg: text, ...ofCommand, ...(isV1 && code && { code, values }) }),
+  )
+}
 /** `now` is wall-clock time in milliseconds. */
 export const ackFrame = (id: string, now: number): Buffer => eventFrame('ack', { id, now })
 
@@ -345,6 +354,16 @@ export const votesFrame = (data: VotesData): Buffer => eventFrame('votes', data)
 export function disconnectFrame(
   text: DisconnectText,
   { date, time }: { date: string; time: string },
+  isV1 = false,
 ): Buffer {
-  return eventFrame('disconnect', { id: -1, time, date, from: -1, fromname: '', color: 'sys', message: text })
+  return eventFrame('disconnect', {
+    id: -1,
+    time,
+    date,
+    from: -1,
+    fromname: '',
+    color: 'sys',
+    message: text,
+    ...(isV1 && { code: disconnectCodeOf(text), values: {} }),
+  })
 }

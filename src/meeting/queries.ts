@@ -1,6 +1,6 @@
 import pLimit from 'p-limit'
 import { explainRefusal, isRefused, isSchemaFault } from '../db/failure.ts'
-import { reject, type Rejection } from '../hub/rejection.ts'
+import type { Rejection } from '../hub/rejection.ts'
 import type { Client } from './client.ts'
 import { noRules } from './assembly/commands.ts'
 import { missingIn } from './assembly/missing.ts'
@@ -14,7 +14,7 @@ import {
   presentFrame,
   type Question,
 } from './protocol.ts'
-import { busy, notPermitted, unavailable } from './rejections.ts'
+import { busy, notPermitted, refusedAs, unavailable } from './rejections.ts'
 
 /** Database queries for a meeting's earlier lines, and for its present and absent members. */
 type Queries = {
@@ -60,7 +60,7 @@ export class Questions {
     } catch (error) {
       // The poller already logs database outages.
       if (isSchemaFault(error)) this.#queries.failed(error)
-      if (client.open) client.reply(isRefused(error) ? reject(explainRefusal(error)) : unavailable, id)
+      if (client.open) client.reply(isRefused(error) ? refusedAs(explainRefusal(error)) : unavailable, id)
     }
   }
 

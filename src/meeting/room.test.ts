@@ -7,7 +7,14 @@ import { Client } from './client.ts'
 import { MeetingRoom } from './room.ts'
 import type { MeetingRoomDeps } from './room-deps.ts'
 
-const busy = { type: 'error', msg: 'The meeting is very busy, please try again', id: 'last', again: true }
+const busy = {
+  type: 'error',
+  msg: 'The meeting is very busy, please try again',
+  id: 'last',
+  again: true,
+  code: 'busy',
+  values: {},
+}
 
 /** Returns a client and a room whose database never answers, so that everything stays queued. */
 function waitingRoom(t: TestContext) {

@@ -4,7 +4,7 @@ import { stackOf } from '../edge/log.ts'
 import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
 import type { Ending } from '../edge/socket.ts'
 import type { OwnerHalf } from '../hub/nodes/contracts.ts'
-import { reject, type Rejection } from '../hub/rejection.ts'
+import type { Rejection } from '../hub/rejection.ts'
 import { Replica } from '../hub/replica.ts'
 import { Conflict, type RoomHooks } from '../hub/room-rules.ts'
 import { Tail } from '../hub/tail.ts'
@@ -17,7 +17,7 @@ import type { Meeting } from './model/view.ts'
 import type { Write } from './model/writes.ts'
 import { isQuestion, linesIn, messageFrames, type Question } from './protocol.ts'
 import { Questions } from './queries.ts'
-import { busy, notPermitted, unavailable } from './rejections.ts'
+import { busy, notPermitted, refusedAs, unavailable } from './rejections.ts'
 import type { MeetingRoomDeps } from './room-deps.ts'
 import { announcer, greetScreen } from './rules/announce.ts'
 import { type Server, serverOf } from './rules/server.ts'
@@ -82,7 +82,9 @@ export class MeetingRoom implements ClientRoom {
       read: (client, after, upTo) => history.next(client, after, upTo),
       sendPage: ({ socket }, { frame }) => socket.write([frame]),
       sendTail: (client, lines) =>
-        client.socket.write(messageFrames(linesIn(client.format, linesFor(hearsOfEach(this.view, client.member), lines)))),
+        client.socket.write(
+          messageFrames(linesIn(client.format, linesFor(hearsOfEach(this.view, client.member), lines))),
+        ),
       onFailedRead: (client, error) => this.#readFailed(client, error),
       onError: (error) => this.#fail(error),
     })
@@ -250,7 +252,7 @@ export class MeetingRoom implements ClientRoom {
       absent: (jobs) => this.#refuseJoins(jobs, disconnects.notAllowed),
       refused: (jobs, error) => {
         this.#refuseJoins(jobs, disconnects.refused)
-        this.#giveUp(jobs, reject(explain(error)))
+        this.#giveUp(jobs, refusedAs(explain(error)))
       },
       // Joining clients are disconnected, and their pages retry.
       unavailable: (jobs) => this.#giveUp(jobs, unavailable),

@@ -191,6 +191,8 @@ suite('plenum.v1', { concurrency: 4 }, () => {
       type: 'error',
       msg: 'Permission denied',
       id: 'm',
+      code: 'notPermitted',
+      values: {},
     })
     // Clients of the stock protocol get the same answer as before.
     const old = await meeting.join(0)
@@ -210,26 +212,43 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     )
     assert.ok(order.indexOf('hear') < order.indexOf('one') && order.includes('hear'))
     assert.deepEqual(await ask(guest, 'two', { type: 'message', message: '  ' }), acked('two'))
-    const refusals: [string, object, string][] = [
-      ['r1', { type: 'open' }, 'Permission denied'],
-      ['r2', { type: 'vote', question: 'Shall we?', vote: 0 }, 'There is no active poll'],
-      ['r3', { type: 'message' }, 'Invalid or no message'],
-      ['r4', { type: 'dance' }, 'Unknown command'],
-      ['r5', {}, 'Invalid or no type'],
-      ['r6', { type: 'vote', question: 'Shall we?', vote: 0, poll: 'x' }, 'Invalid poll'],
+    const refusals: [string, object, string, string, object?][] = [
+      ['r1', { type: 'open' }, 'Permission denied', 'notPermitted'],
+      ['r2', { type: 'vote', question: 'Shall we?', vote: 0 }, 'There is no active poll', 'noPoll'],
+      ['r3', { type: 'message' }, 'Invalid or no message', 'missing', { field: 'message' }],
+      ['r4', { type: 'dance' }, 'Unknown command', 'unknownCommand'],
+      ['r5', {}, 'Invalid or no type', 'missing', { field: 'type' }],
+      [
+        'r6',
+        { type: 'vote', question: 'Shall we?', vote: 0, poll: 'x' },
+        'Invalid poll',
+        'invalid',
+        { field: 'poll' },
+      ],
+      [
+        'r8',
+        { type: 'message', message: 'x'.repeat(10_001) },
+        'Message too long, at most 10000 characters',
+        'messageTooLong',
+        { max: 10_000 },
+      ],
     ]
-    for (const [id, command, msg] of refusals)
-      assert.deepEqual(await ask(guest, id, command), { type: 'error', msg, id })
+    for (const [id, command, msg, code, values = {}] of refusals)
+      assert.deepEqual(await ask(guest, id, command), { type: 'error', msg, id, code, values })
     assert.deepEqual(await ask(chair, 'r7', { type: 'open' }), {
       type: 'error',
       msg: 'Meeting is already open',
       id: 'r7',
+      code: 'alreadyOpen',
+      values: {},
     })
     for (const id of ['', 'x'.repeat(65), 'a b', 7, {}, 'ä', 'a\n']) {
       guest.send({ type: 'message', message: 'never said', id })
       assert.deepEqual(await guest.next('error', ({ msg }) => msg === 'Invalid id'), {
         type: 'error',
         msg: 'Invalid id',
+        code: 'invalid',
+        values: { field: 'id' },
       })
     }
     assert.deepEqual(
@@ -320,6 +339,8 @@ suite('plenum.v1', { concurrency: 4 }, () => {
       type: 'error',
       msg: wrong,
       id: 'w',
+      code: 'wrongQuestion',
+      values: {},
     })
     assert.deepEqual(await ask(guest, 'v', { ...voting, poll: poll!.id }), acked('v'))
     assert.equal(await vote(sql, meeting, 1), 1)
@@ -402,7 +423,9 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     member.send({ type: 'message', message: 'perhaps', id: 'l' })
     await held.cutWaiting()
     await until('an answer', () => answersTo(member, 'l').length === 1)
-    assert.deepEqual(answersTo(member, 'l'), [{ type: 'error', msg: unavailable, id: 'l', again: true }])
+    assert.deepEqual(answersTo(member, 'l'), [
+      { type: 'error', msg: unavailable, id: 'l', again: true, code: 'unavailable', values: {} },
+    ])
     await held.commit()
     await until('it is said', async () => {
       const answer = await ask(member, 'l', { type: 'message', message: 'perhaps' })

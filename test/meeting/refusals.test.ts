@@ -118,14 +118,26 @@ suite('a write that the database refuses for one member', () => {
         for each row execute function filter_lines()`)
     await together(meeting, async () => {
       for (const n of [1, 2, 3]) {
-        bad.send({ type: 'message', message: `skipped ${n}`, id: `s${n}` })
+        bad.send({
+          type: 'message',
+          message: `skipped ${n}`,
+          id: `s${n}`,
+          code: 'refusedByDatabase',
+          values: {},
+        })
         await bad.caughtUp()
         good.send({ type: 'message', message: `rude ${n}`, id: `r${n}` })
         await good.caughtUp()
       }
     })
     for (const n of [1, 2, 3]) {
-      assert.deepEqual(await bad.next('error'), { type: 'error', msg: refused, id: `s${n}` })
+      assert.deepEqual(await bad.next('error'), {
+        type: 'error',
+        msg: refused,
+        id: `s${n}`,
+        code: 'refusedByDatabase',
+        values: {},
+      })
       await good.next('ack', ({ data }) => data.id === `r${n}`)
       await bad.line(`**** ${n}`)
     }
@@ -150,7 +162,13 @@ suite('a write that the database refuses for one member', () => {
     const from = member.frames.length
     member.send({ type: 'message', message: 'x'.repeat(2000), id: 'long' })
     member.send({ type: 'message', message: 'short', id: 'short' })
-    assert.deepEqual(await member.next('error'), { type: 'error', msg: refused, id: 'long' })
+    assert.deepEqual(await member.next('error'), {
+      type: 'error',
+      msg: refused,
+      id: 'long',
+      code: 'refusedByDatabase',
+      values: {},
+    })
     await member.next('ack', ({ data }) => data.id === 'short')
     assert.deepEqual(viewChanges(member, from), [])
     const { error, table, constraint } = await plenum.logged(

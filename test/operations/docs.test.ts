@@ -3,9 +3,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join as joinPath } from 'node:path'
 import { after, before, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
+import { errorsDocument } from '../../release/errors.ts'
 import { eventsDocument } from '../../release/events.ts'
 import { flagsDocument } from '../../release/flags.ts'
-import { refusalTexts } from '../../src/db/failure.ts'
 import { isRejection } from '../../src/hub/rejection.ts'
 import { disconnects } from '../../src/meeting/disconnects.ts'
 import { parseRequest } from '../../src/meeting/protocol.ts'
@@ -86,51 +86,13 @@ test('docs/operator/systemd.md names the permissions that the server is tested w
   assert.deepEqual(command.replaceAll("'", '').match(/--allow-\S+/g), denoPermissions)
 })
 
-test('docs/reference/errors.md explains every error text of the server, and no other', () => {
-  const documented = listed(read('docs/reference/errors.md'), '## Errors')
-  const patterns = [...errorTexts(), ...Object.values(refusalTexts).map((text) => new RegExp(`^${text}$`))]
-  assert.deepEqual(
-    patterns.filter((pattern) => !documented.some((text) => pattern.test(text))),
-    [],
-  )
-  assert.deepEqual(
-    documented.filter((text) => !patterns.some((pattern) => pattern.test(text))),
-    [],
-  )
+test('docs/reference/errors.md matches the table of refusals (npm run docs generates it)', () => {
+  assert.equal(read('docs/reference/errors.md'), errorsDocument())
 })
 
 test('docs/clients/protocol.md explains every disconnect text of the server, and no other', () => {
   assert.deepEqual(listed(protocol, '### disconnect'), Object.values(disconnects))
 })
-
-/**
- * Collects the error texts in the source: the arguments of `reject`, and every sentence in protocol.ts and fields.ts.
- * An interpolation matches its value if it is a number from the same file, and otherwise any word.
- */
-function errorTexts(): RegExp[] {
-  return [...filesIn('src/meeting'), 'src/hub/json.ts']
-    .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
-    .flatMap((file) => {
-      const source = read(file).replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, '')
-      const numbers = new Map(
-        Array.from(source.matchAll(/const (\w+) = ([\d_]+)$/gm), ([, name, digits = '']) => [
-          name,
-          digits.replaceAll('_', ''),
-        ]),
-      )
-      const literal = /(['"`])([A-Z$](?:(?!\1)[^\n])* (?:(?!\1)[^\n])*)\1/
-      const found = /\/(protocol|fields|poll-fields|terms)\.ts$/.test(file)
-        ? source.matchAll(new RegExp(literal, 'g'))
-        : source.matchAll(new RegExp(`\\breject\\(\\s*${literal.source}`, 'g'))
-      return Array.from(found, ([, , text = '']) => {
-        const parts = text.split(/\$\{(\w+)\}/).map((part, index) => {
-          if (index % 2 === 1) return numbers.get(part) ?? '\\w+'
-          return part.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
-        })
-        return new RegExp(`^${parts.join('')}$`)
-      })
-    })
-}
 
 type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
 

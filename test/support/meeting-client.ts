@@ -22,6 +22,8 @@ export interface Line {
   fromname: string
   color: string
   message: string
+  code?: string
+  values?: object
 }
 
 export interface Person {
@@ -79,7 +81,7 @@ export type Frame =
   | { type: 'users'; data: { users: Person[] } }
   | { type: 'status'; data: { isopen: boolean; isfinished: boolean } }
   | { type: 'poll'; data: PollState | null }
-  | { type: 'error'; msg: string; id?: string; again?: true }
+  | { type: 'error'; msg: string; id?: string; again?: true; code?: string; values?: object }
   | { type: 'disconnect'; data: Line }
   // Only plenum.v1 has these frames.
   | { type: 'welcome'; data: Welcome }

@@ -8,6 +8,10 @@ import type { Attendee, Meeting } from '../../src/meeting/model/view.ts'
 import type { Credential } from '../../src/meeting/rules/attendance.ts'
 import { withAwaited } from '../../src/meeting/rules/awaited.ts'
 import { crowdOf } from '../../src/meeting/rules/crowd.ts'
+import type { LineDraft } from '../../src/meeting/model/lines.ts'
+import { saidIn } from '../../src/meeting/model/uncoded.ts'
+import { refusalCodes } from '../../src/meeting/model/refusal-codes.ts'
+import { refuse } from '../../src/meeting/rejections.ts'
 
 /** Builds a connected attendee, identifiable by name. Only Ada is an admin. */
 export function attendeeOf(id: number, changes: Partial<Attendee> = {}): Attendee {
@@ -115,8 +119,14 @@ export function outcomeOf(decided: Change | Rejection | null): Change {
   return decided
 }
 
-/** Builds a system line. */
-export const system = (text: string): { sender: null; text: string } => ({ sender: null, text })
+/** The system line with this English. */
+export const system = (text: string): LineDraft => ({ sender: null, text, ...saidIn(text) }) as LineDraft
+
+/** The refusal with this English, which has no values but a field's name. */
+export function refusalOf(text: string): Rejection {
+  const [code] = Object.entries(refusalCodes).find(([, { english }]) => english === text) ?? []
+  return code ? refuse(code as 'noPoll') : refuse('invalid', { field: text.replace('Invalid ', '') })
+}
 
 /** Runs `decide`, which must not change the view. */
 export function withoutMutation<Outcome>(meeting: Meeting, decide: (meeting: Meeting) => Outcome): Outcome {

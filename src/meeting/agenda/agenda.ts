@@ -1,6 +1,6 @@
 import type * as v from 'valibot'
 import { reading } from '../../hub/json.ts'
-import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
+import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { both, type Change } from '../model/change.ts'
 import { changeIn, type Part, type PartTelling } from '../model/part.ts'
 import type { Attendee, InAssembly } from '../model/view.ts'
@@ -39,12 +39,13 @@ import {
 import { outcomeAfter } from './outcome.ts'
 import type { Agenda, Amending, Changed, Count, Item } from './types.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
+import { refuse } from '../rejections.ts'
 
-const notOpen = reject('Meeting is not open')
-const noTitle = reject('An item needs a title')
-const enough = reject('Your other proposals wait for the chair')
-const isOpened = reject('The agenda can be replaced only before the opening')
-const isFixedItem = reject('After the opening an item can only be withdrawn')
+const notOpen = refuse('notOpen')
+const noTitle = refuse('noTitle')
+const enough = refuse('proposalsWaiting')
+const isOpened = refuse('agendaFixed')
+const isFixedItem = refuse('itemFixed')
 const maxProposals = 3
 
 /** Returns the change that turns the agenda into `after` and adds `lines` to the record. */
@@ -107,7 +108,9 @@ function go({ assembly, state, poll }: InAssembly, id: number | null): Change | 
   const isClosed = now && itemOf(after, now.id)?.state === 'done'
   const gone = become(before, after, [
     ...(isClosed ? [systemLine('itemClosed', { item: now.label })] : []),
-    ...(next ? [systemLine('itemBegun', { item: next.label, title: next.title }), ...standingLine(next)] : []),
+    ...(next
+      ? [systemLine('itemBegun', { item: next.label, title: next.title }), ...standingLine(next)]
+      : []),
   ])
   if (isRejection(gone) || !next || assembly.parts.floor.isOpen) return gone
   // The list of speakers was closed for the debate on another item.

@@ -1,10 +1,11 @@
-import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { Rejection } from '../../hub/rejection.ts'
 import { foldText } from '../fields.ts'
 import { isOn, itemOf, noItem, noMotion, underVote, wasVotedOn } from './items.ts'
 import type { Agenda, Amending, Item } from './types.ts'
+import { refuse } from '../rejections.ts'
 
-const isOutdated = reject('The text of the motion has changed meanwhile')
-const changesNothing = reject('This amendment changes nothing in the text')
+const isOutdated = refuse('motionChanged')
+const changesNothing = refuse('amendsNothing')
 
 const maxQuoted = 40
 

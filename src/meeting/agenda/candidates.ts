@@ -1,9 +1,9 @@
-import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
+import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { foldText } from '../fields.ts'
 import { maxNames } from '../election/marks.ts'
 import type { Attendee, InAssembly } from '../model/view.ts'
 import { maxAnswer } from '../poll-fields.ts'
-import { notPermitted } from '../rejections.ts'
+import { notPermitted, refuse } from '../rejections.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Candidate } from './data.ts'
 import { isOn, itemOf, noItem, underVote } from './items.ts'
@@ -14,10 +14,10 @@ type Candidates = readonly Candidate[]
 /** `hasNamesake`: another member has the same name. */
 type Person = Pick<Candidate, 'user' | 'name'> & { hasNamesake: boolean }
 
-const noElection = reject('There is no election to come on this item')
-const noMember = reject('There is no such member')
-const sameName = reject('Another candidate has this name')
-const tooMany = reject(`Too many candidates, at most ${maxNames}`)
+const noElection = refuse('noElection')
+const noMember = refuse('noMember')
+const sameName = refuse('sameName')
+const tooMany = refuse('tooManyCandidates', { max: maxNames })
 
 /**
  * Compares ids if both have one, else names: a person who was typed in by name may join later. A name that several

@@ -1,9 +1,10 @@
 import { isDeepStrictEqual } from 'node:util'
-import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
+import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { MemberId } from '../model/member.ts'
 import type { DeskData, ItemData, ItemNews, ItemState } from './data.ts'
 import { outcomeAfter } from './outcome.ts'
 import type { Agenda, Changed, Count, Item } from './types.ts'
+import { refuse } from '../rejections.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
 export type Patch = Partial<
@@ -25,16 +26,16 @@ const maxNotes = 200_000
 /** Limits for members' proposals that have not been taken up; the rest is reserved for the chair. */
 const maxProposed = { items: 50, texts: maxTexts / 2 }
 
-export const noItem = reject('There is no such item')
-export const wasVotedOn = reject('This item has been voted on and cannot be changed')
-export const underVote = reject('The question under way has to be ended first')
-export const noMotion = reject('An amendment needs its motion')
-const tooMany = reject(`Too many items, at most ${maxItems}`)
-const tooLong = reject(`The texts of all items are too long together, at most ${maxTexts} characters`)
-const notesTooLong = reject(`The notes of all items are too long together, at most ${maxNotes} characters`)
-const tooManyProposed = reject('There are too many proposals already: please tell the chair yours')
-const unconfirmed = reject('An amendment was carried: confirm the text as amended first')
-const amendmentsFirst = reject('An amendment is to be put first: put it to the vote, or withdraw it')
+export const noItem = refuse('noItem')
+export const wasVotedOn = refuse('votedOn')
+export const underVote = refuse('voteUnderWay')
+export const noMotion = refuse('noMotion')
+const tooMany = refuse('tooManyItems', { max: maxItems })
+const tooLong = refuse('textsTooLong', { max: maxTexts })
+const notesTooLong = refuse('notesTooLong', { max: maxNotes })
+const tooManyProposed = refuse('tooManyProposals')
+const unconfirmed = refuse('textUnconfirmed')
+const amendmentsFirst = refuse('amendmentFirst')
 
 const blank: Omit<Item, 'id'> = {
   ...{ label: '', kind: 'other', parent: null, title: '', text: '', mover: '', proposed: false },
@@ -227,7 +228,7 @@ export function putRefusal(agenda: Agenda, id: number, names: readonly string[] 
   if (item.amended) return unconfirmed
   const standing = item.candidates.flatMap(({ name, stands }) => (stands ? [name] : []))
   const absent = item.candidates.length > 0 && names.find((name) => !standing.includes(name))
-  if (absent) return reject(`${absent} does not stand for election`, { reason: 'No candidate' })
+  if (absent) return refuse('noCandidate', { name: absent })
   const isOpen = (one: Item): boolean => isOn(one) && !one.voted && one.state !== 'postponed'
   return agenda.some((one) => one.parent === id && isOpen(one)) ? amendmentsFirst : null
 }

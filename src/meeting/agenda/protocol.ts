@@ -1,14 +1,14 @@
 import * as v from 'valibot'
 import { cleanText, withoutDirections } from '../../hub/text.ts'
 import { atMost, idField, textField } from '../fields.ts'
+import { fault, invalid, missing } from '../rejections.ts'
 
 const maxTitle = 200
 const maxText = 10_000
 const maxNotes = 20_000
 const maxDraft = 10_000
 
-const text = (name: string, limit: number) =>
-  v.pipe(textField(`Invalid or no ${name}`), v.trim(), atMost(limit))
+const text = (name: string, limit: number) => v.pipe(textField(missing(name)), v.trim(), atMost(limit))
 
 /** The text is folded into one line, as in the record. */
 const line = (name: string) =>
@@ -17,8 +17,8 @@ const line = (name: string) =>
     v.transform((given) => withoutDirections(given).replace(/\s+/g, ' ').trim()),
   )
 
-const id = (name: string) => idField(`Invalid ${name}`)
-const title = v.pipe(line('title'), v.nonEmpty('An item needs a title'))
+const id = (name: string) => idField(invalid(name))
+const title = v.pipe(line('title'), v.nonEmpty(fault('noTitle')))
 
 /** The nesting depth of a question with its own majority. Serializing far deeper JSON overflows the stack. */
 const deepest = 4
@@ -31,10 +31,10 @@ const cleaned = (_: string, value: unknown): unknown => (typeof value === 'strin
 
 /** A draft is fully validated only when the question is put. */
 const Draft = v.pipe(
-  v.looseObject({ question: v.string('Invalid draft') }, 'Invalid draft'),
-  v.check((draft) => !isDeeper(draft, deepest), 'Invalid draft'),
+  v.looseObject({ question: v.string(invalid('draft')) }, invalid('draft')),
+  v.check((draft) => !isDeeper(draft, deepest), invalid('draft')),
   v.transform((draft) => JSON.stringify(draft, cleaned)),
-  v.check((json) => json.length <= maxDraft, 'Invalid draft'),
+  v.check((json) => json.length <= maxDraft, invalid('draft')),
   v.transform((json) => JSON.parse(json) as Readonly<Record<string, unknown>>),
 )
 
@@ -45,12 +45,12 @@ export const ItemFields = v.object({
   item: v.optional(v.nullable(id('item')), null),
   title: v.exactOptional(title),
   text: v.exactOptional(text('text', maxText)),
-  kind: v.exactOptional(v.picklist(kinds, 'Invalid kind')),
+  kind: v.exactOptional(v.picklist(kinds, invalid('kind'))),
   parent: v.exactOptional(v.nullable(id('parent'))),
   mover: v.exactOptional(line('mover')),
   notes: v.exactOptional(text('notes', maxNotes)),
   draft: v.exactOptional(v.nullable(Draft)),
-  state: v.exactOptional(v.picklist(['planned', 'withdrawn', 'postponed'], 'Invalid state')),
+  state: v.exactOptional(v.picklist(['planned', 'withdrawn', 'postponed'], invalid('state'))),
   before: v.exactOptional(v.nullable(id('before'))),
 })
 
@@ -61,7 +61,7 @@ export const ProposalFields = v.object({ title, text: v.optional(text('text', ma
 /** `text` is the whole text of the motion `item` as it would be, and `original` the text that was edited. */
 export const AmendFields = v.object({
   item: id('item'),
-  text: v.pipe(text('text', maxText), v.nonEmpty('Invalid or no text')),
+  text: v.pipe(text('text', maxText), v.nonEmpty(missing('text'))),
   original: v.exactOptional(text('text', maxText)),
   title: v.exactOptional(title),
   mover: v.exactOptional(line('mover')),
@@ -72,24 +72,24 @@ export const RemoveFields = v.object({ item: id('item') })
 const ImportedFields = v.object(
   {
     ...ProposalFields.entries,
-    kind: v.exactOptional(v.picklist(['report', 'motion', 'election', 'other'], 'Invalid kind')),
+    kind: v.exactOptional(v.picklist(['report', 'motion', 'election', 'other'], invalid('kind'))),
   },
   ProposalFields.message,
 )
 
 /** Several items at once, each like a proposal. */
 export const ItemsFields = v.object({
-  items: v.pipe(v.array(ImportedFields, 'Invalid or no items'), v.nonEmpty('Invalid or no items')),
-  replace: v.optional(v.boolean('Invalid replace'), false),
+  items: v.pipe(v.array(ImportedFields, missing('items')), v.nonEmpty(missing('items'))),
+  replace: v.optional(v.boolean(invalid('replace')), false),
 })
 
-const noOne = 'Invalid or no user'
+const noOne = missing('user')
 
 /** The person that a candidate command is about; without either field it is the sender. */
 const person = {
   item: id('item'),
   user: v.optional(v.nullable(idField(noOne)), null),
-  name: v.optional(v.nullable(v.pipe(line('name'), v.nonEmpty('Invalid or no name'))), null),
+  name: v.optional(v.nullable(v.pipe(line('name'), v.nonEmpty(missing('name')))), null),
 }
 
 export const NominateFields = v.pipe(
@@ -99,5 +99,5 @@ export const NominateFields = v.pipe(
 
 export const StandFields = v.object({
   ...person,
-  accept: v.optional(v.boolean('Invalid accept'), true),
+  accept: v.optional(v.boolean(invalid('accept')), true),
 })

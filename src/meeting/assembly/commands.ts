@@ -4,13 +4,14 @@ import { type SystemLine, systemLine } from '../model/lines.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
 import type { Census, Election, Outcome, Tiebreak } from './data.ts'
 import type { MemberId } from '../model/member.ts'
-import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
+import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { censusLine, tieLine } from './lines.ts'
 import { changeMandate } from './mandate.ts'
 import { breakTie } from './outcome.ts'
 import { drawFor } from '../election/outcome.ts'
 import { rankedLines } from '../election/ranked-lines.ts'
 import type { Rules } from './rules.ts'
+import { refuse } from '../rejections.ts'
 
 type Checked<Fields> = Fields | Rejection
 
@@ -23,8 +24,8 @@ export type AssemblyCommand =
   | { type: 'mandate'; mandate: Checked<{ principal: MemberId; holder: MemberId | null; note: string }> }
   | { type: 'breakTie'; tiebreak: Checked<{ poll: number; answer: number; by: Tiebreak['by'] }> }
 
-export const noRules = reject('This meeting has no rules')
-const noMember = reject('There is no such member')
+export const noRules = refuse('noRules')
+const noMember = refuse('noMember')
 
 /** Decides one of these commands. The permission of `by` has already been checked. */
 export function decideAssembly(meeting: Meeting, by: Attendee, command: AssemblyCommand): Change | Rejection {
@@ -52,8 +53,7 @@ export function decideAssembly(meeting: Meeting, by: Attendee, command: Assembly
 
 function setRules({ assembly, state }: Meeting, by: Attendee, rules: Checked<Rules>): Change | Rejection {
   if (isRejection(rules)) return rules
-  if (assembly?.isFixed || state !== 'pending')
-    return reject('The roll is fixed, its rules cannot be changed')
+  if (assembly?.isFixed || state !== 'pending') return refuse('rulesFixed')
   const write = { lines: [], assembly: { rules: { rules, by: by.id }, readRoll: 'forecast' } } as const
   return changeOf({ ...write, lines: [] }, { type: 'rulesSet', rules })
 }
@@ -69,9 +69,9 @@ function changeRoll(
   asked: Checked<{ member: MemberId; entitled: boolean; reason: string }>,
 ): Change | Rejection {
   if (isRejection(asked)) return asked
-  if (!roll || !isFixed) return reject('The roll is fixed when the meeting is opened')
+  if (!roll || !isFixed) return refuse('rollNotFixed')
   // A question fixes the number of entitled members.
-  if (poll?.assembly) return reject('The roll cannot be changed during a question')
+  if (poll?.assembly) return refuse('rollDuringVote')
   const { member, entitled, reason } = asked
   const enrolled = roll.get(member)
   const name = enrolled?.name ?? attendees.get(member)?.name ?? departed.get(member)?.name
@@ -119,21 +119,17 @@ function decideTie(
 ): Change | Rejection {
   if (isRejection(asked)) return asked
   const { outcome, roles, answers = [] } = result ?? {}
-  if (result?.id !== asked.poll || !outcome?.tied || outcome.tiebreak)
-    return reject('This question is not tied')
+  if (result?.id !== asked.poll || !outcome?.tied || outcome.tiebreak) return refuse('notTied')
   if (result.election) {
     // The active poll may be the repeat of this vote.
-    if (poll) return reject('There is already an active poll')
+    if (poll) return refuse('pollUnderWay')
     return typeLot(result.election, { answers, outcome }, by, asked)
   }
   if (asked.by !== result.majority?.tie)
-    return asked.by === 'lot'
-      ? reject('By the rules the chair decides this tie')
-      : reject('By the rules the lot decides this tie')
-  if (asked.by === 'chair' && result.barred?.includes(by.id))
-    return reject('You may not vote on this question')
+    return asked.by === 'lot' ? refuse('chairDecides') : refuse('lotDecides')
+  if (asked.by === 'chair' && result.barred?.includes(by.id)) return refuse('mayNotVote')
   const role = roles?.[asked.answer]
-  if (role !== 'yes' && role !== 'no') return reject('Invalid vote')
+  if (role !== 'yes' && role !== 'no') return refuse('invalid', { field: 'vote' })
   const tiebreak = { answer: asked.answer, by: asked.by, name: by.name }
   const decided = breakTie(outcome, { roles: roles ?? null }, tiebreak)
   return changeOf(
@@ -152,8 +148,8 @@ function typeLot(
   by: Attendee,
   { poll, answer, by: how }: { poll: number; answer: number; by: Tiebreak['by'] },
 ): Change | Rejection {
-  if (how !== 'lot') return reject('By the rules the lot decides this tie')
-  if (!outcome.election?.runOff.includes(answer)) return reject('Invalid vote')
+  if (how !== 'lot') return refuse('lotDecides')
+  if (!outcome.election?.runOff.includes(answer)) return refuse('invalid', { field: 'vote' })
   const decided = drawFor(outcome, election, answer)
   const ranked = decided.election?.ranked
   const further = ranked ? rankedLines(election, answers, ranked, outcome.election.ranked) : []

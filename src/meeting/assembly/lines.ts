@@ -23,7 +23,8 @@ export function censusLine(census: Census): SystemLine {
   const here = countedIn(census)
   const counted = { here, entitled, percent: percent(here, entitled), represented }
   const code = presentAlone ? 'presentCensus' : 'census'
-  if (needed === 0) return systemLine(`${code}Waived`, { ...counted, waiver: call === 2 ? 'secondCall' : 'none' })
+  if (needed === 0)
+    return systemLine(`${code}Waived`, { ...counted, waiver: call === 2 ? 'secondCall' : 'none' })
   if (quorate && here < needed) return systemLine(`${code}Waived`, { ...counted, waiver: 'opening' })
   return systemLine(code, { ...counted, needed, quorum: quorate ? 'met' : 'missed' })
 }
@@ -68,7 +69,9 @@ export function outcomeLines(
   const decider = majority.tie === 'lot' ? 'lot' : 'chair'
   return [
     ...sums,
-    yes === no ? systemLine('tied', { yes, no, decider }) : systemLine('tiedWithAbstentions', { yes, of, decider }),
+    yes === no
+      ? systemLine('tied', { yes, no, decider })
+      : systemLine('tiedWithAbstentions', { yes, of, decider }),
   ]
 }
 
@@ -89,11 +92,15 @@ export function votersLines(
   votes: readonly { name: string; answer: Choice; by: string | null }[],
   election?: Election,
 ): SystemLine[] {
-  const voterOf = ({ name, by }: (typeof votes)[number]): Listed => (by === null ? name : { name: by, for: name })
+  const voterOf = ({ name, by }: (typeof votes)[number]): Listed =>
+    by === null ? name : { name: by, for: name }
   const who = (isOne: (choice: Choice) => boolean): Listed[] =>
     votes.filter(({ answer }) => isOne(answer)).map(voterOf)
-  const list = (code: 'ranking' | 'votesFor' | 'votesAgainst', answer: string, voters: Listed[]): SystemLine[] =>
-    listLines(voters, (people) => systemLine(code, { answer, people }))
+  const list = (
+    code: 'ranking' | 'votesFor' | 'votesAgainst',
+    answer: string,
+    voters: Listed[],
+  ): SystemLine[] => listLines(voters, (people) => systemLine(code, { answer, people }))
   const blank = listLines(
     who((choice) => typeof choice !== 'number' && markedIn(choice) === 0),
     (people) => systemLine('votesBlank', { people }),

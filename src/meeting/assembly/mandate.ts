@@ -5,15 +5,16 @@ import type { Meeting } from '../model/view.ts'
 import type { MandateWrite } from '../model/writes.ts'
 import type { Mandate } from './data.ts'
 import type { MemberId } from '../model/member.ts'
-import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { Rejection } from '../../hub/rejection.ts'
 import { representedBy } from './census.ts'
 import { heldVotes, partiesOf } from './lines.ts'
 import { votesUsedBy } from './question.ts'
 import type { Rules } from './rules.ts'
 import { isEntitled } from './roll.ts'
+import { refuse } from '../rejections.ts'
 
 export const tooManyProxies = (holderName: string): Rejection =>
-  reject(`${holderName} holds as many votes as the rules allow`, { reason: 'Too many proxies' })
+  refuse('tooManyProxies', { name: holderName })
 
 /**
  * Why somebody may not hold another member's vote; null if they may. There are no chains: a principal cannot be a
@@ -25,10 +26,10 @@ export function mandateRefusal(
   { principal, holder, holderName }: Pick<Mandate, 'principal' | 'holder' | 'holderName'>,
   besides: readonly MemberId[] = [],
 ): Rejection | null {
-  if (!allowed) return reject('Proxies are not allowed in this meeting')
+  if (!allowed) return refuse('noProxies')
   const others = Array.from(mandates).filter(([giver]) => giver !== principal)
   const isChain = mandates.has(holder) || others.some(([, mandate]) => mandate.holder === principal)
-  if (holder === principal || isChain) return reject('A proxy cannot be passed on')
+  if (holder === principal || isChain) return refuse('proxyChain')
   const held = new Set([
     ...others.flatMap(([giver, one]) => (one.holder === holder ? [giver] : [])),
     ...besides,
@@ -102,11 +103,11 @@ export function changeMandate(
       { type: 'mandated', given: [], ended: [before] },
     )
   }
-  if (!roll) return reject('The roll has not been read yet, please try again', { again: true })
+  if (!roll) return refuse('rollNotRead')
   const holderName = roll.get(holder)?.name
   if (principalName === undefined || !isEntitled(roll, principal))
-    return source === 'self' ? reject('You are not on the roll') : reject('There is no such member')
-  if (holderName === undefined || !isEntitled(roll, holder)) return reject('There is no such member')
+    return source === 'self' ? refuse('notOnRoll') : refuse('noMember')
+  if (holderName === undefined || !isEntitled(roll, holder)) return refuse('noMember')
   if (before?.holder === holder) return changeOf({ lines: [] })
   const refused = mandateRefusal(rules.mandates, mandates, { principal, holder, holderName }, [
     ...(poll?.assembly ? votesUsedBy(poll.assembly, holder) : []),
@@ -114,11 +115,9 @@ export function changeMandate(
   ])
   if (refused) return refused
   if (state === 'finished' || (state === 'open' && rules.mandates.until === 'opening'))
-    return reject('It is too late to give a proxy')
+    return refuse('proxyTooLate')
   if (attendees.get(principal)?.proxyName)
-    return source === 'self'
-      ? reject(`You have a proxy through the association's site`)
-      : reject(`${principalName} has a proxy through the association's site`, { reason: 'Proxy of the site' })
+    return source === 'self' ? refuse('ownSiteProxy') : refuse('siteProxy', { name: principalName })
   const mandate = { principal, principalName, holder, holderName, source }
   return changeOf(
     {

@@ -96,7 +96,8 @@ test('where abstentions count, a tie is exactly half of all votes', () => {
   assert.deepEqual([carried(1, 1, 8), carried(4, 4, 1), carried(4, 1, 5)], [false, false, false])
   assert.deepEqual([carried(5, 5, 0), carried(5, 4, 1), carried(6, 0, 4)], [null, null, true])
   assert.equal(
-    outcomeLines(withAbstentions, ['Yes', 'No', 'Abstain'], outcomeOf(withAbstentions, [5, 4, 1])).at(-1),
+    outcomeLines(withAbstentions, ['Yes', 'No', 'Abstain'], outcomeOf(withAbstentions, [5, 4, 1])).at(-1)
+      ?.text,
     'Tied: 5 yes of 10 votes with abstentions; the chair decides',
   )
 })
@@ -163,7 +164,7 @@ test('a minimum share of all entitled members may be required too; barred member
     ['Yes', 'No', 'Abstain'],
     outcomeOf(question({ majority }), [4, 1, 0]),
   )
-  assert.ok(failed.includes('Of all entitled members 4 were for it, 5 needed'))
+  assert.ok(failed.some(({ text }) => text === 'Of all entitled members 4 were for it, 5 needed'))
   const choice = question({ majority, kind: 'choice', roles: null })
   assert.deepEqual([outcomeOf(choice, [4, 1, 0]).winner, outcomeOf(choice, [5, 1, 0]).winner], [null, 0])
   // The chair cannot carry a motion that has too few votes.

@@ -13,55 +13,59 @@ import { isPaperKey, isPoint } from '../ballot/sign.ts'
 import { parseForPart } from './parts.ts'
 import { parseRules } from './rules.ts'
 import { hasTerms, readTerms } from './terms.ts'
+import { fault, invalid, missing } from '../rejections.ts'
 
 const maxReason = 500
 const maxExtension = 30
 
-const note = (invalid: string) => v.pipe(textField(invalid), v.trim(), atMost(maxReason))
+const note = (message: string) => v.pipe(textField(message), v.trim(), atMost(maxReason))
 
 /** The fields of each assembly command, by type (docs/clients/plenum-v1.md, Assemblies). */
 const fields = {
   rules: v.object({ rules: v.unknown() }),
   roll: v.pipe(
     v.object({
-      user: idField('Invalid or no user'),
-      entitled: v.boolean('Invalid or no entitled'),
-      reason: v.pipe(note('A reason is needed'), v.nonEmpty('A reason is needed')),
+      user: idField(missing('user')),
+      entitled: v.boolean(missing('entitled')),
+      reason: v.pipe(note(fault('noReason')), v.nonEmpty(fault('noReason'))),
     }),
     v.transform(({ user, entitled, reason }) => ({ member: user, entitled, reason })),
   ),
-  delegate: v.object({ holder: v.nullable(idField('Invalid or no holder')) }),
+  delegate: v.object({ holder: v.nullable(idField(missing('holder'))) }),
   mandate: v.object({
-    principal: idField('Invalid or no principal'),
-    holder: v.nullable(idField('Invalid or no holder')),
-    note: v.optional(note('Invalid note'), ''),
+    principal: idField(missing('principal')),
+    holder: v.nullable(idField(missing('holder'))),
+    note: v.optional(note(invalid('note')), ''),
   }),
   extendpoll: v.object({
     minutes: v.pipe(
-      v.number(`Invalid or no minutes, from 1 to ${maxExtension}`),
-      v.integer(`Invalid or no minutes, from 1 to ${maxExtension}`),
-      v.minValue(1, `Invalid or no minutes, from 1 to ${maxExtension}`),
-      v.maxValue(maxExtension, `Invalid or no minutes, from 1 to ${maxExtension}`),
+      v.number(fault('minutesOutOfRange', { min: 1, max: maxExtension })),
+      v.integer(fault('minutesOutOfRange', { min: 1, max: maxExtension })),
+      v.minValue(1, fault('minutesOutOfRange', { min: 1, max: maxExtension })),
+      v.maxValue(maxExtension, fault('minutesOutOfRange', { min: 1, max: maxExtension })),
     ),
   }),
   tiebreak: v.object({
-    poll: idField('Invalid poll'),
-    answer: idField('Invalid vote'),
-    by: v.optional(v.picklist(['chair', 'lot'], 'Invalid by'), 'chair'),
+    poll: idField(invalid('poll')),
+    answer: idField(invalid('vote')),
+    by: v.optional(v.picklist(['chair', 'lot'], invalid('by')), 'chair'),
   }),
 } as const
 
 /** A value as long as the 2048-bit modulus, in unpadded base64url. */
-const signable = (invalid: string) => v.pipe(v.string(invalid), v.regex(/^[\w-]{342}$/, invalid))
+const signable = (message: string) => v.pipe(v.string(message), v.regex(/^[\w-]{342}$/, message))
 
 /** Fields of the commands of a secret ballot. */
 const paperFields = v.pipe(
   v.object({
-    poll: idField('Invalid poll'),
-    for: idField('Invalid or no for'),
-    blinded: signable('Invalid paper'),
+    poll: idField(invalid('poll')),
+    for: idField(missing('for')),
+    blinded: signable(invalid('paper')),
     countersign: v.optional(
-      v.pipe(v.array(signable('Invalid paper'), 'Invalid paper'), v.maxLength(maxTellers, 'Invalid paper')),
+      v.pipe(
+        v.array(signable(invalid('paper')), invalid('paper')),
+        v.maxLength(maxTellers, invalid('paper')),
+      ),
       [],
     ),
   }),
@@ -70,21 +74,21 @@ const paperFields = v.pipe(
 
 /** A teller's keys: the sealing key, encoded like `Ballot.pk`, and the countersigning key. */
 const sealFields = v.object({
-  poll: idField('Invalid poll'),
+  poll: idField(invalid('poll')),
   key: v.pipe(
-    v.string('Invalid key'),
-    v.check((key) => v.is(bytes(65), key) && isPoint(key), 'Invalid key'),
+    v.string(invalid('key')),
+    v.check((key) => v.is(bytes(65), key) && isPoint(key), invalid('key')),
   ),
-  signs: v.exactOptional(v.pipe(v.string('Invalid key'), v.check(isPaperKey, 'Invalid key'))),
+  signs: v.exactOptional(v.pipe(v.string(invalid('key')), v.check(isPaperKey, invalid('key')))),
 })
 
-const badSignature = 'Invalid signature'
+const badSignature = invalid('signature')
 const countersignFields = v.object({
-  poll: idField('Invalid poll'),
+  poll: idField(invalid('poll')),
   papers: v.pipe(
     v.array(
       v.pipe(
-        v.object({ for: idField('Invalid or no for'), signed: signable(badSignature) }, badSignature),
+        v.object({ for: idField(missing('for')), signed: signable(badSignature) }, badSignature),
         v.transform(({ for: member, signed }) => ({ member, signed })),
       ),
       badSignature,
@@ -93,8 +97,8 @@ const countersignFields = v.object({
   ),
 })
 
-const PollField = v.object({ poll: v.exactOptional(idField('Invalid poll')) })
-const EndFields = v.object({ to: v.exactOptional(v.picklist(['count', 'giveup'], 'Invalid to')) })
+const PollField = v.object({ poll: v.exactOptional(idField(invalid('poll'))) })
+const EndFields = v.object({ to: v.exactOptional(v.picklist(['count', 'giveup'], invalid('to'))) })
 
 /** Adds the poll that the frame names, if any, to a command. */
 export function ofPoll<Command>(json: object, command: Command): (Command & OfPoll) | Rejection {
@@ -144,7 +148,7 @@ export function parseV1(type: string, json: object): V1Command | Rejection | nul
 }
 
 /** Whether to put a question without a quorum. It is no term: the chair decides it anew each time. */
-const AnywayFields = v.object({ anyway: v.optional(v.boolean('Invalid anyway'), false) })
+const AnywayFields = v.object({ anyway: v.optional(v.boolean(invalid('anyway')), false) })
 
 /** Parses `newpoll` from a client that may request a question decided by rules. */
 export function parseDraft(json: Readonly<Record<string, unknown>>): PollDraft | Rejection {
@@ -157,7 +161,7 @@ export function parseDraft(json: Readonly<Record<string, unknown>>): PollDraft |
   return { question, answers, minutes, assembly: { ...decision, ...anyway } }
 }
 
-const VoteForFields = v.object({ for: v.optional(v.nullable(idField('Invalid or no for')), null) })
+const VoteForFields = v.object({ for: v.optional(v.nullable(idField(missing('for'))), null) })
 
 /** Parses the principal of a vote cast by proxy. */
 export function parseVoteFor(json: object): { for?: MemberId } | Rejection {

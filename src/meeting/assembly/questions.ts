@@ -5,7 +5,7 @@ import type { Elector, Put, Question, QuestionDraft } from '../model/question.ts
 import type { Attendee, Meeting } from '../model/view.ts'
 import type { Census, Outcome } from './data.ts'
 import type { MemberId } from '../model/member.ts'
-import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
+import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { putRefusal, defaultItem } from '../agenda/items.ts'
 import { putSecretly, signingLines } from '../ballot/put.ts'
 import { unreadIn } from '../ballot/state.ts'
@@ -20,18 +20,11 @@ import { majorityFor, quorumFor } from './needed.ts'
 import { outcomeOf, withUnread } from './outcome.ts'
 import { isEntitled } from './roll.ts'
 import type { Listed } from '../model/wording.ts'
-
-const noQuorum = { reason: 'There is no quorum' }
+import { refuse } from '../rejections.ts'
 
 function quorumRefusal(census: Census): Rejection {
   const { entitled, needed, presentAlone } = census
-  const here = countedIn(census)
-  return presentAlone
-    ? reject(`There is no quorum: ${here} of ${entitled} are present, ${needed} are needed`, noQuorum)
-    : reject(
-        `There is no quorum: ${here} of ${entitled} are present or represented, ${needed} are needed`,
-        noQuorum,
-      )
+  return refuse(presentAlone ? 'noQuorumPresent' : 'noQuorum', { here: countedIn(census), entitled, needed })
 }
 
 /** Lists how many proxy votes each member holds in a question, because the site's page cannot cast them. */
@@ -55,23 +48,22 @@ export function putQuestion(
   const { assembly } = meeting
   if (!assembly) return noRules
   const { rules, roll, isFixed, census, questions, recorded, valid } = assembly
-  if (!roll || !isFixed || !census || recorded === null)
-    return reject('The roll has not been read yet, please try again', { again: true })
+  if (!roll || !isFixed || !census || recorded === null) return refuse('rollNotRead')
   const { kind, mode, roles, repeats, anyway, election } = draft
   const { item = defaultItem(assembly.parts.agenda) } = draft
   const notNow = item === null ? null : putRefusal(assembly.parts.agenda, item, election && answers)
   if (notNow) return notNow
-  if (mode === 'secret' && !rules.secretVotes) return reject('The rules of this meeting have no secret votes')
+  if (mode === 'secret' && !rules.secretVotes) return refuse('noSecretVotes')
   const majority = majorityFor(rules, draft)
-  if (majority === undefined) return reject('Invalid majority')
+  if (majority === undefined) return refuse('invalidMajority')
   const repeated = repeats === null ? null : questions.get(repeats)
-  if (repeated === undefined) return reject('Invalid repeats')
+  if (repeated === undefined) return refuse('invalid', { field: 'repeats' })
   const asked = { ...census, ...quorumFor(majority, census, countedIn(census)) }
   if (!asked.quorate && !anyway) return quorumRefusal(asked)
   const excluded = new Set(draft.barred.filter((member) => isEntitled(roll, member)))
   const barred = Array.from(excluded)
   const electors = electorsBut(roll, peopleIn(meeting, { barred }), (member) => excluded.has(member))
-  if (electors.length === 0) return reject('Nobody here may vote on this question')
+  if (electors.length === 0) return refuse('noElectors')
   const people = new Set(electors.map(({ member, holder }) => holder ?? member))
   const ofSecret = putSecretly(meeting, draft, { people: people.size, minutes })
   if (isRejection(ofSecret)) return ofSecret
@@ -92,7 +84,7 @@ export function putQuestion(
     ...barred.map((member) => systemLine('barred', { name: roll.get(member)?.name ?? '', number })),
     ...listLines(
       heldVotes(Array.from(valid.values()).filter(({ holder }) => excluded.has(holder))),
-(people) => systemLine('proxiesBarred', { number, people }),
+      (people) => systemLine('proxiesBarred', { number, people }),
     ),
     ...listLines(heldByOthers(electors, valid), (people) => systemLine('votesHeld', { people })),
   ]
@@ -116,6 +108,8 @@ export function endQuestion(
   const outcome = markWithheld(withUnread(counted, unreadIn(question.secret)), rules)
   const nameOf = (member: MemberId): string => roll?.get(member)?.name ?? `member ${member}`
   const disclosed = question.mode === 'hidden' ? disclosureLines({ answers, votes }, question, nameOf) : []
-  const blanks = outcome.blank ? [systemLine('blanks', { number: question.number, papers: outcome.blank })] : []
+  const blanks = outcome.blank
+    ? [systemLine('blanks', { number: question.number, papers: outcome.blank })]
+    : []
   return { outcome, lines: [...disclosed, ...blanks, ...resultLines(question, answers, outcome)] }
 }

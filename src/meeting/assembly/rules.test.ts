@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { houseRules } from '../../../test/support/assembly.ts'
-import { isRejection, reject } from '../../hub/rejection.ts'
+import { isRejection } from '../../hub/rejection.ts'
 import { percent } from './lines.ts'
 import { presets } from './presets.ts'
 import { parseRules } from './rules.ts'
+import { refusalOf } from '../../../test/support/view.ts'
 
 test('each preset parses unchanged and cites its source', () => {
   assert.deepEqual(Object.keys(presets), ['pgeu', 'de', 'fr', 'sv'])
@@ -33,7 +34,7 @@ test('an error in the rules is reported with its location', () => {
     assert.equal(parsed.text, `Invalid rules: ${place}`)
   }
   for (const none of [null, 'pgeu', []]) assert.ok(isRejection(parseRules(none)))
-  assert.deepEqual(parseRules('pgeu'), reject('Invalid rules: an object is expected'))
+  assert.deepEqual(parseRules('pgeu'), refusalOf('Invalid rules: an object is expected'))
 })
 
 test('percentages are truncated, not rounded', () => {

@@ -1,7 +1,8 @@
 import * as v from 'valibot'
-import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { Rejection } from '../../hub/rejection.ts'
 import { allMethods } from '../election/methods.ts'
 import { FloorRules } from '../floor/rules.ts'
+import { fault, refuse } from '../rejections.ts'
 
 /** An exact fraction: numerator and denominator. */
 const Fraction = v.pipe(
@@ -135,10 +136,10 @@ export function parseRules(input: unknown): Rules | Rejection {
   const parsed = v.safeParse(RulesFields, input, { abortEarly: true })
   if (parsed.success) return parsed.output
   const place = v.getDotPath(parsed.issues[0])
-  if (place === null) return reject('Invalid rules: an object is expected')
-  return reject(`Invalid rules: ${place}`, { reason: 'Invalid rules' })
+  if (place === null) return refuse('rulesNotObject')
+  return refuse('invalidRules', { place })
 }
 
 /** A named or custom majority. It is validated once the rules are known. */
-export const MajorityChoice = v.union([name, MajorityFields], 'Invalid majority')
+export const MajorityChoice = v.union([name, MajorityFields], fault('invalidMajority'))
 export type MajorityChoice = v.InferOutput<typeof MajorityChoice>

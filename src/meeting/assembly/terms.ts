@@ -10,31 +10,32 @@ import { isByPairs, isRanked } from '../election/ranks.ts'
 import { idField } from '../fields.ts'
 import { ElectionFields, PollFields } from '../poll-fields.ts'
 import { MajorityChoice } from './rules.ts'
+import { fault, invalid } from '../rejections.ts'
 
 const maxBarred = 100
-const badRoles = 'The answers need one yes and one no'
-const badElection = 'Invalid election'
+const badRoles = fault('noYesAndNo')
+const badElection = invalid('election')
 
 /** What a question has beyond a plain poll. */
 export const decisionFields = {
-  kind: v.picklist(['motion', 'choice', 'election'], 'Invalid kind'),
-  mode: v.optional(v.picklist(['named', 'hidden', 'secret'], 'Invalid mode'), 'named'),
+  kind: v.picklist(['motion', 'choice', 'election'], invalid('kind')),
+  mode: v.optional(v.picklist(['named', 'hidden', 'secret'], invalid('mode')), 'named'),
   /** The role of each answer of a motion. */
   roles: v.optional(v.nullable(v.array(v.picklist(['yes', 'no', 'abstain'], badRoles), badRoles)), null),
   /** Null leaves it to the kind of question: see `majorityFor`. */
   majority: v.optional(v.nullable(MajorityChoice), null),
   barred: v.optional(
-    v.pipe(v.array(idField('Invalid barred'), 'Invalid barred'), v.maxLength(maxBarred, 'Invalid barred')),
+    v.pipe(v.array(idField(invalid('barred')), invalid('barred')), v.maxLength(maxBarred, invalid('barred'))),
     [],
   ),
   /** The poll that this vote repeats. */
-  repeats: v.optional(v.nullable(idField('Invalid repeats')), null),
+  repeats: v.optional(v.nullable(idField(invalid('repeats'))), null),
   /** The agenda item. Null means none; if it is left out, `defaultItem` decides. */
-  item: v.exactOptional(v.nullable(idField('Invalid item'))),
+  item: v.exactOptional(v.nullable(idField(invalid('item')))),
   /** Set for a secret vote whose ballots the tellers must open. */
-  seal: v.exactOptional(v.picklist(['tellers'], 'Invalid seal')),
+  seal: v.exactOptional(v.picklist(['tellers'], invalid('seal'))),
   /** Whether the tellers countersign the papers of a sealed vote. */
-  signers: v.exactOptional(v.boolean('Invalid signers')),
+  signers: v.exactOptional(v.boolean(invalid('signers'))),
   election: v.exactOptional(
     v.object(
       {
@@ -56,26 +57,20 @@ const termsWith = ({ entries }: typeof PollFields) =>
         (election?.method !== 'single' || election.seats === 1),
       badElection,
     ),
-    v.check(
-      ({ election }) => !election?.unranked || isByPairs(election.method),
-      'This method has no choice of what an unranked name means',
-    ),
+    v.check(({ election }) => !election?.unranked || isByPairs(election.method), fault('noUnranked')),
     v.check(
       ({ election, majority }) => majority === null || !isRanked(election?.method),
-      'A ranked election is decided by its count, and takes no majority',
+      fault('rankedMajority'),
     ),
-    v.check(({ mode, seal }) => seal === undefined || mode === 'secret', 'Invalid seal'),
-    v.check(({ signers, seal }) => !signers || seal !== undefined, 'Invalid signers'),
+    v.check(({ mode, seal }) => seal === undefined || mode === 'secret', invalid('seal')),
+    v.check(({ signers, seal }) => !signers || seal !== undefined, invalid('signers')),
     v.check(({ kind, roles, answers }) => {
       const hasOne = (role: string): boolean => roles?.filter((one) => one === role).length === 1
       return kind === 'motion'
         ? hasOne('yes') && hasOne('no') && roles?.length === answers.length
         : roles === null
     }, badRoles),
-    v.check(
-      ({ election, answers }) => !election || election.seats <= answers.length,
-      'There are fewer names than seats',
-    ),
+    v.check(({ election, answers }) => !election || election.seats <= answers.length, fault('tooFewNames')),
   )
 
 const [withAnswers, withNames] = [termsWith(PollFields), termsWith(ElectionFields)]

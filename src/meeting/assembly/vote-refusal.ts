@@ -1,12 +1,13 @@
-import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { Rejection } from '../../hub/rejection.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
 import { peopleIn, standingOf } from './census.ts'
 import { tooManyProxies } from './mandate.ts'
 import { votesUsedBy } from './question.ts'
+import { refuse } from '../rejections.ts'
 
-const notHeld = reject('You do not hold the vote of this member')
-const mayNotVote = reject('You may not vote on this question')
+const notHeld = refuse('notHeld')
+const mayNotVote = refuse('mayNotVote')
 
 /** Why somebody may not cast the vote of `member` (their own or a principal's); null if they may. */
 export function voteRefusal(meeting: Meeting, by: MemberId, member: MemberId): Rejection | null {
@@ -20,7 +21,7 @@ export function voteRefusal(meeting: Meeting, by: MemberId, member: MemberId): R
     const name = assembly.roll?.get(member)?.name
     const who = caster === undefined ? name : (attendees.get(caster)?.name ?? departed.get(caster)?.name)
     return isOwn || assembly.mandates.get(member)?.holder === by
-      ? reject(`The vote of ${name} was cast already by ${who}`, { reason: 'Vote cast already' })
+      ? refuse('castAlready', { principal: name ?? '', name: who ?? '' })
       : notHeld
   }
   if (!isOwn) {

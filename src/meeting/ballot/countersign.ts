@@ -1,14 +1,14 @@
 import type { Signer } from '../assembly/data.ts'
 import { type Change, changeOf } from '../model/change.ts'
 import type { MemberId } from '../model/member.ts'
-import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { Rejection } from '../../hub/rejection.ts'
 import type { Countersigned, Paper, SecretVote, Teller } from '../model/secret.ts'
-import { notPermitted } from '../rejections.ts'
+import { notPermitted, refuse } from '../rejections.ts'
 import { isSignedBlinded } from './sign.ts'
 
 // Tellers can blindly countersign papers, so that no paper can be made without all of them (docs/member/secret.md).
 
-const notSigned = reject('Invalid signature')
+const notSigned = refuse('invalid', { field: 'signature' })
 
 /**
  * Whether a teller may submit keys for a countersigned vote. They may do so only once, because different keys would

@@ -1,10 +1,11 @@
 import type { QuestionTerms, Signer } from '../assembly/data.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
-import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { Rejection } from '../../hub/rejection.ts'
 import type { QuestionDraft } from '../model/question.ts'
 import type { Meeting } from '../model/view.ts'
 import { maxTellers } from './sealed.ts'
 import { minVoters, keyLines, tooFew, tooManyTellers } from './state.ts'
+import { refuse } from '../rejections.ts'
 
 const minMinutes = 2
 
@@ -29,9 +30,9 @@ export function putSecretly(
   if (mode !== 'secret') return {}
   if (people < minVoters) return tooFew
   const tellers = tellersIn(meeting)
-  if (seal && tellers.length === 0) return reject('A sealed urn needs a teller who is here')
+  if (seal && tellers.length === 0) return refuse('noTeller')
   if (signers && tellers.length > maxTellers) return tooManyTellers
-  if (minutes < minMinutes) return reject(`A secret ballot lasts at least ${minMinutes} minutes`)
+  if (minutes < minMinutes) return refuse('secretTooShort', { min: minMinutes })
   return { ...(seal && { seal }), ...(signers && { signers: tellers }) }
 }
 
@@ -40,6 +41,6 @@ export const signingLines = ({ number, signers = [] }: SecretTerms & { number: n
   ...keyLines(number),
   ...listLines(
     signers.map(({ name }) => name),
-(people) => systemLine('signers', { number, people }),
+    (people) => systemLine('signers', { number, people }),
   ),
 ]

@@ -1,7 +1,7 @@
 import { type Change, change, changeOf } from '../model/change.ts'
 import { listLines, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
-import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
+import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
 import { voteRefusal } from '../assembly/vote-refusal.ts'
@@ -15,6 +15,7 @@ import { maxTellers, type SealKey } from './sealed.ts'
 import { modulusOf } from './sign.ts'
 import { closingOf, hasEnoughVoters, isFull, isWhole, tooFew, tooManyTellers, unsignedIn } from './state.ts'
 import { fromBase64url, digestText, tellerText } from './texts.ts'
+import { refuse } from '../rejections.ts'
 
 /** The urn opens automatically this long after the last paper was issued. */
 const restMs = 10_000
@@ -35,10 +36,9 @@ export type BallotCommand =
   | { type: 'countersign'; signed: { poll: number; papers: Countersigned[] } | Rejection }
   | { type: 'openUrn' }
 
-const noPoll = reject('There is no active poll')
-const badKey = reject('Invalid key')
-const urnIsOpen = reject('The urn is open')
-const notAllSigned = { reason: 'Papers are not signed yet' }
+const noPoll = refuse('noPoll')
+const badKey = refuse('invalid', { field: 'key' })
+const urnIsOpen = refuse('urnOpen')
 
 export function decideBallot(meeting: Meeting, by: Attendee, command: BallotCommand): Change | Rejection {
   const { poll } = meeting
@@ -47,9 +47,9 @@ export function decideBallot(meeting: Meeting, by: Attendee, command: BallotComm
   const { secret } = question
   if (command.type === 'openUrn') {
     if (secret.phase !== 'papers') return urnIsOpen
-    if (secret.tellers?.length === 0) return reject('No teller has sealed the urn yet')
+    if (secret.tellers?.length === 0) return refuse('notSealedYet')
     const { name } = secret.tellers?.[unsignedIn(secret).findIndex((count) => count > 0)] ?? {}
-    if (name !== undefined) return reject(`${name} has not signed all ballot papers yet`, notAllSigned)
+    if (name !== undefined) return refuse('papersUnsigned', { name })
     return hasEnoughVoters(secret) ? openUrn(meeting, poll, secret) : tooFew
   }
   if (command.type === 'sealUrn') {
@@ -102,7 +102,7 @@ function sealUrn(
   { number, signers }: Pick<QuestionTerms, 'number' | 'signers'>,
   { phase, tellers }: SecretVote,
 ): Change | Rejection {
-  if (!tellers) return reject('This urn is not sealed')
+  if (!tellers) return refuse('notSealed')
   const known = tellers.find(({ key }) => key === keys.key)
   if (known) return known.member === id ? changeOf({ lines: [] }) : badKey
   if ((keys.signs === undefined) !== (signers === undefined)) return badKey
@@ -135,14 +135,13 @@ function drawPaper(meeting: Meeting, { by, paper }: PaperAsked): BlindedPaper | 
   const drawn = secret.papers.get(member)
   if (drawn?.blinded === blinded && drawn.by === by) return drawn
   if (refused) return refused
-  if (drawn)
-    return reject('A ballot paper was issued already, to another page or device; it cannot be issued twice')
-  if (secret.phase !== 'papers') return reject('The papers of this ballot have been given out')
-  if (tellers.length < signers.length) return reject('Not every teller has given a key yet', { again: true })
+  if (drawn) return refuse('paperIssued')
+  if (secret.phase !== 'papers') return refuse('papersGivenOut')
+  if (tellers.length < signers.length) return refuse('keysAwaited')
   const keys = [key, ...tellers.flatMap(({ signs = [] }) => signs)]
   const asked = [blinded, ...countersign]
   if (asked.length !== keys.length || !asked.every((one, n) => isSignable(one, keys[n] ?? '')))
-    return reject('Invalid paper')
+    return refuse('invalid', { field: 'paper' })
   return {
     ...{ member, by, blinded },
     ...(signers.length > 0 && { countersigned: countersign.map((one) => ({ blinded: one, signed: null })) }),

@@ -1,10 +1,11 @@
 import type { QuestionTerms } from '../assembly/data.ts'
-import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { Rejection } from '../../hub/rejection.ts'
 import type { Poll } from '../model/poll.ts'
 import type { PackedSecret, Paper, PublishedKeys, SecretVote } from '../model/secret.ts'
 import { maxTellers } from './sealed.ts'
 import { digestText } from './texts.ts'
 import { type LineDraft, type SystemLine, systemLine } from '../model/lines.ts'
+import { refuse } from '../rejections.ts'
 
 export const packSecret = ({ papers, urn, ...rest }: SecretVote): PackedSecret => ({
   ...rest,
@@ -22,14 +23,14 @@ export const unpackSecret = ({ papers, urn, ...rest }: PackedSecret): SecretVote
 export const papersMinutes = 60
 /** The only answer shown to pages that cannot vote secretly. */
 export const whereToVote = 'Where do I vote?'
-export const voteElsewhere = reject(
-  'This is a secret ballot: open this meeting on the page of Plenum to vote',
-)
+export const voteElsewhere = refuse('secretElsewhere')
 
 /** Adds the address of the member's own page, if known, to a rejection that points there (see also `marksRefusal`). */
-export const withPage = (rejection: Rejection, page: string | null): Rejection => {
-  const [what, isElsewhere] = rejection.text.split(': open this meeting on the page of Plenum to vote')
-  return page !== null && isElsewhere === '' ? { ...rejection, text: `${what}. Vote at ${page}` } : rejection
+export function withPage(rejection: Rejection, page: string | null): Rejection {
+  const { code, reason } = rejection
+  if (page === null || (code !== 'secretElsewhere' && code !== 'electionElsewhere')) return rejection
+  // The address has the member's key in it, which must not become a label.
+  return { ...refuse(code === 'secretElsewhere' ? 'secretAt' : 'electionAt', { page }), reason }
 }
 
 /** Returns the initial state of a secret vote. `minutes` includes the time for issuing papers. */
@@ -75,9 +76,9 @@ export const minVoters = 5
 /** Whether enough different people have papers to hide how each of them votes. */
 export const hasEnoughVoters = ({ papers }: SecretVote): boolean =>
   new Set(Array.from(papers.values(), ({ by }) => by)).size >= minVoters
-export const tooFew = reject(`A secret ballot needs at least ${minVoters} voters`)
+export const tooFew = refuse('tooFewVoters', { min: minVoters })
 
-export const tooManyTellers = reject(`An urn is sealed by at most ${maxTellers} tellers`)
+export const tooManyTellers = refuse('tooManyTellers', { max: maxTellers })
 
 /** The SHA-256 of the key that signs papers and of the one that stamps ballots, in hex. */
 type KeyHashes = { papers: string; stamps: string }
@@ -99,6 +100,9 @@ export const unreadIn = (secret: SecretVote | undefined): number =>
 export const withKeys = (lines: readonly LineDraft[], { papers, stamps }: KeyHashes): LineDraft[] =>
   lines.map((line) =>
     line.code === 'papersKey' || line.code === 'stampsKey'
-      ? systemLine(line.code, { ...line.values, key: digestText(line.code === 'papersKey' ? papers : stamps) })
+      ? systemLine(line.code, {
+          ...line.values,
+          key: digestText(line.code === 'papersKey' ? papers : stamps),
+        })
       : line,
   )

@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from 'node:util'
 import { readFields } from '../../hub/json.ts'
-import { reject } from '../../hub/rejection.ts'
 import type { Change } from '../model/change.ts'
 import { changeIn, type Part } from '../model/part.ts'
 import { type Details, noDetails } from './data.ts'
 import { DetailsFields } from './protocol.ts'
+import { refuse } from '../rejections.ts'
 
-const isOver = reject('The details cannot be changed after the meeting')
+const isOver = refuse('detailsFixed')
 
 const eventOf = (details: Details) => ({ type: 'details', data: details }) as const
 

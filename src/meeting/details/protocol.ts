@@ -1,11 +1,12 @@
 import * as v from 'valibot'
 import { atMost, foldText, textField } from '../fields.ts'
+import { fault, invalid } from '../rejections.ts'
 
 const maxLine = 200
 const maxAddress = 2000
 
-const line = (invalid: string, limit = maxLine) =>
-  v.pipe(textField(invalid), v.transform(foldText), atMost(limit))
+const line = (message: string, limit = maxLine) =>
+  v.pipe(textField(message), v.transform(foldText), atMost(limit))
 
 /** An offset such as +01:00 is no zone here, because PostgreSQL reads its sign the other way round. */
 function isZone(name: string): boolean {
@@ -19,19 +20,19 @@ function isZone(name: string): boolean {
 const isWebAddress = (text: string): boolean => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text)
 
 export const DetailsFields = v.object({
-  association: v.exactOptional(line('Invalid details')),
-  kind: v.exactOptional(line('Invalid details')),
-  place: v.exactOptional(line('Invalid details')),
+  association: v.exactOptional(line(invalid('details'))),
+  kind: v.exactOptional(line(invalid('details'))),
+  place: v.exactOptional(line(invalid('details'))),
   timezone: v.exactOptional(
     v.pipe(
-      line('Invalid details'),
-      v.check((name) => name === '' || isZone(name), 'There is no such time zone'),
+      line(invalid('details')),
+      v.check((name) => name === '' || isZone(name), fault('noZone')),
     ),
   ),
   call: v.exactOptional(
     v.pipe(
-      line('Invalid details', maxAddress),
-      v.check((text) => text === '' || isWebAddress(text), 'A link has to begin with https:// or http://'),
+      line(invalid('details'), maxAddress),
+      v.check((text) => text === '' || isWebAddress(text), fault('invalidLink')),
     ),
   ),
 })

@@ -33,7 +33,11 @@ export function rulesOf(
 type Decided = Pick<Question, 'number' | 'majority' | 'roles' | 'election'>
 
 /** Returns the lines that state a question's outcome and its arithmetic. */
-export const resultLines = (question: Decided, answers: readonly string[], outcome: Outcome): SystemLine[] => [
+export const resultLines = (
+  question: Decided,
+  answers: readonly string[],
+  outcome: Outcome,
+): SystemLine[] => [
   ...decisionLines(question, answers, outcome),
   ...(outcome.unread ? [systemLine('unread', { number: question.number, papers: outcome.unread })] : []),
 ]

@@ -35,7 +35,9 @@ export function rankedLines(
   const lots = settled.slice(before?.settled.length).filter(({ by }) => by === 'lot')
   const decided = [
     ...lots.map((lot) => settledLine(answers, lot)),
-    ...elected.slice(before?.elected.length).map((index) => systemLine('electedByRanks', { name: nameOf(index) })),
+    ...elected
+      .slice(before?.elected.length)
+      .map((index) => systemLine('electedByRanks', { name: nameOf(index) })),
   ]
   if (tie)
     return [
@@ -44,7 +46,9 @@ export function rankedLines(
     ]
   return [
     ...decided,
-    ...answers.flatMap((name, index) => (elected.includes(index) ? [] : [systemLine('notElectedByRanks', { name })])),
+    ...answers.flatMap((name, index) =>
+      elected.includes(index) ? [] : [systemLine('notElectedByRanks', { name })],
+    ),
     ...(elected.length < seats ? [systemLine('seatsEmpty', { seats: seats - elected.length })] : []),
   ]
 }

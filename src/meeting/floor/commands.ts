@@ -1,7 +1,7 @@
-import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
-import { notPermitted } from '../rejections.ts'
+import { notPermitted, refuse } from '../rejections.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Request, RequestKind } from './data.ts'
 import type { FloorFact, FloorWrite } from './facts.ts'
@@ -21,13 +21,17 @@ export type InFloor = Pick<Meeting, 'attendees' | 'state'> & {
 /** A command's effect: record lines, a write and facts. */
 export type Done = { lines: SystemLine[]; write: FloorWrite; facts: FloorFact[] }
 
-const done = (write: FloorWrite, facts: FloorFact[], lines: SystemLine[] = []): Done => ({ lines, write, facts })
+const done = (write: FloorWrite, facts: FloorFact[], lines: SystemLine[] = []): Done => ({
+  lines,
+  write,
+  facts,
+})
 /** The result of a command that changes nothing. */
 const nothing = done({}, [])
 
-const notOpen = reject('Meeting is not open')
-const noMember = reject('There is no such member')
-const nobodySpeaks = reject('Nobody has the floor')
+const notOpen = refuse('notOpen')
+const noMember = refuse('noMember')
+const nobodySpeaks = refuse('nobodySpeaks')
 
 /** The requests of waiting attendees, in speaking order. Losing the connection does not lose the place. */
 export function waitingIn({ attendees, floor, rules = defaultFloor, item }: InFloor): Request[] {
@@ -76,7 +80,7 @@ export function decideFloor(
       return done({ question }, [{ type: 'handsAsked', question }])
     }
     case 'showHand': {
-      if (!floor.hands) return reject('Nobody asks for a show of hands')
+      if (!floor.hands) return refuse('noHands')
       const hand = { user: by.id, isYes: command.isYes }
       if (floor.hands.shown.get(by.id) === hand.isYes) return nothing
       return done({ hand }, [{ type: 'handShown', ...hand }])
@@ -111,8 +115,8 @@ function raise(
   by: Attendee,
   { kind, note }: { kind: RequestKind; note: string },
 ): Done | Rejection {
-  if (requestOf(floor, by.id, kind)) return reject('You have asked already')
-  if (!floor.isOpen && kind !== 'order') return reject('The list of speakers is closed')
+  if (requestOf(floor, by.id, kind)) return refuse('askedAlready')
+  if (!floor.isOpen && kind !== 'order') return refuse('listClosed')
   // Otherwise a reply would be a way to jump the queue.
   if (kind === 'reply' && !floor.speech) return nobodySpeaks
   return enlist(floor, by, kind, note)
@@ -136,7 +140,7 @@ function lower(
 function call(meeting: InFloor, by: Attendee, user: MemberId | null): Done | Rejection {
   const { floor, rules = defaultFloor, item } = meeting
   const request = user === null ? waitingIn(meeting)[0] : requestToCall(meeting, user)
-  if (!request) return user === null ? reject('There is nobody on the list') : noMember
+  if (!request) return user === null ? refuse('listEmpty') : noMember
   const limit = rules.seconds[request.kind]
   const called = { request, item, leftMs: limit === undefined ? null : limit * 1000 }
   const before = floor.speech?.request.number
@@ -162,7 +166,7 @@ function requestToCall(meeting: InFloor, user: MemberId): Request | undefined {
 function pause({ speech }: Floor, isPaused: boolean, now: Millis): Done | Rejection {
   if (!speech) return nobodySpeaks
   const leftMs = leftOf(speech.time, now)
-  if (leftMs === null) return reject('This speech has no time limit')
+  if (leftMs === null) return refuse('noTimeLimit')
   if ((speech.time.type === 'paused') === isPaused) return nothing
   const time = { request: speech.request.number, leftMs, isPaused }
   return done({ time }, [{ type: 'timed', leftMs, isPaused }])

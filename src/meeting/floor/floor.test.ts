@@ -35,7 +35,7 @@ class Evening {
     const made = decideFloor(this.meeting, by, command, this.now)
     if (isRejection(made)) return made.text
     for (const fact of made.facts) applyToFloor(this.meeting.floor, fact, this.now)
-    return made.lines
+    return made.lines.map(({ text }) => text)
   }
 
   raise(

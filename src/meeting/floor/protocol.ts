@@ -2,27 +2,28 @@ import * as v from 'valibot'
 import { reading } from '../../hub/json.ts'
 import type { Part } from '../model/part.ts'
 import { atMost, foldText, idField, textField } from '../fields.ts'
+import { invalid, missing } from '../rejections.ts'
 
 const maxNote = 200
 const maxQuestion = 500
 
-const shortText = (invalid: string, max: number) =>
-  v.pipe(textField(invalid), v.transform(foldText), atMost(max))
-const user = idField('Invalid or no user')
-const kind = v.picklist(['speak', 'order', 'reply', 'question'], 'Invalid kind')
-const noQuestion = 'Invalid or no question'
+const shortText = (message: string, max: number) =>
+  v.pipe(textField(message), v.transform(foldText), atMost(max))
+const user = idField(missing('user'))
+const kind = v.picklist(['speak', 'order', 'reply', 'question'], invalid('kind'))
+const noQuestion = missing('question')
 
 const fields = {
   raise: v.object({
     kind: v.optional(kind, 'speak'),
-    note: v.optional(shortText('Invalid note', maxNote), ''),
+    note: v.optional(shortText(invalid('note'), maxNote), ''),
   }),
   lower: v.object({ user: v.optional(v.nullable(user), null), kind: v.optional(v.nullable(kind), null) }),
   call: v.object({ user: v.optional(v.nullable(user), null) }),
   enqueue: v.object({ user, kind: v.optional(kind, 'speak') }),
-  pause: v.object({ paused: v.optional(v.boolean('Invalid paused'), true) }),
-  queue: v.object({ open: v.boolean('Invalid or no open') }),
-  hand: v.object({ yes: v.boolean('Invalid or no yes') }),
+  pause: v.object({ paused: v.optional(v.boolean(invalid('paused')), true) }),
+  queue: v.object({ open: v.boolean(missing('open')) }),
+  hand: v.object({ yes: v.boolean(missing('yes')) }),
   hands: v.object({
     question: v.nullable(v.pipe(shortText(noQuestion, maxQuestion), v.nonEmpty(noQuestion))),
   }),

@@ -1,9 +1,10 @@
-import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { Rejection } from '../../hub/rejection.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
 import { hasOffice } from '../office/data.ts'
 import { handInWords } from './data.ts'
+import { refuse } from '../rejections.ts'
 
-const silent = reject('Raise your hand: only who has the floor may write now')
+const silent = refuse('silence')
 
 /**
  * Why somebody may not write this line; null if they may. Some rules limit an open meeting to lines of the speaker,

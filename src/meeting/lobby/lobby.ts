@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { readFields } from '../../hub/json.ts'
-import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { Rejection } from '../../hub/rejection.ts'
 import type { Change } from '../model/change.ts'
 import { changeIn, type Part } from '../model/part.ts'
 import { isEntitled } from '../assembly/roll.ts'
@@ -11,6 +11,7 @@ import type { Fact } from '../model/facts.ts'
 import type { MemberId } from '../model/member.ts'
 import type { LobbyData, Waiting } from './data.ts'
 import { systemLine } from '../model/lines.ts'
+import { refuse } from '../rejections.ts'
 
 /** Chairs get the whole list at each change. Those beyond it are listed when they ask again and there is room. */
 const maxWaiting = 200
@@ -34,7 +35,7 @@ export function waitInLobby({ assembly }: Meeting, coming: readonly Credential[]
 
 function admit({ assembly }: InAssembly, by: Attendee, member: MemberId): Change | Rejection {
   const admitted = assembly.parts.lobby.find(({ id }) => id === member)
-  if (!admitted) return reject('This member is not waiting')
+  if (!admitted) return refuse('notWaiting')
   const waiting = assembly.parts.lobby.filter((one) => one !== admitted)
   return changeIn(
     'lobby',

@@ -29,8 +29,7 @@ export function tellSeal(
   const digest = isSaid ? [systemLine('digest', { digest: digestText(hash) })] : []
   const refusal = isRefused ? [systemLine('minutesInvalid')] : []
   // The chair may have reopened the meeting while the seal was made.
-  const where =
-    address !== null && state === 'finished' ? [systemLine('minutesAddress', { address })] : []
+  const where = address !== null && state === 'finished' ? [systemLine('minutesAddress', { address })] : []
   return changeIn('minutes', [...changed.map(changedLine), ...digest, ...where, ...refusal], undefined, {
     type: 'sealed',
     seal: { line, hash },

@@ -153,14 +153,19 @@ const ofAssembly = [
   'Bob took the proxy of Eve back (recorded by the operator)',
 ]
 
-
 const codeOf = (text: string): Said['code'] | null => saidIn(text)?.code ?? null
 
 test('each stored line has one code, which gives its English again, and each code has a line', () => {
   for (const { text, code, values } of allLines()) assert.deepEqual(saidIn(text), { code, values })
-  assert.deepEqual(ofAssembly.filter((text) => !codeOf(text)), [])
+  assert.deepEqual(
+    ofAssembly.filter((text) => !codeOf(text)),
+    [],
+  )
   const found = new Set([...allLines().map(({ text }) => text), ...ofAssembly].map(codeOf))
-  assert.deepEqual(Object.keys(lineCodes).filter((code) => !found.has(code as Said['code'])), [])
+  assert.deepEqual(
+    Object.keys(lineCodes).filter((code) => !found.has(code as Said['code'])),
+    [],
+  )
 })
 
 test('the values of a line without a code are numbers, phrases and texts', () => {
@@ -190,9 +195,15 @@ test('an ambiguous or unknown line gets no code', () => {
 
 test('the longest line that members can produce is matched in linear time', () => {
   // These would take minutes if the time grew polynomially with the length.
-  for (const piece of ['a gave b a proxy (recorded by c: d', 'x voted for y: ', 'A: b may vote (', 'A", by 1 of 1 (1 %), ', '1'])
+  for (const piece of [
+    'a gave b a proxy (recorded by c: d',
+    'x voted for y: ',
+    'A: b may vote (',
+    'A", by 1 of 1 (1 %), ',
+    '1',
+  ])
     for (const begin of ['', 'Member ', 'Votes for ', 'The roll was changed by ', 'Chosen: ', 'Question 1'])
-      saidIn(`${begin}${piece.repeat(300_000 / piece.length | 0)} `)
+      saidIn(`${begin}${piece.repeat((300_000 / piece.length) | 0)} `)
 })
 
 test('a question or a title cannot make a line pass for a vote', () => {
@@ -233,6 +244,12 @@ test('no name makes a line begin like a teller’s key', () => {
 test('a long list is split into lines no longer than a message', () => {
   const people = Array.from({ length: 2000 }, (_, n) => ({ name: `Holder ${n}`, for: `Member ${n}` }))
   const lines = listLines(people, (some) => systemLine('proxies', { people: some }))
-  assert.deepEqual(lines.flatMap((line) => (line.code === 'proxies' ? line.values.people : [])), people)
-  assert.deepEqual(lines.map(({ text }) => text.length <= 10_000 && text.length > 9960), [true, true, true, true, true, false])
+  assert.deepEqual(
+    lines.flatMap((line) => (line.code === 'proxies' ? line.values.people : [])),
+    people,
+  )
+  assert.deepEqual(
+    lines.map(({ text }) => text.length <= 10_000 && text.length > 9960),
+    [true, true, true, true, true, false],
+  )
 })

@@ -25,15 +25,18 @@ const sources: Partial<Record<Form, string>> = {
   hex: String.raw`([\da-f-]{1,80})`,
 }
 
-const phrasesFor = (name: string): [string, string][] =>
-  Object.entries(phrases[name as keyof typeof phrases])
+const phrasesFor = (name: string): [string, string][] => Object.entries(phrases[name as keyof typeof phrases])
 
 function patternOf(code: LineCode): Pattern {
   const { begin, places } = templateOf(lineCodes[code].english)
   const pieces = [escaped(begin)]
   for (const { name, form, after } of places) {
     const source =
-      form === 'phrase' ? `(${phrasesFor(name).map(([, words]) => escaped(words)).join('|')})` : sources[form]
+      form === 'phrase'
+        ? `(${phrasesFor(name)
+            .map(([, words]) => escaped(words))
+            .join('|')})`
+        : sources[form]
     pieces.push(source === undefined ? escaped(after) : `${pieces.pop()}${source}${escaped(after)}`)
   }
   const [first = '', ...between] = pieces

@@ -68,14 +68,21 @@ function written({ name, form }: Place, value: unknown, phrases: Phrases): strin
 
 export function fill(english: string, values: Values, phrases: Phrases = {}): string {
   const { begin, places } = templateOf(english)
-  return places.reduce((text, place) => text + written(place, values[place.name], phrases) + place.after, begin)
+  return places.reduce(
+    (text, place) => text + written(place, values[place.name], phrases) + place.after,
+    begin,
+  )
 }
 
 const isText = (value: unknown): value is string => typeof value === 'string'
 
 function isListed(one: unknown): boolean {
   if (typeof one !== 'object' || one === null) return isText(one)
-  return 'name' in one && isText(one.name) && ('for' in one ? isText(one.for) : 'votes' in one && typeof one.votes === 'number')
+  return (
+    'name' in one &&
+    isText(one.name) &&
+    ('for' in one ? isText(one.for) : 'votes' in one && typeof one.votes === 'number')
+  )
 }
 
 function isOfForm({ name, form }: Place, value: unknown, phrases: Phrases): boolean {

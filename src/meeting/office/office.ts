@@ -1,5 +1,5 @@
 import { readFields } from '../../hub/json.ts'
-import { reject, type Rejection } from '../../hub/rejection.ts'
+import type { Rejection } from '../../hub/rejection.ts'
 import type { Change } from '../model/change.ts'
 import { changeIn, type Part } from '../model/part.ts'
 import type { MemberId } from '../model/member.ts'
@@ -8,11 +8,12 @@ import type { Officer, OfficesData } from './data.ts'
 import { Appoint } from './protocol.ts'
 import type { Appointment } from './types.ts'
 import { systemLine } from '../model/lines.ts'
+import { refuse } from '../rejections.ts'
 
-const noMember = reject('There is no such member')
+const noMember = refuse('noMember')
 /** The number is limited because everybody gets the whole list. */
 const maxOfficers = 50
-const tooMany = reject(`Too many have an office, at most ${maxOfficers}`)
+const tooMany = refuse('tooManyOfficers', { max: maxOfficers })
 
 /** Appoints or dismisses an attendee or a member on the roll. Several people may share an office. */
 function appoint(

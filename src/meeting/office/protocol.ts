@@ -1,9 +1,10 @@
 import * as v from 'valibot'
 import { idField } from '../fields.ts'
 import type { Appointment } from './types.ts'
+import { invalid, missing } from '../rejections.ts'
 
 export const Appoint = v.object({
-  user: idField('Invalid or no user'),
-  role: v.picklist(['chair', 'secretary', 'teller', 'checker'], 'Invalid or no role'),
-  appointed: v.optional(v.boolean('Invalid appointed'), true),
+  user: idField(missing('user')),
+  role: v.picklist(['chair', 'secretary', 'teller', 'checker'], missing('role')),
+  appointed: v.optional(v.boolean(invalid('appointed')), true),
 }) satisfies v.GenericSchema<unknown, Appointment>

@@ -314,7 +314,9 @@ function greeter(
     const rest: Buffer[] = [Buffer.concat(frames)]
     const isBehind = !tail.covers(first)
     if (!isBehind)
-      rest.push(messagesFrame(linesIn(format, linesFor(admin || !meeting.crowd.isOne, tail.since(first))).join(',')))
+      rest.push(
+        messagesFrame(linesIn(format, linesFor(admin || !meeting.crowd.isOne, tail.since(first))).join(',')),
+      )
     return { rest, isBehind }
   }
   return (one: Member, tail: Recent<string>) => {

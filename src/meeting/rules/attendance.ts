@@ -98,7 +98,9 @@ export function join(meeting: Meeting, joining: readonly Joining[]): Change {
     people.push({ id, name, color, admin, proxyName, key, remote, subscriber, previous, arrival })
     const verb = arrival === 'joined' ? 'joined' : 'rejoined'
     if (arrival !== 'returned')
-      lines.push(proxyName ? systemLine(`${verb}ByProxy`, { name, proxy: proxyName }) : systemLine(verb, { name }))
+      lines.push(
+        proxyName ? systemLine(`${verb}ByProxy`, { name, proxy: proxyName }) : systemLine(verb, { name }),
+      )
     // A returning member's attendance is already stored, unless the site has cleared their allowrejoin.
     if (arrival !== 'returned' || !allowRejoin) attend.push(id)
   }

@@ -13,6 +13,7 @@ import {
   withoutMutation,
   system,
   teaPoll,
+  refusalOf,
 } from '../../../test/support/view.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
 import { unavailable } from '../rejections.ts'
@@ -209,7 +210,7 @@ test('a forwarded command does not share a commit with its own repetition', () =
 
 test('when lines are rejected, each of them is answered, even without an id', () => {
   const run = [say(1, 'one', 'a'), say(2, 'two')]
-  const rejection = reject('This meeting is closed')
+  const rejection = refusalOf('This meeting is closed')
   assert.deepEqual(decideAbout(meetingOf({ state: 'closed' }), ...run), {
     taken: 2,
     ...nothing,
@@ -239,7 +240,7 @@ test('votes that can share a commit are taken, with everything between them; the
     answers: [
       { type: 'done', job: first, id: 'a' },
       { type: 'done', job: before, id: 'x' },
-      { type: 'rejected', job: wrong, rejection: reject('Invalid vote') },
+      { type: 'rejected', job: wrong, rejection: refusalOf('Invalid vote') },
     ],
     fallbackFacts: null,
   })
@@ -255,7 +256,7 @@ test('a rejected vote is not remembered, but one that changes nothing is', () =>
     facts: [{ type: 'commandsDone', commands: done }],
     answers: [
       { type: 'done', job: same, id: 'a' },
-      { type: 'rejected', job: wrong, rejection: reject('Invalid vote') },
+      { type: 'rejected', job: wrong, rejection: refusalOf('Invalid vote') },
     ],
     fallbackFacts: null,
   })
@@ -281,7 +282,7 @@ test('an admin command is done, but rejected if a member sends it or it makes no
     assert.deepEqual(decideAbout(meetingOf(), job), {
       taken: 1,
       ...nothing,
-      answers: [{ type: 'rejected', job, rejection: reject(text) }],
+      answers: [{ type: 'rejected', job, rejection: refusalOf(text) }],
     })
 })
 

@@ -372,7 +372,11 @@ export function factsOf(
   }
   const last = committed?.lines.at(-1)
   if (write && committed && last)
-    known.push({ type: 'said', lines: linesOf(meeting, committed.written ?? write.lines, committed.lines), time: last.t })
+    known.push({
+      type: 'said',
+      lines: linesOf(meeting, committed.written ?? write.lines, committed.lines),
+      time: last.t,
+    })
   return known
 }
 

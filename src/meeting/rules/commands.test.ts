@@ -11,6 +11,7 @@ import {
   outcomeOf,
   system,
   teaPoll,
+  refusalOf,
 } from '../../../test/support/view.ts'
 import { reject, type Rejection } from '../../hub/rejection.ts'
 import type { Change } from '../model/change.ts'
@@ -208,7 +209,7 @@ for (const [role, by, table] of [
         const outcome = withoutMutation(meeting, (meeting) => judge(meeting, by, command))
         const expected = table[name][state]
         if (typeof expected === 'string') {
-          assert.deepEqual(outcome, reject(expected), state)
+          assert.deepEqual(outcome, refusalOf(expected), state)
           continue
         }
         const change = outcomeOf(outcome)
@@ -222,15 +223,15 @@ test('for an invalid admin command, a member gets the permission error and an ad
     { type: 'newPoll', draft: wrong },
     { type: 'kick', target: wrong },
   ] as const) {
-    assert.deepEqual(judge(meetingOf(), bob, command), reject(denied))
+    assert.deepEqual(judge(meetingOf(), bob, command), refusalOf(denied))
     for (const state of ['pending', 'open', 'polling', 'finished'] as const)
       assert.deepEqual(judge(states[state](), ada, command), wrong, state)
-    assert.deepEqual(judge(states.closed(), ada, command), reject(closed))
+    assert.deepEqual(judge(states.closed(), ada, command), refusalOf(closed))
   }
 })
 
 test('an attendee’s current rights apply, whatever they were before', () => {
-  assert.deepEqual(authorise({ ...ada, admin: false }, { type: 'open' }), reject(denied))
+  assert.deepEqual(authorise({ ...ada, admin: false }, { type: 'open' }), refusalOf(denied))
   assert.equal(authorise({ ...bob, admin: true }, { type: 'open' }), null)
 })
 
@@ -238,7 +239,7 @@ test('the question of a poll that ended less than ten seconds ago is not asked a
   const meeting = meetingOf({ endedPolls: new Map([['Tea or coffee?', 20_000]]) })
   const ask = (now: number, question = 'Tea or coffee?'): Change | Rejection =>
     decide(meeting, ada, { type: 'newPoll', draft: { question, answers, minutes: 1 } }, now)
-  const refused = reject('This question was just asked, please word it differently or wait a moment')
+  const refused = refusalOf('This question was just asked, please word it differently or wait a moment')
   for (const now of [20_000, 29_999]) assert.deepEqual(ask(now), refused)
   for (const decision of [ask(30_000), ask(20_000, 'Tea or coffee')])
     assert.equal(factsAfter(meeting, outcomeOf(decision)).length, 1)
@@ -257,8 +258,8 @@ test('only someone in the meeting, present or away, can be kicked', () => {
   })
   const kick = (member: number, canRejoin = false): Change | Rejection =>
     decide(meeting, ada, { type: 'kick', target: { member, canRejoin } }, now)
-  for (const nobody of [4, 99, -1, 0]) assert.deepEqual(kick(nobody), reject('User to kick not found'))
-  assert.deepEqual(kick(1), reject('You cannot disconnect yourself'))
+  for (const nobody of [4, 99, -1, 0]) assert.deepEqual(kick(nobody), refusalOf('User to kick not found'))
+  assert.deepEqual(kick(1), refusalOf('You cannot disconnect yourself'))
   const [departed, ...others] = kicked.facts
   assert.ok(departed?.type === 'departed')
   // Eve is away: there is no connection to end.

@@ -13,8 +13,8 @@ import { disconnects, kickedForGood } from '../disconnects.ts'
 import type { PartCommand } from '../model/parts.ts'
 import type { Poll, PollDraft, PollEnding } from '../model/poll.ts'
 import { type Attendee, isInAssembly, type Meeting } from '../model/view.ts'
-import { meetingClosed, notPermitted } from '../rejections.ts'
-import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
+import { meetingClosed, notPermitted, refuse } from '../rejections.ts'
+import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import { depart } from './attendance.ts'
 import type { CastVote } from '../model/facts.ts'
@@ -41,8 +41,8 @@ export type V1Command =
   | ({ type: 'endPoll'; to?: 'count' | 'giveup' } & OfPoll)
   | ({ type: 'extendPoll'; minutes: number | Rejection } & OfPoll)
 
-const noPoll = reject('There is no active poll')
-const tieFirst = reject('The tie has to be decided first')
+const noPoll = refuse('noPoll')
+const tieFirst = refuse('tieFirst')
 
 /**
  * Checks the attendee's permission for a command. This is the only place where commands' roles are checked.
@@ -128,7 +128,7 @@ export function decide(
 ): Change | Rejection {
   if (meeting.state === 'closed') return meetingClosed
   if ('poll' in command && command.poll !== meeting.poll?.id)
-    return meeting.poll ? reject('Another poll is under way') : noPoll
+    return meeting.poll ? refuse('otherPoll') : noPoll
   switch (command.type) {
     case 'open':
       return open(meeting, by)
@@ -154,21 +154,18 @@ export function decide(
 }
 
 function open({ state }: Meeting, by: Attendee): Change | Rejection {
-  if (state === 'open') return reject('Meeting is already open')
-  const lines = [
-    systemLine('opened'),
-    systemLine('recording'),
-  ]
+  if (state === 'open') return refuse('alreadyOpen')
+  const lines = [systemLine('opened'), systemLine('recording')]
   if (state === 'finished') lines.unshift(systemLine('reopened', { by: by.name }))
   return change({ lines, state: { from: state, to: 'open' } }, { type: 'stateChanged', state: 'open' })
 }
 
 function finish(meeting: Meeting): Change | Rejection {
   const { state, poll, assembly } = meeting
-  if (state === 'finished') return reject('Meeting is already finished')
-  if (state === 'pending') return reject('Meeting is not open')
+  if (state === 'finished') return refuse('alreadyFinished')
+  if (state === 'pending') return refuse('notOpen')
   // The question could end in a tie, which would then be decided after the end of the permanent record.
-  if (poll?.assembly) return reject('The question under way has to be ended first')
+  if (poll?.assembly) return refuse('voteUnderWay')
   if (isTieOpen(meeting)) return tieFirst
   const { write, facts } = both(
     poll ? endPoll(poll, 'finished', assembly) : change({ lines: [] }),
@@ -193,12 +190,11 @@ function openPoll(
 ): Change | Rejection {
   const { state, poll, endedPolls } = meeting
   if (isRejection(draft)) return draft
-  if (state !== 'open') return reject('Meeting is not open')
-  if (poll) return reject('There is already an active poll')
+  if (state !== 'open') return refuse('notOpen')
+  if (poll) return refuse('pollUnderWay')
   if (isTieOpen(meeting)) return tieFirst
   const endedAt = endedPolls.get(draft.question)
-  if (endedAt !== undefined && now < endedAt + sameQuestionMs)
-    return reject('This question was just asked, please word it differently or wait a moment')
+  if (endedAt !== undefined && now < endedAt + sameQuestionMs) return refuse('justAsked')
   const lines = [systemLine('pollOpened', { question: draft.question })]
   const { assembly, ...plain } = draft
   if (!assembly) return change({ lines, openPoll: { ...plain, by: by.id } })
@@ -231,8 +227,8 @@ function endEarly(
   if (to === 'giveup')
     return phase === 'closed'
       ? withoutResult(poll, systemLine('keyGivenUp', { by: by.name }))
-      : reject('The urn is not waiting for a key')
-  if (to === 'count' && phase === 'papers') return reject('The urn is not open yet')
+      : refuse('urnNotWaiting')
+  if (to === 'count' && phase === 'papers') return refuse('urnNotOpen')
   // It is counted as soon as a key arrives.
   if (to === 'count' && phase === 'closed') return change({ lines: [] })
   return lastCall(poll, now) ?? endPoll(poll, 'ended', assembly)
@@ -302,8 +298,8 @@ function kick(
 ): Change | Rejection {
   if (isRejection(target)) return target
   const attendee = meeting.attendees.get(target.member)
-  if (!attendee) return reject('User to kick not found')
-  if (attendee.id === by.id) return reject('You cannot disconnect yourself')
+  if (!attendee) return refuse('notHere')
+  if (attendee.id === by.id) return refuse('kickSelf')
   const { id, name } = attendee
   const { write, facts } = depart(
     [{ attendee, told: target.canRejoin ? disconnects.kicked : kickedForGood, lost: false }],

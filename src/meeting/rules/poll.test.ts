@@ -9,8 +9,8 @@ import {
   withoutMutation,
   system,
   teaPoll,
+  refusalOf,
 } from '../../../test/support/view.ts'
-import { reject } from '../../hub/rejection.ts'
 import { foldText } from '../fields.ts'
 import type { Poll } from '../model/poll.ts'
 import type { Meeting } from '../model/view.ts'
@@ -32,16 +32,16 @@ const vote = (answer: number | null, question = 'Tea or coffee?', poll: number |
 })
 
 test('a vote can be cast, changed and repeated', () => {
-  assert.deepEqual(castVote(poll(), vote(1), 'Eve', 0), { answer: 1, line: 'Eve voted Coffee' })
+  assert.deepEqual(castVote(poll(), vote(1), 'Eve', 0), { answer: 1, line: system('Eve voted Coffee') })
   assert.deepEqual(castVote(poll([[7, 0]]), vote(1), 'Eve', 0), {
     answer: 1,
-    line: 'Eve changed their vote to Coffee',
+    line: system('Eve changed their vote to Coffee'),
   })
   assert.equal(castVote(poll([[7, 1]]), vote(1), 'Eve', 0), null)
 })
 
 test('a vote at the deadline is refused', () => {
-  assert.deepEqual(castVote(poll(), vote(1), 'Eve', 100), reject('There is no active poll'))
+  assert.deepEqual(castVote(poll(), vote(1), 'Eve', 100), refusalOf('There is no active poll'))
   assert.ok(castVote(poll(), vote(1), 'Eve', 99))
 })
 
@@ -49,7 +49,7 @@ test('the question is compared as the browser renders it', () => {
   assert.ok(castVote(poll(), vote(0, '  Tea \n or\tcoffee? '), 'Eve', 0))
   assert.deepEqual(
     castVote(poll(), vote(0, 'Tea?'), 'Eve', 0),
-    reject('Vote for the wrong question received'),
+    refusalOf('Vote for the wrong question received'),
   )
 })
 
@@ -57,13 +57,13 @@ test('a vote that names another poll does not count for this one, whatever its q
   assert.ok(castVote(poll(), vote(0, 'Tea or coffee?', 1), 'Eve', 0))
   assert.deepEqual(
     castVote(poll(), vote(0, 'Tea or coffee?', 2), 'Eve', 0),
-    reject('Vote for the wrong question received'),
+    refusalOf('Vote for the wrong question received'),
   )
 })
 
 test('an answer that the poll does not have is refused', () => {
   for (const answer of [-1, 2, null, 2 ** 53])
-    assert.deepEqual(castVote(poll(), vote(answer), 'Eve', 0), reject('Invalid vote'))
+    assert.deepEqual(castVote(poll(), vote(answer), 'Eve', 0), refusalOf('Invalid vote'))
 })
 
 test('the tally has one entry per answer', () => {
@@ -80,13 +80,15 @@ test('the tally has one entry per answer', () => {
 })
 
 test('a poll ends with the expected record lines', () => {
-  assert.deepEqual(endingLines(poll([[1, 1]]), 'voted'), [
-    'All attendees have voted, poll has completed.',
-    'Answer "Tea": 0 votes',
-    'Answer "Coffee": 1 vote',
-  ])
-  assert.equal(endingLines(poll(), 'time')[0], 'Poll has completed')
-  assert.deepEqual(endingLines(poll(), 'aborted'), ['The current poll has been aborted'])
+  assert.deepEqual(
+    endingLines(poll([[1, 1]]), 'voted').map(({ text }) => text),
+    ['All attendees have voted, poll has completed.', 'Answer "Tea": 0 votes', 'Answer "Coffee": 1 vote'],
+  )
+  assert.equal(endingLines(poll(), 'time').map(({ text }) => text)[0], 'Poll has completed')
+  assert.deepEqual(
+    endingLines(poll(), 'aborted').map(({ text }) => text),
+    ['The current poll has been aborted'],
+  )
 })
 
 test('white space is folded', () => assert.equal(foldText(' a \t b\n\nc\u00a0 d '), 'a b c d'))
@@ -109,7 +111,10 @@ test('each kind of ending has its own lines and result', () => {
     aborted: ['The current poll has been aborted'],
   }
   for (const ending of ['voted', 'time', 'finished', 'aborted'] as const) {
-    assert.deepEqual(endingLines(voted, ending), lines[ending])
+    assert.deepEqual(
+      endingLines(voted, ending).map(({ text }) => text),
+      lines[ending],
+    )
     const tally = ending === 'aborted' ? null : [1, 2]
     assert.deepEqual(resultOf(voted, ending), { id: 1, question, answers, tally, ending })
   }

@@ -6,10 +6,11 @@ import { termsOf } from '../assembly/question.ts'
 import { choiceText } from '../election/marks.ts'
 import { marksRefusal } from '../election/vote.ts'
 import { shownOutcome } from '../election/withheld.ts'
-import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
+import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { Poll, PollEnding, PollResult } from '../model/poll.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
+import { refuse } from '../rejections.ts'
 
 /**
  * A vote as it was sent. `answer` is null if the frame had no valid one, `poll` if it named none. `for`: the principal,
@@ -42,14 +43,14 @@ export function castVote(
     refusal = () => null,
   }: { principal?: string | null; refusal?: () => Rejection | null } = {},
 ): Rejection | { answer: Choice; line: SystemLine } | null {
-  if (!poll || (now >= poll.endsAt && !vote.isInTime)) return reject('There is no active poll')
+  if (!poll || (now >= poll.endsAt && !vote.isInTime)) return refuse('noPoll')
   if (foldText(vote.question) !== poll.question || (vote.poll !== null && vote.poll !== poll.id))
-    return reject('Vote for the wrong question received')
+    return refuse('wrongQuestion')
   const refused = refusal()
   if (refused) return refused
   const text = textOf(poll, vote.answer)
   if (isRejection(text)) return text
-  if (vote.answer === null) return reject('Invalid vote')
+  if (vote.answer === null) return refuse('invalid', { field: 'vote' })
   const before = poll.votes.get(vote.for ?? vote.by)
   if (String(before) === String(vote.answer)) return null
   const code = before === undefined ? 'voted' : 'voteChanged'
@@ -66,7 +67,7 @@ function textOf({ answers, assembly }: Poll, choice: Choice | null): string | Re
   const refused = election ? marksRefusal(election, answers.length, choice) : null
   if (refused) return refused
   const isVote = choice !== null && (election !== undefined || typeof choice === 'number')
-  return (isVote ? choiceText(answers, choice, election) : undefined) ?? reject('Invalid vote')
+  return (isVote ? choiceText(answers, choice, election) : undefined) ?? refuse('invalid', { field: 'vote' })
 }
 
 /** The readable choices cast so far. Null is a blank ballot in a secret vote. */

@@ -81,7 +81,12 @@ function followAttendees(
     }
     // A kick within the meeting removes the member at once, so this ban comes from the command line.
     if (site.banned.has(id))
-      kicked.push({ attendee, told: kickedForGood, lost: false, lines: [systemLine('kickedByOperator', { name: attendee.name })] })
+      kicked.push({
+        attendee,
+        told: kickedForGood,
+        lost: false,
+        lines: [systemLine('kickedByOperator', { name: attendee.name })],
+      })
     else if (keyLost || rejoinLost) expel(disconnects.notAllowed)
     // The site keeps the key when a proxy is cancelled, so they would go on as the member in person.
     else if (attendee.proxyName && !row.proxyName)

@@ -1,7 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import { lineCodes, type Said } from '../model/line-codes.ts'
-import type { LineDraft } from '../model/lines.ts'
 import { aboutOne, saidIn } from '../model/uncoded.ts'
 
 // The code and values of a system line are in plenum.line, because the site's tables get no columns of ours.
@@ -10,7 +9,10 @@ import { aboutOne, saidIn } from '../model/uncoded.ts'
  * The CTE that stores the codes of `lines`, with its leading comma; nothing if members wrote them all. It follows two
  * others: `stored` returns the log's new rows, and `line` has, in their order, the position `n` of each in `lines`.
  */
-export function insertCodes(sql: ISql, lines: readonly Pick<LineDraft, 'code' | 'values'>[]): PendingQuery<Row[]> {
+export function insertCodes(
+  sql: ISql,
+  lines: readonly { code?: string | undefined; values?: object | undefined }[],
+): PendingQuery<Row[]> {
   if (lines.every(({ code }) => code === undefined)) return sql``
   // An id comes again if the site's table was restored from an older backup.
   return sql`,
@@ -36,7 +38,9 @@ export const storedCode = (sql: ISql): PendingQuery<Row[]> => sql`
 export const saidOf = (text: string, stored: string | null): Said | null =>
   saidIn(text, stored === null ? {} : (JSON.parse(withoutDirections(stored)) as object))
 
-const forAdmins = Object.entries(lineCodes).flatMap(([code, { audience }]) => (audience === 'admins' ? [code] : []))
+const forAdmins = Object.entries(lineCodes).flatMap(([code, { audience }]) =>
+  audience === 'admins' ? [code] : [],
+)
 
 /** SQL condition that in a crowd only admins get the system line in row `l`. */
 export const isForAdmins = (sql: ISql): PendingQuery<Row[]> => sql`coalesce(

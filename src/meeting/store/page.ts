@@ -66,6 +66,8 @@ export async function readPage(
 /** Gives each system line its code and values, in the place of what is stored beside it. */
 function withCodes(json: string): string {
   const rows = JSON.parse(`[${json}]`) as (MessageData & { said: string | null })[]
-  const lines = rows.map(({ said, ...line }) => (line.from === -1 ? { ...line, ...saidOf(line.message, said) } : line))
+  const lines = rows.map(({ said, ...line }) =>
+    line.from === -1 ? { ...line, ...saidOf(line.message, said) } : line,
+  )
   return JSON.stringify(lines).slice(1, -1)
 }

@@ -1,0 +1,386 @@
+import type { ValuesOf } from './wording.ts'
+
+// Every refusal of a command. Clients compare its English, so that never changes: readers get the wording of the
+// catalogue `refusals`. `npm run docs` makes docs/reference/errors.md from this file.
+
+type Details = Readonly<{
+  /** The command was valid, and may be sent again. */
+  isPassing?: true
+  /** For metrics, if the English has names or numbers that vary. */
+  label?: string
+}>
+
+/** `audience`: people are told why in their own words; a refusal for clients means that a program is at fault. */
+const to =
+  (audience: 'people' | 'clients') =>
+  <const English extends string>(english: English, when: string, details: Details = {}) => ({
+    audience,
+    english,
+    when,
+    ...details,
+  })
+
+const [forPeople, forClients] = [to('people'), to('clients')]
+
+export const refusalCodes = {
+  invalidJson: forClients('Invalid JSON', 'the frame is not JSON'),
+  notObject: forClients('A JSON object is expected', 'it is a number, a string, an array or `null`'),
+  unknownCommand: forClients('Unknown command', 'no command has that `type`'),
+  notText: forClients(
+    'Only text frames of UTF-8 are understood',
+    'a binary frame, or a text that is not UTF-8',
+  ),
+  invalid: forClients('Invalid {field}', 'a field has a value that it cannot have: see [Fields](#fields)'),
+  missing: forClients(
+    'Invalid or no {field}',
+    'a field is missing, or has a value that it cannot have: see [Fields](#fields)',
+  ),
+  tooFast: forPeople(
+    'You are sending too fast',
+    'over the rate limit, or more than 16 frames before joining',
+    { isPassing: true },
+  ),
+  notPermitted: forPeople('Permission denied', 'an admin command from a non-admin; nothing was done'),
+  tooLong: forPeople(
+    'Too long, at most {max:n} characters',
+    'the limit is 500 for a reason or a note; for an item it is 200 for the title, 10,000 for the text and 20,000 for the notes',
+  ),
+  messageTooLong: forPeople('Message too long, at most {max:n} characters', '`message`: the limit is 10,000'),
+  reserved: forPeople(
+    'This text is reserved for the meeting record',
+    '`message`: the text would pass for the line that begins or ends [the record](../clients/protocol.md#the-record)',
+  ),
+  meetingClosed: forPeople('This meeting is closed', 'any command but `vote` in a closed meeting'),
+  noPoll: forPeople('There is no active poll', '`vote`, `abortpoll`'),
+  wrongQuestion: forPeople('Vote for the wrong question received', 'another poll is under way'),
+  otherPoll: forPeople(
+    'Another poll is under way',
+    '`endpoll`, `abortpoll`, `extendpoll` or `openurn` names a `poll` that is over',
+  ),
+  alreadyOpen: forPeople('Meeting is already open', '`open`'),
+  alreadyFinished: forPeople('Meeting is already finished', '`finish`'),
+  notOpen: forPeople('Meeting is not open', '`finish` while pending, `newpoll` while not open'),
+  pollUnderWay: forPeople('There is already an active poll', '`newpoll`'),
+  justAsked: forPeople(
+    'This question was just asked, please word it differently or wait a moment',
+    '`newpoll` within 10 seconds of the end of a poll with the same question, because a vote identifies its poll only by the question',
+  ),
+  questionTooLong: forPeople('Question too long, at most {max:n} characters', '`newpoll`: the limit is 500'),
+  invalidAnswer: forClients('Invalid or unparsable answer', 'an answer is not a string, or is empty'),
+  answerTooLong: forPeople('Answer too long, at most {max:n} characters', '`newpoll`: the limit is 200'),
+  tooFewAnswers: forPeople('Too few answers, at least {min:n}', '`newpoll` needs 2, and an election 1'),
+  tooManyAnswers: forPeople('Too many answers, at most {max:n}', '`newpoll` takes 5, and an election 30'),
+  sameAnswers: forPeople('The answers must be different', '`newpoll`'),
+  minutesOutOfRange: forPeople(
+    'Invalid or no minutes, from {min:n} to {max:n}',
+    '`newpoll` takes up to 120, and `extendpoll` up to 30',
+  ),
+  notHere: forPeople('User to kick not found', 'nobody with that id is in the meeting'),
+  kickSelf: forPeople('You cannot disconnect yourself', '`kick`'),
+  searchTooLong: forPeople(
+    'Search too long, at most {max:n} characters',
+    '`present`, `members`: the limit is 100',
+  ),
+  noRules: forPeople(
+    'This meeting has no rules',
+    'a command of an [assembly](../clients/assembly-protocol.md) in a meeting that is none',
+  ),
+  invalidRules: forPeople(
+    'Invalid rules: {place}',
+    '`rules`: the text gives the path of the invalid field (such as `quorum.need`)',
+    { label: 'Invalid rules' },
+  ),
+  rulesNotObject: forClients('Invalid rules: an object is expected', '`rules`'),
+  rulesFixed: forPeople('The roll is fixed, its rules cannot be changed', '`rules` after the opening'),
+  rollNotFixed: forPeople('The roll is fixed when the meeting is opened', '`roll` before the opening'),
+  rollNotRead: forPeople(
+    'The roll has not been read yet, please try again',
+    "the query of the site's tables got no response",
+    { isPassing: true },
+  ),
+  rollUnreadable: forPeople(
+    '{fault}',
+    "the site's tables give no roll; the text is the database's, for the chair to pass on to the operator",
+  ),
+  noReason: forPeople('A reason is needed', '`roll` without a `reason`'),
+  rollDuringVote: forPeople(
+    'The roll cannot be changed during a question',
+    '`roll`; the number of eligible voters is fixed when the question is put',
+  ),
+  noMember: forPeople(
+    'There is no such member',
+    'nobody with that id is on the roll; `roll` may add anyone who has been in the meeting. `enqueue` gets it for somebody who is not in the meeting',
+  ),
+  notOnRoll: forPeople('You are not on the roll', '`delegate`'),
+  noProxies: forPeople('Proxies are not allowed in this meeting', 'under its rules'),
+  proxyTooLate: forPeople(
+    'It is too late to give a proxy',
+    'under its rules, or because the meeting is over',
+  ),
+  tooManyProxies: forPeople(
+    '{name} holds as many votes as the rules allow',
+    '`delegate`, `mandate`, and `vote` with `for`',
+    { label: 'Too many proxies' },
+  ),
+  proxyChain: forPeople(
+    'A proxy cannot be passed on',
+    'a member who holds a proxy cannot give one, and vice versa',
+  ),
+  ownSiteProxy: forPeople("You have a proxy through the association's site", '`delegate`'),
+  siteProxy: forPeople("{name} has a proxy through the association's site", '`mandate`', {
+    label: 'Proxy of the site',
+  }),
+  noYesAndNo: forPeople(
+    'The answers need one yes and one no',
+    '`roles` of a motion, one for each answer; a choice has none',
+  ),
+  invalidMajority: forPeople(
+    'Invalid majority',
+    'the rules have no majority of that name, or it is malformed',
+  ),
+  noQuorum: forPeople(
+    'There is no quorum: {here:n} of {entitled:n} are present or represented, {needed:n} are needed',
+    '`newpoll` without `anyway`',
+    { label: 'There is no quorum' },
+  ),
+  noQuorumPresent: forPeople(
+    'There is no quorum: {here:n} of {entitled:n} are present, {needed:n} are needed',
+    '`newpoll` without `anyway`, when represented members do not count',
+    { label: 'There is no quorum' },
+  ),
+  noElectors: forPeople('Nobody here may vote on this question', '`newpoll`'),
+  mayNotVote: forPeople(
+    'You may not vote on this question',
+    'not on the roll, barred, or late; `tiebreak` by a chair who is barred',
+  ),
+  notHeld: forPeople('You do not hold the vote of this member', '`vote` with `for`'),
+  castAlready: forPeople(
+    'The vote of {principal} was cast already by {name}',
+    'a vote stays with the person who cast it',
+    { label: 'Vote cast already' },
+  ),
+  secretElsewhere: forPeople(
+    'This is a secret ballot: open this meeting on the page of Plenum to vote',
+    '`vote` in a [secret vote](../clients/secret-protocol.md#secret-votes)',
+  ),
+  secretAt: forClients(
+    'This is a secret ballot. Vote at {page}',
+    "what the site's page gets in its place with `-publicurl`: the address is that of the member's own page",
+  ),
+  electionElsewhere: forPeople(
+    'This is an election: open this meeting on the page of Plenum to vote',
+    '`vote` in an [election](../clients/assembly-protocol.md#elections) with an index in place of a list',
+  ),
+  electionAt: forClients(
+    'This is an election. Vote at {page}',
+    "what the site's page gets in its place with `-publicurl`",
+  ),
+  tooManyMarks: forPeople(
+    'Too many names are marked, at most {max:n}',
+    '`vote` in an election; the limit depends on its method',
+  ),
+  equalRanks: forPeople(
+    'In this election two names cannot have the same rank',
+    '`vote` in a ranked election that is not counted by pairs',
+  ),
+  rankGap: forPeople('The ranks must count from 1, without a gap', '`vote` in a ranked election'),
+  rankedMajority: forClients('A ranked election is decided by its count, and takes no majority', '`newpoll`'),
+  noUnranked: forClients(
+    'This method has no choice of what an unranked name means',
+    '`newpoll` with `unranked` and a method other than `schulze`',
+  ),
+  tooFewNames: forPeople('There are fewer names than seats', '`newpoll`'),
+  notTied: forPeople('This question is not tied', '`tiebreak`'),
+  chairDecides: forPeople('By the rules the chair decides this tie', '`tiebreak` with another `by`'),
+  lotDecides: forPeople('By the rules the lot decides this tie', '`tiebreak` with another `by`'),
+  tieFirst: forPeople('The tie has to be decided first', '`newpoll`, `finish`'),
+  voteUnderWay: forPeople(
+    'The question under way has to be ended first',
+    "`finish`, if rules decide the question; `goto`; and `item`, `nominate` or `stand` on the question's item",
+  ),
+  noSecretVotes: forPeople('The rules of this meeting have no secret votes', 'its rules lack `secretVotes`'),
+  tooFewVoters: forPeople(
+    'A secret ballot needs at least {min:n} voters',
+    '`newpoll`, and `openurn` with fewer papers; the limit is 5',
+  ),
+  secretTooShort: forPeople('A secret ballot lasts at least {min:n} minutes', '`newpoll`: the limit is 2'),
+  noTeller: forPeople('A sealed urn needs a teller who is here', '`newpoll` with `seal`'),
+  tooManyTellers: forPeople(
+    'An urn is sealed by at most {max:n} tellers',
+    '`newpoll`, `sealurn`: the limit is 10',
+  ),
+  notSealedYet: forPeople(
+    'No teller has sealed the urn yet',
+    "`openurn`: a teller's page submits its key with `sealurn`",
+  ),
+  notSealed: forClients('This urn is not sealed', '`sealurn`'),
+  keysAwaited: forPeople('Not every teller has given a key yet', '`paper`, when tellers also sign papers', {
+    isPassing: true,
+  }),
+  papersUnsigned: forPeople(
+    '{name} has not signed all ballot papers yet',
+    '`openurn`, when tellers also sign papers',
+    { label: 'Papers are not signed yet' },
+  ),
+  paperIssued: forPeople(
+    'A ballot paper was issued already, to another page or device; it cannot be issued twice',
+    '`paper`',
+  ),
+  papersGivenOut: forPeople('The papers of this ballot have been given out', '`paper` after `openurn`'),
+  urnNotOpen: forPeople('The urn is not open yet', '`endpoll` to `count`, while papers are given out'),
+  urnOpen: forPeople('The urn is open', '`openurn` twice; `sealurn` with a new key'),
+  urnNotWaiting: forPeople('The urn is not waiting for a key', '`endpoll` to `giveup`'),
+  noTitle: forPeople('An item needs a title', '`item`, `items` and `propose`'),
+  noItem: forPeople('There is no such item', 'also if it has been withdrawn, or is only proposed'),
+  agendaFixed: forPeople('The agenda can be replaced only before the opening', '`items` with `replace`'),
+  itemFixed: forPeople('After the opening an item can only be withdrawn', '`removeitem`'),
+  votedOn: forPeople(
+    'This item has been voted on and cannot be changed',
+    '`item`; its notes and its position can still be changed',
+  ),
+  tooManyItems: forPeople('Too many items, at most {max:n}', '`item`, `propose`: the limit is 200'),
+  textsTooLong: forPeople(
+    'The texts of all items are too long together, at most {max:n} characters',
+    '`item`, `propose`: the limit is 100,000',
+  ),
+  notesTooLong: forPeople(
+    'The notes of all items are too long together, at most {max:n} characters',
+    '`item`: the limit is 200,000, and prepared questions count too',
+  ),
+  tooManyProposals: forPeople(
+    'There are too many proposals already: please tell the chair yours',
+    '`propose`, when the proposals that nobody has accepted reach 50, or 50,000 characters',
+  ),
+  proposalsWaiting: forPeople(
+    'Your other proposals wait for the chair',
+    "`propose`, when three of the member's proposals are pending",
+  ),
+  noMotion: forPeople(
+    'An amendment needs its motion',
+    '`item` of `kind` `amendment` needs a motion as `parent`; no other kind has a parent',
+  ),
+  motionChanged: forPeople(
+    'The text of the motion has changed meanwhile',
+    "`amend`, whose `original` is not the motion's text",
+  ),
+  amendsNothing: forPeople('This amendment changes nothing in the text', '`amend`'),
+  amendmentFirst: forPeople(
+    'An amendment is to be put first: put it to the vote, or withdraw it',
+    '`newpoll` on its motion',
+  ),
+  textUnconfirmed: forPeople(
+    'An amendment was carried: confirm the text as amended first',
+    '`newpoll` on its motion; `item` with its `text` confirms it',
+  ),
+  noElection: forPeople(
+    'There is no election to come on this item',
+    '`nominate` and `stand` on an item of another `kind`, on one that is done, or after the meeting',
+  ),
+  sameName: forPeople(
+    'Another candidate has this name',
+    '`nominate`, `stand`; the two could not be told apart on the ballot paper, so an admin or a secretary has to enter one of them under a different name',
+  ),
+  tooManyCandidates: forPeople(
+    'Too many candidates, at most {max:n}',
+    '`nominate`, `stand`: the limit is 30; those who stand and those who have not accepted are counted separately',
+  ),
+  noCandidate: forPeople(
+    '{name} does not stand for election',
+    '`newpoll` of an election on an item that has [candidates](../clients/agenda-protocol.md#candidates)',
+    { label: 'No candidate' },
+  ),
+  noZone: forPeople('There is no such time zone', '`details`; a zone has a name such as `Europe/Berlin`'),
+  invalidLink: forPeople('A link has to begin with https:// or http://', '`details`'),
+  detailsFixed: forPeople('The details cannot be changed after the meeting', '`details`'),
+  askedAlready: forPeople('You have asked already', '`raise`, once for each `kind`'),
+  listClosed: forPeople('The list of speakers is closed', '`raise`; points of order are still accepted'),
+  listEmpty: forPeople('There is nobody on the list', '`call` without `user`'),
+  nobodySpeaks: forPeople('Nobody has the floor', '`pause`, `endspeech`, and `raise` of a `reply`'),
+  noTimeLimit: forPeople('This speech has no time limit', '`pause`'),
+  noHands: forPeople('Nobody asks for a show of hands', '`hands` with `yes`'),
+  silence: forPeople(
+    'Raise your hand: only who has the floor may write now',
+    '`message`, if the rules say so',
+  ),
+  tooManyOfficers: forPeople('Too many have an office, at most {max:n}', '`appoint`: the limit is 50'),
+  notWaiting: forPeople('This member is not waiting', '`admit`'),
+  unavailable: forPeople(
+    'The meeting database is not available, please try again',
+    'see [Restarts and lost databases](../clients/protocol.md#restarts-and-lost-databases)',
+    { isPassing: true },
+  ),
+  busy: forPeople(
+    'The meeting is very busy, please try again',
+    "20,000 commands are already queued for this meeting, the client's previous `earlier` is still pending, or too many `present` searches are",
+    { isPassing: true },
+  ),
+  refusedByDatabase: forPeople(
+    'The database refuses this: please change it, or tell the organisers',
+    'see [What the database refuses](../clients/protocol.md#what-the-database-refuses)',
+  ),
+  unknownCharacter: forPeople(
+    'The database lacks one of these characters: please leave it out',
+    "the database's encoding lacks it, as LATIN1 lacks emoji",
+  ),
+  tooLongForDatabase: forPeople(
+    'The database refuses this as too long: please make it shorter',
+    "one of the site's columns is shorter than Plenum's limit",
+  ),
+}
+
+export type RefusalCode = keyof typeof refusalCodes
+export type RefusalValues<Code extends RefusalCode> = ValuesOf<(typeof refusalCodes)[Code]['english']>
+
+/** When a field is refused with the code `invalid`. */
+export const invalidFields: Readonly<Record<string, string>> = {
+  vote: '`vote` is not the index of an answer',
+  id: 'plenum.v1: `id` is not 1 to 64 characters of `A-Z a-z 0-9 _ -`',
+  search: 'plenum.v1: `search` is not a string',
+  skip: 'plenum.v1: `skip` is not a whole number, or is below 0',
+  poll: 'plenum.v1: `poll` is not a number',
+  note: '`mandate`',
+  kind: '`newpoll` has a field that belongs to a question decided by rules, but no `kind`',
+  mode: '`newpoll`',
+  barred: '`newpoll`: at most 100 ids',
+  repeats: 'that poll was not a question decided by rules',
+  anyway: '`newpoll`',
+  election: '`newpoll`: `method`, `seats` or `unranked` is invalid, or `election` and `kind` do not match',
+  seal: '`newpoll`: it must be `tellers`, and is only for secret votes',
+  signers: '`newpoll`: it must be `true` or `false`, and is only for sealed urns',
+  key: "`sealurn`: `key` is not a P-256 point in base64url, or is another teller's; `signs` is not a 2048-bit RSA key, or was not asked for; or tellers sign papers in this vote, and this teller has already submitted keys or was not present when the question was put",
+  signature: '`countersign`: the signature does not match the paper, or there is no such paper',
+  item: '`item` and `newpoll`',
+  state: '`item`',
+  draft:
+    '`item`: the draft has no `question`, has more than 10,000 characters, or contains something that no question can have',
+  replace: '`items`',
+  details: '`details`',
+  accept: '`stand`',
+  paused: '`pause`',
+  appointed: '`appoint`',
+  paper:
+    "`paper`: `blinded` is not a 256-byte number that is at least 1 and below the key's modulus; or `countersign` does not have one such number for each teller who signs papers",
+  to: '`to` of `endpoll` is neither `count` nor `giveup`',
+  by: '`tiebreak`',
+}
+
+/** When a field is refused with the code `missing`. */
+export const missingFields: Readonly<Record<string, string>> = {
+  type: '`type` is missing or not a string',
+  message: '`message` is missing or not a string',
+  question: '`question` is missing, not a string, or empty in `newpoll`',
+  answers: '`answers` is missing or not an array',
+  minutes: '`minutes` is missing or not a whole number',
+  user: '`user` is missing or not a whole number',
+  canrejoin: '`canrejoin` is missing, or neither true nor false',
+  before: 'plenum.v1: `before` of `earlier` is not a whole number, or is below 1',
+  entitled: '`roll`',
+  holder: '`delegate`, `mandate`',
+  principal: '`mandate`',
+  for: '`vote`',
+  items: '`items`',
+  name: '`nominate`, `stand`',
+  open: '`queue`',
+  yes: '`hands`',
+  role: '`appoint`',
+}

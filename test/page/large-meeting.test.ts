@@ -129,7 +129,7 @@ suite('the page of a large meeting', { skip }, async () => {
     const crowd = await Promise.all(Array.from({ length: 500 }, (_, index) => meeting.join(index + 2, late)))
     t.after(() => crowd.forEach(({ ws }) => ws.terminate()))
     const page = await visit(t, browser, plenum, meeting, 1)
-    await line(page, `Member ${meeting.name(1)} joined the meeting`)
+    await line(page, `${meeting.name(1)} joined the meeting`)
       .last()
       .waitFor()
     await page.getByRole('button', { name: 'Show earlier lines' }).waitFor()

@@ -54,8 +54,8 @@ suite('the language of the meeting page', { skip }, () => {
     assert.ok((await meeting.texts()).includes('Member Ada <b> joined the meeting'))
 
     const other = await visit(t, browser, plenum, meeting, 1, { locale: 'en-GB' })
-    const plain = other.locator('p.text', { hasText: 'Member Ada <b> joined the meeting' })
+    const plain = other.locator('p.text', { hasText: /^Ada <b> joined the meeting$/ })
     await plain.waitFor()
-    assert.equal(await plain.getAttribute('lang'), 'en')
+    assert.equal(await plain.getAttribute('lang'), null)
   })
 })

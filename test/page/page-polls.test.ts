@@ -90,7 +90,7 @@ suite('polls and conversation on one screen', { skip }, async () => {
     await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
     await chair.getByLabel('Question').fill('Shall we?')
     await chair.getByRole('button', { name: 'Start', exact: true }).click()
-    await chair.getByText('A new poll has been posted').waitFor()
+    await chair.getByText(/^New vote: /).waitFor()
     // The next question has answers of its own.
     assert.equal(await chair.getByLabel('Question').inputValue(), '')
     const poll = await other.next('poll', ({ data }) => data !== null)
@@ -206,7 +206,7 @@ suite('polls and conversation on one screen', { skip }, async () => {
     assert.equal(await lines.first().isVisible(), false)
     await came.click()
     // Search the log only, not the temporary screen-reader announcement.
-    await lines.getByText(`Member ${meeting.name(4)} joined the meeting`).waitFor()
+    await lines.getByText(`${meeting.name(4)} joined the meeting`).waitFor()
     assert.equal(await lines.count(), 5)
     await picture(page, 'run-unfolded')
     // A chair who is waiting for this vote has to ask the proxy.

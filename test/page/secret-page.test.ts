@@ -192,7 +192,7 @@ suite('a secret vote in the browser', { skip }, async () => {
     await picture(chair, 'sealed-question')
     await chair.getByRole('button', { name: 'Start', exact: true }).click()
     await chair
-      .getByText('A sealed urn needs a teller who is here: appoint one under “Offices” first.')
+      .getByText('A sealed ballot box needs a teller who is here: appoint one under “Roles” first.')
       .waitFor()
     const again = await meeting.join(0, v1)
     assert.equal(await ask(again, { type: 'appoint', user: meeting.user(1), role: 'teller' }), 'done')

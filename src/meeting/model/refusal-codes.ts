@@ -12,7 +12,7 @@ type Details = Readonly<{
 
 /** `audience`: people are told why in their own words; a refusal for clients means that a program is at fault. */
 const to =
-  (audience: 'people' | 'clients') =>
+  <Audience extends 'people' | 'clients'>(audience: Audience) =>
   <const English extends string>(english: English, when: string, details: Details = {}) => ({
     audience,
     english,
@@ -329,6 +329,9 @@ export const refusalCodes = {
 }
 
 export type RefusalCode = keyof typeof refusalCodes
+export type CodeFor<Audience> = {
+  [Code in RefusalCode]: (typeof refusalCodes)[Code]['audience'] extends Audience ? Code : never
+}[RefusalCode]
 export type RefusalValues<Code extends RefusalCode> = ValuesOf<(typeof refusalCodes)[Code]['english']>
 
 /** When a field is refused with the code `invalid`. */

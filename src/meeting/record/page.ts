@@ -5,12 +5,13 @@ import { beginning, ending, saying } from '../../edge/html.ts'
 import { Markup, markup } from '../../edge/markup.ts'
 import { censusLine } from '../assembly/lines.ts'
 import { resultLines } from '../election/lines.ts'
+import type { Said } from '../model/line-codes.ts'
 import { baseName } from './file-name.ts'
 import { clockOf, dayOf, type Formats, formatsOf, minuteOf, timeOf } from './formats.ts'
-import { translate } from './lines/all.ts'
+import { lineWords } from './line-words.ts'
 import type { MeetingRecord, Moment, RecordAttendee, RecordHead, RecordLine, RecordPoll } from './record.ts'
 import { style } from './style.ts'
-import type { Words } from './words.ts'
+import { lineWordsIn, type Words } from './words.ts'
 
 /** The print button stays hidden unless this script runs. */
 export const printScript = `const print = document.getElementById('print')
@@ -156,7 +157,7 @@ ${decisionOf(poll, words)}<p class="when">${until === null ? words('from', { ope
 function decisionOf({ decision, answers }: RecordPoll, words: Words): Markup | null {
   if (!decision?.outcome) return null
   const lines = [censusLine(decision.census), ...resultLines(decision, answers, decision.outcome)]
-  return markup`<div class="decision">${lines.map(({ text }) => systemLine(text, words))}</div>\n`
+  return markup`<div class="decision">${lines.map((line) => systemLine(line, words))}</div>\n`
 }
 
 const answerList = ({ answers }: RecordPoll): Markup => markup`<ul class="answers" lang="">
@@ -222,17 +223,18 @@ async function* lineSection(record: MeetingRecord, words: Words, formats: Format
   yield '</section>\n'
 }
 
-function lineItem({ id, time, member, text }: RecordLine, words: Words): Markup {
+function lineItem(line: RecordLine, words: Words): Markup {
+  const { id, time, member, text } = line
   const at = markup`<time datetime="${time}">${timeOf(time)}</time>`
   return member
     ? markup`<li id="line-${id}">${at}<p><b><bdi>${member.name}</bdi></b> <span dir="auto">${text}</span></p></li>\n`
-    : markup`<li id="line-${id}" class="system">${at}${systemLine(text, words)}</li>\n`
+    : markup`<li id="line-${id}" class="system">${at}${systemLine(line, words)}</li>\n`
 }
 
 /** Renders a system line in the reader's language. The stored record is in English. */
-function systemLine(text: string, { language }: Words): Markup {
-  const pieces = translate(text, language)
-  if (!pieces) return markup`<p dir="ltr" lang="en">${text}</p>`
+function systemLine(line: Pick<RecordLine, 'text' | 'code' | 'values'>, { language }: Words): Markup {
+  if (!line.code) return markup`<p dir="ltr" lang="en">${line.text}</p>`
+  const pieces = lineWords(lineWordsIn(language), line as Said)
   const shown = pieces.map((piece, index) => (index % 2 === 0 ? piece : markup`<bdi lang="">${piece}</bdi>`))
   return markup`<p dir="ltr" lang="${language}">${shown}</p>`
 }

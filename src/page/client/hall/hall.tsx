@@ -10,7 +10,7 @@ import { candidatesOf } from '../meeting/election/names.ts'
 import { useNow, useTools } from '../meeting/hooks.ts'
 import { elsewhereCode, kickedForGoodCode } from '../meeting/protocol.ts'
 import type { Meeting, Poll, Result } from '../meeting/protocol.ts'
-import { explain } from '../meeting/refusal.ts'
+import { refusalText } from '../meeting/refusals.ts'
 import { clockText, cutPart, secondsLeft, sharesOf, sumOf } from '../meeting/results.ts'
 import { currentResult } from '../meeting/state.ts'
 import type { Phase } from '../meeting/state.ts'
@@ -205,7 +205,7 @@ function Over({ phase, words }: { phase: Phase & { type: 'ended' }; words: HallT
     [kickedForGoodCode]: [words.refused, ''],
     [elsewhereCode]: [words.taken, words.takenMore],
   }
-  const [title, more] = own[phase.code] ?? goneWords(phase.code) ?? [explain(phase.text), '']
+  const [title, more] = own[phase.code] ?? goneWords(phase.code) ?? [refusalText({ text: phase.text }), '']
   return (
     <section role="alert">
       <h2 class="standing">{title}</h2>

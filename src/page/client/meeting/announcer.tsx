@@ -9,7 +9,7 @@ import { resultSentence } from './poll-view.tsx'
 import type { Result } from './protocol.ts'
 import { ballotKey, secondsLeft } from './results.ts'
 import { t } from './texts.ts'
-import { translated } from './translated.ts'
+import { inWords } from './translated.ts'
 import { wordsOf } from './words.ts'
 
 /** Lines are announced at most once per `pauseMs`. Above `maxLines`, only their count is announced. */
@@ -19,7 +19,6 @@ const maxCharacters = 300
 const keptMs = 8000
 
 /** Returns a system line as the log shows it. */
-const inWords = (text: string): string => translated(text)?.join('') ?? text
 
 type Said = { key: number; text: string }
 
@@ -56,8 +55,11 @@ export function Announcer({ readsLines, spokenResult }: AnnouncerProps): JSX.Ele
       timer = undefined
       if (lines.length > maxLines) tell(setCalm, t('tell.lines', { n: lines.length }))
       else
-        for (const { name, text } of lines)
-          tell(setCalm, (name === '' ? inWords(text) : `${name}: ${text}`).slice(0, maxCharacters))
+        for (const line of lines)
+          tell(
+            setCalm,
+            (line.name === '' ? inWords(line) : `${line.name}: ${line.text}`).slice(0, maxCharacters),
+          )
       lines = []
     }
     client.watch((state, before) => {

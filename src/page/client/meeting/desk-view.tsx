@@ -13,6 +13,7 @@ import { randomId } from '../kit/id.ts'
 import { isUnderWay, missingVoters } from './state.ts'
 import type { State } from './state.ts'
 import { t } from './texts.ts'
+import { refusalText } from './refusals.ts'
 
 /** An irreversible action that the chair must confirm. */
 export type Ask =
@@ -70,10 +71,7 @@ export function DeskView(props: DeskProps): JSX.Element {
         </p>
         {meetingState === 'open' ? (
           <>
-            <p class="hint">
-              {(isAsking && assembly?.words.refusal('The question under way has to be ended first')) ||
-                t('openMore')}
-            </p>
+            <p class="hint">{(isAsking && refusalText({ code: 'voteUnderWay' })) || t('openMore')}</p>
             <button
               type="button"
               aria-disabled={!canFinish}

@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks'
 import { recordAddress } from './addresses.ts'
 import { useTools } from './hooks.ts'
 import { elsewhereCode, finishedCode, isForGood, kickedCode } from './protocol.ts'
-import { explain } from './refusal.ts'
+import { refusalText } from './refusals.ts'
 import { isInLobby, type State } from './state.ts'
 import { t } from './texts.ts'
 import { goneWords } from './words.ts'
@@ -20,7 +20,7 @@ export function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Elem
   const isWaiting = isInLobby(phase)
   const [words, more] = isWaiting
     ? [t('gone.waiting'), t('gone.waitingMore')]
-    : (goneWords(code) ?? [phase.type === 'ended' ? explain(phase.text) : '', ''])
+    : (goneWords(code) ?? [phase.type === 'ended' ? refusalText({ text: phase.text }) : '', ''])
   return (
     <section class="gone" role="alert">
       <h2 ref={heading} tabIndex={-1}>

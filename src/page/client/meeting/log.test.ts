@@ -3,8 +3,10 @@ import { test } from 'node:test'
 import { WallClock, zoneOf } from '../kit/zone.ts'
 import { emptyLog, lastSaid, linesAfter, runsOf } from '../kit/talk/log.ts'
 import type { Log } from '../kit/talk/log.ts'
-import { addEarlier, addLines, comingsOf, talliesOf, votersOf } from './log.ts'
+import { addEarlier, addLines, belongsInTalk, comingsOf, talliesOf, votersOf } from './log.ts'
 import type { Line } from './protocol.ts'
+import { saidIn } from '../../../meeting/model/uncoded.ts'
+import { announcedKeys } from './announced.ts'
 
 const clock = new WallClock(zoneOf('Europe/Paris', 0))
 const dayIn = (timeZone: string) => {
@@ -19,6 +21,7 @@ const line = (id: number, message = 'x', from = 1, time = '19:00:00', date = '20
   fromname: from === -1 ? '' : `Member ${from}`,
   color: '1',
   message,
+  ...(from === -1 && saidIn(message)),
 })
 const add = (log: Log, lines: Parameters<typeof addLines>[1], zone = 'UTC') =>
   addLines(log, lines, clock, dayIn(zone))
@@ -205,4 +208,56 @@ test('wherever a record is split, its lines are the same when the earlier part a
     const joined = addEarlier(add(emptyLog, lines.slice(cut)), lines.slice(0, cut), clock, dayIn('UTC'))
     assert.deepEqual([all(joined), joined.last, joined.count], [all(whole), 8, 8], `cut at ${cut}`)
   }
+})
+
+const ofSystem = (...texts: string[]): Line[] => texts.map((text, index) => line(index + 1, text, -1))
+
+test('an assembly’s talk has one line for a vote, and an item whatever its title', () => {
+  const kept = ['Item 3: Who voted for the new logo', 'A new poll has been posted for Logo', 'Tea is served']
+  const lines = ofSystem(
+    ...kept,
+    'Question 1 is decided by the most votes; may vote: 9',
+    'Question 1 is a secret ballot; its papers are signed by key 9f3a-07c1',
+    'Ada voted Yes',
+    'Answer "Yes": 1 vote',
+    'Chosen: Yes, with the most votes',
+    'Digest up to here: 9f3a-07c1',
+  )
+  assert.deepEqual(
+    all(add(emptyLog, lines))
+      .filter(belongsInTalk)
+      .map(({ text }) => text),
+    kept,
+  )
+})
+
+test('a code that does not give its line’s text is not believed, nor is a member’s', () => {
+  const [yes, no] = ofSystem('Ada voted Yes', 'Ada voted No')
+  const lines = all(
+    add(emptyLog, [
+      { ...yes!, from: 1 },
+      { ...no!, values: yes!.values! },
+    ]),
+  )
+  assert.deepEqual(
+    lines.map(({ kind, said }) => [kind, said]),
+    [
+      ['said', undefined],
+      ['system', undefined],
+    ],
+  )
+})
+
+test('a line that names a key cannot be kept from a voter by leaving out or changing its code', () => {
+  const begin = 'Question 1 is a secret ballot; its papers are signed by key'
+  const [first, second] = ofSystem(`${begin} aaaa`, `${begin} bbbb`) as [Line, Line]
+  const keys = (...lines: Line[]): string[] => announcedKeys(add(emptyLog, lines), 'papersKey', 1)
+  assert.deepEqual(keys(first, second), ['aaaa', 'bbbb'])
+  assert.deepEqual(keys(first, { ...second, code: 'other' }), ['aaaa', ''])
+  assert.deepEqual(keys(first, { ...second, values: first.values! }), ['aaaa', ''])
+  const name = `${begin} cccc`
+  assert.deepEqual(
+    keys(first, { ...second, message: `${name} has the floor`, code: 'floorGiven', values: { name } }),
+    ['aaaa'],
+  )
 })

@@ -1,3 +1,4 @@
+import { type Kind, lineCodes, type Said, verified } from '../../../meeting/model/line-codes.ts'
 import { emptyLog, extendLog, firstId, joinLogs } from '../kit/talk/log.ts'
 import type { DayOf, LineKind, Log, LogLine, ToldLine } from '../kit/talk/log.ts'
 import type { WallClock } from '../kit/zone.ts'
@@ -11,16 +12,23 @@ export const addLines = (log: Log, lines: readonly Given[], clock: WallClock, da
   extendLog(
     log,
     lines,
-    ({ id, date, time, from, fromname, color, message }, before): ToldLine => ({
-      id: Number(id),
-      at: clock.instant(date, time, before?.at),
-      stamp: `${date} ${time}`,
-      from: Number(from),
-      name: fromname,
-      color,
-      text: message,
-      kind: kindOf(Number(from), message),
-    }),
+    (line, before): ToldLine => {
+      const { id, date, time, fromname, color, message } = line
+      const from = Number(line.from)
+      // Only the text is sealed, so a code that does not give it is not believed.
+      const said = from === -1 ? verified(message, line) : null
+      return {
+        id: Number(id),
+        at: clock.instant(date, time, before?.at),
+        stamp: `${date} ${time}`,
+        from,
+        name: fromname,
+        color,
+        text: message,
+        kind: from === -1 ? styles[said ? lineCodes[said.code].kind : 'notice'] : 'said',
+        ...(said && { said }),
+      }
+    },
     dayOf,
   )
 
@@ -34,46 +42,45 @@ export function addEarlier(log: Log, lines: readonly Given[], clock: WallClock, 
   return joinLogs(addLines(emptyLog, unknown, clock, dayOf), log, timeOf, dayOf)
 }
 
-const tallied = /^Answer "(.*)": (\d+) votes?$/s
-
-function kindOf(from: number, message: string): LineKind {
-  if (from !== -1) return 'said'
-  if (/^This meeting is now (open|finished)$/.test(message)) return 'milestone'
-  if (
-    /^(A new poll has been posted for |All attendees have voted|Poll has completed|The current poll has)/.test(
-      message,
-    ) ||
-    // An assembly's lines, whose content the page presents itself.
-    /^(Question \d|Carried: |Not carried: |Tied: |Chosen: |No answer has the |(Not e|E)lected|Equal votes |The count waits for a lot|A tie is settled |Seats that |Votes (for|against) |Present or represented: \d)/.test(
-      message,
-    )
-  )
-    return 'poll'
-  if (tallied.test(message)) return 'tally'
-  if (/^Member .*( joined the meeting| left the meeting|\(through proxy .*\))$/s.test(message))
-    return 'presence'
-  // The subject of a point of order can contain any words.
-  if (/ raised a point of order: /.test(message)) return 'system'
-  if (/ (voted|changed their vote (to|for)) /.test(message)) return 'vote'
-  return 'system'
+const styles: Readonly<Record<Kind, LineKind>> = {
+  milestone: 'milestone',
+  notice: 'system',
+  presence: 'presence',
+  asked: 'poll',
+  vote: 'vote',
+  poll: 'poll',
+  tally: 'tally',
+  result: 'poll',
+  proof: 'poll',
 }
+
+export const saidBy = ({ said }: LogLine): Said | undefined => said as Said | undefined
+
+/** A system line that this page does not know is a notice, so that it is shown. */
+export function kindOf(line: LogLine): Kind | 'said' {
+  const said = saidBy(line)
+  return said ? lineCodes[said.code].kind : line.kind === 'said' ? 'said' : 'notice'
+}
+
+/** Whether an assembly's talk shows this line. It has one line for each vote; the transcript has the rest. */
+export const belongsInTalk = (line: LogLine): boolean =>
+  ['said', 'milestone', 'notice', 'asked'].includes(kindOf(line))
 
 /** The answers in these lines, each with its votes. */
 export const talliesOf = (lines: readonly LogLine[]): { answer: string; votes: number }[] =>
-  lines.map(({ text }) => {
-    const [, answer = '', votes] = tallied.exec(text) ?? []
-    return { answer, votes: Number(votes) }
-  })
+  lines.map(saidBy).flatMap((said) => (said?.code === 'tally' ? [said.values] : []))
+
+/** The lines that are about one person. */
+const aboutPeople = (lines: readonly LogLine[]): { code: Said['code']; name: string }[] =>
+  lines
+    .map(saidBy)
+    .flatMap((said) => (said && 'name' in said.values ? [{ code: said.code, name: said.values.name }] : []))
 
 /** The names of the voters in these lines. Nobody casts their own first vote twice, so two such lines are two people. */
 export function votersOf(lines: readonly LogLine[]): string[] {
   const firstVotes = new Map<string, number>()
-  for (const { text } of lines) {
-    const [, name = text, verb, rest = ''] =
-      /^(.*?) (voted|changed their vote (?:to|for)) (.*)/s.exec(text) ?? []
-    const isOwnFirst = verb === 'voted' && !/^for .*: /s.test(rest)
-    firstVotes.set(name, (firstVotes.get(name) ?? 0) + Number(isOwnFirst))
-  }
+  for (const { code, name } of aboutPeople(lines))
+    firstVotes.set(name, (firstVotes.get(name) ?? 0) + Number(code === 'voted'))
   return Array.from(firstVotes).flatMap(([name, people]) => Array<string>(Math.max(1, people)).fill(name))
 }
 
@@ -83,12 +90,10 @@ export function votersOf(lines: readonly LogLine[]): string[] {
  */
 export function comingsOf(lines: readonly LogLine[]): { came: string[]; went: string[] } {
   const byName = new Map<string, { came: number; went: number }>()
-  for (const { text } of lines) {
-    const [, name, verb] = /^Member (.*) (joined|re-joined|left) the meeting/s.exec(text) ?? []
-    if (name === undefined) continue
+  for (const { code, name } of aboutPeople(lines)) {
     const { came, went } = byName.get(name) ?? { came: 0, went: 0 }
-    if (verb === 'left') byName.set(name, { came: Math.max(0, came - 1), went: went + 1 })
-    else if (verb === 'joined') byName.set(name, { came: came + 1, went })
+    if (code === 'left') byName.set(name, { came: Math.max(0, came - 1), went: went + 1 })
+    else if (code === 'joined' || code === 'joinedByProxy') byName.set(name, { came: came + 1, went })
     else if (went > 0) byName.set(name, { came: came + 1, went: went - 1 })
     // A change of device is a re-join too.
     else byName.set(name, { came: Math.max(1, came), went })

@@ -8,6 +8,7 @@ import type {
   QuestionDraft,
   QuestionResult,
 } from './assembly/protocol.ts'
+import type { Values } from '../../../texts/texts.ts'
 
 export type Line = {
   id: number
@@ -17,6 +18,8 @@ export type Line = {
   fromname: string
   color: string
   message: string
+  code?: string
+  values?: object
 }
 /** `proxy` names the member's representative. */
 export type Person = { id: number; name: string; color: string; proxy?: string }
@@ -96,7 +99,7 @@ export type Frame =
   | { type: 'messages'; data: Line[] }
   | { type: 'earlier'; data: Earlier }
   | { type: 'ack'; data: { id: string; now: number } }
-  | { type: 'error'; msg: string; id?: string; again?: boolean }
+  | { type: 'error'; msg: string; id?: string; again?: boolean; code?: string; values?: Values }
   | { type: 'disconnect'; data: Line }
   | AssemblyFrame
 
@@ -113,33 +116,11 @@ export type Command =
   | { type: 'kick'; user: number; canrejoin: boolean }
   | AssemblyCommand
 
-/** Server errors for requests that this page never sends. */
-export const technical: readonly string[] = [
-  'Invalid or no type',
-  'Unknown command',
-  'Invalid vote',
-  'Invalid poll',
-  'Invalid or no question',
-  'Invalid or no answers',
-  'Invalid or unparsable answer',
-  'Invalid or no minutes',
-  'Invalid or no vote',
-  'Invalid or no user',
-  'Invalid or no canrejoin',
-  'Invalid search',
-  'Search too long, at most 100 characters',
-  'Invalid skip',
-  'Invalid or no before',
-]
-
 export const subprotocol = 'plenum.v1'
 export const leavingCode = 1000
 /** The page's own close code for a connection that it abandons. The server treats that connection as lost. */
 export const lostCode = 3001
 export const finishedCode = 4501
-/** The text of a disconnect after which a chair can let the member in. */
-export const waitingText =
-  'This meeting is already in progress. The chair can see that you are waiting, and can let you in.'
 export const elsewhereCode = 4504
 export const kickedCode = 4505
 const deletedCode = 4506

@@ -154,7 +154,7 @@ test('an unsent vote that is too late is reported; for a sent one the server dec
   for (const frames of [entry(poll(9)), entry(null), [ended, { type: 'poll', data: null } as const]]) {
     const late = take(lose(unsent), ...frames)
     assert.deepEqual(late.queue, [])
-    assert.match(late.refusals[0]?.text ?? '', /^The poll was over/)
+    assert.equal(late.refusals[0]?.code, 'tooLate')
   }
   // The last vote: the end of the poll arrives before the vote's acknowledgement.
   const sent = {

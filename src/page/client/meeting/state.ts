@@ -22,7 +22,7 @@ import type { Item } from './agenda/items.ts'
 import { takeEarlier, takeLines } from './lines.ts'
 import { enqueue, freshFor, givenBy, lateVotes } from './command-queue.ts'
 import type { Entry, CommandQueue } from './command-queue.ts'
-import { isFinal, waitingText } from './protocol.ts'
+import { isFinal } from './protocol.ts'
 import type {
   Absent,
   Command,
@@ -35,17 +35,18 @@ import type {
   Result,
   Welcome,
 } from './protocol.ts'
+import type { Values } from '../../../texts/texts.ts'
 
 /** The connection's state. */
 export type Phase =
   | { type: 'connecting'; again: boolean }
   | { type: 'in' }
   | { type: 'waiting'; until: number; offline: boolean }
-  | { type: 'ended'; code: number; text: string }
+  | { type: 'ended'; code: number; text: string; isWaiting?: true }
   | { type: 'left' }
 
 /** A final refusal to show to the user. `command` is null if it was not about one of their commands. */
-export type Refusal = { key: string; text: string; command: Command | null }
+export type Refusal = { key: string; text: string; code?: string; values?: Values; command: Command | null }
 
 /** The members whom a chair can name, present or not. `isPart`: there are more, which the server finds by name. */
 export type Members = Readonly<{ people: ReadonlyMap<number, Absent['people'][number]>; isPart: boolean }>
@@ -109,7 +110,7 @@ export type State = Reading &
     skew: number
     queue: CommandQueue
     refusals: readonly Refusal[]
-    disconnectText: string
+    disconnect: { text: string; isWaiting?: true }
     /** Whether the server refuses connections from this page's origin. */
     isOriginRefused: boolean
   }
@@ -120,9 +121,6 @@ export type Given = {
   seen: number | null
   looking: boolean
 }
-
-/** A refusal text that comes from the page, not from the server. */
-const lateText = 'The poll was over before your vote could be sent'
 
 /** Returns the state before the first frame. */
 export function firstState({ queue, refusals, seen, looking }: Given): State {
@@ -172,7 +170,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     skew: 0,
     queue: commandQueue.lost(queue),
     refusals,
-    disconnectText: '',
+    disconnect: { text: '' },
     isOriginRefused: false,
     seen,
     looking,
@@ -257,7 +255,10 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'error':
       return takeError(state, frame, now)
     case 'disconnect':
-      return { ...state, disconnectText: frame.data.message }
+      return {
+        ...state,
+        disconnect: { text: frame.data.message, ...(frame.data.code === 'waiting' && { isWaiting: true }) },
+      }
     case 'assembly':
     case 'mandates':
     case 'members':
@@ -328,7 +329,12 @@ function showPoll(state: State, poll: Poll): State {
 function dropLateVotes(state: State, poll: number | null): State {
   const late = new Set(lateVotes(state.queue, poll))
   if (late.size === 0) return state
-  const refusals = [...late].map(({ id, command }): Refusal => ({ key: id, text: lateText, command }))
+  const refusals = [...late].map(({ id, command }): Refusal => ({
+    key: id,
+    text: '',
+    code: 'tooLate',
+    command,
+  }))
   return {
     ...state,
     queue: state.queue.filter((entry) => !late.has(entry)),
@@ -343,7 +349,7 @@ function completeJoin(state: State, { poll, vote, mandates, details }: Joining, 
     wasIn: true,
     isOriginRefused: false,
     joining: null,
-    disconnectText: '',
+    disconnect: { text: '' },
     poll: null,
     mandates,
     details,
@@ -359,9 +365,14 @@ function takeAck(state: State, id: string): State {
   return { ...state, vote, queue: commandQueue.answered(state.queue, id) }
 }
 
-function takeError(state: State, { msg, id, again }: Frame & { type: 'error' }, now: number): State {
+function takeError(
+  state: State,
+  { msg, id, again, code, values = {} }: Frame & { type: 'error' },
+  now: number,
+): State {
+  const why = { text: msg, ...(code && { code, values }) }
   if (id === undefined)
-    return refuse(state, { key: `at ${now} of ${state.refusals.length}`, text: msg, command: null })
+    return refuse(state, { key: `at ${now} of ${state.refusals.length}`, ...why, command: null })
   const entry = find(state, id)
   // It was discarded meanwhile.
   if (!entry) return state
@@ -370,7 +381,7 @@ function takeError(state: State, { msg, id, again }: Frame & { type: 'error' }, 
     return { ...state, queue: commandQueue.again(state.queue, id, momentAt(state, now), fresh) }
   }
   const queue = commandQueue.answered(state.queue, id)
-  return refuse({ ...state, queue }, { key: id, text: msg, command: entry.command })
+  return refuse({ ...state, queue }, { key: id, ...why, command: entry.command })
 }
 
 const refuse = (state: State, refusal: Refusal): State => ({
@@ -393,8 +404,7 @@ export function disconnected(state: State, code: number, until: number, offline:
   const queue = commandQueue.lost(state.queue)
   const next: State = { ...state, queue, joining: null }
   if (state.phase.type === 'left') return withoutYou(next)
-  if (isFinal(code))
-    return { ...withoutYou(next), phase: { type: 'ended', code, text: state.disconnectText } }
+  if (isFinal(code)) return { ...withoutYou(next), phase: { type: 'ended', code, ...state.disconnect } }
   return { ...next, phase: { type: 'waiting', until, offline } }
 }
 
@@ -411,7 +421,7 @@ export function command(state: State, id: string, command: Command, now: number)
 }
 
 /** Whether the user came late, and waits for a chair to let them in. */
-export const isInLobby = (phase: Phase): boolean => phase.type === 'ended' && phase.text === waitingText
+export const isInLobby = (phase: Phase): boolean => phase.type === 'ended' && phase.isWaiting === true
 
 const itemUnderWay = ({ agenda }: State): number | null =>
   agenda.find(({ state }) => state === 'now')?.id ?? null

@@ -6,19 +6,19 @@ import type { LogWords } from '../kit/talk/log-view.tsx'
 import { isStuck } from '../kit/talk/command-queue.ts'
 import { t as ofTalk } from '../kit/talk/texts.ts'
 import { RefusalView, WaitingView } from '../kit/talk/waiting-view.tsx'
-import { assemblyPart } from './assembly/load.ts'
 import { useKept, useTools } from './hooks.ts'
 import type { Tools } from './hooks.ts'
 import { comingsOf, talliesOf, votersOf } from './log.ts'
 import type { Entry } from './command-queue.ts'
 import type { Draft } from './protocol.ts'
-import { explain } from './refusal.ts'
+import { refusalText } from './refusals.ts'
 import { sumOf } from './results.ts'
 import { isWritten } from './state.ts'
 import type { State } from './state.ts'
 import { t } from './texts.ts'
 import { translated } from './translated.ts'
 import { wordsOf } from './words.ts'
+import type { LogLine } from '../kit/talk/log.ts'
 
 type TalkProps = {
   state: State
@@ -33,8 +33,7 @@ type TalkProps = {
 export function TalkView({ state, canWrite, onEditPoll, children }: TalkProps): JSX.Element {
   const tools = useTools()
   const { client } = tools
-  // The assembly module can translate more lines.
-  const words = useMemo(() => logWords(tools), [tools, assemblyPart()])
+  const words = useMemo(() => logWords(tools), [tools])
   const [text, write] = useKept('draft', '')
   const [said, setSaid] = useState(0)
   const edit = (refused: string): void => {
@@ -74,7 +73,7 @@ export function TalkView({ state, canWrite, onEditPoll, children }: TalkProps): 
       </LogView>
       {/* Each refusal is announced once, and not repeated with the next. */}
       <div role="alert" aria-atomic="false" class="refusals">
-        {state.refusals.map(({ key, command, text }) => (
+        {state.refusals.map(({ key, command, ...why }) => (
           <RefusalView
             key={key}
             what={
@@ -84,7 +83,7 @@ export function TalkView({ state, canWrite, onEditPoll, children }: TalkProps): 
                   ? `${t('refused')} (${wordsOf(command, state)})`
                   : t('refused')
             }
-            why={assemblyPart()?.words.refusal(text) ?? explain(text)}
+            why={refusalText(why)}
             text={command?.type === 'message' ? command.message : null}
             onEdit={
               isWritten(command)
@@ -178,8 +177,8 @@ const logWords = ({ language, client }: Tools): LogWords => ({
 })
 
 /** Shows a system line, translated if possible. The record has it in English. */
-function SystemText({ text }: { text: string }): JSX.Element {
-  const pieces = translated(text)
+function SystemText({ line }: { line: LogLine }): JSX.Element {
+  const pieces = translated(line)
   return (
     <p class="text" dir="ltr" lang={pieces ? undefined : 'en'}>
       {pieces
@@ -192,7 +191,7 @@ function SystemText({ text }: { text: string }): JSX.Element {
               </bdi>
             ),
           )
-        : linked(text)}
+        : linked(line.text)}
     </p>
   )
 }

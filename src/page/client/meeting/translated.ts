@@ -1,12 +1,14 @@
-import { meetingLines } from '../../../meeting/record/lines/meeting.ts'
-import { translator } from '../../../meeting/record/system-lines.ts'
-import { assemblyPart } from './assembly/load.ts'
+import type { Said } from '../../../meeting/model/line-codes.ts'
+import { lineWords } from '../../../meeting/record/line-words.ts'
+import english from '../../../texts/en/lines.json' with { type: 'json' }
+import type { LogLine } from '../kit/talk/log.ts'
+import { catalogue } from '../kit/texts.ts'
 
-const ofMeeting = translator(meetingLines)
+const t = catalogue(english)
 
-/**
- * Translates a system line (see `translator`), or returns null to show it unchanged. The translations for assemblies
- * come with the assembly module.
- */
-export const translated = (text: string): string[] | null =>
-  (assemblyPart()?.translate ?? ofMeeting)(text, document.documentElement.lang)
+/** A system line in the reader's words, as `lineWords` gives it; null for a line that has only its English. */
+export const translated = ({ said }: Pick<LogLine, 'said'>): string[] | null =>
+  said ? lineWords(t, said as Said) : null
+
+export const inWords = (line: Pick<LogLine, 'said' | 'text'>): string =>
+  translated(line)?.join('') ?? line.text

@@ -16,7 +16,7 @@ export type LogWords = {
   /** Returns a line's detailed time: as received, or with its zone. */
   timeOf: (line: LogLine) => string
   /** Renders a system line. */
-  SystemText: FunctionComponent<{ text: string }>
+  SystemText: FunctionComponent<{ line: LogLine }>
   /** Summarizes a run of similar lines. */
   inShort: (lines: readonly LogLine[]) => string
 }
@@ -225,7 +225,7 @@ const LineView = memo(function LineView({ line, words, isNamed, isOwn }: LinePro
             {linked(text)}
           </p>
         ) : (
-          <SystemText text={text} />
+          <SystemText line={line} />
         )}
       </div>
     </div>

@@ -15,6 +15,8 @@ export type ToldLine = {
   color: string
   text: string
   kind: LineKind
+  /** What a system line says, if its door tells that. */
+  said?: { code: string; values: object }
 }
 
 export type LogLine = ToldLine & {

@@ -7,7 +7,7 @@ import type { Poll } from '../protocol.ts'
 import { ElectionVotes, isRight, ReviewPapers } from '../election/votes.tsx'
 import { ruleOf } from '../election/rule.ts'
 import { words as ofElections } from '../election/words.ts'
-import { explain } from '../refusal.ts'
+import { refusalText } from '../refusals.ts'
 import { answerOf, isChair, pendingVote } from '../state.ts'
 import type { State } from '../state.ts'
 import { t } from '../texts.ts'
@@ -81,7 +81,7 @@ export function QuestionView({ state, poll, showsSums, isStuck }: QuestionProps)
       isDone={own.length > 0 && !isOpen && !isPending}
       takesScreen={takesScreen}
       stage={`${poll.phase} ${own.length}`}
-      status={refused ? (words.refusal(refused.text) ?? explain(refused.text)) : status}
+      status={refused ? refusalText(refused) : status}
       onVote={election ? () => review(changed.length > 0) : cast}
       button={own.length > 0 && !isSecret ? <CastButton poll={poll} rows={own} changed={changed} /> : null}
     >

@@ -16,6 +16,7 @@ import { nameIn } from './person-field.tsx'
 import type { Majority, Role } from './protocol.ts'
 import { hereOf } from './sentences.ts'
 import { words } from './words.ts'
+import { refusalText } from '../refusals.ts'
 
 // What stands between a prepared question and its start: its terms in words, and whatever the chair should know first.
 
@@ -96,7 +97,7 @@ export function TermsView({ state, draft }: { state: State; draft: Draft }): JSX
     <ul class="explained terms">
       <li>
         {majority === undefined
-          ? words.refusal('Invalid majority')
+          ? refusalText({ code: 'invalidMajority' })
           : ruleOf({ ...draft, kind, majority, roles: rolesOf(draft) })}
       </li>
       <li>{words.review.modes[mode]}</li>

@@ -8,6 +8,7 @@ import type * as part from '../parts/ballot.ts'
 import { finishedCode, type Poll } from '../protocol.ts'
 import { secondsLeft } from '../results.ts'
 import type { State } from '../state.ts'
+import { announcedKeys } from '../announced.ts'
 
 /** This browser's ballots by poll id. They outlive the view, because a ballot may still be on its way. */
 const opened = new Map<number, Ballots>()
@@ -76,27 +77,9 @@ export function storesNothing(): boolean {
   }
 }
 
-/** Returns the key that the record names at the end of this line. */
-function announcedKey({ log }: State, line: string): string | null {
-  // A member's name could imitate this line, but a name is always followed by more words.
-  const isKey = (text: string): boolean =>
-    text.startsWith(line) && /^[\da-f-]+$/.test(text.slice(line.length))
-  for (const { lines } of log.chunks.toReversed()) {
-    const found = lines.findLast(({ from, text }) => from === -1 && isKey(text))
-    if (found) return found.text.slice(line.length)
-  }
-  return null
-}
-
 /** Returns the keys that seal a choice and those that the record announces, or undefined if the urn is not sealed. */
 export function sealOf({ log }: State, { tellers, number = 0 }: Poll): Seal | undefined {
-  const line = `Question ${number} is sealed with key `
-  const announced = log.chunks.flatMap(({ lines }) =>
-    lines.flatMap(({ from, text }) =>
-      from === -1 && text.startsWith(line) ? (text.slice(line.length).split(' ')[0] ?? '') : [],
-    ),
-  )
-  return tellers && { tellers, announced }
+  return tellers && { tellers, announced: announcedKeys(log, 'tellerKey', number) }
 }
 
 /** The current question's papers and ballots, once that part of the page is loaded. */
@@ -110,11 +93,9 @@ export function useBallots(state: State, poll: Poll): { ballots: Ballots | null;
   // A paper names all its signers' keys, so wait until every key and its record line have arrived.
   const isComplete =
     !signers || (tellers.length === signers.length && (seal?.announced.length ?? 0) >= signers.length)
-  const announced = isComplete
-    ? announcedKey(state, `Question ${number} is a secret ballot; its papers are signed by key `)
-    : null
+  const announced = isComplete ? (announcedKeys(state.log, 'papersKey', number).at(-1) ?? null) : null
   // A stamp proves something only if everybody knows its key.
-  const stamps = announcedKey(state, `Ballots of question ${number} are stamped by key `)
+  const stamps = announcedKeys(state.log, 'stampsKey', number).at(-1) ?? null
   useEffect(() => {
     if (stamps === null) return
     void loadPart<typeof part>('ballot', hooks, () => undefined).then(async ({ isNamedKey }) => {

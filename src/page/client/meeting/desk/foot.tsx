@@ -1,10 +1,9 @@
 import type { JSX } from 'preact'
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Cross } from '../../kit/icons.tsx'
-import { words } from '../assembly/words.ts'
 import { useTools } from '../hooks.ts'
 import type { Command } from '../protocol.ts'
-import { explain } from '../refusal.ts'
+import { refusalText } from '../refusals.ts'
 import type { State } from '../state.ts'
 import type { Actions } from './actions.ts'
 import { ActionButton, type Change } from './buttons.tsx'
@@ -57,7 +56,7 @@ export function Refusals({ state: { refusals }, step }: { state: State; step: st
       {last && (
         <>
           <p key={last.key}>
-            <b>{t('refused')}</b> {words.refusal(last.text) ?? explain(last.text)}
+            <b>{t('refused')}</b> {refusalText(last)}
           </p>
           <button
             type="button"

@@ -1,11 +1,11 @@
 import type { JSX } from 'preact'
 import { useTools } from '../hooks.ts'
-import { words } from '../assembly/words.ts'
 import type { Refusal, State } from '../state.ts'
 import { Recounts } from '../vote/recount.tsx'
 import { OwnNominations } from './candidates.tsx'
 import { ShowOfHands } from './floor.tsx'
 import { t } from './texts.ts'
+import { refusalText } from '../refusals.ts'
 
 /** What needs the user on any tab. While they have a ballot to cast, only what concerns it takes room from it. */
 export function Notices({ state, isToVote }: { state: State; isToVote: boolean }): JSX.Element {
@@ -21,8 +21,7 @@ export function Notices({ state, isToVote }: { state: State; isToVote: boolean }
         {refusals.map((refusal) => (
           <div key={refusal.key} class="notice wrong">
             <p>
-              <b>{t(refusal.command?.type === 'vote' ? 'refused.vote' : 'refused')}</b>{' '}
-              {words.refusal(refusal.text) ?? refusal.text}
+              <b>{t(refusal.command?.type === 'vote' ? 'refused.vote' : 'refused')}</b> {refusalText(refusal)}
             </p>
             <button type="button" class="slim" onClick={() => client.dismissRefusal(refusal.key)}>
               {t('close')}

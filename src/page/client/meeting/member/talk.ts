@@ -1,5 +1,6 @@
 import { useMemo, useRef } from 'preact/hooks'
 import { type Chunk, linesAfter, type Log } from '../../kit/talk/log.ts'
+import { belongsInTalk } from '../log.ts'
 import type { State } from '../state.ts'
 
 /** Chunks never change, so each is filtered once, and the log does not draw it again. */
@@ -11,7 +12,7 @@ function spokenIn(chunk: Chunk): Chunk {
   let isNewDay = false
   const lines = chunk.lines.flatMap((line) => {
     isNewDay ||= line.newDay
-    if (!['said', 'milestone', 'system'].includes(line.kind)) return []
+    if (!belongsInTalk(line)) return []
     const kept = { ...line, newDay: isNewDay }
     isNewDay = false
     return [kept]

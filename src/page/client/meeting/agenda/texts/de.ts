@@ -1,37 +1,7 @@
 import { speak } from '../../../kit/language.ts'
-import type { AgendaRefusals, AgendaTexts } from './en.ts'
+import type { AgendaTexts } from './en.ts'
 
 const { plural } = speak('de')
-
-export const refusals: AgendaRefusals = {
-  'An item needs a title': 'Ein Punkt braucht einen Titel.',
-  'An amendment needs its motion': 'Ein Änderungsantrag braucht den Antrag, den er ändern würde.',
-  'Too many items, at most #': 'Das sind zu viele Punkte: höchstens #.',
-  'The texts of all items are too long together, at most # characters':
-    'Die Texte der Tagesordnung sind zusammen zu lang: höchstens # Zeichen.',
-  'The notes of all items are too long together, at most # characters':
-    'Die Notizen zur Tagesordnung sind zusammen zu lang: höchstens # Zeichen.',
-  'There are too many proposals already: please tell the chair yours':
-    'Es gibt schon viele Vorschläge: Bitte sagen Sie der Leitung Ihren.',
-  'Too many have an office, at most #': 'Ein Amt können höchstens # haben.',
-  'The agenda can be replaced only before the opening':
-    'Die Tagesordnung lässt sich nur vor der Eröffnung ersetzen.',
-  'There is no such item': 'Dieser Punkt steht nicht (mehr) auf der Tagesordnung.',
-  'This item has been voted on and cannot be changed':
-    'Über diesen Punkt wurde abgestimmt: Er lässt sich nicht mehr ändern.',
-  'An amendment is to be put first: put it to the vote, or withdraw it':
-    'Es gibt einen Änderungsantrag: Lassen Sie zuerst darüber abstimmen, oder ziehen Sie ihn zurück.',
-  'An amendment was carried: confirm the text as amended first':
-    'Ein Änderungsantrag wurde angenommen: Schreiben Sie zuerst den neuen Wortlaut des Antrags.',
-  'Your other proposals wait for the chair':
-    'Ihre anderen Vorschläge warten noch auf die Leitung: Bitte haben Sie Geduld.',
-  'There is no election to come on this item': 'Bei diesem Punkt wird niemand (mehr) gewählt.',
-  'Another candidate has this name':
-    'Jemand mit diesem Namen steht schon auf der Liste: Die Versammlungsleitung kann ihn so schreiben, dass man beide unterscheidet.',
-  'Too many candidates, at most #': 'Es sind zu viele Kandidaturen: höchstens #.',
-  '# does not stand for election':
-    '# kandidiert nicht: Tragen Sie beim Punkt die Zusage ein, oder lassen Sie den Namen weg.',
-}
 
 export const de: AgendaTexts = {
   agenda: 'Tagesordnung',

@@ -2,34 +2,6 @@ import { speak } from '../../../kit/language.ts'
 
 const { plural } = speak('en')
 
-/** The keys are the server's agenda errors; # stands for a number. */
-export const refusals = {
-  'An item needs a title': 'An item needs a title.',
-  'An amendment needs its motion': 'An amendment needs a motion that it would change.',
-  'Too many items, at most #': 'There are too many items: at most #.',
-  'The texts of all items are too long together, at most # characters':
-    'The texts of the agenda are too long together: at most # characters.',
-  'The notes of all items are too long together, at most # characters':
-    'The notes of the agenda are too long together: at most # characters.',
-  'There are too many proposals already: please tell the chair yours':
-    'There are many proposals already: please tell the chair yours.',
-  'Too many have an office, at most #': 'At most # people can have an office.',
-  'The agenda can be replaced only before the opening': 'The agenda can be replaced only before the opening.',
-  'There is no such item': 'This item is not on the agenda (any more).',
-  'This item has been voted on and cannot be changed': 'There was a vote on this item: it cannot be changed.',
-  'An amendment is to be put first: put it to the vote, or withdraw it':
-    'There is an amendment: put that to the vote first, or withdraw it.',
-  'An amendment was carried: confirm the text as amended first':
-    'An amendment was carried: please write the new text of the motion first.',
-  'Your other proposals wait for the chair': 'Your other proposals wait for the chair: please be patient.',
-  'There is no election to come on this item': 'On this item nobody is to be elected (any more).',
-  'Another candidate has this name':
-    'Another candidate has this name: the chair can write it so that both can be told apart.',
-  'Too many candidates, at most #': 'There are too many candidates: at most #.',
-  '# does not stand for election':
-    '# does not stand for election: record at the item that they do, or leave them out.',
-}
-
 export const en = {
   agenda: 'Agenda',
   nowAndNext: 'Now and next',
@@ -107,4 +79,3 @@ export const en = {
 }
 
 export type AgendaTexts = typeof en
-export type AgendaRefusals = Record<keyof typeof refusals, string>

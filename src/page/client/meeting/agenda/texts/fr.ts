@@ -1,36 +1,7 @@
 import { speak } from '../../../kit/language.ts'
-import type { AgendaRefusals, AgendaTexts } from './en.ts'
+import type { AgendaTexts } from './en.ts'
 
 const { plural } = speak('fr')
-
-export const refusals: AgendaRefusals = {
-  'An item needs a title': 'Il faut un titre à ce point.',
-  'An amendment needs its motion': 'Un amendement porte sur une motion : choisissez-la.',
-  'Too many items, at most #': 'Il y a trop de points : # au plus.',
-  'The texts of all items are too long together, at most # characters':
-    'Les textes de l’ordre du jour sont trop longs : # caractères au plus en tout.',
-  'The notes of all items are too long together, at most # characters':
-    'Les notes de l’ordre du jour sont trop longues : # caractères au plus en tout.',
-  'There are too many proposals already: please tell the chair yours':
-    'Il y a déjà beaucoup de propositions : dites la vôtre à la présidence.',
-  'Too many have an office, at most #': 'Au plus # personnes peuvent avoir une fonction.',
-  'The agenda can be replaced only before the opening':
-    'L’ordre du jour ne peut être remplacé qu’avant l’ouverture.',
-  'There is no such item': 'Ce point n’est pas (ou plus) à l’ordre du jour.',
-  'This item has been voted on and cannot be changed': 'Ce point a été voté : il ne peut plus être modifié.',
-  'An amendment is to be put first: put it to the vote, or withdraw it':
-    'Il y a un amendement : mettez-le d’abord aux voix, ou retirez-le.',
-  'An amendment was carried: confirm the text as amended first':
-    'Un amendement est adopté : écrivez d’abord le nouveau texte de la motion.',
-  'Your other proposals wait for the chair':
-    'Vos autres propositions attendent la présidence : un peu de patience.',
-  'There is no election to come on this item': 'À ce point, il n’y a pas (ou plus) d’élection à venir.',
-  'Another candidate has this name':
-    'Une autre candidature porte ce nom : la présidence peut l’écrire de façon à les distinguer.',
-  'Too many candidates, at most #': 'Il y a trop de candidatures : # au plus.',
-  '# does not stand for election':
-    '# ne se présente pas : enregistrez son accord à ce point, ou retirez son nom.',
-}
 
 export const fr: AgendaTexts = {
   agenda: 'Ordre du jour',

@@ -1,36 +1,7 @@
 import { speak } from '../../../kit/language.ts'
-import type { AgendaRefusals, AgendaTexts } from './en.ts'
+import type { AgendaTexts } from './en.ts'
 
 const { plural } = speak('sv')
-
-export const refusals: AgendaRefusals = {
-  'An item needs a title': 'Punkten behöver en rubrik.',
-  'An amendment needs its motion': 'Ett ändringsyrkande behöver den motion som det gäller.',
-  'Too many items, at most #': 'Det är för många punkter: högst #.',
-  'The texts of all items are too long together, at most # characters':
-    'Dagordningens texter är för långa tillsammans: högst # tecken.',
-  'The notes of all items are too long together, at most # characters':
-    'Dagordningens anteckningar är för långa tillsammans: högst # tecken.',
-  'There are too many proposals already: please tell the chair yours':
-    'Det finns redan många förslag: säg ditt till ordföranden.',
-  'Too many have an office, at most #': 'Högst # personer kan ha ett uppdrag.',
-  'The agenda can be replaced only before the opening':
-    'Dagordningen kan bara ersättas innan mötet har öppnats.',
-  'There is no such item': 'Punkten finns inte på dagordningen (längre).',
-  'This item has been voted on and cannot be changed':
-    'Punkten har gått till omröstning och kan inte ändras.',
-  'An amendment is to be put first: put it to the vote, or withdraw it':
-    'Det finns ett ändringsyrkande: låt rösta om det först, eller dra tillbaka det.',
-  'An amendment was carried: confirm the text as amended first':
-    'Ett ändringsyrkande bifölls: skriv först motionens nya lydelse.',
-  'Your other proposals wait for the chair': 'Dina andra förslag väntar på ordföranden: ha lite tålamod.',
-  'There is no election to come on this item': 'På den här punkten väljs ingen (längre).',
-  'Another candidate has this name':
-    'En annan kandidat har det namnet: ordföranden kan skriva det så att man kan skilja dem åt.',
-  'Too many candidates, at most #': 'Det är för många kandidater: högst #.',
-  '# does not stand for election':
-    '# kandiderar inte: för in vid punkten att personen ställer upp, eller ta bort namnet.',
-}
 
 export const sv: AgendaTexts = {
   agenda: 'Dagordning',

@@ -1,10 +1,6 @@
 import { speak } from '../../../kit/language.ts'
-import { knownRefusals } from '../../../kit/refusals.ts'
-import { floorRefusals } from '../../floor/refusals.ts'
-import { refusals as ofAgenda } from '../../agenda/texts/de.ts'
-import { technical } from '../protocol.ts'
 import { sealTexts } from './sealed.ts'
-import type { AssemblyRefusals, AssemblyTexts } from './en.ts'
+import type { AssemblyTexts } from './en.ts'
 
 const { number, percent, plural, list } = speak('de')
 
@@ -16,78 +12,7 @@ const parts: Record<string, string> = {
   '3/4': 'drei Viertel',
 }
 
-const refusals: AssemblyRefusals = {
-  'Invalid rules: #': 'Diese Regeln werden nicht verstanden, bei: #.',
-  'The roll is fixed, its rules cannot be changed':
-    'Die Versammlung ist eröffnet: Ihre Regeln lassen sich nicht mehr ändern.',
-  'The roll is fixed when the meeting is opened':
-    'Das Stimmverzeichnis lässt sich ändern, sobald die Versammlung eröffnet ist.',
-  'The roll has not been read yet, please try again':
-    'Das Stimmverzeichnis wird gelesen: Bitte versuchen Sie es gleich noch einmal.',
-  'The roll cannot be read: #': 'Das Stimmverzeichnis ist nicht lesbar. Bitte sagen Sie dem Betreiber: #',
-  'A reason is needed': 'Bitte nennen Sie den Grund.',
-  'There is no such member': 'Ein solches Mitglied gibt es nicht.',
-  'This meeting has no rules': 'Diese Versammlung hat noch keine Regeln.',
-  'You are not on the roll':
-    'Sie stehen nicht im Stimmverzeichnis: Sie können weder abstimmen noch eine Vollmacht geben.',
-  'Proxies are not allowed in this meeting': 'In dieser Versammlung stimmt niemand für andere ab.',
-  'It is too late to give a proxy': 'Für eine Vollmacht ist es zu spät.',
-  '# holds as many votes as the rules allow':
-    '# stimmt schon für so viele andere ab, wie die Regeln erlauben. Bitte wählen Sie jemand anderen.',
-  'A proxy cannot be passed on':
-    'Das geht nicht: Wer für andere abstimmt, kann die eigene Stimme nicht weggeben, und umgekehrt.',
-  "You have a proxy through the association's site": 'Sie werden schon über die Seite des Vereins vertreten.',
-  "# has a proxy through the association's site": '# wird schon über die Seite des Vereins vertreten.',
-  'There is no quorum: # of # are present or represented, # are needed':
-    'Die Versammlung ist nicht beschlussfähig: # von # sind anwesend oder vertreten, # sind nötig.',
-  'Invalid majority': 'Diese Mehrheit gibt es in den Regeln nicht.',
-  'The answers need one yes and one no': 'Die Antworten brauchen ein Ja und ein Nein.',
-  'Nobody here may vote on this question': 'Von den Anwesenden darf hier niemand abstimmen.',
-  'You may not vote on this question': 'Bei dieser Frage dürfen Sie nicht mit abstimmen.',
-  'You do not hold the vote of this member': 'Sie stimmen für dieses Mitglied nicht (mehr) ab.',
-  'The vote of # was cast already by #': 'Die Stimme von # hat schon # abgegeben.',
-  'This question is not tied': 'Bei dieser Frage gibt es keine Stimmengleichheit (mehr).',
-  'The roll cannot be changed during a question':
-    'Während einer Abstimmung lässt sich das Stimmverzeichnis nicht ändern: Mit ihr steht fest, wie viele abstimmen dürfen.',
-  'By the rules the chair decides this tie': 'Nach den Regeln entscheidet hier die Leitung.',
-  'By the rules the lot decides this tie': 'Nach den Regeln entscheidet hier das Los.',
-  'The tie has to be decided first':
-    'Bei der letzten Frage herrscht Stimmengleichheit: Bitte entscheiden Sie diese zuerst.',
-  'The question under way has to be ended first':
-    'Bitte beenden Sie zuerst die Abstimmung, dann die Versammlung.',
-  'There is no quorum: # of # are present, # are needed':
-    'Die Versammlung ist nicht beschlussfähig: # von # sind anwesend, # sind nötig.',
-  'Too long, at most # characters': 'Das ist zu lang: höchstens # Zeichen.',
-  'A ballot paper was issued already, to another page or device; it cannot be issued twice':
-    'Den Stimmzettel hat eine andere Seite oder ein anderes Gerät. Einen zweiten gibt es nicht.',
-  'The papers of this ballot have been given out': 'Die Stimmzettel sind schon ausgegeben.',
-  'This is a secret ballot: open this meeting on the page of Plenum to vote':
-    'Geheim wird auf dieser Seite mit einem Stimmzettel abgestimmt.',
-  'This is an election: open this meeting on the page of Plenum to vote':
-    'Bei einer Wahl werden auf dieser Seite Namen auf einem Stimmzettel angekreuzt.',
-  'Too many names are marked, at most #': 'Es sind zu viele Namen angekreuzt: höchstens # sind möglich.',
-  'There are fewer names than seats': 'Es gibt weniger Namen als Plätze.',
-  'The rules of this meeting have no secret votes':
-    'Die Regeln dieser Versammlung lassen keine geheimen Abstimmungen zu.',
-  'A sealed urn needs a teller who is here':
-    'Eine versiegelte Urne braucht eine anwesende Person, die auszählt: Ernennen Sie sie zuerst unter „Ämter“.',
-  'No teller has sealed the urn yet':
-    'Noch keine Seite der Zählkommission hat einen Schlüssel gegeben. Bitten Sie jemanden aus ihr, die Sitzung auf dieser Seite zu öffnen.',
-  'An urn is sealed by at most # tellers': 'Es gibt genug Schlüssel: Höchstens # versiegeln eine Urne.',
-  'The urn is not open yet': 'Die Urne ist noch nicht offen: Es gibt nichts zu zählen.',
-  'The urn is not waiting for a key': 'Die Urne wartet auf keinen Schlüssel: Es wurde nichts aufgegeben.',
-  'This member is not waiting': 'Dieses Mitglied wartet nicht mehr.',
-  'The urn is open': 'Die Urne ist schon offen.',
-  '# has not signed all ballot papers yet':
-    '# hat noch nicht alle Stimmzettel unterschrieben. Kommt die Seite nicht zurück, beenden Sie die Abstimmung und stellen Sie die Frage noch einmal.',
-  'A secret ballot needs at least # voters':
-    'Geheim abstimmen können mindestens # Personen: Bei weniger wüssten es alle.',
-  'A secret ballot lasts at least # minutes': 'Eine geheime Abstimmung dauert mindestens # Minuten.',
-  'Invalid or no minutes, from # to #': 'Die Zeit beträgt # bis # Minuten.',
-}
-
 export const de: AssemblyTexts = {
-  refusal: knownRefusals('de', { ...refusals, ...ofAgenda, ...floorRefusals.de }, technical),
   number,
   percent,
   list,

@@ -1,8 +1,4 @@
 import { speak } from '../../../kit/language.ts'
-import { knownRefusals } from '../../../kit/refusals.ts'
-import { floorRefusals } from '../../floor/refusals.ts'
-import { refusals as ofAgenda } from '../../agenda/texts/en.ts'
-import { technical } from '../protocol.ts'
 import { sealTexts } from './sealed.ts'
 import type { Base, Fraction, Mode } from '../protocol.ts'
 
@@ -16,77 +12,7 @@ const parts: Record<string, string> = {
   '3/4': 'three quarters',
 }
 
-/** The keys are the server's assembly errors; # stands for a number or a name. */
-const refusals = {
-  'Invalid rules: #': 'These rules are not understood, at: #.',
-  'The roll is fixed, its rules cannot be changed':
-    'The meeting is open: its rules cannot be changed any more.',
-  'The roll is fixed when the meeting is opened': 'The roll can be changed once the meeting is open.',
-  'The roll has not been read yet, please try again': 'The roll is being read: please try again in a moment.',
-  'The roll cannot be read: #': 'The roll cannot be read. Please tell the operator: #',
-  'A reason is needed': 'Please say why.',
-  'There is no such member': 'There is no such member.',
-  'This meeting has no rules': 'This meeting has no rules yet.',
-  'You are not on the roll': 'You are not on the roll: you cannot vote or give a proxy.',
-  'Proxies are not allowed in this meeting': 'Nobody votes for others in this meeting.',
-  'It is too late to give a proxy': 'It is too late to give a proxy.',
-  '# holds as many votes as the rules allow':
-    '# votes for as many others as the rules allow. Please choose somebody else.',
-  'A proxy cannot be passed on':
-    'This cannot be: who votes for others cannot give their own vote away, nor the other way round.',
-  "You have a proxy through the association's site":
-    'You have a proxy already, through the association’s site.',
-  "# has a proxy through the association's site": '# has a proxy already, through the association’s site.',
-  'There is no quorum: # of # are present or represented, # are needed':
-    'There is no quorum: # of # are here or represented, # are needed.',
-  'Invalid majority': 'The rules have no such majority.',
-  'The answers need one yes and one no': 'The answers need one yes and one no.',
-  'Nobody here may vote on this question': 'Nobody who is here may vote on this question.',
-  'You may not vote on this question': 'You may not vote on this question.',
-  'You do not hold the vote of this member': 'You do not vote for this member (any more).',
-  'The vote of # was cast already by #': 'The vote of # was cast already, by #.',
-  'This question is not tied': 'This question is not tied (any more).',
-  'The roll cannot be changed during a question':
-    'The roll cannot be changed during a question: how many may vote is fixed with it.',
-  'By the rules the chair decides this tie': 'By the rules the chair decides this tie.',
-  'By the rules the lot decides this tie': 'By the rules the lot decides this tie.',
-  'The tie has to be decided first': 'The last question is tied: please decide that first.',
-  'The question under way has to be ended first':
-    'Please end the question first: then the meeting can be finished.',
-  'There is no quorum: # of # are present, # are needed':
-    'There is no quorum: # of # are here, # are needed.',
-  'Too long, at most # characters': 'This is too long: at most # characters.',
-  'A ballot paper was issued already, to another page or device; it cannot be issued twice':
-    'The ballot paper was given to another page or device. There is no second one.',
-  'The papers of this ballot have been given out': 'The ballot papers have been given out already.',
-  'This is a secret ballot: open this meeting on the page of Plenum to vote':
-    'A secret vote is cast on this page, with a ballot paper.',
-  'This is an election: open this meeting on the page of Plenum to vote':
-    'In an election names are marked on a paper, on this page.',
-  'Too many names are marked, at most #': 'Too many names are marked: at most # are possible.',
-  'There are fewer names than seats': 'There are fewer names than seats.',
-  'The rules of this meeting have no secret votes': 'The rules of this meeting do not allow secret votes.',
-  'A sealed urn needs a teller who is here':
-    'A sealed urn needs a teller who is here: appoint one under “Offices” first.',
-  'No teller has sealed the urn yet':
-    'No teller’s page has given a key yet. Ask a teller to open this meeting on this page.',
-  'An urn is sealed by at most # tellers': 'There are enough keys: at most # tellers seal an urn.',
-  'The urn is not open yet': 'The urn is not open yet: there is nothing to count.',
-  'The urn is not waiting for a key': 'The urn is not waiting for a key: nothing was given up.',
-  'This member is not waiting': 'This member is not waiting any more.',
-  'The urn is open': 'The urn is open already.',
-  '# has not signed all ballot papers yet':
-    '# has not signed all ballot papers yet. If their page does not come back, end the poll and put the question once more.',
-  'A secret ballot needs at least # voters':
-    'A secret vote takes at least # people, however many proxies they hold: with fewer everybody would know.',
-  'A secret ballot lasts at least # minutes': 'A secret vote lasts at least # minutes.',
-  'Invalid or no minutes, from # to #': 'The time is # to # minutes.',
-}
-
-export type AssemblyRefusals = Record<keyof typeof refusals, string>
-
 export const en = {
-  refusal: knownRefusals('en', { ...refusals, ...ofAgenda, ...floorRefusals.en }, technical),
   number,
   percent,
   list,

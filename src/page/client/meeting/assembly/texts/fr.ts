@@ -1,10 +1,6 @@
 import { speak } from '../../../kit/language.ts'
-import { knownRefusals } from '../../../kit/refusals.ts'
-import { floorRefusals } from '../../floor/refusals.ts'
-import { refusals as ofAgenda } from '../../agenda/texts/fr.ts'
-import { technical } from '../protocol.ts'
 import { sealTexts } from './sealed.ts'
-import type { AssemblyRefusals, AssemblyTexts } from './en.ts'
+import type { AssemblyTexts } from './en.ts'
 
 const { number, percent, plural, list } = speak('fr')
 
@@ -17,77 +13,7 @@ const parts: Record<string, readonly [atLeast: string, moreThan: string]> = {
   '3/4': ['les trois quarts', 'des trois quarts'],
 }
 
-const refusals: AssemblyRefusals = {
-  'Invalid rules: #': 'Ces règles ne sont pas comprises, à : #.',
-  'The roll is fixed, its rules cannot be changed':
-    'L’assemblée est ouverte : ses règles ne peuvent plus changer.',
-  'The roll is fixed when the meeting is opened':
-    'La liste des votants peut être modifiée une fois l’assemblée ouverte.',
-  'The roll has not been read yet, please try again':
-    'La liste des votants est en cours de lecture : réessayez dans un instant.',
-  'The roll cannot be read: #': 'La liste des votants est illisible. Prévenez l’exploitant : #',
-  'A reason is needed': 'Indiquez le motif.',
-  'There is no such member': 'Ce membre n’existe pas.',
-  'This meeting has no rules': 'Cette assemblée n’a pas encore de règles.',
-  'You are not on the roll':
-    'Vous n’êtes pas sur la liste des votants : vous ne pouvez ni voter ni donner procuration.',
-  'Proxies are not allowed in this meeting': 'Dans cette assemblée, personne ne vote pour d’autres.',
-  'It is too late to give a proxy': 'Il est trop tard pour donner procuration.',
-  '# holds as many votes as the rules allow':
-    '# vote déjà pour autant d’autres que les règles le permettent. Choisissez quelqu’un d’autre.',
-  'A proxy cannot be passed on':
-    'C’est impossible : qui vote pour d’autres ne peut pas céder sa propre voix, et inversement.',
-  "You have a proxy through the association's site":
-    'Vous avez déjà donné procuration sur le site de l’association.',
-  "# has a proxy through the association's site": '# a déjà donné procuration sur le site de l’association.',
-  'There is no quorum: # of # are present or represented, # are needed':
-    'Le quorum n’est pas atteint : # membres sur # sont présents ou représentés, il en faut #.',
-  'Invalid majority': 'Les règles n’ont pas cette majorité.',
-  'The answers need one yes and one no': 'Il faut parmi les réponses un pour et un contre.',
-  'Nobody here may vote on this question': 'Aucune des personnes présentes ne peut voter sur cette question.',
-  'You may not vote on this question': 'Vous ne pouvez pas voter sur cette question.',
-  'You do not hold the vote of this member': 'Vous ne votez pas (ou plus) pour ce membre.',
-  'The vote of # was cast already by #': 'La voix de # a déjà été exprimée par #.',
-  'This question is not tied': 'Il n’y a pas (ou plus) d’égalité sur cette question.',
-  'The roll cannot be changed during a question':
-    'La liste des votants ne peut pas changer pendant un vote : le nombre de votants est alors fixé.',
-  'By the rules the chair decides this tie': 'Selon les règles, la présidence tranche cette égalité.',
-  'By the rules the lot decides this tie': 'Selon les règles, le sort tranche cette égalité.',
-  'The tie has to be decided first': 'La dernière question est à égalité : tranchez-la d’abord.',
-  'The question under way has to be ended first': 'Terminez d’abord le vote, puis la réunion.',
-  'There is no quorum: # of # are present, # are needed':
-    'Le quorum n’est pas atteint : # membres sur # sont présents, il en faut #.',
-  'Too long, at most # characters': 'C’est trop long : # caractères au plus.',
-  'A ballot paper was issued already, to another page or device; it cannot be issued twice':
-    'Le bulletin a été remis à une autre page ou un autre appareil. Il n’y en a pas de second.',
-  'The papers of this ballot have been given out': 'Les bulletins ont déjà été distribués.',
-  'This is a secret ballot: open this meeting on the page of Plenum to vote':
-    'Le vote secret se fait sur cette page, avec un bulletin.',
-  'This is an election: open this meeting on the page of Plenum to vote':
-    'Pour une élection, on coche des noms sur un bulletin, sur cette page.',
-  'Too many names are marked, at most #': 'Trop de noms sont cochés : # au plus sont possibles.',
-  'There are fewer names than seats': 'Il y a moins de noms que de sièges.',
-  'The rules of this meeting have no secret votes':
-    'Les règles de cette réunion n’autorisent pas de vote secret.',
-  'A sealed urn needs a teller who is here':
-    'Une urne scellée demande un scrutateur présent : nommez-en un d’abord, sous « Fonctions ».',
-  'No teller has sealed the urn yet':
-    'Aucune page de scrutateur n’a encore donné de clé. Demandez à un scrutateur d’ouvrir la réunion sur cette page.',
-  'An urn is sealed by at most # tellers': 'Il y a assez de clés : au plus # scrutateurs scellent une urne.',
-  'The urn is not open yet': 'L’urne n’est pas encore ouverte : il n’y a rien à compter.',
-  'The urn is not waiting for a key': 'L’urne n’attend pas de clé : rien n’a été abandonné.',
-  'This member is not waiting': 'Ce membre n’attend plus.',
-  'The urn is open': 'L’urne est déjà ouverte.',
-  '# has not signed all ballot papers yet':
-    '# n’a pas encore signé tous les bulletins. Si sa page ne revient pas, mettez fin au vote et posez de nouveau la question.',
-  'A secret ballot needs at least # voters':
-    'Un vote secret demande au moins # votants : à moins, chacun saurait.',
-  'A secret ballot lasts at least # minutes': 'Un vote secret dure au moins # minutes.',
-  'Invalid or no minutes, from # to #': 'La durée va de # à # minutes.',
-}
-
 export const fr: AssemblyTexts = {
-  refusal: knownRefusals('fr', { ...refusals, ...ofAgenda, ...floorRefusals.fr }, technical),
   number,
   percent,
   list,

@@ -1,10 +1,6 @@
 import { speak } from '../../../kit/language.ts'
-import { knownRefusals } from '../../../kit/refusals.ts'
-import { floorRefusals } from '../../floor/refusals.ts'
-import { refusals as ofAgenda } from '../../agenda/texts/sv.ts'
-import { technical } from '../protocol.ts'
 import { sealTexts } from './sealed.ts'
-import type { AssemblyRefusals, AssemblyTexts } from './en.ts'
+import type { AssemblyTexts } from './en.ts'
 
 const { number, percent, plural, list } = speak('sv')
 
@@ -16,72 +12,7 @@ const parts: Record<string, string> = {
   '3/4': 'tre fjärdedelar',
 }
 
-const refusals: AssemblyRefusals = {
-  'Invalid rules: #': 'De här reglerna går inte att förstå, vid: #.',
-  'The roll is fixed, its rules cannot be changed': 'Mötet är öppnat: reglerna kan inte längre ändras.',
-  'The roll is fixed when the meeting is opened': 'Röstlängden kan ändras när mötet är öppnat.',
-  'The roll has not been read yet, please try again': 'Röstlängden läses in: försök igen om ett ögonblick.',
-  'The roll cannot be read: #': 'Röstlängden kan inte läsas. Säg till den som driver servern: #',
-  'A reason is needed': 'Ange skälet.',
-  'There is no such member': 'Den medlemmen finns inte.',
-  'This meeting has no rules': 'Mötet har inga regler än.',
-  'You are not on the roll': 'Du står inte i röstlängden: du kan varken rösta eller ge fullmakt.',
-  'Proxies are not allowed in this meeting': 'På det här mötet röstar ingen för andra.',
-  'It is too late to give a proxy': 'Det är för sent att ge fullmakt.',
-  '# holds as many votes as the rules allow':
-    '# röstar redan för så många andra som reglerna tillåter. Välj någon annan.',
-  'A proxy cannot be passed on':
-    'Det går inte: den som röstar för andra kan inte ge bort sin egen röst, och tvärtom.',
-  "You have a proxy through the association's site": 'Du har redan ett ombud genom föreningens webbplats.',
-  "# has a proxy through the association's site": '# har redan ett ombud genom föreningens webbplats.',
-  'There is no quorum: # of # are present or represented, # are needed':
-    'Mötet är inte beslutfört: # av # är närvarande eller företrädda, # krävs.',
-  'Invalid majority': 'Reglerna har ingen sådan majoritet.',
-  'The answers need one yes and one no': 'Svaren behöver ett ja och ett nej.',
-  'Nobody here may vote on this question': 'Ingen som är här får rösta om den här frågan.',
-  'You may not vote on this question': 'Du får inte rösta om den här frågan.',
-  'You do not hold the vote of this member': 'Du röstar inte (längre) för den medlemmen.',
-  'The vote of # was cast already by #': 'Rösten från # har redan avgetts av #.',
-  'This question is not tied': 'Frågan har inte (längre) lika röstetal.',
-  'The roll cannot be changed during a question':
-    'Röstlängden kan inte ändras under en omröstning: då är det bestämt hur många som får rösta.',
-  'By the rules the chair decides this tie': 'Enligt reglerna avgör ordföranden här.',
-  'By the rules the lot decides this tie': 'Enligt reglerna avgör lotten här.',
-  'The tie has to be decided first': 'Den senaste frågan har lika röstetal: avgör den först.',
-  'The question under way has to be ended first': 'Avsluta först omröstningen, sedan mötet.',
-  'There is no quorum: # of # are present, # are needed':
-    'Mötet är inte beslutfört: # av # är närvarande, # krävs.',
-  'Too long, at most # characters': 'Det är för långt: högst # tecken.',
-  'A ballot paper was issued already, to another page or device; it cannot be issued twice':
-    'Röstsedeln har getts till en annan sida eller enhet. Det finns ingen andra.',
-  'The papers of this ballot have been given out': 'Röstsedlarna har redan delats ut.',
-  'This is a secret ballot: open this meeting on the page of Plenum to vote':
-    'Man röstar slutet på den här sidan, med en röstsedel.',
-  'This is an election: open this meeting on the page of Plenum to vote':
-    'I ett personval kryssar man för namn på en valsedel, på den här sidan.',
-  'Too many names are marked, at most #': 'För många namn är förkryssade: högst # är möjliga.',
-  'There are fewer names than seats': 'Det finns färre namn än platser.',
-  'The rules of this meeting have no secret votes': 'Mötets regler tillåter inte slutna omröstningar.',
-  'A sealed urn needs a teller who is here':
-    'En förseglad urna kräver en rösträknare som är här: utse en först, under ”Uppdrag”.',
-  'No teller has sealed the urn yet':
-    'Ingen rösträknares sida har gett någon nyckel än. Be en rösträknare att öppna mötet på den här sidan.',
-  'An urn is sealed by at most # tellers':
-    'Det finns nog med nycklar: högst # rösträknare förseglar en urna.',
-  'The urn is not open yet': 'Urnan är inte öppen än: det finns inget att räkna.',
-  'The urn is not waiting for a key': 'Urnan väntar inte på någon nyckel: inget har getts upp.',
-  'This member is not waiting': 'Medlemmen väntar inte längre.',
-  'The urn is open': 'Urnan är redan öppen.',
-  '# has not signed all ballot papers yet':
-    '# har inte skrivit under alla röstsedlar än. Om sidan inte kommer tillbaka, avsluta omröstningen och ställ frågan igen.',
-  'A secret ballot needs at least # voters':
-    'En sluten omröstning kräver minst # röstande: med färre skulle alla veta.',
-  'A secret ballot lasts at least # minutes': 'En sluten omröstning varar minst # minuter.',
-  'Invalid or no minutes, from # to #': 'Tiden är # till # minuter.',
-}
-
 export const sv: AssemblyTexts = {
-  refusal: knownRefusals('sv', { ...refusals, ...ofAgenda, ...floorRefusals.sv }, technical),
   number,
   percent,
   list,

@@ -1,0 +1,29 @@
+import type { CodeFor } from '../../../meeting/model/refusal-codes.ts'
+import english from '../../../texts/en/refusals.json' with { type: 'json' }
+import { catalogue } from '../kit/texts.ts'
+import type { Refusal } from './state.ts'
+
+const t = catalogue(english satisfies Record<CodeFor<'people'>, string>)
+
+/** The refusals of requests that this page never sends: it is then older or newer than the server. */
+const misunderstood: Record<CodeFor<'clients'>, true> = {
+  invalidJson: true,
+  notObject: true,
+  unknownCommand: true,
+  notText: true,
+  invalid: true,
+  missing: true,
+  invalidAnswer: true,
+  rulesNotObject: true,
+  secretAt: true,
+  electionAt: true,
+  rankedMajority: true,
+  noUnranked: true,
+  notSealed: true,
+}
+
+/** Why a command was refused, in the reader's words. A refusal that this page does not know is quoted. */
+export function refusalText({ code = '', values, text = '' }: Partial<Refusal>): string {
+  if (t.has(code)) return t(code, values)
+  return Object.hasOwn(misunderstood, code) ? t('reload') : t('unknown', { text })
+}

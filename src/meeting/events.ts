@@ -47,7 +47,7 @@ export const meetingEvents = {
     { meeting: 'number', reason: 'text' },
   ),
   notSealed: warn(
-    "an assembly's record could not be sealed, or its minutes could not be written. Retried with the next seal, and when somebody requests the minutes",
+    "an assembly's record could not be sealed, or its minutes could not be written. Tried again until it is done, at least once a minute",
     { meeting: 'number', error: 'text' },
   ),
   viewDistrusted: warn(

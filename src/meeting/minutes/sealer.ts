@@ -12,6 +12,9 @@ import type { Signer } from './sign.ts'
 /** The maximum interval between seals while the meeting is open. */
 const everyMs = 5 * 60_000
 
+/** The wait after a failure doubles from the first to the last of these. */
+const retryMs = { first: 1000, last: 60_000 }
+
 type Deps = Readonly<{
   /** The address of the minutes. It is public, so it contains nobody's key. */
   address: string
@@ -54,6 +57,9 @@ export class Sealer {
   #isBegun = false
   #timer: NodeJS.Timeout | null = null
   #isClosed = false
+  #failures = 0
+  /** The final seal that was announced, if its minutes are still to be written. */
+  #toldEnd: number | null = null
 
   constructor(deps: Deps) {
     this.#deps = deps
@@ -72,7 +78,7 @@ export class Sealer {
 
   close(): void {
     this.#isClosed = true
-    if (this.#timer) clearTimeout(this.#timer)
+    if (this.#timer && !this.#request?.isFinal) clearTimeout(this.#timer)
   }
 
   #ask(request: SealRequest): void {
@@ -80,7 +86,7 @@ export class Sealer {
     if (!this.#isBusy) void this.#work()
   }
 
-  /** Never rejects. The next seal makes up for a failure. */
+  /** Never rejects. A request that has failed is kept, and tried again until it is done. */
   async #work(): Promise<void> {
     this.#isBusy = true
     if (this.#timer) clearTimeout(this.#timer)
@@ -90,13 +96,18 @@ export class Sealer {
       this.#request = null
       try {
         await this.#seal(request)
+        this.#failures = 0
       } catch (error) {
         if (!this.#isClosed) this.#deps.failed(error)
+        this.#request = both(this.#request, request)
+        this.#failures++
+        break
       }
     }
     this.#isBusy = false
-    if (this.#isClosed) return
-    this.#timer = setTimeout(() => this.#ask({ isSaid: false, isWhole: false, isFinal: false }), everyMs)
+    if (this.#isClosed && !this.#request?.isFinal) return
+    const waitMs = this.#request ? Math.min(retryMs.first * 2 ** (this.#failures - 1), retryMs.last) : everyMs
+    this.#timer = setTimeout(() => this.#ask({ isSaid: false, isWhole: false, isFinal: false }), waitMs)
     this.#timer.unref()
   }
 
@@ -106,9 +117,11 @@ export class Sealer {
     const { seal, changed } = sealed
     if (changed.length > 0) this.#deps.changed(changed)
     const address = isFinal && isSaid ? this.#deps.address : null
-    if (!this.#isClosed)
+    if (!this.#isClosed && (this.#toldEnd !== seal.id || changed.length > 0))
       this.#deps.push({ type: 'seal', line: seal.id, hash: seal.hash, isSaid, changed, address })
+    this.#toldEnd = isFinal ? seal.id : null
     const isRefused = isFinal && (await this.#deps.finished())
+    this.#toldEnd = null
     if (isRefused && isSaid && !this.#isClosed)
       this.#deps.push({
         type: 'seal',

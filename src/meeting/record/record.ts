@@ -145,6 +145,15 @@ export async function openRecord(sql: Sql, read: Retry, meeting: number): Promis
 export const moment = (sql: ISql, name: string): PendingQuery<Row[]> =>
   sql`to_char(${sql(name)}, 'YYYY-MM-DD"T"HH24:MI:SSTZH:TZM')`
 
+/**
+ * The proxy that the site names for row `a` of plenum.attendance. Until its statistics know of a meeting, PostgreSQL
+ * expects one key for it, and would read all its keys for each row: `offset 0` keeps it to the member's index.
+ */
+const proxyOf = (sql: ISql): PendingQuery<Row[]> => sql`(
+  select nullif(k.proxyname, '')
+  from (select meeting_id, proxyname from membership_membermeetingkey where member_id = a.member_id offset 0) k
+  where k.meeting_id = a.meeting_id)`
+
 /** `from`, `to` and `finished` are database timestamps as text, with microseconds. */
 export async function readHead(
   sql: ISql,
@@ -181,9 +190,8 @@ export async function readHead(
       cross join lateral (select count(*)::int lines, count(distinct sender_id)::int speakers, max(t) as last
         from membership_meetingmessagelog
         where meeting_id = m.id and t >= o.t and t <= coalesce(f.t, 'infinity')) s
-      cross join lateral (select count(*)::int present, count(nullif(k.proxyname, ''))::int by_proxy
+      cross join lateral (select count(*)::int present, count(${proxyOf(sql)})::int by_proxy
         from plenum.attendance a
-          left join membership_membermeetingkey k on k.meeting_id = a.meeting_id and k.member_id = a.member_id
         where a.meeting_id = m.id and ${attended(sql, sql`o.t`, sql`f.t`)}) a
     where m.id = ${meeting} and m.meetingtype = 1`
   if (!row) return null
@@ -222,10 +230,9 @@ async function readAttendees(
   after: { name: string; id: number },
 ): Promise<{ attendees: RecordAttendee[]; last: { name: string; id: number } | null }> {
   const rows = await sql<RecordAttendee[]>`
-    select a.member_id id, p.fullname as name, nullif(k.proxyname, '') proxy
+    select a.member_id id, p.fullname as name, ${proxyOf(sql)} proxy
     from plenum.attendance a
       left join membership_member p on p.user_id = a.member_id
-      left join membership_membermeetingkey k on k.meeting_id = a.meeting_id and k.member_id = a.member_id
     where a.meeting_id = ${meeting} and (coalesce(p.fullname, ''), a.member_id) > (${after.name}::text, ${after.id}::bigint)
       and ${attended(sql, sql`${from}::text::timestamptz`, sql`${finished}::text::timestamptz`)}
     order by coalesce(p.fullname, ''), a.member_id limit ${page.attendees}`

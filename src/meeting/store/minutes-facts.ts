@@ -14,10 +14,18 @@ type PeopleRow = Pick<
   'entitled' | 'chairs' | 'officers' | 'offices' | 'items' | 'rollChanges' | 'attendance' | 'mandates'
 >
 
+/**
+ * Begins a statement that uses `nameOf`: the names as on the day, by id. With a subquery for each name, PostgreSQL would
+ * scan a small roll once for every vote.
+ */
+const withNames = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
+  with known as materialized (select
+    coalesce((select jsonb_object_agg(member_id, name) from plenum.roll where meeting_id = ${meeting}), '{}')
+    || coalesce((select jsonb_object_agg(member_id, name) from plenum.guest where meeting_id = ${meeting}), '{}') as names)`
+
 /** SQL for a member's name as on the day, else from the site, else '' for a deleted member. */
 const nameOf = (sql: ISql, member: PendingQuery<Row[]>): PendingQuery<Row[]> => sql`
-  coalesce((select g.name from plenum.guest g where g.meeting_id = y.meeting_id and g.member_id = ${member}),
-    (select r.name from plenum.roll r where r.meeting_id = y.meeting_id and r.member_id = ${member}),
+  coalesce((select names from known) ->> (${member})::text,
     (select p.fullname from membership_member p where p.user_id = ${member}), '')`
 
 /** A copy without direction marks, which a name could use to reverse the neighbouring text. */
@@ -33,6 +41,7 @@ async function readPeople(
   const end = sql`coalesce(${finished}::text::timestamptz + interval '1 second', 'infinity')`
   const heldSince = sql`coalesce(f.to_at, 'infinity') >= ${opened}::text::timestamptz`
   const [row] = await sql<PeopleRow[]>`
+    ${withNames(sql, meeting)}
     select
       (select count(*)::int from plenum.roll r where r.meeting_id = y.meeting_id and not r.struck) entitled,
       coalesce(
@@ -123,7 +132,8 @@ type VotesRow = Required<Pick<MinutesPoll, 'votes' | 'item' | 'electors'>> & {
 }
 
 /** Reads individual votes: never for a secret vote, and for a hidden one only after its end. */
-const readVotes = (sql: ISql, poll: number): PendingQuery<VotesRow[]> => sql<VotesRow[]>`
+const readVotes = (sql: ISql, meeting: number, poll: number): PendingQuery<VotesRow[]> => sql<VotesRow[]>`
+  ${withNames(sql, meeting)}
   select o.repeats, o.item_id item, o.superseded, ${nameOf(sql, sql`o.opened_by`)} opener,
     case when o.ended_at is not null and o.ending <> 'aborted' and o.mode <> 'secret' then coalesce((
       select json_agg(json_build_object('id', v.member_id, 'name', ${nameOf(sql, sql`v.member_id`)},
@@ -144,15 +154,14 @@ const readVotes = (sql: ISql, poll: number): PendingQuery<VotesRow[]> => sql<Vot
           order by d.id)
         from jsonb_array_elements_text(o.standing -> 'mandates') valid(id)
           join plenum.mandate d on d.id = valid.id::bigint), '[]')) end standing
-  from plenum.poll o join plenum.assembly y on y.meeting_id = o.meeting_id
-  where o.id = ${poll}`
+  from plenum.poll o where o.id = ${poll}`
 
 async function completePoll(
   sql: ISql,
   basis: Basis,
   { decision, ...poll }: RecordPoll,
 ): Promise<MinutesPoll> {
-  const [row] = await readVotes(sql, poll.id)
+  const [row] = await readVotes(sql, basis.meeting.id, poll.id)
   if (!row) throw new Error('a poll was deleted while the minutes were read')
   const { votes, barred, repeats, item, electors, opener, superseded, standing } = bare(row)
   return {

@@ -28,19 +28,24 @@ export const readSeals = (sql: ISql, meeting: number): PendingQuery<Seal[]> => s
   select line_id id, ${microseconds(sql, 't')} t, encode(hash, 'hex') hash, changed_at is not null "isChanged"
   from plenum.seal where meeting_id = ${meeting} order by seal.t, line_id`
 
-/** The first and last lines of the official record, as the site finds them; no rows if there is no record. */
-const findEnds = (sql: ISql, meeting: number): PendingQuery<Place[]> => sql<Place[]>`
-  with opening as materialized (
-    select id, t from membership_meetingmessagelog
-    where meeting_id = ${meeting} and message = ${marks.open} order by t, id limit 1),
-  ending as (
-    select l.id, l.t from opening o join membership_meetingmessagelog l
-        on l.meeting_id = ${meeting} and (l.t, l.id) >= (o.t, o.id)
-      join membership_meeting m on m.id = l.meeting_id
-    order by m.state in (${codeOf('finished')}, ${codeOf('closed')}) and l.message = ${marks.finished} desc,
-      l.t desc, l.id desc limit 1)
-  select id, ${microseconds(sql, 't')} t from opening
-  union all select id, ${microseconds(sql, 't')} from ending`
+/** The first line of the official record, as the site finds it; no rows if there is no record. */
+const findOpening = (sql: ISql, meeting: number): PendingQuery<Place[]> => sql<Place[]>`
+  select id, ${microseconds(sql, 't')} t from membership_meetingmessagelog l
+  where meeting_id = ${meeting} and message = ${marks.open} order by l.t, id limit 1`
+
+/** Its last line: the last that says so if the meeting is over, or else the latest, which is not before `sealed`. */
+const findEnd = (sql: ISql, meeting: number, opening: Place, sealed: Place): PendingQuery<Place[]> => sql<
+  Place[]
+>`
+  select id, ${microseconds(sql, 't')} t from (
+    (select 1 choice, id, t from membership_meetingmessagelog
+      where meeting_id = ${meeting} and message = ${marks.finished} and t >= ${timeOf(sql, opening.t)} and exists (
+        select from membership_meeting where id = ${meeting} and state in (${codeOf('finished')}, ${codeOf('closed')}))
+      order by t desc, id desc limit 1)
+    union all
+    (select 2, id, t from membership_meetingmessagelog
+      where meeting_id = ${meeting} and t >= ${timeOf(sql, sealed.t)} order by t desc, id desc limit 1)) ends
+  order by choice limit 1`
 
 /** Reads one batch of lines after `after` and up to `upTo`. */
 export const readChain = (
@@ -98,10 +103,10 @@ export async function sealRecord(
   meeting: number,
   isWhole: boolean,
 ): Promise<Sealed | null> {
-  const [first, last] = await read(() => findEnds(sql, meeting))
   const seals = await read(() => readSeals(sql, meeting))
-  const opening = seals[0] ?? first
+  const [opening] = seals.length > 0 ? seals : await read(() => findOpening(sql, meeting))
   if (!opening) return null
+  const [last] = await read(() => findEnd(sql, meeting, opening, seals.at(-1) ?? opening))
   const hashOf = async (hash: Uint8Array, after: Place, upTo: Place): Promise<Uint8Array> => {
     let found = hash
     for await (const lines of chainFrom(sql, read, meeting, [after, upTo]))

@@ -1,0 +1,104 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { Sql } from 'postgres'
+import { houseRules } from '../../../test/support/assembly.ts'
+import { createCluster } from '../../../test/support/database.ts'
+import { parseDatabaseUrl } from '../../db/conninfo.ts'
+import { openPool } from '../../db/pool.ts'
+import { migrate } from '../../db/schema.ts'
+import { pgeuSchema } from '../../db/site-tables.ts'
+import { openRecord, readHead } from '../record/record.ts'
+import { meetingSchema } from '../schema.ts'
+import { readFacts } from '../store/minutes-facts.ts'
+import { sealRecord } from '../store/seals.ts'
+
+const once = (work) => work()
+
+/** Stores the members and an earlier meeting, and lets the planner learn of them. */
+const prepare = (sql: Sql, members: number) =>
+  sql.unsafe(`
+    insert into country (iso, printable_name) values ('SE', 'Sweden') on conflict do nothing;
+    insert into auth_user (id, username) select n, n from generate_series(1, ${members}) n;
+    insert into membership_member (user_id, fullname, country_id) select id, 'Member ' || id, 'SE' from auth_user;
+    insert into membership_meeting (id, name, dateandtime, allmembers, meetingtype, state) values (2, 'Old', now(), true, 1, 3);
+    insert into membership_membermeetingkey (meeting_id, member_id, key) select 2, id, -id from auth_user;
+    insert into plenum.attendance (meeting_id, member_id) select 2, id from auth_user;
+    insert into plenum.roll (meeting_id, member_id, name) select 2, user_id, fullname from membership_member;
+    insert into membership_meetingmessagelog (t, message, meeting_id)
+      select now() - n * interval '1 s', 'Hello', 2 from generate_series(1, 2000) n;
+    analyze`)
+
+/** Stores meeting 1, in which every member has voted by name on every question, with a line for each vote. */
+const hold = (sql: Sql, members: number, questions: number) =>
+  sql.unsafe(`
+    insert into membership_meeting (id, name, dateandtime, allmembers, meetingtype, state) values (1, 'Long', now(), true, 1, 1);
+    insert into plenum.assembly (meeting_id, rules, changed_by) values (1, '${JSON.stringify(houseRules)}', 0);
+    insert into plenum.roll (meeting_id, member_id, name) select 1, user_id, fullname from membership_member;
+    insert into membership_membermeetingkey (meeting_id, member_id, key) select 1, id, id from auth_user;
+    insert into plenum.stay (meeting_id, member_id) select 1, id from auth_user;
+    insert into plenum.attendance (meeting_id, member_id) select 1, id from auth_user;
+    insert into plenum.poll (meeting_id, question, answers, opened_by, closes_at, ended_at, ending, number, kind)
+      select 1, n, '{Yes,No}', 1, now(), now(), 'voted', n, 'choice' from generate_series(1, ${questions}) n;
+    insert into plenum.elector (poll_id, member_id) select o.id, u.id from plenum.poll o, auth_user u order by 1, 2;
+    insert into plenum.vote (poll_id, member_id, answer) select poll_id, member_id, 0 from plenum.elector;
+    insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
+      select now() + n * interval '1 ms', case n when 0 then 'This meeting is now open' else 'A vote' end, 1, 1 + n % ${members}
+      from generate_series(0, ${members * questions}) n`)
+
+const jobs = {
+  facts: async (sql) => assert.ok(await readFacts(sql, once, (await readHead(sql, 1))!.head)),
+  seal: async (sql) => assert.ok(await sealRecord(sql, once, 1, true)),
+  // This is done after each question, so it must not read the record again.
+  async 'next seals'(sql) {
+    for (let n = 0; n < 20; n++) await sealRecord(sql, once, 1, false)
+  },
+  async record(sql) {
+    const record = (await openRecord(sql, once, 1))!
+    for (const pages of [record.attendees(), record.polls(), record.lines()])
+      for await (const page of pages) assert.ok(page.length > 0)
+  },
+}
+
+/** The rows that PostgreSQL has read from tables and indexes in this transaction. */
+const rowsRead = async (sql): Promise<number> =>
+  (
+    await sql`
+      select sum(pg_stat_get_xact_tuples_returned(oid))::int n from pg_class
+      where relnamespace in ('public'::regnamespace, 'plenum'::regnamespace)`
+  )[0].n
+
+test('the minutes and the record read each row a few times, however large the meeting', async (t) => {
+  const { postgres } = await createCluster()
+  const options = parseDatabaseUrl(
+    postgres.url('postgres'),
+    {},
+    { osUser: '', home: '', readFile: () => null },
+  )
+  const sql = openPool(options, { max: 1, timezone: 'UTC' })
+  t.after(async () => {
+    await sql.end({ timeout: 1 })
+    await postgres.remove()
+  })
+  await sql.unsafe(pgeuSchema)
+  await migrate(sql, [meetingSchema.migrations])
+  const tooMany: string[] = []
+  for (const [members, questions] of [
+    [100, 100],
+    [1000, 10],
+  ] as const) {
+    await sql`begin`
+    await prepare(sql, members)
+    await hold(sql, members, questions)
+    for (const known of ['with old statistics', 'with new statistics']) {
+      for (const [name, job] of Object.entries(jobs)) {
+        const before = await rowsRead(sql)
+        await job(sql)
+        const each = ((await rowsRead(sql)) - before) / (members * questions)
+        if (each > 20) tooMany.push(`${name} of ${members} members, ${known}: ${each} rows for each vote`)
+      }
+      await sql.unsafe('delete from plenum.seal; analyze')
+    }
+    await sql`rollback`
+  }
+  assert.deepEqual(tooMany, [])
+})

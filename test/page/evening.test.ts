@@ -140,7 +140,7 @@ test('an evening from the agenda to the minutes', { skip }, async (t) => {
   await typist.finds('log', 'Item 1: Election of chair and secretary')
   const elections = [
     [`Shall ${name(0)} chair the meeting?`, 'Yes', 'Carried: 4 for, 0 against.'],
-    [`Shall ${name(1)} be its secretary?`, 'Abstain', 'Carried: 3 for, 0 against, 1 abstention.'],
+    [`Shall ${name(1)} be its secretary?`, 'Abstain', 'Carried: 3 for, 0 against, 1\u00a0abstention.'],
   ] as const
   for (const [text, answer, said] of elections) {
     await put(text)

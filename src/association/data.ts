@@ -1,12 +1,15 @@
-// What the API sends. The page imports these types.
+// What the API sends. The page imports this file.
 
 export type Overview = Readonly<{
   /** Empty until an organiser has given it. */
   name: string
   language: string
   zone: string | null
+  /** The zone in which records and minutes state times, if its clock differs from that of `zone`. */
+  recordZone: string | null
   /** The address with which links begin. */
   url: string
+  /** The name is empty until the first organiser has given theirs. */
   organiser: Readonly<{ id: number; name: string }>
   members: number
   /** How many of them may vote today. */
@@ -15,3 +18,46 @@ export type Overview = Readonly<{
   /** Whether links have ever gone out. */
   hasInvited: boolean
 }>
+
+export type Person = Readonly<{ id: number; name: string; number: string | null }>
+
+export type MeetingSummary = Readonly<{
+  id: number
+  title: string
+  /** The time in `zone`, as YYYY-MM-DDTHH:MM. */
+  when: string
+  zone: string
+  place: string
+  call: string
+  state: 'pending' | 'open' | 'over'
+  /** How many members have a link. */
+  invited: number
+  /** Only those who have a link. */
+  chairs: readonly Person[]
+  items: number
+  hasMinutes: boolean
+}>
+
+export type Paper = Readonly<{ id: number; item: number | null; name: string; bytes: number }>
+
+export type MeetingData = MeetingSummary &
+  Readonly<{
+    /** Null if the meeting is for all members. */
+    members: readonly number[] | null
+    agenda: readonly Readonly<{ id: number; label: string; title: string }>[]
+    papers: readonly Paper[]
+  }>
+
+export type OrganiserData = Readonly<{ id: number; name: string; sessions: number }>
+
+/** Null stands for all meetings, all members and the command line. */
+export type LogEntry = Readonly<{
+  id: number
+  at: string
+  action: string
+  meeting: string | null
+  member: string | null
+  organiser: string | null
+}>
+
+export const maxPaperMegabytes = 20

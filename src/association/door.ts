@@ -4,6 +4,7 @@ import { organiseRoutes } from './api/routes.ts'
 import { associationEvents, associationMetrics, type Log } from './events.ts'
 import { type AssociationConfig, associationFlags } from './flags.ts'
 import { importCommand, membersCommand } from './members/commands.ts'
+import { eraseCommand, scheduleCommand } from './meeting-commands.ts'
 import { associationSchema } from './schema.ts'
 import { rememberUrl } from './settings.ts'
 
@@ -12,7 +13,7 @@ export const associationDoor = {
   name: 'association',
   title: "the organiser's pages",
   flags: associationFlags,
-  commands: [initCommand, organiserCommand, importCommand, membersCommand],
+  commands: [initCommand, organiserCommand, importCommand, membersCommand, scheduleCommand, eraseCommand],
   schema: associationSchema,
   events: associationEvents,
   metrics: associationMetrics,

@@ -1,6 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import type { ISql } from 'postgres'
 import { hashOf } from '../edge/secret.ts'
+import type { OrganiserData } from './data.ts'
+import { Refusal } from './refusal.ts'
 
 export type Organiser = Readonly<{ id: number; name: string }>
 
@@ -51,10 +53,22 @@ export async function endSession(sql: ISql, secret: string): Promise<void> {
 }
 
 /** The oldest comes first. */
-export async function listOrganisers(sql: ISql): Promise<(Organiser & { sessions: number })[]> {
-  return await sql<(Organiser & { sessions: number })[]>`
+export async function listOrganisers(sql: ISql): Promise<OrganiserData[]> {
+  return await sql<OrganiserData[]>`
     select o.id, o.name,
       (select count(*)::int from plenum.organiser_session s
         where s.organiser_id = o.id and s.expires_at > now()) sessions
     from plenum.organiser o order by o.id`
+}
+
+export async function refuseTakenName(sql: ISql, name: string): Promise<void> {
+  const [taken] = await sql`select from plenum.organiser where name = ${name}`
+  if (taken) throw new Refusal(409, 'nameTaken', 'there is an organiser of this name already')
+}
+
+/** A name is given once, because the log of links relies on it. */
+export async function nameFirstOrganiser(tx: ISql, id: number, name: string): Promise<void> {
+  if (name === firstOrganiser) return
+  await refuseTakenName(tx, name)
+  await tx`update plenum.organiser set name = ${name} where id = ${id} and name = ${firstOrganiser}`
 }

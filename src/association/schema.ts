@@ -61,9 +61,25 @@ const tables = `
   );
   create index attachment_meeting on plenum.attachment (meeting_id)`
 
+const papers = `
+  -- plenum.details has a meeting's zone.
+  drop table plenum.scheduled;
+  -- Uncompressed, so that a piece can be read without the rest.
+  alter table plenum.attachment alter body set storage external;
+  -- The id of a removed item is given again. Its papers stay, for the whole meeting.
+  create function plenum.detach_papers() returns trigger language plpgsql as $$
+  begin
+    update plenum.attachment set item_id = null where meeting_id = old.meeting_id and item_id = old.id;
+    return null;
+  end $$;
+  create trigger detach_papers after delete on plenum.item for each row execute function plenum.detach_papers()`
+
 /** What the site's tables lack. */
 export const associationSchema: DoorSchema = {
-  migrations: { 27: tables },
+  migrations: {
+    28: tables,
+    29: papers,
+  },
   belongs: isOwn,
   outside: {
     find: async (sql) => ((await isOwn(sql)) ? [{ schema: null, tables: siteTables }] : []),

@@ -1,5 +1,6 @@
 import type { ISql } from 'postgres'
 import type { AssociationConfig } from './flags.ts'
+import { Refusal } from './refusal.ts'
 
 /** `name` is empty, and `zone` null, until an organiser has given them. */
 export type Settings = Readonly<{ name: string; language: string; zone: string | null }>
@@ -17,7 +18,19 @@ export async function readSettings(sql: ISql): Promise<Settings> {
 }
 
 export async function storeSettings(sql: ISql, { name, language, zone }: Settings): Promise<void> {
+  if (zone !== null) await requireZone(sql, zone)
+  // Meetings that are still to come take the name, unless their chair has given another.
+  await sql`
+    update plenum.details d set association = ${name} from plenum.association a, membership_meeting m
+    where d.association = a.name and m.id = d.meeting_id and m.state = 0`
   await sql`update plenum.association set name = ${name}, language = ${language}, zone = ${zone}`
+}
+
+/** Browsers know old names of zones, which some systems leave out. */
+export async function requireZone(sql: ISql, zone: string): Promise<void> {
+  const [known] = await sql`select from pg_timezone_names where name = ${zone}`
+  if (!known)
+    throw new Refusal(400, 'invalid', `the database does not know the zone ${zone}`, { field: 'zone' })
 }
 
 /** Keeps the server's address, so that commands print the right links without the server's flags. */

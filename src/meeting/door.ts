@@ -3,6 +3,7 @@ import { noticeOf } from '../edge/notice.ts'
 import type { Door, DoorHub, MainDoor } from '../hub/door.ts'
 import { ballotRoutes } from './ballot/routes.ts'
 import { meetingCommands } from './cli/commands.ts'
+import { paperRoutes } from './details/routes.ts'
 import { type Log, meetingEvents, meetingMetrics, type MeetingStats } from './events.ts'
 import { type MeetingConfig, meetingFlags } from './flags.ts'
 import { MeetingHub } from './hub.ts'
@@ -62,6 +63,7 @@ export const meetingDoor = {
     const documents = { ...edge, readers: new Readers(edge) }
     app.route('/', recordRoutes(documents, [...recordForms, ...minutesForms(signer)]))
     app.route('/', minutesRoutes(documents, signer))
+    app.route('/', paperRoutes(documents))
     const cast = () => {
       const meetings = hub()?.meetings
       return meetings ? (meeting: number, job: CastJob | OpenJob) => meetings.cast(meeting, job) : null

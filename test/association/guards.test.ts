@@ -143,7 +143,7 @@ test("on a site's database nothing is served, and the commands say why", async (
   for (const { method, path } of own.filter((route) => route.method !== 'ALL'))
     assert.equal((await fetch(plenum.url(path), { method })).status, 404, path)
   assert.ok(!plenum.stderr.some((line) => /organise/i.test(line)))
-  for (const args of [['init'], ['organiser']]) {
+  for (const args of [['init'], ['organiser'], ['schedule', 'M', '2999-01-01T10:00', 'Ada']]) {
     const { code, stderr } = await runPlenum([...args, '-dburl', site.db.url])
     assert.equal(code, 1)
     assert.match(stderr, /pgeu-system/)

@@ -7,6 +7,7 @@ import { addMembers, giveKeys, type NewMember } from '../../src/association/roll
 import { openPage, type Visit } from './browser.ts'
 import { administrator, connect, type Database } from './database.ts'
 import { press } from './in-sight.ts'
+import { connect as connectMember, type Member } from './meeting-client.ts'
 import { type Plenum, runPlenum, startPlenum } from './server.ts'
 
 /** Creates a database without any table. */
@@ -26,6 +27,15 @@ export async function createEmptyDatabase(): Promise<Database> {
 
 // oxlint-disable-next-line typescript/no-explicit-any -- each test knows the answer of its route
 export type Reply = { status: number; headers: Headers; text: string; json: any }
+
+export const somePlan = {
+  title: 'Annual meeting',
+  when: '2099-03-14T19:00',
+  zone: 'Europe/Berlin',
+  place: '',
+  call: '',
+  members: null,
+}
 
 /** An association that `plenum init` has made, with its server and a signed-in organiser. */
 export class Association {
@@ -104,6 +114,28 @@ export class Association {
       await giveKeys(tx)
       return ids
     })
+  }
+
+  /** Makes a meeting of all members, far in the future, and returns its id. */
+  async schedule(chair: number, plan: object = {}): Promise<number> {
+    return (await this.ok('POST', '/meetings', { ...somePlan, chairs: [chair], ...plan })).id
+  }
+
+  /** A meeting's keys, by member. */
+  async keys(meeting: number): Promise<Map<number, string>> {
+    const rows = await this.db.sql`
+      select member_id, key from membership_membermeetingkey where meeting_id = ${meeting} order by 1`
+    return new Map(rows.map((row) => [row['member_id'], row['key']]))
+  }
+
+  /** Joins a meeting by `plenum.v1`. */
+  async join(meeting: number, member: number): Promise<Member> {
+    const key = (await this.keys(meeting)).get(member)
+    const joined = await connectMember(this.plenum, `/ws/meeting/${meeting}/${key}/0`, {
+      protocols: ['plenum.v1'],
+    })
+    await joined.next('welcome')
+    return joined
   }
 
   /** Signs in with the link in a browser, and goes to a section such as `members`. */

@@ -51,5 +51,5 @@ export async function allRoutes(): Promise<{ everyones: Route[]; operators: Rout
 
 /** Fills in a path's parameters. */
 export function fillPath(path: string, values: Record<string, string>): string {
-  return path.replace(/:(\w+)\{.*?\}(?=\/|$)/g, (_all, name: string) => values[name] ?? '')
+  return path.replace(/:(\w+)\{.*?\}(?=\/|$)/g, (_all, name: string) => values[name] ?? '1')
 }

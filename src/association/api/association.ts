@@ -2,27 +2,42 @@ import * as v from 'valibot'
 import { languages } from '../../texts/languages.ts'
 import type { Overview } from '../data.ts'
 import { filledLine, Zone } from '../fields.ts'
+import { firstOrganiser, nameFirstOrganiser } from '../organisers.ts'
 import { baseUrl, readSettings, storeSettings } from '../settings.ts'
 import { type Api, type ApiDeps, newApi, readJson } from './api.ts'
 
-const SettingsFields = v.object({ name: filledLine(200), language: v.picklist(languages), zone: Zone })
+const SettingsFields = v.object({
+  name: filledLine(200),
+  language: v.picklist(languages),
+  zone: Zone,
+  organiser: v.optional(filledLine(100)),
+})
 
 /** The association as a whole. */
 export function associationRoutes({ sql, transaction, config }: ApiDeps): Api {
   const api = newApi()
   api.get('/association', async (c) => {
-    const [counts] = await sql<Pick<Overview, 'members' | 'entitled' | 'firstMeeting' | 'hasInvited'>[]>`
+    const [counts] = await sql<
+      Pick<Overview, 'members' | 'entitled' | 'firstMeeting' | 'hasInvited' | 'recordZone'>[]
+    >`
       select count(*)::int members, (count(*) filter (where paiduntil >= current_date))::int entitled,
+        (select current_setting('timezone') from plenum.association
+          where now() at time zone zone <> localtimestamp) "recordZone",
         (select min(id) from membership_meeting) "firstMeeting",
         exists (select from membership_meeting where state > 0)
           or exists (select from plenum.link_log where action in ('exported', 'printed')) "hasInvited"
-      from membership_member`
+      from membership_member join plenum.member on member_id = user_id`
     const url = await baseUrl(sql, config)
-    return c.json({ ...(await readSettings(sql)), ...counts, url, organiser: c.var.organiser })
+    const { id, name } = c.var.organiser
+    const organiser = { id, name: name === firstOrganiser ? '' : name }
+    return c.json({ ...(await readSettings(sql)), ...counts, url, organiser })
   })
   api.put('/association', async (c) => {
-    const settings = await readJson(c, SettingsFields)
-    await transaction((tx) => storeSettings(tx, settings))
+    const { organiser, ...settings } = await readJson(c, SettingsFields)
+    await transaction(async (tx) => {
+      await storeSettings(tx, settings)
+      if (organiser !== undefined) await nameFirstOrganiser(tx, c.var.organiser.id, organiser)
+    })
     return c.json({})
   })
   return api

@@ -10,6 +10,10 @@ import { memberRoutes } from '../members/routes.ts'
 import { Refusal } from '../refusal.ts'
 import { type ApiDeps, newApi } from './api.ts'
 import { associationRoutes } from './association.ts'
+import { erasingRoutes } from './erasing.ts'
+import { meetingRoutes } from './meetings.ts'
+import { organiserRoutes } from './organisers.ts'
+import { paperRoutes } from './papers.ts'
 import { fromOwnPage, signIn, signOut, withSession } from './session.ts'
 
 /** The organiser's page, and its API. Every route that is added to `api` is behind the guards. */
@@ -22,6 +26,10 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
   api.use(withSession(deps))
   api.route('/', associationRoutes(deps))
   api.route('/', memberRoutes(deps))
+  api.route('/', organiserRoutes(deps))
+  api.route('/', meetingRoutes(deps))
+  api.route('/', paperRoutes(deps))
+  api.route('/', erasingRoutes(deps))
 
   const served: MiddlewareHandler = async (c, next) => {
     if (isServed()) return await next()

@@ -10,6 +10,8 @@ export type Details = Readonly<{
   timezone: string
   /** The address of a video call, with http or https. */
   call: string
+  /** PDF files, of an item or of the whole meeting. This is absent if there are none. */
+  papers?: readonly Readonly<{ id: number; item: number | null; name: string }>[]
 }>
 
 export const noDetails: Details = { association: '', kind: '', place: '', timezone: '', call: '' }

@@ -12,8 +12,10 @@ export function AssociationForm(props: SectionProps & { submit: string; onSaved:
   const [name, setName] = useState(association.name)
   const [language, setLanguage] = useState(association.name === '' ? t.language : association.language)
   const [zone, setZone] = useState(association.zone ?? ownZone())
+  const isUnnamed = association.organiser.name === ''
+  const [organiser, setOrganiser] = useState('')
   const save = async (): Promise<void> => {
-    await call('PUT', '/association', { name, language, zone })
+    await call('PUT', '/association', { name, language, zone, ...(isUnnamed && { organiser }) })
     await onChange()
     onSaved()
   }
@@ -27,6 +29,17 @@ export function AssociationForm(props: SectionProps & { submit: string; onSaved:
           onInput={(event) => setName(event.currentTarget.value)}
         />
       </Field>
+      {isUnnamed && (
+        <Field label={t('association.organiser')}>
+          <input
+            required
+            maxLength={100}
+            autocomplete="name"
+            value={organiser}
+            onInput={(event) => setOrganiser(event.currentTarget.value)}
+          />
+        </Field>
+      )}
       <div class="pair">
         <Field label={t('association.language')}>
           <select value={language} onChange={(event) => setLanguage(event.currentTarget.value)}>

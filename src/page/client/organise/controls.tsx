@@ -1,5 +1,8 @@
 import type { ComponentChildren, JSX } from 'preact'
-import type { Action } from './api.ts'
+import { useState } from 'preact/hooks'
+import { AskDialog } from '../kit/dialog.tsx'
+import { type Action, useAction } from './api.ts'
+import { t } from './texts.ts'
 
 type FieldProps = { label: string; hint?: string; children: ComponentChildren }
 
@@ -28,13 +31,15 @@ type FormProps = {
   /** The words on the main button. */
   submit: string
   onSubmit: () => Promise<unknown>
+  /** Whether it is not what the section is mainly for. */
+  isPlain?: boolean
   /** Further buttons. */
   beside?: ComponentChildren
   children: ComponentChildren
 }
 
 /** A form whose button, and the reason for a refusal, stay in sight. */
-export function Form({ action, submit, onSubmit, beside, children }: FormProps): JSX.Element {
+export function Form({ action, submit, onSubmit, isPlain, beside, children }: FormProps): JSX.Element {
   return (
     <form
       class="stack"
@@ -44,13 +49,73 @@ export function Form({ action, submit, onSubmit, beside, children }: FormProps):
       }}
     >
       {children}
-      <div class="foot">
+      <div class={isPlain ? 'foot plain' : 'foot'}>
         <Fault>{action.fault}</Fault>
-        <button type="submit" class="main" aria-disabled={action.isBusy}>
+        <button type="submit" class={isPlain ? '' : 'main'} aria-disabled={action.isBusy}>
           {submit}
         </button>
         {beside}
       </div>
     </form>
+  )
+}
+
+type AskingProps = {
+  /** The words on the button that asks. */
+  label: string
+  title: string
+  yes: string
+  onYes: () => Promise<unknown>
+  children: ComponentChildren
+}
+
+/** A button for what cannot be undone. It asks first. */
+export function Asking({ label, title, yes, onYes, children }: AskingProps): JSX.Element {
+  const [isAsking, setAsking] = useState(false)
+  const action = useAction()
+  return (
+    <>
+      <button type="button" aria-disabled={action.isBusy} onClick={() => setAsking(!action.isBusy)}>
+        {label}
+      </button>
+      <Fault>{action.fault}</Fault>
+      {isAsking && (
+        <AskDialog
+          title={title}
+          yes={yes}
+          no={t('cancel')}
+          onYes={() => action.run(onYes)}
+          onClose={() => setAsking(false)}
+        >
+          {children}
+        </AskDialog>
+      )}
+    </>
+  )
+}
+
+/** `place` is null while it cannot be reached. */
+export type Place = Readonly<{ place: string | null; label: string; isDone?: boolean }>
+
+type PlacesProps = {
+  label: string
+  look: 'steps' | 'sections' | 'tabs'
+  places: readonly Place[]
+  current: string
+}
+
+export function Places({ label, look, places, current }: PlacesProps): JSX.Element {
+  return (
+    <nav class={`places ${look}`} aria-label={label}>
+      <ol>
+        {places.map(({ place, label, isDone }) => (
+          <li key={label} class={isDone ? 'done' : ''}>
+            <a {...(place !== null && { href: `#${place}` })} aria-current={place === current && 'page'}>
+              {label}
+            </a>
+          </li>
+        ))}
+      </ol>
+    </nav>
   )
 }

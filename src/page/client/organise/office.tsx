@@ -1,24 +1,91 @@
 import type { JSX } from 'preact'
+import { useEffect } from 'preact/hooks'
+import type { Overview } from '../../../association/data.ts'
 import { AssociationForm } from './association-form.tsx'
-import { Invitations, MailSettings } from './invitations/index.tsx'
+import { type Place, Places } from './controls.tsx'
+import { Meeting } from './meeting.tsx'
+import { Meetings, NewMeeting } from './meetings.tsx'
 import { Members } from './members/index.tsx'
 import { goTo, type SectionProps } from './section.ts'
+import { Settings } from './settings.tsx'
 import { t } from './texts.ts'
 
-export function Office({ place, ...props }: SectionProps & { place: string }): JSX.Element {
-  const [section, meeting] = place.split('/')
+/** What a new association has to do, in order. */
+function stepsOf({ name, members, firstMeeting, hasInvited }: Overview): Place[] {
+  const meeting = firstMeeting === null ? null : `meeting/${firstMeeting}`
+  return [
+    { place: 'name', label: t('step.name'), isDone: name !== '' },
+    { place: 'members', label: t('members'), isDone: members > 0 },
+    { place: meeting ?? 'new', label: t('step.meeting'), isDone: meeting !== null },
+    { place: meeting && `${meeting}/invitations`, label: t('invitations'), isDone: hasInvited },
+  ]
+}
+
+/** The sections of a signed-in organiser. Until links have gone out, four steps lead through them. */
+export function Office({ place: asked, ...props }: SectionProps & { place: string }): JSX.Element {
+  const { association } = props
+  const steps = association.hasInvited ? null : stepsOf(association)
+  const place = asked || (steps?.find(({ isDone }) => !isDone)?.place ?? 'meetings')
+  // A step stays in view when it is done: its result may have to be read.
+  useEffect(() => {
+    if (asked === '') location.replace(`#${place}`)
+  }, [asked])
+  const [section = '', id, tab = ''] = place.split('/')
+  const sections = (['meetings', 'members', 'settings'] as const).map((one) => ({
+    place: one,
+    label: t(one),
+  }))
   return (
-    <main class="stack">
-      {section === 'members' ? (
-        <Members {...props} />
-      ) : section === 'meeting' ? (
-        <Invitations {...props} meeting={Number(meeting)} />
+    <>
+      {steps ? (
+        <Places
+          label={t('steps')}
+          look="steps"
+          places={steps}
+          current={tab === 'invitations' ? place : place.split('/', 2).join('/')}
+        />
       ) : (
-        <>
-          <AssociationForm {...props} submit={t('save')} onSaved={() => goTo('members')} />
-          <MailSettings {...props} />
-        </>
+        <Places
+          label={t('sections')}
+          look="sections"
+          places={sections}
+          current={sections.find((one) => one.place === section)?.place ?? 'meetings'}
+        />
       )}
-    </main>
+      <main class="stack">
+        {section === 'name' ? (
+          <>
+            <h2>{t('welcome')}</h2>
+            <p>{t('welcome.about')}</p>
+            <AssociationForm {...props} submit={t('step.toMembers')} onSaved={() => goTo('members')} />
+          </>
+        ) : section === 'members' ? (
+          <>
+            <Members {...props} />
+            {association.entitled > 0 && association.firstMeeting === null && (
+              <div class="foot">
+                <a class="button main" href="#new">
+                  {t('step.toMeeting')}
+                </a>
+              </div>
+            )}
+          </>
+        ) : section === 'new' ? (
+          <NewMeeting {...props} />
+        ) : section === 'meeting' ? (
+          <Meeting key={id} {...props} id={Number(id) || 0} tab={tab} />
+        ) : section === 'settings' ? (
+          <Settings {...props} />
+        ) : (
+          <Meetings />
+        )}
+        {steps && (
+          <p class="row others">
+            {association.firstMeeting !== null && <a href="#meetings">{t('meetings')}</a>}
+            <a href="#settings">{t('settings')}</a>
+          </p>
+        )}
+      </main>
+    </>
   )
 }

@@ -6,6 +6,7 @@ import { readWeight } from '../../../../association/list/weights.ts'
 import type { Member } from '../../../../association/members/match.ts'
 import { call, Refused, useAction } from '../api.ts'
 import { Field, Form } from '../controls.tsx'
+import { EraseMember } from '../erase-member.tsx'
 import { t } from './texts.ts'
 
 type Props = {
@@ -56,13 +57,18 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
     await (member ? call('PUT', `/members/${member.id}`, fields) : call('POST', '/members', fields))
     await onDone(t('saved', { name: typed.name.trim() }))
   }
-  const cancel = (
-    <button type="button" onClick={onCancel}>
-      {t('cancel')}
-    </button>
+  const beside = (
+    <>
+      <button type="button" onClick={onCancel}>
+        {t('cancel')}
+      </button>
+      {member && (!member.entitled || member.left !== null) && (
+        <EraseMember member={member} onDone={onDone} />
+      )}
+    </>
   )
   return (
-    <Form action={action} submit={t('save')} onSubmit={save} beside={cancel}>
+    <Form action={action} submit={t('save')} onSubmit={save} beside={beside}>
       <h2 dir="auto">{member?.name ?? t('addOne')}</h2>
       <div class="pair">
         <Field label={t('role.name')}>

@@ -1,0 +1,106 @@
+import type { ISql } from 'postgres'
+import { lockSpace } from '../db/schema.ts'
+import { lockMeeting, open, pending } from './meetings.ts'
+import { Refusal } from './refusal.ts'
+import { lockRoll } from './roll.ts'
+import { associationSchema } from './schema.ts'
+import { isOwn } from './settings.ts'
+
+// Tables are found by their columns, so that a new one cannot be forgotten.
+
+type Column = { table: string; column: string; isOfMeeting: boolean }
+
+/** The columns of these names in schema plenum. */
+const findColumns = (sql: ISql, ...names: string[]): Promise<Column[]> => sql<Column[]>`
+  select 'plenum.' || c.relname "table", a.attname "column",
+    exists (select from pg_attribute where attrelid = c.oid and attname = 'meeting_id') "isOfMeeting"
+  from pg_class c join pg_attribute a on a.attrelid = c.oid
+  where c.relnamespace = 'plenum'::regnamespace and c.relkind = 'r' and a.attname = any(${names}::text[])
+  order by 1, 2`
+
+const isOfThisDoor = ({ table }: Column): boolean =>
+  Object.values(associationSchema.migrations).some((text) => text.includes(`create table ${table} (`))
+
+const memberColumns = ['member_id', 'principal_id', 'holder_id']
+const invitationTables = ['membership_membermeetingkey', 'membership_meeting_members']
+const [chairTable, lineTable] = ['membership_meeting_meetingadmins', 'membership_meetingmessagelog']
+
+/**
+ * Removes all that Plenum holds about a meeting, its minutes too: they hold the attendance, and rest on the transcript.
+ * On a site's database the site must have deleted the meeting.
+ */
+export async function eraseMeeting(tx: ISql, id: number): Promise<void> {
+  const isOurs = await isOwn(tx)
+  // The lock of the meeting's writes. Without its row of the lease, those that follow fail.
+  await tx`select pg_advisory_xact_lock(${lockSpace + 1}, ${id % 2 ** 31}::integer)`
+  let rows = isOurs ? await eraseFromSiteTables(tx, id) : await requireDeleted(tx, id)
+  for (const { table } of await findColumns(tx, 'meeting_id'))
+    rows += (await tx`delete from ${tx(table)} where meeting_id = ${id}`).count
+  rows += (await tx`delete from plenum.lease where door = ${`meeting ${id}`}`).count
+  await tx`delete from plenum.room where name = ${`meeting.${id}`}`
+  if (rows === 0) throw new Refusal(404, 'noMeeting', `Plenum holds nothing about a meeting ${id}`)
+  if (isOurs) await forgetNames(tx)
+}
+
+async function requireDeleted(tx: ISql, id: number): Promise<0> {
+  const [known] = await tx`select from membership_meeting where id = ${id}::bigint`
+  if (known)
+    throw new Refusal(
+      409,
+      'onSite',
+      `pgeu-system still has meeting ${id}, with its transcript: delete it there first`,
+    )
+  return 0
+}
+
+async function eraseFromSiteTables(tx: ISql, id: number): Promise<number> {
+  await lockRoll(tx)
+  if ((await lockMeeting(tx, id)) === open)
+    throw new Refusal(409, 'stillOpen', `meeting ${id} is open: its chair has to finish it first`)
+  for (const table of [...invitationTables, chairTable, lineTable])
+    await tx`delete from ${tx(table)} where meeting_id = ${id}`
+  return (await tx`delete from membership_meeting where id = ${id}`).count
+}
+
+/** Erases a member who has left. What meetings that were held say about them stays, with their name. */
+export async function eraseMember(tx: ISql, id: number): Promise<void> {
+  await lockRoll(tx)
+  const [member] = await tx<{ isEntitled: boolean | null; isInMeeting: boolean }[]>`
+    select paiduntil >= current_date "isEntitled",
+      exists (select from membership_membermeetingkey k join membership_meeting m on m.id = k.meeting_id
+        where k.member_id = ${id} and m.state = ${open}) "isInMeeting"
+    from membership_member join plenum.member on member_id = user_id where user_id = ${id}`
+  if (!member) throw new Refusal(404, 'noMember', 'there is no such member')
+  if (member.isEntitled) throw new Refusal(409, 'stillMember', 'only a member who has left can be erased')
+  if (member.isInMeeting) throw new Refusal(409, 'inMeeting', 'they are invited to a meeting that is open')
+  const toCome = () => tx`meeting_id in (select id from membership_meeting where state = ${pending})`
+  for (const found of await findColumns(tx, ...memberColumns)) {
+    const { table, column, isOfMeeting } = found
+    if (isOfThisDoor(found)) await tx`delete from ${tx(table)} where ${tx(column)} = ${id}`
+    else if (isOfMeeting) await tx`delete from ${tx(table)} where ${tx(column)} = ${id} and ${toCome()}`
+  }
+  for (const table of invitationTables) await tx`delete from ${tx(table)} where member_id = ${id}`
+  await tx`delete from ${tx(chairTable)} where member_id = ${id} and ${toCome()}`
+  await tx`update membership_member set paiduntil = null where user_id = ${id}`
+  await forgetNames(tx)
+}
+
+/** Removes the names of erased members whom no meeting mentions. */
+async function forgetNames(tx: ISql): Promise<void> {
+  const erased = await tx<{ id: number }[]>`
+    select user_id id from membership_member except select member_id from plenum.member`
+  const unused = new Set(erased.map(({ id }) => id))
+  const mentions = [
+    ...(await findColumns(tx, ...memberColumns)).filter(({ isOfMeeting }) => isOfMeeting),
+    { table: chairTable, column: 'member_id' },
+    { table: lineTable, column: 'sender_id' },
+  ]
+  for (const { table, column } of mentions) {
+    if (unused.size === 0) return
+    const mentioned = await tx<{ id: number }[]>`
+      select distinct ${tx(column)}::int id from ${tx(table)} where ${tx(column)} = any(${[...unused]}::int[])`
+    for (const { id } of mentioned) unused.delete(id)
+  }
+  await tx`delete from membership_member where user_id = any(${[...unused]}::int[])`
+  await tx`delete from auth_user where id = any(${[...unused]}::int[])`
+}

@@ -1,0 +1,155 @@
+import type { ISql } from 'postgres'
+import * as v from 'valibot'
+import type { MeetingData, MeetingSummary } from './data.ts'
+import { filledLine, Id, line, Zone } from './fields.ts'
+import { Refusal } from './refusal.ts'
+import { giveKeys, lockRoll } from './roll.ts'
+import { copyPreparation, giveUsualRules } from './rules.ts'
+import { requireZone } from './settings.ts'
+
+/** Whether this is a day of the calendar, and a time of the clock. */
+export const isWallTime = (text: string): boolean =>
+  /^[12]\d{3}-\d\d-\d\dT\d\d:\d\d$/.test(text) &&
+  !Number.isNaN(Date.parse(`${text}Z`)) &&
+  new Date(`${text}Z`).toISOString().startsWith(text)
+
+export const PlanFields = v.object({
+  title: filledLine(100),
+  when: v.pipe(v.string(), v.check(isWallTime)),
+  zone: Zone,
+  place: line(200),
+  call: v.pipe(
+    line(2000),
+    v.check((text) => text === '' || (/^https?:\/\/\S+$/i.test(text) && URL.canParse(text))),
+  ),
+  chairs: v.pipe(v.array(Id), v.minLength(1), v.maxLength(100)),
+  /** Null for all members. The chairs are always among them. */
+  members: v.nullable(v.pipe(v.array(Id), v.maxLength(100_000))),
+})
+
+/** What an organiser decides about a meeting. */
+export type Plan = v.InferOutput<typeof PlanFields>
+
+/** The site's codes. */
+export const [pending, open] = [0, 1]
+const webMeeting = 1
+
+export const noMeeting = (id: number): Refusal =>
+  new Refusal(404, 'noMeeting', `there is no meeting ${id}: "plenum meetings" lists them`)
+
+/** Returns a meeting's state, which cannot change until the transaction ends. */
+export async function lockMeeting(tx: ISql, id: number): Promise<number> {
+  const [row] = await tx<{ state: number }[]>`
+    select state from membership_meeting where id = ${id}::bigint for no key update`
+  if (!row) throw noMeeting(id)
+  return row.state
+}
+
+/** Makes an assembly, with a key for everybody who is invited, and returns its id. */
+export async function createMeeting(tx: ISql, plan: Plan, copyOf: number | null): Promise<number> {
+  await lockRoll(tx)
+  const [{ id }] = await tx<[{ id: number }]>`
+    insert into membership_meeting (name, dateandtime, allmembers, meetingtype)
+    values ('', now(), true, ${webMeeting}) returning id`
+  await tx`insert into plenum.details (meeting_id, association) select ${id}, name from plenum.association`
+  await giveUsualRules(tx, id)
+  if (copyOf !== null) {
+    await lockMeeting(tx, copyOf)
+    await copyPreparation(tx, copyOf, id)
+  }
+  await changeMeeting(tx, id, plan)
+  return id
+}
+
+/** Once a meeting is open, only its place, its video call and its chairs change. */
+export async function changeMeeting(tx: ISql, id: number, plan: Plan): Promise<void> {
+  await lockRoll(tx)
+  const state = await lockMeeting(tx, id)
+  if (state > open) throw new Refusal(409, 'over', 'the meeting is over')
+  if (state === pending) await storeNotice(tx, id, plan)
+  else if (!isSameNotice(await readMeeting(tx, id), plan))
+    throw new Refusal(409, 'opened', 'the meeting is open: its title, time and members are fixed')
+  await tx`update plenum.details set place = ${plan.place}, call_url = ${plan.call} where meeting_id = ${id}`
+  await giveKeys(tx)
+  await storeChairs(tx, id, plan.chairs)
+}
+
+const isSameNotice = (known: MeetingData, { title, when, members }: Plan): boolean =>
+  known.title === title &&
+  known.when === when &&
+  String(known.members) === String(members?.toSorted((a, b) => a - b) ?? null)
+
+/** Stores what the members are told beforehand, and who they are. */
+async function storeNotice(
+  tx: ISql,
+  id: number,
+  { title, when, zone, chairs, members }: Plan,
+): Promise<void> {
+  await requireZone(tx, zone)
+  const [{ exists }] = await tx<[{ exists: boolean }]>`
+    update membership_meeting
+    set name = ${title}, dateandtime = ${when}::text::timestamp at time zone ${zone}, allmembers = ${members === null}
+    where id = ${id} returning dateandtime at time zone ${zone} = ${when}::text::timestamp as exists`
+  if (!exists) throw new Refusal(400, 'noSuchTime', `the clocks skip ${when} in ${zone}`)
+  await tx`update plenum.details set timezone = ${zone} where meeting_id = ${id}`
+  await tx`delete from membership_meeting_members where meeting_id = ${id}`
+  if (members !== null)
+    await tx`
+      insert into membership_meeting_members (meeting_id, member_id)
+      select ${id}, member_id from plenum.member where member_id in (select unnest(${[...members, ...chairs]}::int[]))`
+}
+
+async function storeChairs(tx: ISql, id: number, chairs: number[]): Promise<void> {
+  const [without] = await tx<{ name: string }[]>`
+    select coalesce(p.fullname, chair::text) as name
+    from unnest(${chairs}::int[]) chair left join membership_member p on p.user_id = chair
+    where not exists (select from membership_membermeetingkey where meeting_id = ${id} and member_id = chair)`
+  if (without)
+    throw new Refusal(
+      409,
+      'chairWithoutVote',
+      'a chair has to be a member who may vote in the meeting',
+      without,
+    )
+  await tx`
+    delete from membership_meeting_meetingadmins where meeting_id = ${id} and member_id <> all(${chairs}::int[])`
+  await tx`
+    insert into membership_meeting_meetingadmins (meeting_id, member_id)
+    select ${id}, unnest(${chairs}::int[]) on conflict do nothing`
+}
+
+/** All meetings, the latest first, or only one. */
+export async function listMeetings(sql: ISql, only: number | null = null): Promise<MeetingSummary[]> {
+  return await sql<MeetingSummary[]>`
+    with known as materialized (select name from pg_timezone_names)
+    select m.id, m.name title, to_char(m.dateandtime at time zone z.zone, 'YYYY-MM-DD"T"HH24:MI') "when", z.zone,
+      coalesce(d.place, '') place, coalesce(d.call_url, '') call,
+      case m.state when ${pending} then 'pending' when ${open} then 'open' else 'over' end state,
+      (select count(*)::int from membership_membermeetingkey where meeting_id = m.id) invited,
+      (select coalesce(json_agg(json_build_object('id', p.user_id, 'name', p.fullname, 'number', e.number) order by a.id), '[]')
+        from membership_meeting_meetingadmins a join membership_membermeetingkey using (meeting_id, member_id)
+          join membership_member p on p.user_id = a.member_id left join plenum.member e on e.member_id = a.member_id
+        where a.meeting_id = m.id) chairs,
+      (select count(*)::int from plenum.item where meeting_id = m.id and label <> '') items,
+      exists (select from plenum.seal where meeting_id = m.id) "hasMinutes"
+    from membership_meeting m left join plenum.details d on d.meeting_id = m.id
+      -- The desk takes any zone that browsers know.
+      cross join lateral (select coalesce((select name from known where name = d.timezone), current_setting('timezone')) zone) z
+    where ${only}::int is null or m.id = ${only}
+    order by m.dateandtime desc, m.id desc`
+}
+
+export async function readMeeting(sql: ISql, id: number): Promise<MeetingData> {
+  const [summary] = await listMeetings(sql, id)
+  const [more] = await sql<Omit<MeetingData, keyof MeetingSummary>[]>`
+    select
+      case when not m.allmembers then (select coalesce(json_agg(member_id order by member_id), '[]')
+        from membership_meeting_members where meeting_id = m.id) end members,
+      (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title) order by position), '[]')
+        from plenum.item where meeting_id = m.id and label <> '') agenda,
+      (select coalesce(json_agg(json_build_object('id', id, 'item', item_id, 'name', name, 'bytes', octet_length(body)) order by id), '[]')
+        from plenum.attachment where meeting_id = m.id) papers
+    from membership_meeting m where m.id = ${id}`
+  if (!summary || !more) throw noMeeting(id)
+  return { ...summary, ...more }
+}

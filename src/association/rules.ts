@@ -1,0 +1,46 @@
+import type { ISql } from 'postgres'
+
+/** What most statutes say, and the law where they are silent. The chair changes it at the desk. */
+export const usualRules = {
+  version: 1,
+  preset: null,
+  source: '',
+  quorum: null,
+  call: 1,
+  firstCall: null,
+  secondCall: null,
+  mandates: { allowed: false, perHolder: 2, until: 'end', presence: 'suspends' },
+  latecomersVote: true,
+  majorities: {
+    ordinary: { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' },
+    statutes: { base: 'decided', need: [2, 3], atLeast: true, tie: 'fails' },
+  },
+}
+
+/** Makes a new meeting an assembly. */
+export async function giveUsualRules(tx: ISql, meeting: number): Promise<void> {
+  await tx`
+    insert into plenum.assembly (meeting_id, rules, changed_by)
+    values (${meeting}, ${JSON.stringify(usualRules)}::text::jsonb, 0)`
+}
+
+/**
+ * Gives a new meeting the rules, the kind and the agenda of another. What belonged to that day stays behind: a second
+ * call, amendments, members' proposals, withdrawn items, candidates, notes, and who could not vote.
+ */
+export async function copyPreparation(tx: ISql, from: number, meeting: number): Promise<void> {
+  await tx`
+    update plenum.assembly new
+    set rules = old.rules - '{firstCallDate,association,participation}'::text[] || '{"call": 1, "firstCall": null}'
+    from plenum.assembly old where old.meeting_id = ${from} and new.meeting_id = ${meeting}`
+  await tx`
+    update plenum.details new set kind = old.kind
+    from plenum.details old where old.meeting_id = ${from} and new.meeting_id = ${meeting}`
+  await tx`
+    insert into plenum.item (meeting_id, id, position, label, kind, title, text, mover, draft)
+    select ${meeting}, n, n, n::text, kind, title, coalesce(moved_text, original_text, text), mover,
+      case when kind = 'election' then draft - 'barred' - 'answers' else draft - 'barred' end
+    from (
+      select *, row_number() over (order by position) n from plenum.item
+      where meeting_id = ${from} and parent_id is null and proposed_by is null and state <> 'withdrawn') item`
+}

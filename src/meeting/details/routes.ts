@@ -1,0 +1,52 @@
+import type { HttpBindings } from '@hono/node-server'
+import { create as contentDisposition } from 'content-disposition'
+import { Hono } from 'hono'
+import { streamOf } from '../../edge/body.ts'
+import { address, denyReader, readerHeaders, toId } from '../record/readers.ts'
+import type { RecordRouteDeps } from '../record/routes.ts'
+
+/** A paper is read in pieces, so that hundreds who fetch it at once hold neither a connection nor all of it. */
+const pieceBytes = 256 * 1024
+
+/** Serves a meeting's papers to its key holders. */
+export function paperRoutes({ sql, readers, connectionLimits }: RecordRouteDeps): Hono {
+  async function* pieces(paper: number, bytes: number): AsyncGenerator<Uint8Array> {
+    for (let at = 0; at < bytes; at += pieceBytes) {
+      const [row] = await readers.read(
+        () => sql<{ piece: Uint8Array }[]>`
+          select substring(body from ${at + 1}::int for ${pieceBytes}::int) piece from plenum.attachment where id = ${paper}`,
+      )
+      if (!row) throw new Error('the paper was removed')
+      yield row.piece
+    }
+  }
+
+  return new Hono().get(`${address}/papers/:paper{[0-9]+}`, async (c) => {
+    const id = toId(c.req.param('paper'))
+    const found = await readers.open(c, async ({ meeting }) => {
+      const [paper] = await readers.read(
+        () => sql<{ name: string; bytes: number }[]>`
+          select name, octet_length(body) bytes from plenum.attachment where meeting_id = ${meeting} and id = ${id}::bigint`,
+      )
+      return paper ? { ...paper, meeting } : null
+    })
+    if (typeof found === 'string') return denyReader(c, found, 'There is no such paper')
+    const { socket } = (c.env as HttpBindings).incoming
+    const body = streamOf(pieces(id, found.bytes), {
+      onRead: () => connectionLimits.requested(socket),
+      onError(error) {
+        readers.failed(found.meeting, error)
+        socket.destroy()
+      },
+    })
+    return c.body(body, 200, {
+      ...readerHeaders,
+      'content-type': 'application/pdf',
+      'content-length': String(found.bytes),
+      // Shown in the browser, a PDF's scripts and forms could tell others its address, which has the member's key.
+      'content-disposition': contentDisposition(
+        `${found.name.replace(/\.pdf$/i, '').replace(/[/\\]/g, '-')}.pdf`,
+      ),
+    })
+  })
+}

@@ -1,0 +1,108 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { MeetingData, MeetingSummary, Person } from '../../../association/data.ts'
+import { call, useAction, useLoaded } from './api.ts'
+import { Fault, Field, Form } from './controls.tsx'
+import { PeopleField } from './people-field.tsx'
+import type { SectionProps } from './section.ts'
+import { t } from './texts.ts'
+import { ownZone, ZoneField } from './zone-field.tsx'
+
+type Props = Pick<SectionProps, 'association'> & {
+  /** Null for a new one. */
+  meeting: MeetingData | null
+  /** The meetings from which a new one can be copied. */
+  earlier?: readonly MeetingSummary[]
+  onSaved: (id: number) => Promise<void>
+}
+
+export function MeetingForm({ association, meeting, earlier = [], onSaved }: Props): JSX.Element {
+  const { data: people, fault } = useLoaded<Person[]>('/people')
+  const action = useAction()
+  const { title = '', when = '', place = '', zone = association.zone ?? ownZone() } = meeting ?? {}
+  const [plan, setPlan] = useState({
+    ...{ title, when, zone, place, call: meeting?.call ?? '', copyOf: null as number | null },
+    chairs: meeting?.chairs.map(({ id }) => id) ?? [],
+    members: meeting?.members ?? null,
+  })
+  if (!people) return <Fault>{fault}</Fault>
+  const change = (some: Partial<typeof plan>): void => setPlan((known) => ({ ...known, ...some }))
+  const typed = (name: 'title' | 'when' | 'place' | 'call') => ({
+    value: plan[name],
+    onInput: ({ currentTarget }: { currentTarget: HTMLInputElement }) =>
+      change({ [name]: currentTarget.value }),
+  })
+  const save = async (): Promise<void> => {
+    if (!meeting) return await onSaved((await call<{ id: number }>('POST', '/meetings', plan)).id)
+    await call('PUT', `/meetings/${meeting.id}`, plan)
+    await onSaved(meeting.id)
+  }
+  const isOpen = meeting?.state === 'open'
+  return (
+    <Form action={action} submit={meeting ? t('save') : t('meeting.create')} onSubmit={save}>
+      {isOpen ? (
+        <p class="hint">{t('refused.opened')}</p>
+      ) : (
+        <div class="pair">
+          <Field label={t('meeting.title')}>
+            <input required maxLength={100} placeholder={t('meeting.titleExample')} {...typed('title')} />
+          </Field>
+          <Field label={t('meeting.when')}>
+            <input required type="datetime-local" max="2999-12-31T23:59" {...typed('when')} />
+          </Field>
+        </div>
+      )}
+      <PeopleField
+        label={t('meeting.chairs')}
+        people={people}
+        chosen={plan.chairs}
+        onChange={(chairs) => change({ chairs: [...chairs] })}
+      />
+      <div class="pair">
+        <Field label={t('meeting.place')}>
+          <input maxLength={200} {...typed('place')} />
+        </Field>
+        <Field label={t('meeting.call')}>
+          <input type="url" maxLength={2000} placeholder="https://" {...typed('call')} />
+        </Field>
+      </div>
+      {!isOpen && (
+        <div class="pair">
+          <ZoneField zone={plan.zone} onChange={(zone) => change({ zone })} />
+          <Field label={t('meeting.who')}>
+            <select
+              value={plan.members ? 'some' : 'all'}
+              onChange={(event) => change({ members: event.currentTarget.value === 'all' ? null : [] })}
+            >
+              <option value="all">{t('meeting.all', { n: people.length })}</option>
+              <option value="some">{t('meeting.some')}</option>
+            </select>
+          </Field>
+        </div>
+      )}
+      {!isOpen && plan.members && (
+        <PeopleField
+          label={t('meeting.members')}
+          people={people}
+          chosen={plan.members}
+          onChange={(members) => change({ members })}
+        />
+      )}
+      {earlier.length > 0 && (
+        <Field label={t('meeting.copy')} hint={t('meeting.copyHint')}>
+          <select
+            value={plan.copyOf ?? ''}
+            onChange={(event) => change({ copyOf: Number(event.currentTarget.value) || null })}
+          >
+            <option value="">{t('meeting.fresh')}</option>
+            {earlier.map(({ id, title, when }) => (
+              <option key={id} value={id}>
+                {t('meeting.copyOf', { title, day: when.slice(0, 10) })}
+              </option>
+            ))}
+          </select>
+        </Field>
+      )}
+    </Form>
+  )
+}

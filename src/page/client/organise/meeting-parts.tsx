@@ -1,0 +1,38 @@
+import type { JSX } from 'preact'
+import type { MeetingSummary } from '../../../association/data.ts'
+import { addressOf } from './api.ts'
+import { t } from './texts.ts'
+import { timeOf } from './when.ts'
+
+/** A meeting's time and state. */
+export function Standing({ meeting }: { meeting: MeetingSummary }): JSX.Element {
+  const { state, invited, chairs } = meeting
+  return (
+    <>
+      <p>{timeOf(meeting)}</p>
+      <p class="row hint">
+        <span class={state === 'open' ? 'pill on' : 'pill'}>{t('meeting.state', { state })}</span>
+        {t('meeting.invited', { n: invited })}
+      </p>
+      {state !== 'over' && chairs.length === 0 && <p class="fault">{t('refused.noChair')}</p>}
+    </>
+  )
+}
+
+type VisitProps = {
+  meeting: MeetingSummary
+  to: 'desk' | 'minutes' | 'minutes.json'
+  chair?: number
+  isMain?: boolean
+  children: string
+}
+
+/** Opens one of the meeting's own pages, with a chair's link. */
+export function Visit({ meeting, to, chair, isMain, children }: VisitProps): JSX.Element {
+  const address = addressOf(`/meetings/${meeting.id}/visit?to=${to}${chair ? `&chair=${chair}` : ''}`)
+  return (
+    <a class={isMain ? 'button main' : 'button'} href={address} target="_blank" rel="noopener">
+      {children}
+    </a>
+  )
+}

@@ -1,0 +1,135 @@
+import type { JSX } from 'preact'
+import { useEffect } from 'preact/hooks'
+import type { MeetingData } from '../../../association/data.ts'
+import { call, useLoaded } from './api.ts'
+import { Asking, Fault, Places } from './controls.tsx'
+import { Invitations } from './invitations/index.tsx'
+import { MeetingForm } from './meeting-form.tsx'
+import { Standing, Visit } from './meeting-parts.tsx'
+import { Papers } from './papers.tsx'
+import { goTo, type SectionProps } from './section.ts'
+import { t } from './texts.ts'
+
+/** `tab` is '' for the overview. */
+export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab: string }): JSX.Element {
+  const { data: meeting, fault, reload } = useLoaded<MeetingData>(`/meetings/${id}`)
+  // The desk may have changed it meanwhile.
+  useEffect(() => void reload(), [tab])
+  if (!meeting) return <Fault>{fault}</Fault>
+  const here = `meeting/${id}`
+  const tabs = [
+    { place: here, label: t('meeting.overview') },
+    { place: `${here}/papers`, label: t('papers') },
+    { place: `${here}/invitations`, label: t('invitations') },
+  ]
+  const saved = async (): Promise<void> => {
+    await reload()
+    goTo(here)
+  }
+  return (
+    <>
+      <div>
+        <h2 dir="auto">{meeting.title}</h2>
+        <Standing meeting={meeting} />
+      </div>
+      <Fault>{fault}</Fault>
+      {tab !== 'change' && (
+        <Places label={meeting.title} look="tabs" places={tabs} current={tab ? `${here}/${tab}` : here} />
+      )}
+      {tab === 'change' ? (
+        <MeetingForm association={props.association} meeting={meeting} onSaved={saved} />
+      ) : tab === 'papers' ? (
+        <Papers meeting={meeting} onChange={reload} />
+      ) : tab === 'invitations' ? (
+        <>
+          {meeting.state === 'pending' && meeting.items === 0 && (
+            <p class="hint">
+              {t('meeting.noAgenda')}{' '}
+              <a class="link" href={`#${here}`}>
+                {t('meeting.prepareFirst')}
+              </a>
+            </p>
+          )}
+          <Invitations {...props} meeting={id} />
+        </>
+      ) : (
+        <Overview meeting={meeting} onChange={props.onChange} />
+      )}
+    </>
+  )
+}
+
+function Overview({
+  meeting,
+  onChange,
+}: { meeting: MeetingData } & Pick<SectionProps, 'onChange'>): JSX.Element {
+  const { id, title, state, chairs, items, place, hasMinutes } = meeting
+  const erase = async (): Promise<void> => {
+    await call('DELETE', `/meetings/${id}`)
+    await onChange()
+    goTo('')
+  }
+  return (
+    <>
+      <section class="card stack">
+        <h3>{state === 'over' ? t('minutes') : t('desk')}</h3>
+        <p>
+          {state === 'over'
+            ? t(hasMinutes ? 'minutes.about' : 'minutes.none')
+            : t('desk.about', { n: items })}
+        </p>
+        <div class="row">
+          {state !== 'over' &&
+            chairs.map((chair, at) => (
+              <Visit key={chair.id} meeting={meeting} to="desk" chair={chair.id} isMain={at === 0}>
+                {t('desk.open', { name: chair.name })}
+              </Visit>
+            ))}
+          {hasMinutes && (
+            <Visit meeting={meeting} to="minutes" isMain={state === 'over'}>
+              {t('minutes.open')}
+            </Visit>
+          )}
+        </div>
+        <p class="hint">{t('desk.logged')}</p>
+      </section>
+      <dl class="facts">
+        {[
+          [t('meeting.chairs'), t.list(chairs.map(({ name }) => name))],
+          [t('fact.place'), place],
+          [t('fact.call'), meeting.call],
+        ].map(
+          ([name, value]) =>
+            value && (
+              <div key={name}>
+                <dt>{name}</dt>
+                <dd dir="auto">{value}</dd>
+              </div>
+            ),
+        )}
+      </dl>
+      <div class="row">
+        {state !== 'over' && (
+          <a class="button" href={`#meeting/${id}/change`}>
+            {t('meeting.change')}
+          </a>
+        )}
+        {state !== 'open' && (
+          <Asking
+            label={t('erase.meeting')}
+            title={t('erase.title', { name: title })}
+            yes={t('erase.yes')}
+            onYes={erase}
+          >
+            <p>{t(state === 'over' ? 'erase.held' : 'erase.planned')}</p>
+            {hasMinutes && (
+              <Visit meeting={meeting} to="minutes.json">
+                {t('erase.keep')}
+              </Visit>
+            )}
+          </Asking>
+        )}
+      </div>
+    </>
+  )
+}

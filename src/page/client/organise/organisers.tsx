@@ -1,0 +1,88 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { OrganiserData } from '../../../association/data.ts'
+import { call, send, useAction, useLoaded } from './api.ts'
+import { Asking, Fault, Field, Form } from './controls.tsx'
+import type { SectionProps } from './section.ts'
+import { sessionAddress } from './sign-in.tsx'
+import { t } from './texts.ts'
+
+type Made = { name: string; link: string }
+
+export function Organisers({ association }: SectionProps): JSX.Element {
+  const { data: organisers, fault, reload } = useLoaded<OrganiserData[]>('/organisers')
+  const [name, setName] = useState('')
+  const [made, setMade] = useState<Made | null>(null)
+  const own = association.organiser.id
+  const add = async (): Promise<void> => {
+    setMade({ name, ...(await call<Pick<Made, 'link'>>('POST', '/organisers', { name })) })
+    setName('')
+    await reload()
+  }
+  const replace = async ({ id, name }: OrganiserData): Promise<void> => {
+    const { link } = await call<Made>('POST', `/organisers/${id}/link`)
+    setMade({ name, link })
+    // This session has ended with the old link.
+    if (id === own) await send('POST', sessionAddress, { link: new URL(link).hash.slice(1) })
+    await reload()
+  }
+  const remove = (id: number): Promise<void> => call('DELETE', `/organisers/${id}`).then(reload)
+  return (
+    <section class="card stack">
+      <h3>{t('organisers')}</h3>
+      <p>{t('organisers.about')}</p>
+      <Fault>{fault}</Fault>
+      <ul class="rows">
+        {organisers?.map((one) => (
+          <li key={one.id} class="spread">
+            <p>
+              <bdi>{one.name}</bdi> <span class="hint">{t('organisers.sessions', { n: one.sessions })}</span>
+            </p>
+            <div class="row">
+              <Asking
+                label={t('organisers.replace')}
+                title={t('organisers.replaceTitle', { name: one.name })}
+                yes={t('organisers.replace')}
+                onYes={() => replace(one)}
+              >
+                <p>{t('organisers.ending')}</p>
+              </Asking>
+              {one.id !== own && (
+                <Asking
+                  label={t('remove')}
+                  title={t('remove.title', { name: one.name })}
+                  yes={t('remove')}
+                  onYes={() => remove(one.id)}
+                >
+                  <p>{t('organisers.ending')}</p>
+                </Asking>
+              )}
+            </div>
+          </li>
+        ))}
+      </ul>
+      {made && (
+        <Field key={made.link} label={t('organisers.link', { name: made.name })} hint={t('organisers.once')}>
+          <input
+            readOnly
+            value={made.link}
+            ref={showOnce}
+            onFocus={(event) => event.currentTarget.select()}
+          />
+        </Field>
+      )}
+      <Form action={useAction()} submit={t('organisers.add')} onSubmit={add} isPlain>
+        <Field label={t('organisers.name')}>
+          <input
+            required
+            maxLength={100}
+            value={name}
+            onInput={(event) => setName(event.currentTarget.value)}
+          />
+        </Field>
+      </Form>
+    </section>
+  )
+}
+
+const showOnce = (field: HTMLInputElement | null): void => field?.focus()

@@ -1,0 +1,59 @@
+import type { JSX } from 'preact'
+import { useMemo, useState } from 'preact/hooks'
+import type { Person } from '../../../association/data.ts'
+import { plain } from '../../../meeting/search-text.ts'
+import { t } from './texts.ts'
+
+type Props = {
+  label: string
+  people: readonly Person[]
+  chosen: readonly number[]
+  onChange: (chosen: readonly number[]) => void
+}
+
+const maxShown = 100
+const maxNamed = 5
+
+/** Chooses some of any number of members. */
+export function PeopleField({ label, people, chosen, onChange }: Props): JSX.Element {
+  const [query, setQuery] = useState('')
+  const names = useMemo(() => people.map(({ name, number }) => plain(`${name} ${number ?? ''}`)), [people])
+  const words = plain(query).split(' ')
+  const found = people.filter((_, at) => words.every((word) => names[at]?.includes(word)))
+  const ids = new Set(chosen)
+  const named = people.filter(({ id }) => ids.has(id)).map(({ name }) => name)
+  return (
+    <fieldset class="field">
+      <legend>{label}</legend>
+      <input
+        type="search"
+        aria-label={t('people.search')}
+        placeholder={t('people.search')}
+        value={query}
+        onInput={(event) => setQuery(event.currentTarget.value)}
+        onKeyDown={(event) => event.key === 'Enter' && event.preventDefault()}
+      />
+      <ul class="people">
+        {found.slice(0, maxShown).map(({ id, name, number }) => (
+          <li key={id}>
+            <label class="choice">
+              <input
+                type="checkbox"
+                checked={ids.has(id)}
+                onChange={() => onChange(ids.has(id) ? chosen.filter((one) => one !== id) : [...chosen, id])}
+              />
+              <bdi>{name}</bdi> <span class="hint">{number}</span>
+            </label>
+          </li>
+        ))}
+        {found.length > maxShown && <li class="hint">{t('people.more', { n: found.length - maxShown })}</li>}
+        {found.length === 0 && <li class="hint">{t('people.none')}</li>}
+      </ul>
+      <p class="hint" role="status">
+        {named.length > 0 && named.length <= maxNamed
+          ? t('people.named', { names: t.list(named) })
+          : t('people.counted', { n: named.length })}
+      </p>
+    </fieldset>
+  )
+}

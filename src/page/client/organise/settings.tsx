@@ -1,0 +1,51 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { LogEntry } from '../../../association/data.ts'
+import { useLoaded } from './api.ts'
+import { AssociationForm } from './association-form.tsx'
+import { Fault } from './controls.tsx'
+import { MailSettings } from './invitations/index.tsx'
+import { Organisers } from './organisers.tsx'
+import type { SectionProps } from './section.ts'
+import { t } from './texts.ts'
+import { momentOf } from './when.ts'
+
+export function Settings(props: SectionProps): JSX.Element {
+  const [isSaved, setSaved] = useState(false)
+  const { recordZone, url } = props.association
+  return (
+    <>
+      <h2>{t('settings')}</h2>
+      <section class="card stack" onInput={() => setSaved(false)}>
+        <h3>{t('association')}</h3>
+        <AssociationForm {...props} submit={t(isSaved ? 'saved' : 'save')} onSaved={() => setSaved(true)} />
+        <p class="hint">{t('association.url', { url })}</p>
+        {recordZone !== null && <p class="hint">{t('association.recordZone', { zone: recordZone })}</p>}
+      </section>
+      <MailSettings {...props} />
+      <Organisers {...props} />
+      <LinkLog />
+    </>
+  )
+}
+
+function LinkLog(): JSX.Element {
+  const { data: entries, fault } = useLoaded<LogEntry[]>('/log')
+  return (
+    <section class="card stack">
+      <h3>{t('log')}</h3>
+      <p>{t(entries?.length === 0 ? 'log.empty' : 'log.about')}</p>
+      <Fault>{fault}</Fault>
+      <ul class="rows">
+        {entries?.map(({ id, at, action, meeting, member, organiser }) => (
+          <li key={id}>
+            <p>{member === null ? t('log.all', { action }) : t('log.one', { action, name: member })}</p>
+            <p class="hint">
+              {[momentOf(at), organiser ?? t('log.command'), meeting].filter(Boolean).join(' · ')}
+            </p>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}

@@ -1,0 +1,18 @@
+import { t } from './texts.ts'
+import { ownZone } from './zone-field.tsx'
+
+/** The reader's own way to write dates in the page's language. */
+const locale = t.language === 'en' && navigator.language !== 'en-US' ? 'en-GB' : t.language
+
+/** A meeting's time in its own zone, which is named if it is not the reader's. */
+export function timeOf({ when, zone }: { when: string; zone: string }): string {
+  const time = new Date(`${when}Z`).toLocaleString(locale, {
+    dateStyle: 'full',
+    timeStyle: 'short',
+    timeZone: 'UTC',
+  })
+  return zone === ownZone() ? time : `${time} (${zone.replaceAll('_', ' ')})`
+}
+
+export const momentOf = (instant: string): string =>
+  new Date(instant).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' })

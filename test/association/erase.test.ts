@@ -1,0 +1,135 @@
+import assert from 'node:assert/strict'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { giveKeys } from '../../src/association/roll.ts'
+import { ask } from '../support/assembly.ts'
+import { openAssociation } from '../support/association.ts'
+import { openAssembly, startSigning } from '../support/decided-meeting.ts'
+import { secretPollOf } from '../support/secret-vote.ts'
+import { runPlenum } from '../support/server.ts'
+import { until } from '../support/until.ts'
+
+/** Every row of these schemas as text, by table. Empty tables are left out. */
+async function contents(sql, ...schemas: string[]): Promise<Record<string, string>> {
+  const tables =
+    await sql`select schemaname || '.' || tablename as name from pg_tables where schemaname = any(${schemas}::text[])`
+  const all = {}
+  for (const { name } of tables) {
+    const [{ rows }] = await sql`select string_agg(t::text, ' ' order by t::text) as rows from ${sql(name)} t`
+    if (rows !== null) all[name] = rows
+  }
+  return all
+}
+
+async function holdMeeting(t) {
+  const club = await openAssociation(t, ['-rate', '0'])
+  const [ada, bo] = await club.addMembers([
+    { name: 'Ada' },
+    { name: 'Bo Ek', number: 'N-4711', email: 'bo@example.org' },
+  ])
+  const id = await club.schedule(ada, { title: 'Held meeting' })
+  await club.ok('POST', `/meetings/${id}/papers?name=a.pdf`, Buffer.from('%PDF-'))
+  const [chair, member] = [await club.join(id, ada), await club.join(id, bo)]
+  await ask(chair, { type: 'open' })
+  await ask(member, { type: 'message', message: 'I second that' })
+  await ask(chair, { type: 'newpoll', kind: 'motion', question: 'Agreed?', minutes: 5 })
+  const poll = await secretPollOf(chair, 'Agreed?')
+  for (const one of [chair, member])
+    assert.equal(await ask(one, { type: 'vote', question: 'Agreed?', vote: 0 }), 'done')
+  await chair.next('pollend', ({ data }) => data.id === poll.id)
+  const minutes = async () => {
+    const { headers } = await club.call('GET', `/meetings/${id}/visit?to=minutes.json`)
+    return await (await fetch(headers.get('location') ?? '')).text()
+  }
+  const finish = async () => {
+    await ask(chair, { type: 'finish' })
+    await until('the minutes', async () => (await club.db.sql`select from plenum.minutes`).length > 0)
+    await Promise.all([chair.close(1000), member.close(1000)])
+    await until(
+      'the end',
+      async () => (await club.db.sql`select from membership_meeting where state = 3`).length > 0,
+    )
+  }
+  const leave = (member) =>
+    club.db.sql.begin(async (tx) => {
+      await tx`update plenum.member set entitled = false where member_id = ${member}`
+      await giveKeys(tx)
+    })
+  return { club, ada, bo, id, minutes, finish, leave }
+}
+
+test('a member who has left is erased but for their name in minutes, which stay valid', async (t) => {
+  const { club, ada, bo, minutes, finish, leave } = await holdMeeting(t)
+  const erase = async (member) => (await club.call('DELETE', `/members/${member}`)).json.error
+  assert.equal(await erase(bo), 'stillMember')
+  await leave(bo)
+  assert.equal(await erase(bo), 'inMeeting')
+  await finish()
+  const before = await minutes()
+  const [never] = await club.addMembers([{ name: 'Nils Never' }])
+  await club.schedule(never, { chairs: [ada, never] })
+  await leave(never)
+  assert.deepEqual([await erase(bo), await erase(never), await erase(bo)], [undefined, undefined, 'noMember'])
+
+  const left = JSON.stringify(await contents(club.db.sql, 'plenum', 'public'))
+  for (const trace of ['N-4711', 'bo@example.org', 'Nils Never']) assert.ok(!left.includes(trace), trace)
+  assert.equal((await club.db.sql`select from membership_membermeetingkey where member_id = ${bo}`).length, 0)
+  assert.equal((await club.ok('GET', '/association')).members, 1)
+  assert.equal(await minutes(), before)
+  assert.match(before, /Bo Ek/)
+  const folder = await mkdtemp(join(tmpdir(), 'plenum-test-'))
+  t.after(() => rm(folder, { recursive: true }))
+  await writeFile(join(folder, 'minutes.json'), before)
+  const { code, stdout } = await runPlenum(['verify', join(folder, 'minutes.json')])
+  assert.equal(code, 0, stdout)
+})
+
+test('erasing a meeting leaves no row of it, nor an erased member’s name, and other meetings as they were', async (t) => {
+  const { club, ada, bo, id, finish, leave } = await holdMeeting(t)
+  assert.match((await club.run('erase', String(id))).stderr, /is open/)
+  await finish()
+  await leave(bo)
+  await club.ok('DELETE', `/members/${bo}`)
+  const other = await club.schedule(ada)
+  const kept = await club.ok('GET', `/meetings/${other}`)
+  assert.equal((await club.run('erase', String(id))).code, 0)
+  assert.deepEqual(await club.ok('GET', '/meetings/' + other), kept)
+  await club.ok('DELETE', `/meetings/${other}`)
+  const left = await contents(club.db.sql, 'plenum', 'public')
+  assert.deepEqual(Object.keys(left).sort(), [
+    ...['association', 'cluster', 'lease', 'member', 'migration', 'organiser', 'organiser_session'].map(
+      (name) => `plenum.${name}`,
+    ),
+    ...['auth_user', 'country', 'membership_member'].map((name) => `public.${name}`),
+  ])
+  assert.doesNotMatch(JSON.stringify(left), /Bo Ek/)
+  assert.match((await club.run('erase', String(id))).stderr, /there is no meeting/)
+})
+
+test("on a site's database, erase takes only a meeting that the site has deleted", async (t) => {
+  const server = await startSigning(t)
+  const { sql, plenum } = server
+  const { meeting, ballot, finish } = await openAssembly(server)
+  await ballot('Secret?', { kind: 'motion' }, [0, 0, 1, 0, 1, 0])
+  await finish()
+  await plenum.stop()
+  const url = new URL(process.env['PLENUM_TEST_PG'] ?? '')
+  url.pathname = `/${sql.options.database}`
+  const erase = () => runPlenum(['erase', String(meeting.id), '-dburl', url.href])
+  const before = await contents(sql, 'plenum', 'public')
+  assert.match((await erase()).stderr, /delete it there first/)
+  assert.deepEqual(await contents(sql, 'plenum', 'public'), before)
+
+  await sql`truncate membership_meeting cascade`
+  const site = await contents(sql, 'public')
+  assert.equal((await erase()).code, 0)
+  assert.deepEqual(Object.keys(await contents(sql, 'plenum')).sort(), [
+    'plenum.cluster',
+    'plenum.lease',
+    'plenum.migration',
+  ])
+  assert.deepEqual(await contents(sql, 'public'), site)
+  assert.match((await erase()).stderr, /holds nothing/)
+})

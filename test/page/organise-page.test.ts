@@ -1,0 +1,159 @@
+import assert from 'node:assert/strict'
+import { after, suite, test } from 'node:test'
+import type { Locator } from 'playwright-core'
+import { ask } from '../support/assembly.ts'
+import { openAssociation } from '../support/association.ts'
+import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
+import { assertInSight, isInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
+
+import { until } from '../support/until.ts'
+
+const hostile = '<img src=x onerror=alert(1)> "Club" {n}'
+
+/** Scrolls down as a person does, until the control can be seen, and presses it. */
+async function scrollAndPress(control: Locator): Promise<void> {
+  for (let turns = 0; turns < 20 && !(await isInSight(control)); turns++)
+    await control.page().evaluate('scrollBy(0, 150)')
+  await press(control)
+}
+
+async function confirm(opener: Locator, yes: string): Promise<void> {
+  await scrollAndPress(opener)
+  await press(opener.page().getByRole('dialog').getByRole('button', { name: yes, disabled: false }))
+}
+
+suite("the organiser's page", { skip: noChromium }, async () => {
+  const browser = await launchChromium()
+  after(() => browser.close())
+
+  for (const [size, viewport] of Object.entries({ phone: smallPhone, laptop }))
+    test(`leads from a link to a meeting with a paper, and erases it, on a ${size}`, async (t) => {
+      const club = await openAssociation(t)
+      const { hash } = new URL(club.link)
+      const options = { viewport, timezoneId: 'Europe/Berlin', mayComplain: /status of 40[01]/ }
+      const page = await openPage(t, browser, club.plenum, `/organise${hash}`, options)
+      const button = (name) => page.getByRole('button', { name, exact: true })
+      const link = (name) => page.getByRole('link', { name }).first()
+      const look = async (name) => {
+        await picture(page, `organise-${name}-${size}`)
+        if (size === 'phone') await assertAccessible(page, name)
+      }
+      await assertInSight(button('Sign in'))
+      assert.deepEqual(await page.context().cookies(), [])
+      await look('sign-in')
+      await press(button('Sign in'))
+      await page.getByLabel('Name of the association').fill(hostile)
+      assert.ok(!page.url().includes(hash))
+      assert.deepEqual(
+        (await page.context().cookies()).map(({ path }) => path),
+        ['/organise'],
+      )
+      await page.getByLabel('Your own name').fill('Kim Berg')
+      await look('name')
+      const [ada] = await club.addMembers(
+        ['Ada Müller', hostile, 'Bo Ek', 'Eva Lund', 'Jan Novák'].map((name, n) => ({
+          name,
+          number: `10${n}`,
+        })),
+      )
+      await press(button('Next: members'))
+      await page.getByRole('heading', { name: hostile, level: 1 }).waitFor()
+      await press(link('Next: the meeting'))
+
+      await page.getByLabel('Title').fill('Annual general meeting')
+      await page.getByLabel('Date and time').fill('2099-03-14T19:00')
+      await press(button('Create the meeting'))
+      await assertInSight(page.getByRole('alert').getByText('Choose at least one chair.'))
+      await look('new')
+      await page.getByRole('searchbox').fill('muller')
+      await press(page.getByRole('checkbox', { name: 'Ada Müller' }))
+      await page.getByLabel('Place').fill('The boathouse')
+      await press(button('Create the meeting'))
+      await link('Prepare it first').waitFor()
+      await look('invitations')
+      await press(link('Prepare it first'))
+      await assertInSight(page.getByText('Saturday, 14 March 2099 at 19:00'))
+      await look('meeting')
+      const [desk] = await Promise.all([
+        page.context().waitForEvent('page'),
+        press(link('Open the desk as Ada Müller')),
+      ])
+      await desk.waitForURL(`${club.origin}/meeting/1/${(await club.keys(1)).get(ada)}`)
+      await desk.close()
+
+      await club.db
+        .sql`insert into plenum.item (meeting_id, id, position, label, kind, title) values (1, 1, 1, '1', 'report', 'Accounts')`
+      await press(link('Papers'))
+      const add = async (name, text) => {
+        const [chooser] = await Promise.all([
+          page.waitForEvent('filechooser'),
+          press(button('Add PDF files')),
+        ])
+        await chooser.setFiles({ name, mimeType: 'application/pdf', buffer: Buffer.from(text) })
+      }
+      await add('Letter.docx', 'PK')
+      await assertInSight(page.getByText('Letter.docx is not a PDF file.'))
+      await add('Accounts 2098.pdf', '%PDF-1.7')
+      await Promise.all([
+        page.waitForResponse((response) => response.request().method() === 'PUT'),
+        page.getByLabel('What Accounts 2098.pdf belongs to').selectOption('1 Accounts'),
+      ])
+      assert.equal((await club.ok('GET', '/meetings/1')).papers[0].item, 1)
+      await look('papers')
+
+      await club.db.sql`insert into plenum.link_log (action, meeting_id) values ('exported', 1)`
+      await page.goto(`${club.origin}/organise`)
+      await link('New meeting').waitFor()
+      await look('meetings')
+      await press(link('Settings'))
+      await page.getByText('The link of Ada Müller was seen').waitFor()
+      await picture(page, `organise-settings-${size}`, true)
+      await look('settings-top')
+      await confirm(button('New link'), 'New link')
+      const made = await page.getByLabel('The link for Kim Berg').inputValue()
+      await assertInSight(page.getByLabel('The link for Kim Berg'))
+      await page.getByText('signed in on 1 device').waitFor()
+      club.cookie = await club.signIn(made)
+
+      await page.evaluate('scrollTo(0, 0)')
+      await press(link('Meetings'))
+      await press(link('Annual general meeting'))
+      await confirm(button('Erase the meeting'), 'Erase for good')
+      await page.waitForURL(/#new$/)
+      assert.deepEqual(await club.ok('GET', '/meetings'), [])
+      await press(button('Sign out'))
+      await page.reload()
+      await page.getByText('Open your personal link').waitFor()
+    })
+
+  test("a finished meeting's row leads to its minutes, and the next one starts from a copy", async (t) => {
+    const club = await openAssociation(t)
+    const [ada, bo] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }, { name: 'Cy' }])
+    const id = await club.schedule(ada)
+    const chair = await club.join(id, ada)
+    for (const command of [{ type: 'item', title: 'Accounts' }, { type: 'open' }, { type: 'finish' }])
+      await ask(chair, command)
+    await until('the minutes', async () => (await club.db.sql`select from plenum.minutes`).length > 0)
+    const page = await club.visit(t, browser, '', { viewport: laptop })
+    const [minutes] = await Promise.all([
+      page.context().waitForEvent('page'),
+      press(page.getByRole('link', { name: 'Minutes' })),
+    ])
+    await minutes.getByText('Accounts').first().waitFor()
+    await minutes.close()
+    await press(page.getByRole('link', { name: 'New meeting' }))
+    await page.getByLabel('Title').fill('Board')
+    await page.getByLabel('Date and time').fill('2100-03-14T19:00')
+    await press(page.getByRole('checkbox', { name: 'Ada' }))
+    await page.getByLabel('Who is invited').selectOption('Only some')
+    await scrollAndPress(
+      page.getByRole('group', { name: 'Invited besides' }).getByRole('checkbox', { name: 'Bo' }),
+    )
+    await page.getByLabel('Rules and agenda').selectOption('Copy from Annual meeting (2099-03-14)')
+    await picture(page, 'organise-copy', true)
+    await press(page.getByRole('button', { name: 'Create the meeting' }))
+    await page.getByText('For 2 members').waitFor()
+    const { members, agenda } = await club.ok('GET', `/meetings/${id + 1}`)
+    assert.deepEqual([members, agenda], [[ada, bo], [{ id: 1, label: '1', title: 'Accounts' }]])
+  })
+})

@@ -46,9 +46,9 @@ if (contents) {
 function inOneFile(metafiles) {
   const inputs = Object.assign({}, ...metafiles.map(({ inputs }) => inputs))
   const parts = metafiles.flatMap(({ outputs }) => Object.values(outputs).map(({ inputs }) => inputs))
-  // Skip inputs that are not files: constants, and a part's imports from its page.
+  // Skip inputs that are not files: constants, a part's imports from its page, and Node's modules in a page.
   const inside = Object.entries(Object.assign({}, ...parts)).filter(
-    ([name]) => !/^(<define|page):/.test(name),
+    ([name]) => !/^(<define|page|\(disabled\)):/.test(name),
   )
   return { inputs, outputs: { 'plenum.js': { inputs: Object.fromEntries(inside) } } }
 }

@@ -72,15 +72,16 @@ export const meetingDoor = {
     // Everybody gets the same page. The key is only checked when the websocket joins, so this needs no lookup
     // and reveals nothing. (The trailing slash lets the record's page link back without containing the key.)
     app.on('GET', [address, `${address}/`], edge.page('meeting'))
-    // The page "Check" needs no key: with one, it fetches that meeting's files itself.
-    app.on('GET', ['/meeting/check', `${address}/check`], edge.page('check'))
+    const check = edge.page('check')
+    app.get(`${address}/check`, check)
     const hall = edge.page('hall')
     app.get(`${address}/hall`, hall)
-    // The hall page also has a URL without the key, safe to show on a projector. It and the lazily loaded
+    // These two pages also have URLs without the key, safe to show or to give away. They and the lazily loaded
     // parts share a wildcard route: a literal segment in the key's position would make Hono use a slower
     // router for all requests.
     app.get('/meeting/:meeting{[0-9]+}/*', async (c, next) => {
       const [, file = ''] = /^\/meeting\/[0-9]+\/([^/]+)$/.exec(c.req.path) ?? []
+      if (file === 'check') return await check(c)
       return file === 'hall' ? await hall(c) : (edge.part(c, file) ?? (await next()))
     })
     return app

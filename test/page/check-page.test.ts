@@ -102,7 +102,7 @@ test('the page "Check"', { skip }, async (t) => {
     async () => {
       const folder = await mkdtemp(join(tmpdir(), 'plenum-test-'))
       t.after(() => rm(folder, { recursive: true }))
-      await writeFile(join(folder, 'check.html'), (await server.plenum.get('/meeting/check')).body)
+      await writeFile(join(folder, 'check.html'), (await server.plenum.get('/meeting/1/check')).body)
       const address = pathToFileURL(join(folder, 'check.html')).href
       const page = await open(address, { offline: true })
       await assertAccessible(page, 'before a file is chosen')

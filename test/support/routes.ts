@@ -7,6 +7,7 @@ export type Route = Readonly<{ method: string; path: string }>
 /** The paths that share a route with others. */
 const shared: Route[] = [
   { method: 'GET', path: '/meeting/:meeting{[0-9]+}/hall' },
+  { method: 'GET', path: '/meeting/:meeting{[0-9]+}/check' },
   { method: 'GET', path: '/ws/meeting/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]{54}}/hall/:first{[0-9]+}' },
 ]
 

@@ -74,6 +74,14 @@ test('a chair learns whose votes are missing, and items keep their outcomes thro
   await elect('Run-off, again', ['B', 'C'], 1, [[1, 0]])
   await comesTo(2, 'elected', ['A', 'B'])
 
+  const accept = (name: string, accepts: boolean) => ({ type: 'accept', item: 2, name, accepts })
+  assert.equal(await ask(ben, accept('A', true)), 'Permission denied')
+  assert.equal(await ask(chair, accept('C', true)), 'Nobody of this name was elected on this item')
+  await give(accept('A', true))
+  await give(accept('B', false))
+  await di.line('A accepts the election on item 2')
+  await di.line('B declines the election on item 2')
+
   await plenum.kill()
   plenum = await fixture.restart(plenum)
   const { items } = await toldOf(await meeting.join(1, v1), 'agenda')
@@ -81,7 +89,15 @@ test('a chair learns whose votes are missing, and items keep their outcomes thro
     items.map(({ outcome }) => outcome),
     [
       { verdict: 'rejected', names: [] },
-      { verdict: 'elected', names: ['A', 'B'] },
+      { verdict: 'elected', names: ['A'] },
+    ],
+  )
+  assert.deepEqual(
+    items[1]?.candidates?.map(({ name, accepts }) => [name, accepts]),
+    [
+      ['B', false],
+      ['C', undefined],
+      ['A', true],
     ],
   )
 })

@@ -8,11 +8,13 @@ import { hasOffice } from '../office/data.ts'
 import type { AgendaData, ItemOutcome } from './data.ts'
 import type { Fact } from '../model/facts.ts'
 import type { MemberId } from '../model/member.ts'
+import { recordAcceptance } from './acceptance.ts'
 import { amendmentOf } from './amendment.ts'
 import { changeCandidates } from './candidates.ts'
 import { appendItems, replaceItems } from './import.ts'
 import {
   AmendFields,
+  AcceptFields,
   GotoFields,
   ItemFields,
   ItemsFields,
@@ -206,6 +208,7 @@ export const agenda: Part<'agenda'> = {
       read: reading(NominateFields, (person) => ({ type: 'nominate', ...person })),
     },
     stand: { for: 'everybody', read: reading(StandFields, (person) => ({ type: 'stand', ...person })) },
+    accept: { for: 'secretary', read: reading(AcceptFields, (answer) => ({ type: 'accept', ...answer })) },
   },
   decide(meeting, by, command) {
     switch (command.type) {
@@ -222,6 +225,11 @@ export const agenda: Part<'agenda'> = {
       case 'removeitem': {
         const before = meeting.assembly.parts.agenda
         return meeting.state === 'pending' ? become(before, removeItem(before, command.item)) : isFixedItem
+      }
+      case 'accept': {
+        const changed = meeting.state === 'open' ? recordAcceptance(meeting, command) : notOpen
+        if (isRejection(changed)) return changed
+        return become(meeting.assembly.parts.agenda, changed.agenda, changed.lines)
       }
       case 'nominate':
       case 'stand': {

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { MemberId } from '../model/member.ts'
 import type { DeskData, ItemData, ItemNews, ItemState } from './data.ts'
-import { outcomeAfter } from './outcome.ts'
+import { lessDeclined, outcomeAfter } from './outcome.ts'
 import type { Agenda, Changed, Count, Item } from './types.ts'
 import { refuse } from '../rejections.ts'
 
@@ -52,7 +52,7 @@ export const isOn = ({ proposed, state }: Item): boolean => !proposed && state !
 
 export function itemData(item: Item): ItemData {
   const { notes: _, draft: __, by: ___, ...shown } = item
-  return shown
+  return item.outcome ? { ...shown, outcome: lessDeclined(item.outcome, item.candidates) } : shown
 }
 export const deskData = ({ id, notes, draft }: Item): DeskData => ({ id, notes, draft })
 

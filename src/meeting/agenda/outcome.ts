@@ -1,4 +1,4 @@
-import type { ItemOutcome } from './data.ts'
+import type { Candidate, ItemOutcome } from './data.ts'
 import type { Count } from './types.ts'
 
 /**
@@ -20,4 +20,12 @@ export function outcomeAfter(
   return carried && winner !== null
     ? { verdict: 'chosen', names: namesOf([winner]) }
     : { verdict: 'undecided', names: [] }
+}
+
+/** Whoever has declined their election holds no seat. */
+export function lessDeclined(outcome: ItemOutcome, candidates: readonly Candidate[]): ItemOutcome {
+  if (outcome.verdict !== 'elected') return outcome
+  const declined = candidates.flatMap(({ name, accepts }) => (accepts === false ? [name] : []))
+  const names = outcome.names.filter((name) => !declined.includes(name))
+  return { verdict: names.length > 0 ? 'elected' : 'undecided', names }
 }

@@ -101,3 +101,9 @@ export const StandFields = v.object({
   ...person,
   accept: v.optional(v.boolean(invalid('accept')), true),
 })
+
+export const AcceptFields = v.object({
+  item: id('item'),
+  name: line('name'),
+  accepts: v.boolean(invalid('accept')),
+})

@@ -39,6 +39,8 @@ export type CandidateCommand = { item: number; user: MemberId | null; name: stri
 
 export type Amending = v.InferOutput<typeof AmendFields>
 
+export type Acceptance = { type: 'accept'; item: number; name: string; accepts: boolean }
+
 export type AgendaTypes = {
   command:
     | { type: 'item'; fields: v.InferOutput<typeof ItemFields> }
@@ -48,6 +50,7 @@ export type AgendaTypes = {
     | ({ type: 'amend' } & Amending)
     | { type: 'removeitem'; item: number }
     | CandidateCommand
+    | Acceptance
   fact: { type: 'itemsChanged' } & Changed
   state: Agenda
   /** The database has an item's counts, oldest first, in place of its outcome. */

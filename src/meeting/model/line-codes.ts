@@ -203,6 +203,8 @@ export const lineCodes = {
   stands: notice('{name} stands for election on item {item:label}'),
   standsRecorded: notice('{by} recorded that {name} stands for election on item {item:label}'),
   declines: notice('{name} does not stand for election on item {item:label}'),
+  acceptsElection: notice('{name} accepts the election on item {item:label}'),
+  declinesElection: notice('{name} declines the election on item {item:label}'),
   declinesRecorded: notice('{by} recorded that {name} does not stand for election on item {item:label}'),
   appointed: notice('{name} is {role:phrase}'),
   dismissed: notice('{name} is {role:phrase} no more'),

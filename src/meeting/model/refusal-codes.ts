@@ -284,6 +284,7 @@ export const refusalCodes = {
     'Too many candidates, at most {max:n}',
     '`nominate`, `stand`: the limit is 30; those who stand and those who have not accepted are counted separately',
   ),
+  notElected: forPeople('Nobody of this name was elected on this item', '`accept`'),
   noCandidate: forPeople(
     '{name} does not stand for election',
     '`newpoll` of an election on an item that has [candidates](../clients/agenda-protocol.md#candidates)',
@@ -358,7 +359,7 @@ export const invalidFields: Readonly<Record<string, string>> = {
     '`item`: the draft has no `question`, has more than 10,000 characters, or contains something that no question can have',
   replace: '`items`',
   details: '`details`',
-  accept: '`stand`',
+  accept: '`stand`; `accepts` of `accept`',
   paused: '`pause`',
   appointed: '`appoint`',
   paper:

@@ -51,11 +51,17 @@ const toItem = (item: Item): Action => ({
 function dropping(state: State, item: Item): Action[] {
   if (item.voted) return []
   const onward = item.state === 'now' ? (goOn(state, item).give ?? []) : []
-  return (['postponed', 'withdrawn'] as const)
-    .filter((next) => next !== item.state)
-    .map((next) => ({
-      says: next === 'postponed' ? 'do.postpone' : 'do.withdraw',
+  const ways = [
+    ['postponed', 'postpone'],
+    ['withdrawn', 'withdraw'],
+  ] as const
+  return ways
+    .filter(([next]) => next !== item.state)
+    .map(([next, verb]) => ({
+      says: `do.${verb}`,
+      values: { item: nameOf(item) },
       give: [{ type: 'item', item: item.id, state: next }, ...onward],
+      ask: { title: `ask.${verb}`, more: 'ask.dropMore', yes: `do.${verb}` },
     }))
 }
 
@@ -72,7 +78,11 @@ function atItem(state: State, item: Item): Actions {
   const [amendment] = openAmendments(agenda, item)
   return {
     main: amendment ? toItem(amendment) : vote,
-    links: [...(kind === 'motion' ? [amend] : []), anotherQuestion(null), ...drop],
+    links: [
+      ...(kind === 'motion' ? [amend, { ...next, says: 'do.skip' } as const] : []),
+      anotherQuestion(null),
+      ...drop,
+    ],
   }
 }
 
@@ -87,7 +97,7 @@ function atNominations(state: State, item: Item, seats: number | null): Actions 
           set: toReview({ ...terms, ...(election && { election }), item: item.id }),
         }
       : { says: 'wait.candidate' },
-    links: [...(item.voted ? [goOn(state, item)] : []), anotherQuestion(null), ...dropping(state, item)],
+    links: [{ ...goOn(state, item), says: 'do.skip' }, anotherQuestion(null), ...dropping(state, item)],
   }
 }
 
@@ -159,12 +169,19 @@ function atResult(state: State, result: Result): Actions {
     emptySeats > 0 && now?.kind === 'election' && !tie
       ? [{ says: 'do.refill', values: { n: emptySeats }, set: { isResultClosed: true, seats: emptySeats } }]
       : []
-  const accept = elected.flatMap(({ name, accepts }): Command[] =>
-    accepts === undefined && now ? [{ type: 'accept', item: now.id, name, accepts: true }] : [],
-  )
+  const unasked = elected.filter(({ accepts }) => accepts === undefined)
+  const accept = now
+    ? unasked.map(({ name }): Command => ({ type: 'accept', item: now.id, name, accepts: true }))
+    : []
   const due: Action[] = [
     ...(accept.length > 0
-      ? [{ says: 'do.accept', values: { n: accept.length }, give: accept } as const]
+      ? [
+          {
+            says: 'do.accept',
+            values: { n: accept.length, name: unasked[0]?.name ?? '' },
+            give: accept,
+          } as const,
+        ]
       : []),
     ...(runOff ? [{ says: 'do.runOff', set: toReview(runOff) } as const] : tie ? [awaited] : []),
     ...(elected.some(({ accepts }) => accepts === false) ? refill : []),

@@ -1,10 +1,11 @@
 import type { JSX } from 'preact'
 import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { useMedia } from '../../kit/media.ts'
-import { useKept } from '../hooks.ts'
+import { useKept, useKey } from '../hooks.ts'
 import type { Common } from '../member/page.tsx'
 import { useTalk } from '../member/talk.ts'
 import { usePrepare } from '../prepare/index.ts'
+import { ballotKey } from '../results.ts'
 import { isChair, type State } from '../state.ts'
 import { Recounts } from '../vote/index.ts'
 import { actionsOf } from './actions.ts'
@@ -36,7 +37,7 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
   const local = localNow(state, kept)
   const phase = phaseOf(state, local)
   const actions = actionsOf(state, phase)
-  const step = `${local.at} ${phase.type} ${'item' in phase ? phase.item?.id : ''} ${poll?.id}`
+  const step = `${local.at} ${phase.type} ${'item' in phase ? phase.item?.id : ''} ${poll?.id} ${poll?.phase}`
   const isPanelShown = panel !== null && front === null
 
   const open = (next: Panel | null): void => {
@@ -53,8 +54,16 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
     latest.current.open(null)
   }, [])
   useLayoutEffect(() => {
-    if (poll) setFront(poll.id)
-  }, [poll?.id])
+    if (!poll) return
+    setFront(poll.id)
+    for (const dialog of document.querySelectorAll<HTMLDialogElement>('dialog[open]')) dialog.close()
+  }, [poll?.id, poll?.phase])
+  useKey(ballotKey, () => {
+    if (!poll) return
+    setFront(poll.id)
+    showTab('now')
+    requestAnimationFrame(() => document.querySelector<HTMLElement>('.desk-voting input')?.focus())
+  })
   useLayoutEffect(() => {
     // Somebody who is writing is not moved, unless a vote begins.
     if (!poll && document.activeElement?.matches('textarea')) return
@@ -99,7 +108,11 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
               />
             </div>
           )}
-          {!isChair(state) && meeting?.state !== 'pending' && <div hidden={isPanelShown}>{notes}</div>}
+          {!isChair(state) && meeting?.state !== 'pending' && (
+            <div class="desk-noting" hidden={isPanelShown}>
+              {notes}
+            </div>
+          )}
           {/* The ballot stays mounted under a panel: it may be drawing a paper. */}
           <div class="step" hidden={isPanelShown}>
             {phase.type === 'prepare' ? (

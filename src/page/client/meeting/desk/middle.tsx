@@ -9,6 +9,7 @@ import { Wording } from './heading.tsx'
 import { AmendedStep, AmendingStep, ItemHeading, ItemStep } from './item-step.tsx'
 import type { Phase } from './phase.ts'
 import { ResultStep } from './result-step.tsx'
+import { candidatesLeft } from './review.ts'
 import { ReviewStep } from './review-step.tsx'
 import { VotingStep } from './voting-step.tsx'
 
@@ -29,7 +30,7 @@ export function Middle({ state, assembly, phase, onChange }: MiddleProps): JSX.E
       return (
         <>
           <ItemHeading state={state} item={phase.item} />
-          <Candidates item={phase.item} state={state} />
+          <Candidates item={{ ...phase.item, candidates: candidatesLeft(phase.item) }} state={state} />
           <Wording item={phase.item} />
         </>
       )

@@ -25,11 +25,13 @@ export type Reviewed = {
   lacksTeller: boolean
 }
 
-/** The names that an item has for its next ballot: not those whom an earlier one has elected. */
-export const namesIn = ({ candidates, outcome }: Item): string[] =>
-  candidates
-    .filter(({ name, stands, accepts }) => stands && accepts === undefined && !outcome?.names.includes(name))
-    .map(({ name }) => name)
+/** An item's candidates, less those whom an earlier ballot has elected. */
+export const candidatesLeft = ({ candidates, outcome }: Item): Item['candidates'] =>
+  candidates.filter(({ name, accepts }) => accepts === undefined && !outcome?.names.includes(name))
+
+/** The names for an item's next ballot. */
+export const namesIn = (item: Item): string[] =>
+  candidatesLeft(item).flatMap(({ name, stands }) => (stands ? [name] : []))
 
 /** Unless the terms say otherwise, a motion's first answer is yes, and its second is no. */
 function rolesOf({ kind, answers, roles }: Draft): Role[] | null {

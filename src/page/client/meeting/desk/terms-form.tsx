@@ -60,13 +60,13 @@ export function TermsForm(props: FormProps): JSX.Element | null {
       />
       {isDecided && <Modes {...props} hasSecret={rules.secretVotes === true} />}
       {election && <ElectionFields id={id} terms={terms} election={election} onChange={onChange} />}
+      {isDecided && !isRanked(election?.method) && (
+        <MajorityField id={`${id}-majority`} rules={rules} terms={terms} onChange={onChange} />
+      )}
       <div class="terms-pair">
-        {isDecided && !isRanked(election?.method) && (
-          <MajorityField id={`${id}-majority`} rules={rules} terms={terms} onChange={onChange} />
-        )}
+        {isDecided && <Barred {...props} />}
         {time}
       </div>
-      {isDecided && <Barred {...props} />}
       {(item?.kind !== 'election' || terms.repeats || item.candidates.length === 0) && <Answers {...props} />}
       {isDecided && mode === 'secret' && <Tellers terms={terms} onChange={onChange} />}
     </div>

@@ -1,0 +1,193 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { presets } from '../../../../meeting/assembly/presets.ts'
+import type { Item } from '../agenda/items.ts'
+import type { Outcome } from '../assembly/protocol.ts'
+import type { Command, Draft, Poll, Result } from '../protocol.ts'
+import { firstState, type State } from '../state.ts'
+import { actionsOf } from './actions.ts'
+import { leftOpen } from './order.ts'
+import { type Local, momentOf, phaseOf } from './phase.ts'
+
+const ada = { id: 1, name: 'Ada', color: '1' }
+const census = { entitled: 10, present: 6, represented: 0, needed: 5, quorate: true, call: 1 } as const
+const byChair = { base: 'decided', need: [1, 2], atLeast: false, tie: 'chair' }
+
+const item = (id: number, more: Partial<Item> = {}): Item => ({
+  ...{ id, label: String(id), kind: 'other', parent: null, title: `Title ${id}`, text: '', mover: '' },
+  ...{ proposed: false, state: 'planned', voted: false, amended: false, candidates: [] },
+  ...more,
+})
+const motion = (more: Partial<Item> = {}): Item =>
+  item(1, { kind: 'motion', text: 'Pay 120 in May', ...more })
+const amendment = (id: number, text: string, more: Partial<Item> = {}): Item =>
+  item(id, { kind: 'amendment', parent: 1, text, original: 'Pay 120 in May', ...more })
+const carried = { voted: true, state: 'done', outcome: { verdict: 'carried', names: [] } } as const
+const standing = (...names: string[]) => names.map((name) => ({ user: null, name, stands: true }))
+
+const stateOf = (agenda: Item[], more: Partial<State> = {}): State => ({
+  ...firstState({ queue: [], refusals: [], seen: null, looking: true }),
+  you: ada,
+  people: new Map([[ada.id, ada]]),
+  meeting: { id: 1, name: 'Assembly', state: 'open', admins: [ada.id] },
+  assembly: { ...census, rules: presets.sv, forecast: false },
+  agenda,
+  ...more,
+})
+
+const resultOf = (outcome: Partial<Outcome> | null, more: object = {}): Result =>
+  ({
+    ...{ id: 7, number: 1, question: 'Shall we?', answers: ['Yes', 'No'], roles: ['yes', 'no'], item: 1 },
+    ...{
+      kind: 'motion',
+      mode: 'named',
+      majority: byChair,
+      barred: [],
+      repeats: null,
+      census,
+      ending: 'voted',
+    },
+    ...{ tally: [3, 3], outcome: outcome && { carried: true, tied: false, tiebreak: null, ...outcome } },
+    ...more,
+  }) as Result
+
+/** The desk in a state, after the chair has pressed the main button so many times without any news from the server. */
+function desk(state: State, presses = 0, given: Partial<Local> = {}) {
+  const local = { at: momentOf(state), ...given }
+  const phase = phaseOf(state, local)
+  const actions = actionsOf(state, phase)
+  if (presses > 0) return desk(state, presses - 1, { ...local, ...actions.main.set })
+  return { phase, ...actions, is: [phase.type, actions.main.says], give: actions.main.give ?? [] }
+}
+
+const pollIn = ([command]: readonly Command[]): Draft =>
+  command?.type === 'newpoll' ? command : assert.fail()
+
+test('the main button leads from the preparation to the first item, and from the last one to the minutes', () => {
+  const at = (state: 'pending' | 'finished') => ({ meeting: { id: 1, name: '', state, admins: [1] } })
+  assert.deepEqual(desk(stateOf([item(1)], at('pending'))).is, ['prepare', 'do.toArrival'])
+  assert.deepEqual(desk(stateOf([item(1)], at('pending')), 1).give, [{ type: 'open' }])
+  assert.deepEqual(desk(stateOf([item(1)])).give, [{ type: 'goto', item: 1 }])
+  assert.deepEqual(desk(stateOf([item(1, { state: 'now' })]), 1).is, ['end', 'do.finish'])
+  assert.deepEqual(desk(stateOf([item(1)], at('finished'))).is, ['finished', 'do.minutes'])
+  assert.deepEqual(desk(stateOf([])).is, ['between', 'do.question'])
+})
+
+test('the next item is none that is withdrawn, postponed or only proposed, and a skipped one comes last', () => {
+  const off = [item(3, { state: 'withdrawn' }), item(4, { state: 'postponed' }), item(5, { proposed: true })]
+  const agenda = [item(1), item(2, { state: 'now' }), ...off]
+  assert.deepEqual(desk(stateOf([...agenda, item(6)])).give, [{ type: 'goto', item: 6 }])
+  assert.deepEqual(desk(stateOf(agenda)).give, [{ type: 'goto', item: 1 }])
+  const undecided = item(7, { kind: 'election', state: 'done' })
+  assert.deepEqual(
+    leftOpen([...agenda, undecided, item(8, { kind: 'motion', ...carried })]).map(({ id }) => id),
+    [1, 7],
+  )
+})
+
+test('a motion is reviewed before it starts, with its prepared terms and a question, and belongs to its item', () => {
+  const state = stateOf([motion({ state: 'now', draft: { question: '', mode: 'hidden', barred: [4] } })])
+  assert.deepEqual([desk(state).is, desk(state).give], [['item', 'do.put'], []])
+  const { question, item, mode, barred, roles, anyway } = pollIn(desk(state, 1).give)
+  assert.match(question, /Title 1/)
+  assert.deepEqual([item, mode, barred, roles, anyway], [1, 'hidden', [4], ['yes', 'no', 'abstain'], false])
+  const short = {
+    ...state,
+    assembly: { ...census, present: 4, quorate: false, rules: presets.sv, forecast: false },
+  }
+  assert.deepEqual([desk(short, 1).main.says, pollIn(desk(short, 1).give).anyway], ['do.startShort', true])
+})
+
+test('a review ends when the meeting goes on', () => {
+  const before = stateOf([motion({ state: 'now' }), item(2)])
+  const local = { at: momentOf(before), ...desk(before).main.set }
+  assert.equal(phaseOf(before, local).type, 'review')
+  assert.equal(phaseOf(stateOf([motion({ state: 'done' }), item(2, { state: 'now' })]), local).type, 'item')
+})
+
+test('amendments come before their motion and lead back to it, with the carried ones worked in', () => {
+  const [less, later] = ['Pay 110 in May', 'Pay 120 in June']
+  const first = stateOf([motion({ state: 'now' }), amendment(2, less, { proposed: true }), item(3)])
+  assert.deepEqual(desk(first).give, [{ type: 'goto', item: 2 }])
+  const under = stateOf([motion(), amendment(2, less, { state: 'now' }), item(3)])
+  assert.deepEqual([desk(under).is, pollIn(desk(under, 1).give).item], [['amendment', 'do.putAmendment'], 2])
+  const voted = stateOf([motion(), amendment(2, less, { state: 'now', voted: true }), item(3)])
+  assert.deepEqual([desk(voted).main.says, desk(voted).give], ['do.toMotion', [{ type: 'goto', item: 1 }]])
+  const amended = motion({ state: 'now', amended: true })
+  const both = desk(stateOf([amended, amendment(2, less, carried), amendment(3, later, carried)]))
+  assert.deepEqual(both.give, [{ type: 'item', item: 1, text: 'Pay 110 in June' }])
+  const { phase } = desk(
+    stateOf([amended, amendment(2, less, carried), amendment(3, 'Pay 90 in May', carried)]),
+  )
+  assert.equal(phase.type === 'amended' && phase.toWord?.id, 3)
+})
+
+test('an election names its silent nominees, and lets members reject those who are unopposed', () => {
+  const election = (candidates: Item['candidates'], seats: number) => {
+    const draft = { question: '', kind: 'election', answers: [], election: { method: 'limited', seats } }
+    return stateOf([item(1, { kind: 'election', state: 'now', candidates, draft })])
+  }
+  assert.deepEqual(desk(election([], 1)).is, ['nominations', 'wait.candidate'])
+  const silent = { user: 5, name: 'Cy Adler', stands: false }
+  const three = desk(election([...standing('Ada Young', 'Ben Brown'), silent], 1), 1)
+  assert.deepEqual(
+    [three.main.says, pollIn(three.give).answers],
+    ['do.startWithout', ['Ben Brown', 'Ada Young']],
+  )
+  assert.deepEqual(pollIn(desk(election(standing('A', 'B'), 3), 1).give).election, {
+    method: 'each',
+    seats: 2,
+  })
+})
+
+test('a vote is ended after a question only while votes are missing, and a secret one goes by its phases', () => {
+  const during = (more: Partial<Poll>) =>
+    desk(stateOf([], { poll: { id: 7, cast: 5, electors: 6, ...more } as Poll }))
+  assert.deepEqual(during({}).give, [{ type: 'endpoll', poll: 7, to: 'count' }])
+  assert.deepEqual(during({}).beside?.give, [{ type: 'extendpoll', poll: 7, minutes: 1 }])
+  assert.deepEqual([during({}).main.ask !== undefined, during({ cast: 6 }).main.ask], [true, undefined])
+  assert.deepEqual(during({ phase: 'papers', papers: 4 }).give, [{ type: 'openurn', poll: 7 }])
+  assert.deepEqual(during({ phase: 'closed' }).give, [])
+})
+
+test('a result stays until the next item, a tie until it is decided, and a side question decides nothing', () => {
+  const agenda = [motion({ state: 'now', voted: true }), item(2)]
+  const later = [motion({ state: 'done', voted: true }), item(2, { state: 'now' })]
+  assert.deepEqual(desk(stateOf(agenda, { result: resultOf({}) })).is, ['result', 'do.next'])
+  assert.equal(desk(stateOf(later, { result: resultOf({}) })).phase.type, 'item')
+  const tied = { carried: null, tied: true }
+  assert.deepEqual(desk(stateOf(later, { result: resultOf(tied) })).is, ['result', 'wait.tie'])
+  // No chair may decide this one, so the server lets the meeting go on.
+  assert.equal(desk(stateOf(later, { result: resultOf(tied, { barred: [1] }) })).phase.type, 'item')
+  const open = [motion({ state: 'now' }), item(2)]
+  const aside = { result: resultOf({}, { item: undefined }), endedDuring: { poll: 7, item: 1 } }
+  assert.deepEqual(desk(stateOf(open, aside), 1).is, ['item', 'do.put'])
+  assert.deepEqual(desk(stateOf(open, { result: resultOf(null) }), 1).is, ['item', 'do.put'])
+})
+
+test('the elected are asked, then a run-off follows, or nominations for a seat that was declined', () => {
+  const after = (accepts: boolean | undefined, runOff: number[], seats: number, presses = 0) => {
+    const candidates = standing('A', 'B', 'C').map((one) =>
+      one.name === 'A' && accepts !== undefined ? { ...one, accepts } : one,
+    )
+    const counted = { elected: [0], drawn: [], runOff, counts: [] }
+    const terms = { kind: 'election', answers: ['A', 'B', 'C'], election: { method: 'limited', seats } }
+    const result = resultOf({ election: counted, tied: runOff.length > 0 }, { ...terms, majority: null })
+    const agenda = [item(1, { kind: 'election', state: 'now', voted: true, candidates }), item(2)]
+    return desk(stateOf(agenda, { result }), presses)
+  }
+  assert.deepEqual(after(undefined, [1, 2], 2).give, [{ type: 'accept', item: 1, name: 'A', accepts: true }])
+  const { answers, election, repeats } = pollIn(after(true, [1, 2], 2, 1).give)
+  assert.deepEqual([answers, election?.seats, repeats], [['B', 'C'], 1, 7])
+  assert.deepEqual(after(true, [], 1).give, [{ type: 'goto', item: 2 }])
+  assert.deepEqual(after(false, [], 1, 1).is, ['nominations', 'do.closeNominations'])
+  assert.deepEqual(pollIn(after(false, [], 1, 3).give).answers, ['B', 'C'])
+})
+
+test('a secretary can lead through the agenda, but starts and ends no vote', () => {
+  const meeting = { id: 1, name: '', state: 'open' as const, admins: [2] }
+  const offered = (more: Partial<State>, agenda = [item(1, { state: 'now' }), item(2)]) =>
+    desk(stateOf(agenda, { meeting, ...more })).links.map(({ says }) => says)
+  assert.deepEqual(offered({}), ['do.next', 'do.postpone', 'do.withdraw'])
+  assert.deepEqual(offered({ poll: { id: 7 } as Poll }), [])
+})

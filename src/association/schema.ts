@@ -77,8 +77,8 @@ const papers = `
 /** What the site's tables lack. */
 export const associationSchema: DoorSchema = {
   migrations: {
-    28: tables,
-    29: papers,
+    29: tables,
+    30: papers,
   },
   belongs: isOwn,
   outside: {

@@ -1,18 +1,20 @@
 import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
 import { after, suite, test } from 'node:test'
 import type { Locator } from 'playwright-core'
 import { ask } from '../support/assembly.ts'
-import { openAssociation } from '../support/association.ts'
+import { createEmptyDatabase, openAssociation } from '../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { assertInSight, isInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
 
+import { runPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
 const hostile = '<img src=x onerror=alert(1)> "Club" {n}'
 
 /** Scrolls down as a person does, until the control can be seen, and presses it. */
 async function scrollAndPress(control: Locator): Promise<void> {
-  for (let turns = 0; turns < 20 && !(await isInSight(control)); turns++)
+  for (let turns = 0; turns < 40 && !(await isInSight(control)); turns++)
     await control.page().evaluate('scrollBy(0, 150)')
   await press(control)
 }
@@ -103,7 +105,7 @@ suite("the organiser's page", { skip: noChromium }, async () => {
 
       await club.db.sql`insert into plenum.link_log (action, meeting_id) values ('exported', 1)`
       await page.goto(`${club.origin}/organise`)
-      await link('New meeting').waitFor()
+      await link('Annual general meeting').waitFor()
       await look('meetings')
       await press(link('Settings'))
       await page.getByText('The link of Ada Müller was seen').waitFor()
@@ -125,6 +127,57 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await page.reload()
       await page.getByText('Open your personal link').waitFor()
     })
+
+  test('a member finds the papers before the opening, and with the item that is under way', async (t) => {
+    const club = await openAssociation(t)
+    const [ada, bo] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }])
+    const id = await club.schedule(ada)
+    const chair = await club.join(id, ada)
+    await ask(chair, { type: 'item', title: 'Accounts' })
+    await club.ok('POST', `/meetings/${id}/papers?name=Statutes.pdf`, Buffer.from('%PDF-statutes'))
+    await club.ok('POST', `/meetings/${id}/papers?name=Figures.pdf&item=1`, Buffer.from('%PDF-figures'))
+    const path = `/meeting/${id}/${(await club.keys(id)).get(bo)}`
+    const page = await openPage(t, browser, club.plenum, path, { viewport: smallPhone })
+    const [statutes, figures] = ['Statutes.pdf', 'Figures.pdf'].map((name) =>
+      page.getByRole('link', { name }),
+    )
+    await assertInSight(statutes, figures)
+    await picture(page, 'organise-member-before')
+    for (const command of [{ type: 'open' }, { type: 'goto', item: 1 }])
+      assert.equal(await ask(chair, command), 'done')
+    await page.getByRole('heading', { name: 'Accounts' }).waitFor()
+    const [download] = await Promise.all([page.waitForEvent('download'), press(figures)])
+    assert.equal(await readFile(await download.path(), 'utf8'), '%PDF-figures')
+    await picture(page, 'organise-member-now')
+    await press(page.getByRole('tab', { name: 'Agenda' }).or(page.getByRole('button', { name: 'Agenda' })))
+    await assertInSight(statutes)
+    await picture(page, 'organise-member-agenda')
+  })
+
+  test('a member who has left is erased, and a backup that is downloaded restores the rest', async (t) => {
+    const club = await openAssociation(t)
+    const [ada] = await club.addMembers([{ name: 'Ada' }, { name: 'Gus Gone', entitled: false }])
+    const id = await club.schedule(ada)
+    const page = await club.visit(t, browser, 'members', { viewport: smallPhone, locale: 'de' })
+    await scrollAndPress(page.getByRole('button', { name: 'Gus Gone' }))
+    await picture(page, 'organise-erase-member')
+    await confirm(page.getByRole('button', { name: 'Löschen' }), 'Endgültig löschen')
+    await page.getByText('Gus Gone wurde gelöscht.').waitFor()
+    await scrollAndPress(page.getByRole('link', { name: 'Einstellungen' }))
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      scrollAndPress(page.getByRole('button', { name: 'Sicherung herunterladen' })),
+    ])
+    await page.getByText('Eine Sicherung wurde erstellt').waitFor()
+    await picture(page, 'organise-backup')
+    const restored = await createEmptyDatabase()
+    t.after(() => restored.drop())
+    const { code, stderr } = await runPlenum(['restore', await download.path(), '-dburl', restored.url])
+    assert.equal(code, 0, stderr)
+    const rows = await restored.sql`
+      select fullname, key from membership_member left join membership_membermeetingkey on member_id = user_id`
+    assert.deepEqual([...rows], [{ fullname: 'Ada', key: (await club.keys(id)).get(ada) }])
+  })
 
   test("a finished meeting's row leads to its minutes, and the next one starts from a copy", async (t) => {
     const club = await openAssociation(t)

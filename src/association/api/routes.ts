@@ -10,6 +10,7 @@ import { memberRoutes } from '../members/routes.ts'
 import { Refusal } from '../refusal.ts'
 import { type ApiDeps, newApi } from './api.ts'
 import { associationRoutes } from './association.ts'
+import { backupRoutes } from './backup.ts'
 import { erasingRoutes } from './erasing.ts'
 import { meetingRoutes } from './meetings.ts'
 import { organiserRoutes } from './organisers.ts'
@@ -30,6 +31,7 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
   api.route('/', meetingRoutes(deps))
   api.route('/', paperRoutes(deps))
   api.route('/', erasingRoutes(deps))
+  api.route('/', backupRoutes(deps))
 
   const served: MiddlewareHandler = async (c, next) => {
     if (isServed()) return await next()

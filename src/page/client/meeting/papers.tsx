@@ -2,9 +2,9 @@ import type { JSX } from 'preact'
 import { pagePath } from './addresses.ts'
 import type { State } from './state.ts'
 
-/** Links to an item's papers. With null they are the whole meeting's. */
-export function Papers({ state, item }: { state: State; item: number | null }): JSX.Element | null {
-  const papers = state.details.papers?.filter((paper) => paper.item === item) ?? []
+/** Links to an item's papers. With null they are those of the whole meeting, and without `item` all. */
+export function Papers({ state, item }: { state: State; item?: number | null }): JSX.Element | null {
+  const papers = state.details.papers?.filter((paper) => item === undefined || paper.item === item) ?? []
   return papers.length === 0 ? null : (
     <ul>
       {papers.map(({ id, name }) => (

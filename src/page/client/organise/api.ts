@@ -21,14 +21,16 @@ export const addressOf = (path: string): string => `${location.pathname}/api${pa
 /** The window gets this event when the session has ended. */
 export const signedOut = 'signedout'
 
-/** Asks the server. A `Blob` is sent as it is, any other body as JSON. Throws `Refused`. */
+/** Asks the server. A `Blob` is sent as it is, any other body as JSON. The answer is JSON, or a `Blob`. Throws `Refused`. */
 export async function send<Answer>(method: string, address: string, body?: unknown): Promise<Answer> {
   let response: Response
   let answer: unknown
   try {
     const sent = body instanceof Blob || body === undefined ? body : JSON.stringify(body)
     response = await fetch(address, { method, ...(sent === undefined ? {} : { body: sent }) })
-    answer = response.headers.get('content-type')?.includes('json') ? await response.json() : null
+    const type = response.headers.get('content-type') ?? ''
+    if (type === 'application/octet-stream') answer = await response.blob()
+    else answer = type.includes('json') ? await response.json() : null
   } catch {
     throw new Refused('unreachable')
   }

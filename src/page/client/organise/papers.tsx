@@ -39,7 +39,7 @@ export function Papers({
           aria-disabled={action.isBusy}
           onClick={() => action.isBusy || chooser.current?.click()}
         >
-          {t(action.isBusy ? 'papers.busy' : 'papers.add')}
+          {t(action.isBusy ? 'busy' : 'papers.add')}
         </button>
         <Fault>{action.fault}</Fault>
       </div>

@@ -1,7 +1,8 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { LogEntry } from '../../../association/data.ts'
-import { useLoaded } from './api.ts'
+import { wallNow } from '../kit/clock.ts'
+import { call, type Loaded, useAction, useLoaded } from './api.ts'
 import { AssociationForm } from './association-form.tsx'
 import { Fault } from './controls.tsx'
 import { MailSettings } from './invitations/index.tsx'
@@ -12,6 +13,7 @@ import { momentOf } from './when.ts'
 
 export function Settings(props: SectionProps): JSX.Element {
   const [isSaved, setSaved] = useState(false)
+  const log = useLoaded<LogEntry[]>('/log')
   const { recordZone, url } = props.association
   return (
     <>
@@ -24,13 +26,37 @@ export function Settings(props: SectionProps): JSX.Element {
       </section>
       <MailSettings {...props} />
       <Organisers {...props} />
-      <LinkLog />
+      <Backup onMade={log.reload} />
+      <LinkLog {...log} />
     </>
   )
 }
 
-function LinkLog(): JSX.Element {
-  const { data: entries, fault } = useLoaded<LogEntry[]>('/log')
+/** The file is saved only when all of it has arrived. */
+function Backup({ onMade }: { onMade: () => Promise<void> }): JSX.Element {
+  const { run, isBusy, fault } = useAction()
+  const save = async (): Promise<void> => {
+    const href = URL.createObjectURL(await call<Blob>('POST', '/backup'))
+    const download = `backup-${new Date(wallNow()).toISOString().slice(0, 10)}.plenum`
+    Object.assign(document.createElement('a'), { href, download }).click()
+    setTimeout(() => URL.revokeObjectURL(href), 60_000)
+    await onMade()
+  }
+  return (
+    <section class="card stack">
+      <h3>{t('backup')}</h3>
+      <p>{t('backup.about')}</p>
+      <div class="row">
+        <button type="button" aria-disabled={isBusy} onClick={() => run(save)}>
+          {t(isBusy ? 'busy' : 'backup.download')}
+        </button>
+        <Fault>{fault}</Fault>
+      </div>
+    </section>
+  )
+}
+
+function LinkLog({ data: entries, fault }: Loaded<LogEntry[]>): JSX.Element {
   return (
     <section class="card stack">
       <h3>{t('log')}</h3>

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { Changes } from '../../kit/changes.tsx'
 import type { Item } from '../agenda/items.ts'
+import { Papers } from '../papers.tsx'
 import type { State } from '../state.ts'
 import { termsLine } from '../vote/index.ts'
 import { Standing } from './agenda-column.tsx'
@@ -41,6 +42,7 @@ export function ItemStep({ state, item }: ItemProps): JSX.Element {
     <>
       <ItemHeading state={state} item={item} />
       <Wording item={item} />
+      <Papers state={state} item={item.id} />
       {mover !== '' && <p class="hint">{t('item.mover', { name: mover })}</p>}
       {(outcome ?? (item.state !== 'now' && item.state !== 'planned')) && (
         <p dir="auto">

@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Item } from '../agenda/items.ts'
+import { Papers } from '../papers.tsx'
 import type { State } from '../state.ts'
 import { Link, MainButton, Title, wordingOf } from '../vote/step.tsx'
 import { CandidacyLinks, Candidates, takesNames } from './candidates.tsx'
@@ -20,6 +21,7 @@ export function Agenda({ state, open, instead }: AgendaProps): JSX.Element {
     <section class="step">
       <Title>{t('tab.agenda')}</Title>
       <Details state={state} />
+      <Papers state={state} item={null} />
       {agenda.length === 0 && <p class="hint">{t('agenda.empty')}</p>}
       <ol class="entries">
         {agenda.map((item) => (
@@ -29,6 +31,7 @@ export function Agenda({ state, open, instead }: AgendaProps): JSX.Element {
             aria-current={item.state === 'now' ? 'step' : undefined}
           >
             <Entry item={item} state={state} open={open} />
+            <Papers state={state} item={item.id} />
           </li>
         ))}
       </ol>

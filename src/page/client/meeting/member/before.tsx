@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { Papers } from '../papers.tsx'
 import type { State } from '../state.ts'
 import { MainButton, Title } from '../vote/step.tsx'
 import { Details } from './details.tsx'
@@ -18,6 +19,7 @@ export function Before({ state, open }: { state: State; open: Open }): JSX.Eleme
       <Proxies state={state} />
       <p>{t('before.more')}</p>
       <Details state={state} />
+      <Papers state={state} />
       {assembly && <Quorum assembly={assembly} />}
       {agenda.length > 0 && <h3>{t('tab.agenda')}</h3>}
       <ItemList items={agenda} />

@@ -3,6 +3,7 @@ import { useLayoutEffect } from 'preact/hooks'
 import type { Item } from '../agenda/items.ts'
 import type { Floor } from '../floor/floor.ts'
 import { useKept } from '../hooks.ts'
+import { Papers } from '../papers.tsx'
 import type { Result as Ended } from '../protocol.ts'
 import { currentResult, type State } from '../state.ts'
 import { Result } from '../vote/result.tsx'
@@ -131,6 +132,7 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
       {!item && next && <p dir="auto">{t('open.next', { item: nameOf(next) })}</p>}
       {!item && <p class="hint">{t('open.more')}</p>}
       <Wording item={item} />
+      <Papers state={state} item={item?.id ?? null} />
       {item && item.mover !== '' && <p class="hint">{t('item.mover', { name: item.mover })}</p>}
       {item?.outcome && <ItemLine item={item} />}
       {item?.kind === 'election' && (

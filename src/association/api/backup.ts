@@ -1,0 +1,44 @@
+import type { HttpBindings } from '@hono/node-server'
+import { BackupRefused } from '../../db/backup/backup.ts'
+import { streamOf } from '../../edge/body.ts'
+import { stackOf } from '../../edge/log.ts'
+import type { Log } from '../events.ts'
+import { logLinks } from '../link-log.ts'
+import { Refusal } from '../refusal.ts'
+import { type Api, type ApiDeps, newApi } from './api.ts'
+
+async function* piecesOf(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
+  yield* stream
+}
+
+export function backupRoutes(deps: ApiDeps): Api {
+  const { backup, transaction, connectionLimits } = deps
+  const log: Log = deps.log
+  const api = newApi()
+  // Not GET: the answer to a HEAD is never read, and would keep the backup's connection.
+  api.post('/backup', async (c) => {
+    const stream = await backup().catch((error: unknown) => {
+      if (!(error instanceof BackupRefused)) throw error
+      throw new Refusal(409, 'noBackup', error.message, { reason: error.message })
+    })
+    const { socket } = (c.env as HttpBindings).incoming
+    try {
+      const organiser = c.var.organiser.name
+      await transaction((tx) => logLinks(tx, { action: 'backup', meeting: null, member: null, organiser }))
+      if (socket.destroyed) throw new Refusal(400, 'unreachable', 'the request broke off')
+    } catch (error) {
+      await stream.cancel()
+      throw error
+    }
+    const body = streamOf(piecesOf(stream), {
+      onRead: () => connectionLimits.requested(socket),
+      // Abort the response, so that nobody mistakes a part for a whole backup.
+      onError(error) {
+        log({ level: 'error', event: 'unexpected', where: 'backup', error: stackOf(error) })
+        socket.destroy()
+      },
+    })
+    return c.body(body, 200, { 'content-type': 'application/octet-stream' })
+  })
+  return api
+}

@@ -1,157 +1,93 @@
 import assert from 'node:assert/strict'
-import { suite, test, type TestContext } from 'node:test'
-import type { Locator, Page } from 'playwright-core'
-import { ask, enroll } from '../support/assembly.ts'
-import { assertAccessible, noChromium, openPage, picture, servePages } from '../support/browser.ts'
-import { assertInSight, isInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
-import { createMeetingFixture } from '../support/meeting-fixture.ts'
-import { checkerOf, draw, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
+import { suite, test } from 'node:test'
+import type { Page } from 'playwright-core'
+import { ask } from '../support/assembly.ts'
+import { assertAccessible, noChromium, picture, servePages } from '../support/browser.ts'
+import { assertInSight, laptop, press } from '../support/in-sight.ts'
+import { KeyboardUser } from '../support/keyboard.ts'
+import { assertFits, assertNarrow, button, said, stageAssembly, v1 } from '../support/member-page.ts'
+import { checkerOf, draw, secretPollOf, stampOf } from '../support/secret-vote.ts'
 import { currentRuntime } from '../support/server.ts'
-import { until } from '../support/until.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
-const v1 = { protocols: ['plenum.v1'] }
 const [ada, ben, cy] = ['Ada Adler', 'Ben Berg', 'Cy Curie']
-const names = [ada, ben, cy]
+const question = 'The treasurer'
+const electing = { type: 'newpoll', kind: 'election', question, answers: [ada, ben, cy], minutes: 5 }
 
-const button = (page: Page | Locator, name: string | RegExp): Locator =>
-  page.getByRole('button', { name, disabled: false })
-
-async function rank(paper: Page | Locator, ...order: string[]): Promise<void> {
-  for (const name of order) await press(paper.getByRole('checkbox', { name }))
+/** Ranks the names on the member's own paper, and otherwise on that of their proxy, up to the review. */
+async function rankBoth(page: Page, own: string[], held: string[]): Promise<void> {
+  for (const name of own) await press(page.getByRole('checkbox', { name }))
+  await assertFits(page, `ranked-${own.length}`, button(page, 'Review: 2 of 3 ranked'))
+  await press(button(page, 'Vote differently'))
+  await press(button(page, /^Next: for/))
+  for (const name of held) await press(page.getByRole('checkbox', { name }))
+  await press(button(page, /^Review/))
 }
 
-suite('ranked elections in the browser', { skip }, async () => {
-  const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
+suite('ranked elections on a member’s page', { skip }, async () => {
+  const served = await servePages(() => ['-rate', '0'])
 
-  /** An open meeting of six: the chair on a laptop, a member on a phone, and those of `others` without a page. */
-  async function opened(t: TestContext, others: number[]) {
-    const meeting = await createMeetingFixture(sql, plenum, 6, { allowrejoin: true })
-    await enroll(sql, meeting, [0, 1, 2, 3, 4, 5])
-    const opener = await meeting.join(0, v1)
-    const mandate = { type: 'mandate', principal: meeting.user(5), holder: meeting.user(1) }
-    for (const command of [{ type: 'rules', rules: secretRules }, { type: 'open' }, mandate])
-      assert.equal(await ask(opener, command), 'done')
-    const scripts = await Promise.all(others.map((index) => meeting.join(index, v1)))
-    const visit = (index: number, viewport: typeof laptop, path = ''): Promise<Page> =>
-      openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(index)}${path}`, {
-        viewport,
-        // Skip the random delays.
-        beforehand: async (page) => void (await page.addInitScript('Math.random = () => 0')),
-      })
-    const phone = await visit(1, smallPhone)
-    await opener.line(`Member ${meeting.name(1)} joined the meeting`)
-    return { meeting, opener, scripts, phone, visit }
-  }
-
-  /** The phone has two papers, which do not fit on it. */
-  async function rankBoth(phone: Page, own: string[], held: string[]): Promise<void> {
-    const papers = phone.locator('.ballot fieldset')
-    await rank(papers.first(), ...own)
-    await picture(phone, `ranked-paper-phone-${own.length}`)
-    const more = button(phone, 'The ballot goes on below')
-    while (
-      await phone
-        .locator('.ballot')
-        .evaluate((one) => one.scrollHeight - one.scrollTop - one.clientHeight > 60)
-    )
-      await press(more)
-    await rank(papers.last(), ...held)
-    await press(button(phone, 'Review your vote …'))
-  }
-
-  test('names are ranked by tapping, also for a giver, and a lot at the desk takes the count on', async (t) => {
-    const { scripts, phone, visit } = await opened(t, [2, 3])
-    const chair = await visit(0, laptop)
-    await press(chair.getByRole('tab', { name: 'Chair’s desk' }))
-    const form = chair.locator('.poll-form')
-    await form.getByLabel('Question', { exact: true }).fill('The treasurer')
-    await form.locator('#question-kind').selectOption('election')
-    await form.getByLabel('Names, one a line').fill(names.join('\n'))
-    await form.getByLabel('What it needs').selectOption('ordinary')
-    await form.getByLabel('How a paper is marked').selectOption('schulze')
-    await form.getByLabel('A name without a rank').selectOption('no-opinion')
-    await form.getByLabel('A name without a rank').scrollIntoViewIfNeeded()
-    await picture(chair, 'ranked-form')
-    await form.getByLabel('How a paper is marked').selectOption('scottish')
-    assert.equal(await form.getByLabel(/What it needs|A name without a rank/).count(), 0)
-    await button(form, /^Start/).scrollIntoViewIfNeeded()
-    await press(button(form, /^Start/))
+  test('names are ranked by tapping and by keys, and the count is shown stage by stage', async (t) => {
+    const { meeting, chairs, enter, proxy } = await stageAssembly(t, served, 5)
+    await chairs(proxy(4, 1), { type: 'open' })
+    const [page, keys, other] = [await enter(1), await enter(2, { viewport: laptop }), await meeting.join(3, v1)]
+    await chairs({ ...electing, election: { method: 'scottish', seats: 1 } })
 
     // Ada and Ben have two first choices each, and Cy's paper goes no further.
-    await rankBoth(phone, [ben, ada, cy, ben], [ben])
-    await assertInSight(phone.getByRole('dialog').locator('li', { hasText: `1. ${ada}, 2. ${cy}` }))
-    await picture(phone, 'ranked-review')
-    await press(button(phone.getByRole('dialog'), 'Vote'))
-    await chair.getByRole('checkbox', { name: cy }).press('Space')
-    await assertInSight(chair.getByRole('checkbox', { name: `${cy} rank 1` }))
-    await picture(chair, 'ranked-paper-laptop')
-    await assertAccessible(chair, 'a ranked paper')
-    await press(button(chair, 'Review your vote …'))
-    await press(button(chair.getByRole('dialog'), 'Vote'))
-    for (const [index, script] of scripts.entries()) {
-      const vote = index === 0 ? [1, 0, 0] : [0, 1, 0]
-      assert.equal(await ask(script, { type: 'vote', question: 'The treasurer', vote }), 'done')
-    }
+    await rankBoth(page, [ben, ada, cy, ben], [ben])
+    await assertFits(page, 'ranked-review', said(page, `1. ${ada}, 2. ${cy}`), said(page, `1. ${ben}`))
+    await press(button(page, 'Cast 2 votes'))
+    const user = new KeyboardUser(keys)
+    await user.use('checkbox', cy)
+    await user.isTold(`${cy}, rank 1`)
+    await assertAccessible(keys, 'a ranked paper')
+    await user.use('button', 'Review: 1 of 3 ranked')
+    await user.use('button', 'Cast my vote')
+    await chairs({ type: 'vote', question, vote: [1, 0, 0] })
+    assert.equal(await ask(other, { type: 'vote', question, vote: [0, 1, 0] }), 'done')
 
-    const desk = chair.getByRole('region', { name: 'Seats are left' })
-    await desk.getByText(`${ada} and ${ben} are level: the lot decides who is excluded.`).waitFor()
-    await until('the lot is in sight', () => isInSight(button(desk, ben)))
-    await picture(chair, 'ranked-tie')
-    await press(button(desk, ben))
-    await press(
-      chair
-        .getByRole('dialog', { name: `By lot: ${ben} is excluded?` })
-        .getByRole('button', { name: 'Decide', disabled: false }),
-    )
-    const verdict = `Elected: ${ada}. By lot: ${ben} is excluded.`
-    await assertInSight(phone.locator('.verdict', { hasText: verdict }))
-    await phone.reload()
-    await press(phone.getByText('The stages of the count'))
-    const first = phone.getByRole('table', { name: '1. First choices' })
-    assert.deepEqual(await first.getByRole('cell').allTextContents(), ['2', '2', '1', '0', '3'])
-    await picture(phone, 'ranked-stages-phone')
-    await assertAccessible(phone, 'the stages of a count')
-    const address = await phone.getByRole('link', { name: 'Save the papers (BLT)' }).getAttribute('href')
-    const saved = await phone.request.get(new URL(address ?? '', phone.url()).href)
+    await assertInSight(said(page, `${ada} and ${ben} are level: the lot decides who is excluded.`))
+    await chairs({ type: 'tiebreak', answer: 1, by: 'lot' })
+    await said(page, `Elected: ${ada}`).waitFor()
+    await page.reload()
+    await assertFits(page, 'stages', said(page, `Elected: ${ada}`), said(page, `By lot: ${ben} is excluded.`))
+    const first = page.locator('.stage-list > li').first()
+    assert.deepEqual(await first.locator('.tallies b').allTextContents(), ['2', '2', '1'])
+    await first.getByText('Quota (the mark): 3. With nobody: 0.').waitFor()
+    await picture(page, 'member-stages-whole', true)
+    await assertAccessible(page, 'the stages of a count')
+    const address = await page.getByRole('link', { name: 'Save the ballots (BLT)' }).getAttribute('href')
+    const saved = await page.request.get(new URL(address ?? '', page.url()).href)
     assert.match(await saved.text(), /^3 1\n1 1 0\n1 1 3 0\n2 2 0\n1 3 0\n0\n/)
-    const hall = await visit(0, laptop, '/hall')
-    await assertInSight(hall.locator('.verdict', { hasText: verdict }))
-    await picture(hall, 'ranked-hall')
   })
 
-  test('a secret ranked election with a sealed urn is counted again by the page, and shows its pairs', async (t) => {
+  test('a secret ranked election with a sealed ballot box is counted again by the page, and shows its pairs', async (t) => {
+    const { meeting, chair, chairs, enter, proxy } = await stageAssembly(t, served, 6)
+    await chairs(proxy(5, 1), { type: 'open' })
     const others = [2, 3, 4]
-    const { meeting, opener, scripts, phone } = await opened(t, others)
-    assert.equal(await ask(opener, { type: 'appoint', user: meeting.user(1), role: 'teller' }), 'done')
-    const election = { method: 'schulze', seats: 1, unranked: 'last' }
-    const terms = { kind: 'election', mode: 'secret', seal: 'tellers', answers: names, election, minutes: 5 }
-    assert.equal(await ask(opener, { type: 'newpoll', question: 'The auditor', ...terms }), 'done')
-    const poll = await secretPollOf(opener, 'The auditor', ({ tellers }) => tellers?.length === 1)
+    const scripts = await Promise.all(others.map((index) => meeting.join(index, v1)))
+    const page = await enter(1)
+    await chairs(
+      { type: 'appoint', user: meeting.user(1), role: 'teller' },
+      { ...electing, mode: 'secret', seal: 'tellers', election: { method: 'schulze', seats: 1, unranked: 'last' } },
+    )
+    const poll = await secretPollOf(chair, question, ({ tellers }) => tellers?.length === 1)
     const checker = await checkerOf(meeting.id, poll)
     const keys = poll.tellers?.map(({ key }) => key)
-    await phone.getByText('Your ballot paper is ready.').nth(1).waitFor()
+    await said(page, 'Your 2 ballot papers are ready').waitFor()
     const papers = await Promise.all(
-      [opener, ...scripts].map((one, n) => draw(one, checker, meeting.user([0, ...others][n] ?? 0))),
+      [chair, ...scripts].map((one, n) => draw(one, checker, meeting.user([0, ...others][n] ?? 0))),
     )
-    assert.match(await ask(opener, { type: 'openurn' }), /^done$|^The urn is open$/)
-    await rankBoth(phone, [cy, ben], [ben, ada])
-    await press(button(phone.getByRole('dialog'), 'Into the urn'))
-    await phone.getByText('It is in the urn.').nth(1).waitFor()
+    assert.match(await ask(chair, { type: 'openurn' }), /^done$|^The urn is open$/)
+    await rankBoth(page, [cy, ben], [ben, ada])
+    await press(button(page, 'Cast 2 votes'))
+    await said(page, 'Your 2 ballots are in the box').waitFor()
     // Each name has two first choices, and Ben wins both pairs.
     for (const [n, write] of papers.entries())
-      await stampOf(
-        plenum,
-        checker.vote.poll,
-        await write(n === 0 ? [0, 2, 1] : n === 1 ? [0, 1, 2] : [1, 2, 0], keys),
-      )
-    await assertInSight(phone.locator('.verdict', { hasText: `Elected: ${ben}.` }))
-    await press(phone.getByText('The table of pairs'))
-    const row = phone.getByRole('row', { name: `1. ${ben}` })
-    assert.deepEqual(await row.getByRole('cell').allTextContents(), ['–', '4', '4'])
-    await assertInSight(phone.getByRole('tab', { name: /^Present/ }))
-    await picture(phone, 'ranked-pairs-phone')
-    await phone.getByText(/^Your ballots are among the 6 that are counted/).waitFor()
-    await assertAccessible(phone, 'the table of pairs')
+      await stampOf(served.plenum, checker.vote.poll, await write(n === 0 ? [0, 2, 1] : n === 1 ? [0, 1, 2] : [1, 2, 0], keys))
+    await assertFits(page, 'pairs', said(page, `Elected: ${ben}`), said(page, 'Your 2 ballots were counted'))
+    assert.deepEqual(await page.locator('.duels').first().locator('b').allTextContents(), ['4 to 2', '4 to 2'])
+    await assertAccessible(page, 'the pairs of a count')
+    await assertNarrow(page, 'pairs')
   })
 })

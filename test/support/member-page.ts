@@ -1,0 +1,94 @@
+import assert from 'node:assert/strict'
+import type { TestContext } from 'node:test'
+import type { Locator, Page } from 'playwright-core'
+import { ask, enroll } from './assembly.ts'
+import { openPage, picture, type servePages, type Visit } from './browser.ts'
+import { assertInSight, laptop, smallPhone } from './in-sight.ts'
+import type { Member } from './meeting-client.ts'
+import { createMeetingFixture, type MeetingFixture } from './meeting-fixture.ts'
+import { secretRules } from './secret-vote.ts'
+
+// An assembly as its members see it. The chair has no page: their commands go through a socket.
+
+export const v1 = { protocols: ['plenum.v1'] }
+
+export type Staged = {
+  meeting: MeetingFixture
+  chair: Member
+  /** Gives the chair's commands, each of which must be taken. */
+  chairs: (...commands: object[]) => Promise<void>
+  /** Opens a member's page on a small phone, without the random delays of secret ballots. */
+  enter: (index: number, options?: Visit) => Promise<Page>
+  /** The command by which the chair records a proxy. */
+  proxy: (principal: number, holder: number) => object
+}
+
+const names = ['Marit Holm', 'Zoë van den Berg', 'José Núñez', 'Siobhán O’Brien', 'Ivan Petrov', 'François Lefèvre', 'Åsa Lindström']
+
+/** An assembly that is not open yet, with all its members on the voting list. */
+export async function stageAssembly(
+  t: TestContext,
+  { sql, plenum, browser }: Awaited<ReturnType<typeof servePages>>,
+  size: number,
+  rules: object = {},
+): Promise<Staged> {
+  const meeting = await createMeetingFixture(sql, plenum, size, { name: 'Rowing Club, Annual General Meeting' })
+  for (const [index, member] of meeting.members.entries()) {
+    member.name = names[index] ?? member.name
+    await sql`update membership_member set fullname = ${member.name} where user_id = ${member.id}`
+  }
+  await enroll(sql, meeting, [...meeting.members.keys()])
+  const chair = await meeting.join(0, v1)
+  const chairs = async (...commands: object[]): Promise<void> => {
+    for (const command of commands) assert.equal(await ask(chair, command), 'done', JSON.stringify(command))
+  }
+  await chairs({ type: 'rules', rules: { ...secretRules, ...rules } })
+  return {
+    meeting,
+    chair,
+    chairs,
+    proxy: (principal, holder) => ({ type: 'mandate', principal: meeting.user(principal), holder: meeting.user(holder) }),
+    async enter(index, { beforehand, ...options } = {}) {
+      const page = await openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(index)}`, {
+        viewport: smallPhone,
+        ...options,
+        async beforehand(page) {
+          await page.addInitScript('Math.random = () => 0')
+          await beforehand?.(page)
+        },
+      })
+      await page.locator('.member, .gone').waitFor()
+      return page
+    },
+  }
+}
+
+export const button = (page: Page | Locator, name: string | RegExp): Locator =>
+  page.getByRole('button', { name, exact: true })
+
+export const tab = (page: Page, name: string): Locator => page.getByRole('tab', { name })
+
+/** A text of the step, and not its echo in the talk or for screen readers. */
+export const said = (page: Page, text: string | RegExp): Locator =>
+  page.locator('.stage').getByText(text).filter({ visible: true }).first()
+
+/** Fails unless all of these are in sight at once, on a laptop and on a small phone. */
+export async function assertFits(page: Page, name: string, ...controls: Locator[]): Promise<void> {
+  for (const [size, viewport] of Object.entries({ laptop, phone: smallPhone })) {
+    await page.setViewportSize(viewport)
+    await tab(page, '').nth(3).waitFor({ state: viewport === laptop ? 'detached' : 'visible' })
+    for (const control of controls) await control.waitFor()
+    await picture(page, `member-${name}-${size}`)
+    await assertInSight(...controls)
+  }
+}
+
+/** Fails if the page scrolls sideways on the narrowest phone, or at a laptop's 200 % zoom. */
+export async function assertNarrow(page: Page, name: string): Promise<void> {
+  for (const viewport of [{ width: 640, height: 360 }, { width: 320, height: 480 }]) {
+    await page.setViewportSize(viewport)
+    await picture(page, `member-${name}-${viewport.width}`)
+    assert.ok(await page.evaluate('document.scrollingElement.scrollWidth <= innerWidth'), `${name} at ${viewport.width}`)
+  }
+  await page.setViewportSize(smallPhone)
+}

@@ -52,7 +52,7 @@ suite('an election on a member’s page', { skip }, async () => {
   })
 
   test('each name gets a yes or a no, a paper can be left blank, and the lot decides a tie', async (t) => {
-    const { chairs, enter, proxy } = await stageAssembly(t, served, 3)
+    const { chairs, drawLot, enter, proxy } = await stageAssembly(t, served, 3)
     await chairs(proxy(2, 1), { type: 'open' })
     const page = await enter(1)
     await chairs(electing('each', 1))
@@ -71,7 +71,7 @@ suite('an election on a member’s page', { skip }, async () => {
     await press(button(page, 'Cast 2 votes'))
     await chairs({ type: 'vote', question, vote: [1, 0, 0, 0, 0] })
     await assertFits(page, 'election-tied', said(page, /have equal votes for the last seat/))
-    await chairs({ type: 'tiebreak', answer: 0, by: 'lot' })
+    await drawLot(0)
     await assertInSight(said(page, 'Elected: Ada Lovelace'), said(page, 'The lot decided for Ada Lovelace.'))
   })
 

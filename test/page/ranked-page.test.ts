@@ -28,7 +28,7 @@ suite('ranked elections on a member’s page', { skip }, async () => {
   const served = await servePages(() => ['-rate', '0'])
 
   test('names are ranked by tapping and by keys, and the count is shown stage by stage', async (t) => {
-    const { meeting, chairs, enter, proxy } = await stageAssembly(t, served, 5)
+    const { meeting, chairs, drawLot, enter, proxy } = await stageAssembly(t, served, 5)
     await chairs(proxy(4, 1), { type: 'open' })
     const [page, keys, other] = [await enter(1), await enter(2, { viewport: laptop }), await meeting.join(3, v1)]
     await chairs({ ...electing, election: { method: 'scottish', seats: 1 } })
@@ -47,7 +47,7 @@ suite('ranked elections on a member’s page', { skip }, async () => {
     assert.equal(await ask(other, { type: 'vote', question, vote: [0, 1, 0] }), 'done')
 
     await assertInSight(said(page, `${ada} and ${ben} are level: the lot decides who is excluded.`))
-    await chairs({ type: 'tiebreak', answer: 1, by: 'lot' })
+    await drawLot(1)
     await said(page, `Elected: ${ada}`).waitFor()
     await page.reload()
     await assertFits(page, 'stages', said(page, `Elected: ${ada}`), said(page, `By lot: ${ben} is excluded.`))

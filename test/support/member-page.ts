@@ -19,6 +19,8 @@ export type Staged = {
   chairs: (...commands: object[]) => Promise<void>
   /** Opens a member's page on a small phone, without the random delays of secret ballots. */
   enter: (index: number, options?: Visit) => Promise<Page>
+  /** Draws this answer as the lot of the last result. */
+  drawLot: (answer: number) => Promise<void>
   /** The command by which the chair records a proxy. */
   proxy: (principal: number, holder: number) => object
 }
@@ -48,6 +50,10 @@ export async function stageAssembly(
     chair,
     chairs,
     proxy: (principal, holder) => ({ type: 'mandate', principal: meeting.user(principal), holder: meeting.user(holder) }),
+    async drawLot(answer) {
+      const ended = chair.frames.findLast((frame) => frame.type === 'pollend')
+      await chairs({ type: 'tiebreak', poll: ended?.data.id, answer, by: 'lot' })
+    },
     async enter(index, { beforehand, ...options } = {}) {
       const page = await openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(index)}`, {
         viewport: smallPhone,

@@ -45,7 +45,8 @@ function showTitle(state: State): void {
 document.documentElement.lang = t.language
 client.watch((state, before) => {
   showTitle(state)
-  if (isSoundOn && noticesOf(before, state).some(({ type }) => type === 'pollBegan')) chime.play()
+  const isBoxOpened = before.poll?.phase === 'papers' && state.poll?.phase === 'urn'
+  if (isSoundOn && (isBoxOpened || noticesOf(before, state).some(({ type }) => type === 'pollBegan'))) chime.play()
 })
 keepFocus()
 const page = document.getElementById('page')

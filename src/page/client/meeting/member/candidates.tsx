@@ -70,9 +70,7 @@ export function OwnNominations({ state }: { state: State }): JSX.Element {
     <>
       {asking.map(({ id, title }) => (
         <div key={id} class="notice">
-          <p dir="auto">
-            <b>{t('names.nominated', { title })}</b>
-          </p>
+          <p class="strong whole" dir="auto">{t('names.nominated', { title })}</p>
           {[true, false].map((accept) => {
             const answer = give({ type: 'stand', item: id, accept })
             return (

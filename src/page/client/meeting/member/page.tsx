@@ -6,7 +6,7 @@ import type { State } from '../state.ts'
 import { Ballot } from '../vote/ballot.tsx'
 import { MainButton } from '../vote/step.tsx'
 import { Agenda } from './agenda.tsx'
-import { FloorAnnouncer, FloorBar } from './floor.tsx'
+import { FloorAnnouncer, FloorBar, hasFloor } from './floor.tsx'
 import { Form } from './forms.tsx'
 import { focusBallot, useFront, useIsToVote } from './front.ts'
 import { Notices } from './notices.tsx'
@@ -47,6 +47,11 @@ export function MemberPage({
   }
   const isToVote = useIsToVote(state)
   useFront(state, isToVote, () => show('now'))
+  const isTurn = hasFloor(state)
+  useLayoutEffect(() => {
+    // Whoever is called in a written debate needs the talk.
+    if (isTurn && tab !== 'talk') show('now')
+  }, [isTurn])
   const talk = useTalk(state)
   useLayoutEffect(() => window.scrollTo(0, 0), [tab, sheet])
   const proxies = proxiesOf(state).filter(({ counts }) => counts).length

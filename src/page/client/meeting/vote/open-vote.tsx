@@ -7,7 +7,7 @@ import type { Poll } from '../protocol.ts'
 import { ownVote, pendingVote, type State } from '../state.ts'
 import { type Marked, Marking, whoseOf } from './marking.tsx'
 import { choiceText } from './paper.tsx'
-import { AnswerTallies } from './result-tallies.tsx'
+
 import { NoVote, SoFar, Standing } from './standing.tsx'
 import { MainButton } from './step.tsx'
 import { t } from './texts.ts'
@@ -89,7 +89,7 @@ export function OpenVote({ state, poll, isCompact }: VoteProps): JSX.Element {
           {taken}
         </Standing>
       )}
-      {!isCompact && poll.tally && !poll.election && <AnswerTallies terms={poll} tally={poll.tally} />}
+      
       {!isCompact && <SoFar state={state} poll={poll} />}
       {voters.length > 0 && (
         <div class="step-foot">

@@ -4,6 +4,7 @@ import type { Poll } from '../protocol.ts'
 import { sumOf } from '../results.ts'
 import type { State } from '../state.ts'
 import { Gauge } from './gauge.tsx'
+import { answersOf } from './terms.ts'
 import { t } from './texts.ts'
 
 type StandingProps = { sign?: 'tick' | 'wait'; word: string; children?: ComponentChildren }
@@ -19,15 +20,19 @@ export const Standing = ({ sign, word, children }: StandingProps): JSX.Element =
   </div>
 )
 
-/** How many have voted, or have their ballot paper. */
+/** How many have voted, and how if that is shown live; or how many have their ballot paper. */
 export function SoFar({ state, poll }: { state: State; poll: Poll }): JSX.Element {
+  const { tally } = poll
   const isPapers = poll.phase === 'papers'
   const n = isPapers ? (poll.papers ?? 0) : (poll.cast ?? sumOf(poll.tally ?? []))
   const of = Math.max(n, poll.electors ?? (state.here || state.people.size))
   return (
     <p class="so-far hint">
       <Gauge value={n} of={of} />
-      {t(isPapers ? 'soFar.papers' : 'soFar.voted', { n, of })}
+      <span>{t(isPapers ? 'soFar.papers' : 'soFar.voted', { n, of })}</span>
+      {tally && !poll.election && n > 0 && (
+        <span dir="auto">{answersOf(poll).map((answer, index) => `${answer} ${t.number(tally[index] ?? 0)}`).join(' · ')}</span>
+      )}
     </p>
   )
 }

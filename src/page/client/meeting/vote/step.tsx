@@ -19,10 +19,10 @@ type MainProps = {
   label: string
   /** Null while it cannot be pressed. */
   onPress: (() => void) | null
-  look?: 'main' | 'other' | 'slim'
+  look?: keyof typeof looks
 }
 
-const looks = { main: 'main big', other: 'big', slim: 'main slim' }
+const looks = { main: 'main big', other: 'big', slim: 'main slim', quiet: 'slim' }
 
 /** The main button. The next step's button takes its place, so the second click of a double click is ignored. */
 export const MainButton = ({ label, onPress, look = 'main' }: MainProps): JSX.Element => (
@@ -64,6 +64,7 @@ export function ClippedText({
   const text = useRef<HTMLDivElement>(null)
   const [isWhole, showWhole] = useState(false)
   const [isLong, setLong] = useState(false)
+  const isLine = lines === 1 && !isWhole
   useLayoutEffect(() => {
     const { current } = text
     if (!current || isWhole) return
@@ -75,11 +76,11 @@ export function ClippedText({
     return () => observer.disconnect()
   }, [isWhole])
   return (
-    <div class="step-text">
+    <div class={isLine ? 'step-text one-line' : 'step-text'}>
       <div ref={text} class={isWhole ? '' : 'clipped'} style={{ '--lines': lines }} dir="auto">
         {children}
       </div>
-      {isLong && <Link onPress={() => showWhole(!isWhole)}>{t(isWhole ? 'text.less' : 'text.more')}</Link>}
+      {isLong && <Link onPress={() => showWhole(!isWhole)}>{t(isWhole ? 'text.less' : isLine ? 'text.rest' : 'text.more')}</Link>}
     </div>
   )
 }

@@ -31,13 +31,19 @@ export function useTellerNotes(
   if (!poll.tellers) return { notes: null, alarm: null }
   const { key, signed } = standing ?? {}
   const awaited = awaitedSentence(poll)
+  // While papers are given out, the line that names the key may still be on its way.
+  const isUnnamed = key === 'unnamed' && poll.phase !== 'papers'
   return {
-    alarm:
-      signed && signed.twice !== null ? <Alarm text={t('teller.twice', { name: signed.twice })} /> : null,
+    alarm: (
+      <>
+        {signed && signed.twice !== null && <Alarm text={t('teller.twice', { name: signed.twice })} />}
+        {isUnnamed && <Alarm text={t('teller.unnamed')} />}
+      </>
+    ),
     notes: (
       <>
         {awaited !== null && <p class="hint">{awaited}</p>}
-        {key && (
+        {key && !isUnnamed && (
           <p class="step-text" role="status">
             {t(key === 'named' && poll.phase === 'closed' ? 'teller.opening' : `teller.${key}`)}
           </p>

@@ -29,7 +29,13 @@ suite('an election on a member’s page', { skip }, async () => {
     const keys = await enter(2, { viewport: desktop })
     await chairs({ ...electing('limited', 3), item: 1 })
     const boxes = names.map((name) => page.getByRole('checkbox', { name }))
-    await assertFits(page, 'election', ...boxes, button(page, 'Vote differently'), button(page, 'Leave it blank'))
+    await assertFits(
+      page,
+      'election',
+      ...boxes,
+      button(page, 'Vote differently'),
+      button(page, 'Leave it blank'),
+    )
     for (const box of boxes.slice(0, 4)) await press(box)
     await press(button(page, 'One name too many'))
     await assertFits(page, 'election-too-many', ...boxes, button(page, 'One name too many'))
@@ -46,7 +52,11 @@ suite('an election on a member’s page', { skip }, async () => {
     await user.use('button', 'Cast my vote')
     await user.isTold('Your vote is cast')
     await chairs({ type: 'vote', question, vote: [1, 1, 0, 1, 0] })
-    await assertFits(page, 'election-result', said(page, /^Elected: Ben Adler, Ada Lovelace,? and Grete Müller-Weiß$/))
+    await assertFits(
+      page,
+      'election-result',
+      said(page, /^Elected: Ben Adler, Ada Lovelace,? and Grete Müller-Weiß$/),
+    )
     assert.deepEqual(await page.locator('.tallies b').allTextContents(), ['5', '4', '3', '1', '0'])
     await assertAccessible(page, 'the result of an election')
   })
@@ -56,11 +66,17 @@ suite('an election on a member’s page', { skip }, async () => {
     await chairs(proxy(2, 1), { type: 'open' })
     const page = await enter(1)
     await chairs(electing('each', 1))
-    const mark = (name: string, answer: string) => page.getByRole('group', { name, exact: true }).getByRole('checkbox', { name: answer })
+    const mark = (name: string, answer: string) =>
+      page.getByRole('group', { name, exact: true }).getByRole('checkbox', { name: answer })
     await press(mark('Ben Adler', 'No'))
     await press(mark('Ben Adler', 'Yes'))
     await press(mark('Dan Brown', 'No'))
-    await assertFits(page, 'each', ...names.map((name) => mark(name, 'No')), button(page, 'Review: 2 of 5 marked'))
+    await assertFits(
+      page,
+      'each',
+      ...names.map((name) => mark(name, 'No')),
+      button(page, 'Review: 2 of 5 marked'),
+    )
     await assertAccessible(page, 'a paper with a vote on each name')
     await assertNarrow(page, 'each')
     await press(button(page, 'Vote differently'))
@@ -79,7 +95,13 @@ suite('an election on a member’s page', { skip }, async () => {
     const { meeting, chairs, enter } = await stageAssembly(t, served, 2)
     await chairs({ type: 'open' })
     const page = await enter(1)
-    await chairs(electing('single', 1, Array.from({ length: 30 }, (_, n) => `Member ${n + 101} Example`)))
+    await chairs(
+      electing(
+        'single',
+        1,
+        Array.from({ length: 30 }, (_, n) => `Member ${n + 101} Example`),
+      ),
+    )
     await assertFits(page, 'election-long', said(page, '30 names for 1 seat.'), button(page, 'Mark a name'))
     const last = page.getByRole('radio', { name: 'Member 130' })
     assert.equal(await isInSight(last), false)
@@ -88,7 +110,12 @@ suite('an election on a member’s page', { skip }, async () => {
     await press(button(page, 'Review: 1 of 1 chosen'))
     await assertInSight(said(page, 'Member 130 Example'), button(page, 'Cast my vote'))
 
-    const hall = await openPage(t, served.browser, served.plenum, `/meeting/${meeting.id}/${meeting.key(0)}/hall`)
+    const hall = await openPage(
+      t,
+      served.browser,
+      served.plenum,
+      `/meeting/${meeting.id}/${meeting.key(0)}/hall`,
+    )
     const box = await hall.getByText('Member 130 Example', { exact: true }).boundingBox()
     await picture(hall, 'election-hall')
     assert.ok(box && box.y + box.height <= desktop.height, JSON.stringify(box))
@@ -96,29 +123,55 @@ suite('an election on a member’s page', { skip }, async () => {
 
   test('members stand for election, nominate others, accept and withdraw', async (t) => {
     const { chairs, enter } = await stageAssembly(t, served, 3)
-    await chairs({ type: 'item', title: 'The board', kind: 'election' }, { type: 'open' }, { type: 'goto', item: 1 })
+    await chairs(
+      {
+        type: 'item',
+        title: 'The board',
+        kind: 'election',
+        draft: { kind: 'election', question, election: { method: 'limited', seats: 2 } },
+      },
+      { type: 'open' },
+      { type: 'goto', item: 1 },
+    )
     const [page, nominee] = [await enter(1), await enter(2)]
-    await assertFits(page, 'nominations', button(page, 'Stand for election'), button(page, 'Raise hand'))
+    await assertFits(
+      page,
+      'nominations',
+      said(page, 'Candidates for 2 seats'),
+      button(page, 'Stand for election'),
+      button(page, 'Raise hand'),
+    )
     await press(button(page, 'Stand for election'))
     await said(page, 'you stand').waitFor()
     await press(button(page, 'Nominate somebody'))
     await press(page.getByRole('radio', { name: 'José Núñez' }))
     await press(button(page, 'Nominate José Núñez'))
     await assertInSight(said(page, 'has not answered'))
-    await assertFits(nominee, 'nominated', said(nominee, 'You are nominated for “The board”.'), button(nominee, 'Decline'))
+    await assertFits(
+      nominee,
+      'nominated',
+      said(nominee, 'You are nominated for “The board”.'),
+      button(nominee, 'Decline'),
+    )
     await assertAccessible(nominee, 'a nomination')
     await press(button(nominee, 'Accept'))
     await said(page, 'has not answered').waitFor({ state: 'detached' })
     await press(button(page, 'Withdraw'))
     await button(page, 'Stand for election').waitFor()
-    assert.deepEqual(await page.getByRole('list', { name: 'Candidates' }).locator('bdi').allTextContents(), ['José Núñez'])
+    assert.deepEqual(await page.getByRole('list', { name: 'Candidates' }).locator('bdi').allTextContents(), [
+      'José Núñez',
+    ])
   })
 
   test('if the rules require it, unelected candidates are shown without vote counts or ranking', async (t) => {
     const elections = { method: 'approval', order: 'name', showAll: false }
     const { meeting, chairs, enter } = await stageAssembly(t, served, 3, { elections })
     const other = await meeting.join(2, v1)
-    await chairs({ type: 'open' }, electing('approval', 2, names.slice(0, 4)), { type: 'vote', question, vote: [0, 1, 1, 1] })
+    await chairs({ type: 'open' }, electing('approval', 2, names.slice(0, 4)), {
+      type: 'vote',
+      question,
+      vote: [0, 1, 1, 1],
+    })
     assert.equal(await ask(other, { type: 'vote', question, vote: [0, 0, 1, 1] }), 'done')
     const page = await enter(1)
     await said(page, /^Elected: Grete/).waitFor()
@@ -127,7 +180,15 @@ suite('an election on a member’s page', { skip }, async () => {
       'Ben Adler  votes not shown',
     ])
     // The total of all marks would reveal the omitted counts.
-    const hall = await openPage(t, served.browser, served.plenum, `/meeting/${meeting.id}/${meeting.key(0)}/hall`)
-    await hall.locator('.figure').getByText(/^2\s*have voted/i).waitFor()
+    const hall = await openPage(
+      t,
+      served.browser,
+      served.plenum,
+      `/meeting/${meeting.id}/${meeting.key(0)}/hall`,
+    )
+    await hall
+      .locator('.figure')
+      .getByText(/^2\s*have voted/i)
+      .waitFor()
   })
 })

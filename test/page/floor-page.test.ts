@@ -18,11 +18,17 @@ suite('the floor on a member’s page', { skip }, async () => {
     const { meeting, chairs, enter } = await stageAssembly(t, served, 5, { floor })
     const name = (index: number): string => meeting.name(index)
     await chairs({ type: 'item', title: 'Accounts of 2025' }, { type: 'open' }, { type: 'goto', item: 1 })
-    for (const index of [3, 4]) assert.equal(await ask(await meeting.join(index, v1), { type: 'raise' }), 'done')
+    for (const index of [3, 4])
+      assert.equal(await ask(await meeting.join(index, v1), { type: 'raise' }), 'done')
     // A phone's clock is wrong, and is corrected while somebody speaks.
     const page = await enter(1, { clockError: hour })
     const keys = await enter(2, { viewport: laptop })
-    const hall = await openPage(t, served.browser, served.plenum, `/meeting/${meeting.id}/${meeting.key(0)}/hall`)
+    const hall = await openPage(
+      t,
+      served.browser,
+      served.plenum,
+      `/meeting/${meeting.id}/${meeting.key(0)}/hall`,
+    )
     await press(button(page, 'Raise hand'))
     await assertInSight(said(page, 'You are number 3'), button(page, 'Lower hand'))
 
@@ -36,7 +42,13 @@ suite('the floor on a member’s page', { skip }, async () => {
     assert.ok((await meeting.texts()).some((line) => line.endsWith('point of order: the vote')))
     await chairs({ type: 'call', user: meeting.user(2) })
     await user.isTold('You have the floor')
-    await assertFits(keys, 'turn', said(keys, 'You have the floor'), keys.locator('.turn-clock'), button(keys, 'I have finished'))
+    await assertFits(
+      keys,
+      'turn',
+      said(keys, 'You have the floor'),
+      keys.locator('.turn-clock'),
+      button(keys, 'I have finished'),
+    )
     await assertAccessible(keys, 'the speaker’s page')
     await user.use('button', 'I have finished')
     await button(keys, 'Raise hand').waitFor()

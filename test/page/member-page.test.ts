@@ -19,7 +19,9 @@ suite('a member’s page of an assembly', { skip }, async () => {
   const served = await servePages(() => ['-rate', '0'])
 
   test('a holder of proxies follows a motion from the first screen to the minutes', async (t) => {
-    const { meeting, chair, chairs, enter, proxy } = await stageAssembly(t, served, 5, { quorum: houseRules.quorum })
+    const { meeting, chair, chairs, enter, proxy } = await stageAssembly(t, served, 5, {
+      quorum: houseRules.quorum,
+    })
     const call = 'https://video.example.org/agm'
     await chairs(fee, { type: 'item', title: 'Other business' }, proxy(3, 1), proxy(4, 1))
     await chairs({ type: 'details', place: 'The boathouse', call })
@@ -46,7 +48,14 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await chairs({ ...motion, item: 1 })
     const answers = ['Yes', 'No', 'Abstain'].map((name) => page.getByRole('radio', { name }))
     await press(page.getByRole('radio', { name: 'Yes' }))
-    await assertFits(page, 'proxies', said(page, question), said(page, text), ...answers, button(page, 'Cast 3 votes: Yes'))
+    await assertFits(
+      page,
+      'proxies',
+      said(page, question),
+      said(page, text),
+      ...answers,
+      button(page, 'Cast 3 votes: Yes'),
+    )
     await assertAccessible(page, 'a ballot')
     await assertNarrow(page, 'proxies')
     assert.equal(await page.locator('.cast-tick').count(), 0)
@@ -62,12 +71,21 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await press(button(page, 'Next: for Ivan Petrov'))
     await press(page.getByRole('radio', { name: 'Abstain' }))
     await press(button(page, 'Review'))
-    await assertFits(page, 'review', page.getByRole('listitem').filter({ hasText: /For Ivan Petrov\s*Abstain/ }))
+    await assertFits(
+      page,
+      'review',
+      page.getByRole('listitem').filter({ hasText: /For Ivan Petrov\s*Abstain/ }),
+    )
     await press(button(page, 'Cast 3 votes'))
     await said(page, 'Your 3 votes are cast').waitFor()
     await chairs({ type: 'vote', question, vote: 0 })
 
-    await assertFits(page, 'result', said(page, /^Carried$/), said(page, '2 were needed: more than half of 3.'))
+    await assertFits(
+      page,
+      'result',
+      said(page, /^Carried$/),
+      said(page, '2 were needed: more than half of 3.'),
+    )
     assert.deepEqual(await page.locator('.tallies li').allTextContents(), ['Yes  2', 'No  1', 'Abstain  1'])
     await announced(page, /Carried\. Yes 2\. No 1\. Abstain 1\./)
     await assertAccessible(page, 'a result')
@@ -101,7 +119,10 @@ suite('a member’s page of an assembly', { skip }, async () => {
     assert.ok((await meeting.texts()).some((line) => line.includes(code)))
     const base = `/meeting/${meeting.id}/${meeting.key(1)}`
     assert.equal(await minutes.getAttribute('href'), `${base}/minutes`)
-    assert.equal(await page.getByRole('link', { name: 'Check the minutes' }).getAttribute('href'), `${base}/check#code=${code}`)
+    assert.equal(
+      await page.getByRole('link', { name: 'Check the minutes' }).getAttribute('href'),
+      `${base}/check#code=${code}`,
+    )
     const talk = await page.locator('.log .line').allTextContents()
     assert.equal(talk.filter((line) => line.includes(question)).length, 1)
     assert.doesNotMatch(talk.join('\n'), /KEY|[\da-f]{4}-[\da-f]{4}|voted/)
@@ -119,14 +140,23 @@ suite('a member’s page of an assembly', { skip }, async () => {
     const interrupt = async (asked: string): Promise<void> => {
       await chairs({ ...motion, question: asked, item: 1 })
       await press(page.getByRole('radio', { name: 'No' }))
-      await assertInSight(said(page, asked), page.getByRole('radio', { name: 'Abstain' }), button(page, 'Vote No'))
+      await assertInSight(
+        said(page, asked),
+        page.getByRole('radio', { name: 'Abstain' }),
+        button(page, 'Vote No'),
+      )
     }
     await press(tab(page, 'Agenda'))
     await press(button(page, 'Propose an item'))
     await page.getByLabel('Title').fill('A new boat')
     await assertFits(page, 'propose', button(page, 'Propose it'))
     await interrupt(question)
-    await assertFits(page, 'long-text', button(page, 'Read the whole text'), page.getByRole('radio', { name: 'Abstain' }))
+    await assertFits(
+      page,
+      'long-text',
+      button(page, 'Read the whole text'),
+      page.getByRole('radio', { name: 'Abstain' }),
+    )
     // The mark stays while the member looks elsewhere.
     await press(tab(page, 'Talk'))
     await page.getByLabel('Your message').fill('I wanted to say')
@@ -156,7 +186,10 @@ suite('a member’s page of an assembly', { skip }, async () => {
     const page = await enter(1)
     await press(button(page, 'Move an amendment'))
     await page.getByLabel(/^Edit the text/).fill(text.replace('120', '110'))
-    const marks = [page.locator('.stage del:visible', { hasText: '120' }), page.locator('.stage ins:visible', { hasText: '110' })]
+    const marks = [
+      page.locator('.stage del:visible', { hasText: '120' }),
+      page.locator('.stage ins:visible', { hasText: '110' }),
+    ]
     await assertFits(page, 'amend', ...marks, button(page, 'Move it'))
     await assertAccessible(page, 'an amendment being written')
     await press(button(page, 'Move it'))
@@ -171,7 +204,11 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await chairs(proxy(3, 1), proxy(4, 1), { type: 'open' })
     const page = await enter(1)
     await chairs({ ...motion, question: 'Is the board discharged?', barred: [meeting.user(1)] })
-    await assertFits(page, 'barred', said(page, 'The question concerns you. Nor can you cast your 2 proxies.'))
+    await assertFits(
+      page,
+      'barred',
+      said(page, 'The question concerns you. Nor can you cast your 2 proxies.'),
+    )
     assert.equal(await page.getByRole('radio').count(), 0)
     await chairs({ type: 'abortpoll' }, { ...motion, barred: [meeting.user(3)] })
     await press(page.getByRole('radio', { name: 'Yes' }))
@@ -186,7 +223,12 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await press(button(page, 'Give my vote to somebody'))
     await press(page.getByRole('radio', { name: 'Marit Holm' }))
     await press(button(page, 'Give it to Marit Holm'))
-    await assertFits(page, 'give-proxy', said(page, 'That was not done.'), page.getByRole('radio', { name: 'José Núñez' }))
+    await assertFits(
+      page,
+      'give-proxy',
+      said(page, 'That was not done.'),
+      page.getByRole('radio', { name: 'José Núñez' }),
+    )
     await assertAccessible(page, 'giving a proxy')
     await press(page.getByRole('radio', { name: 'José Núñez' }))
     await press(button(page, 'Give it to José Núñez'))

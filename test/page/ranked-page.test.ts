@@ -30,7 +30,11 @@ suite('ranked elections on a member’s page', { skip }, async () => {
   test('names are ranked by tapping and by keys, and the count is shown stage by stage', async (t) => {
     const { meeting, chairs, drawLot, enter, proxy } = await stageAssembly(t, served, 5)
     await chairs(proxy(4, 1), { type: 'open' })
-    const [page, keys, other] = [await enter(1), await enter(2, { viewport: laptop }), await meeting.join(3, v1)]
+    const [page, keys, other] = [
+      await enter(1),
+      await enter(2, { viewport: laptop }),
+      await meeting.join(3, v1),
+    ]
     await chairs({ ...electing, election: { method: 'scottish', seats: 1 } })
 
     // Ada and Ben have two first choices each, and Cy's paper goes no further.
@@ -69,7 +73,12 @@ suite('ranked elections on a member’s page', { skip }, async () => {
     const page = await enter(1)
     await chairs(
       { type: 'appoint', user: meeting.user(1), role: 'teller' },
-      { ...electing, mode: 'secret', seal: 'tellers', election: { method: 'schulze', seats: 1, unranked: 'last' } },
+      {
+        ...electing,
+        mode: 'secret',
+        seal: 'tellers',
+        election: { method: 'schulze', seats: 1, unranked: 'last' },
+      },
     )
     const poll = await secretPollOf(chair, question, ({ tellers }) => tellers?.length === 1)
     const checker = await checkerOf(meeting.id, poll)
@@ -84,9 +93,16 @@ suite('ranked elections on a member’s page', { skip }, async () => {
     await said(page, 'Your 2 ballots are in the box').waitFor()
     // Each name has two first choices, and Ben wins both pairs.
     for (const [n, write] of papers.entries())
-      await stampOf(served.plenum, checker.vote.poll, await write(n === 0 ? [0, 2, 1] : n === 1 ? [0, 1, 2] : [1, 2, 0], keys))
+      await stampOf(
+        served.plenum,
+        checker.vote.poll,
+        await write(n === 0 ? [0, 2, 1] : n === 1 ? [0, 1, 2] : [1, 2, 0], keys),
+      )
     await assertFits(page, 'pairs', said(page, `Elected: ${ben}`), said(page, 'Your 2 ballots were counted'))
-    assert.deepEqual(await page.locator('.duels').first().locator('b').allTextContents(), ['4 to 2', '4 to 2'])
+    assert.deepEqual(await page.locator('.duels').first().locator('b').allTextContents(), [
+      '4 to 2',
+      '4 to 2',
+    ])
     await assertAccessible(page, 'the pairs of a count')
     await assertNarrow(page, 'pairs')
   })

@@ -38,7 +38,11 @@ suite('a secret vote on a member’s page', { skip }, async () => {
   test('a vote runs from the question to the count, over connections that never carried a key', async (t) => {
     const { meeting, chair, chairs, enter } = await stageAssembly(t, { sql, plenum, browser }, 6)
     const text = 'The board may sell it for at least 80,000 euros.'
-    await chairs({ type: 'item', kind: 'motion', title: 'Boathouse', text }, { type: 'open' }, { type: 'goto', item: 1 })
+    await chairs(
+      { type: 'item', kind: 'motion', title: 'Boathouse', text },
+      { type: 'open' },
+      { type: 'goto', item: 1 },
+    )
     const scripts = [chair, ...(await Promise.all([2, 3, 4, 5].map((index) => meeting.join(index, v1))))]
     const network = await openTcpProxy(plenum.port)
     const heard = network.listenIn()
@@ -49,7 +53,10 @@ suite('a secret vote on a member’s page', { skip }, async () => {
       browser,
       { listen, url: (path) => `http://${listen}${path}` },
       `/meeting/${meeting.id}/${meeting.key(1)}`,
-      { viewport: smallPhone, beforehand: async (page) => void (await page.addInitScript('Math.random = () => 0')) },
+      {
+        viewport: smallPhone,
+        beforehand: async (page) => void (await page.addInitScript('Math.random = () => 0')),
+      },
     )
     await said(member, text).waitFor()
     await chairs({ ...secretMotion, question, item: 1, majority: 'statutes' })
@@ -72,7 +79,14 @@ suite('a secret vote on a member’s page', { skip }, async () => {
     await press(tab(member, 'Talk'))
     await chairs({ type: 'openurn' })
     const answers = ['Yes', 'No', 'Abstain'].map((name) => member.getByRole('radio', { name }))
-    await assertFits(member, 'secret', said(member, question), said(member, text), ...answers, button(member, 'Choose an answer'))
+    await assertFits(
+      member,
+      'secret',
+      said(member, question),
+      said(member, text),
+      ...answers,
+      button(member, 'Choose an answer'),
+    )
     assert.equal(await member.getByRole('radio').count(), 3)
     await press(button(member, 'Secret ballot'))
     await assertFits(member, 'secret-explained', said(member, /^No list says who voted what/))
@@ -81,15 +95,26 @@ suite('a secret vote on a member’s page', { skip }, async () => {
     // The ballot waits, unless its page is closed.
     await member.evaluate('Math.random = () => 0.99')
     await cast(member, 'Yes')
-    await assertFits(member, 'secret-on-its-way', said(member, 'Your ballot is on its way'), said(member, /^Keep this page open/))
+    await assertFits(
+      member,
+      'secret-on-its-way',
+      said(member, 'Your ballot is on its way'),
+      said(member, /^Keep this page open/),
+    )
     assert.equal(await member.locator('.cast-tick').count(), 0)
     await member.reload()
-    await assertFits(member, 'secret-cast', said(member, 'Your ballot is in the box'), said(member, '1 of 6 have voted'))
+    await assertFits(
+      member,
+      'secret-cast',
+      said(member, 'Your ballot is in the box'),
+      said(member, '1 of 6 have voted'),
+    )
     await press(button(member, 'Show its code'))
     const code = await member.locator('code').innerText()
     await assertAccessible(member, 'the code of a ballot')
 
-    for (const [n, write] of papers.entries()) await stampOf(plenum, checker.vote.poll, await write(n === 0 ? 1 : n === 3 ? null : 0))
+    for (const [n, write] of papers.entries())
+      await stampOf(plenum, checker.vote.poll, await write(n === 0 ? 1 : n === 3 ? null : 0))
     await assertFits(
       member,
       'secret-result',
@@ -104,7 +129,10 @@ suite('a secret vote on a member’s page', { skip }, async () => {
     const list = `/meeting/${meeting.id}/${meeting.key(1)}/ballots/${checker.vote.poll}.json`
     const published = await checkBallots((await plenum.get(list)).body)
     assert.equal(published?.ballots.get(code)?.choice, 0)
-    assert.doesNotMatch((await member.locator('.log .line').allTextContents()).join(), /[\da-f]{4}-[\da-f]{4}/)
+    assert.doesNotMatch(
+      (await member.locator('.log .line').allTextContents()).join(),
+      /[\da-f]{4}-[\da-f]{4}/,
+    )
 
     // The next question does not clear the warning, and the browser keeps no ballot.
     await chairs({ type: 'newpoll', kind: 'motion', question: 'Tea?', minutes: 5, item: null })
@@ -118,7 +146,8 @@ suite('a secret vote on a member’s page', { skip }, async () => {
 
     const casting = heard.filter((words) => words.includes('POST /ballot/'))
     assert.ok(casting.length > 0)
-    for (const words of casting) assert.doesNotMatch(words, new RegExp(`${meeting.key(1)}|^(cookie|referer):`, 'im'))
+    for (const words of casting)
+      assert.doesNotMatch(words, new RegExp(`${meeting.key(1)}|^(cookie|referer):`, 'im'))
   })
 
   test('a teller’s page signs papers, keeps its keys across a reload, and opens the sealed ballot box', async (t) => {
@@ -142,7 +171,8 @@ suite('a secret vote on a member’s page', { skip }, async () => {
     const voter = await enter(5)
     await said(voter, ready).waitFor()
     const papers = []
-    for (const [n, script] of scripts.slice(0, 3).entries()) papers.push(await draw(script, checker, meeting.user(n + 2)))
+    for (const [n, script] of scripts.slice(0, 3).entries())
+      papers.push(await draw(script, checker, meeting.user(n + 2)))
     await press(tab(teller, 'Now'))
     await press(said(teller, 'Your page has signed 5 ballot papers'))
     await assertFits(teller, 'teller', isKept)
@@ -156,7 +186,8 @@ suite('a secret vote on a member’s page', { skip }, async () => {
     await assertInSight(isKept)
 
     const keys = told.tellers?.map(({ key }) => key)
-    for (const [n, write] of papers.entries()) await stampOf(plenum, checker.vote.poll, await write(n === 0 ? 1 : 0, keys))
+    for (const [n, write] of papers.entries())
+      await stampOf(plenum, checker.vote.poll, await write(n === 0 ? 1 : 0, keys))
     // The chair's own paper was not drawn.
     await said(teller, 'Your ballot was counted').waitFor()
     assert.deepEqual(await teller.locator('.tallies b').allTextContents(), ['4', '1', '0'])
@@ -166,7 +197,10 @@ suite('a secret vote on a member’s page', { skip }, async () => {
       published?.list?.tellers?.map(({ opens }) => opens !== null),
       [true],
     )
-    assert.equal(await teller.evaluate('Object.keys(localStorage).filter((name) => name.endsWith(":seal")).length'), 0)
+    assert.equal(
+      await teller.evaluate('Object.keys(localStorage).filter((name) => name.endsWith(":seal")).length'),
+      0,
+    )
   })
 
   test('names that imitate the key lines block no vote; a void vote leaves no key behind', async (t) => {

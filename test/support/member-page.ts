@@ -25,7 +25,15 @@ export type Staged = {
   proxy: (principal: number, holder: number) => object
 }
 
-const names = ['Marit Holm', 'Zoë van den Berg', 'José Núñez', 'Siobhán O’Brien', 'Ivan Petrov', 'François Lefèvre', 'Åsa Lindström']
+const names = [
+  'Marit Holm',
+  'Zoë van den Berg',
+  'José Núñez',
+  'Siobhán O’Brien',
+  'Ivan Petrov',
+  'François Lefèvre',
+  'Åsa Lindström',
+]
 
 /** An assembly that is not open yet, with all its members on the voting list. */
 export async function stageAssembly(
@@ -34,7 +42,9 @@ export async function stageAssembly(
   size: number,
   rules: object = {},
 ): Promise<Staged> {
-  const meeting = await createMeetingFixture(sql, plenum, size, { name: 'Rowing Club, Annual General Meeting' })
+  const meeting = await createMeetingFixture(sql, plenum, size, {
+    name: 'Rowing Club, Annual General Meeting',
+  })
   for (const [index, member] of meeting.members.entries()) {
     member.name = names[index] ?? member.name
     await sql`update membership_member set fullname = ${member.name} where user_id = ${member.id}`
@@ -49,7 +59,11 @@ export async function stageAssembly(
     meeting,
     chair,
     chairs,
-    proxy: (principal, holder) => ({ type: 'mandate', principal: meeting.user(principal), holder: meeting.user(holder) }),
+    proxy: (principal, holder) => ({
+      type: 'mandate',
+      principal: meeting.user(principal),
+      holder: meeting.user(holder),
+    }),
     async drawLot(answer) {
       const ended = chair.frames.findLast((frame) => frame.type === 'pollend')
       await chairs({ type: 'tiebreak', poll: ended?.data.id, answer, by: 'lot' })
@@ -82,7 +96,9 @@ export const said = (page: Page, text: string | RegExp): Locator =>
 export async function assertFits(page: Page, name: string, ...controls: Locator[]): Promise<void> {
   for (const [size, viewport] of Object.entries({ laptop, phone: smallPhone })) {
     await page.setViewportSize(viewport)
-    await tab(page, '').nth(3).waitFor({ state: viewport === laptop ? 'detached' : 'visible' })
+    await tab(page, '')
+      .nth(3)
+      .waitFor({ state: viewport === laptop ? 'detached' : 'visible' })
     for (const control of controls) await control.waitFor()
     await picture(page, `member-${name}-${size}`)
     await assertInSight(...controls)
@@ -91,10 +107,16 @@ export async function assertFits(page: Page, name: string, ...controls: Locator[
 
 /** Fails if the page scrolls sideways on the narrowest phone, or at a laptop's 200 % zoom. */
 export async function assertNarrow(page: Page, name: string): Promise<void> {
-  for (const viewport of [{ width: 640, height: 360 }, { width: 320, height: 480 }]) {
+  for (const viewport of [
+    { width: 640, height: 360 },
+    { width: 320, height: 480 },
+  ]) {
     await page.setViewportSize(viewport)
     await picture(page, `member-${name}-${viewport.width}`)
-    assert.ok(await page.evaluate('document.scrollingElement.scrollWidth <= innerWidth'), `${name} at ${viewport.width}`)
+    assert.ok(
+      await page.evaluate('document.scrollingElement.scrollWidth <= innerWidth'),
+      `${name} at ${viewport.width}`,
+    )
   }
   await page.setViewportSize(smallPhone)
 }

@@ -50,6 +50,8 @@ export type ItemData = {
   outcome?: ItemOutcome
   /** Whether an amendment was carried, and the text as amended is still to be confirmed. */
   amended: boolean
+  /** The seats of the election that is prepared on it. */
+  seats?: number
   /** An election's candidates, in order of nomination. */
   candidates: readonly Candidate[]
 }

@@ -51,7 +51,9 @@ export const itemNow = (agenda: Agenda): Item | undefined => agenda.find(({ stat
 export const isOn = ({ proposed, state }: Item): boolean => !proposed && state !== 'withdrawn'
 
 export function itemData(item: Item): ItemData {
-  const { notes: _, draft: __, by: ___, ...shown } = item
+  const { notes: _, draft, by: __, ...open } = item
+  const { seats } = (draft?.['election'] ?? {}) as { seats?: unknown }
+  const shown = typeof seats === 'number' ? { ...open, seats } : open
   return item.outcome ? { ...shown, outcome: lessDeclined(item.outcome, item.candidates) } : shown
 }
 export const deskData = ({ id, notes, draft }: Item): DeskData => ({ id, notes, draft })

@@ -5,13 +5,13 @@ import { addEarlier, addLines } from './log.ts'
 import type { Earlier, Line, Person } from './protocol.ts'
 
 /** The part of the page's state that lines change, or depend on. */
-type Talk = Reading & { you: Person | null; clock: WallClock; hasEarlier: boolean }
+type Talk = Reading & { you: Person | null; clock: WallClock; hasEarlier: boolean; assembly: object | null }
 
-/** Messages, votes and questions count as unread; arrivals and departures do not. */
+/** Messages, votes and questions count as unread; arrivals and departures do not. In an assembly only messages do. */
 const newsFor =
-  ({ you }: Talk) =>
+  ({ you, assembly }: Talk) =>
   ({ kind, from }: LogLine): boolean =>
-    kind !== 'presence' && from !== you?.id
+    (assembly ? kind === 'said' : kind !== 'presence') && from !== you?.id
 
 /** Appends lines to the log. */
 export function takeLines<State extends Talk>(state: State, lines: readonly Line[], dayOf: DayOf): State {

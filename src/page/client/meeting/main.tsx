@@ -46,7 +46,8 @@ document.documentElement.lang = t.language
 client.watch((state, before) => {
   showTitle(state)
   const isBoxOpened = before.poll?.phase === 'papers' && state.poll?.phase === 'urn'
-  if (isSoundOn && (isBoxOpened || noticesOf(before, state).some(({ type }) => type === 'pollBegan'))) chime.play()
+  if (isSoundOn && (isBoxOpened || noticesOf(before, state).some(({ type }) => type === 'pollBegan')))
+    chime.play()
 })
 keepFocus()
 const page = document.getElementById('page')

@@ -1,6 +1,7 @@
 import { linesAfter } from '../kit/talk/log.ts'
 import type { LogLine } from '../kit/talk/log.ts'
 import type { Entry } from './command-queue.ts'
+import { belongsInTalk } from './log.ts'
 import type { Poll, Result } from './protocol.ts'
 import { blockedEntries } from './state.ts'
 import type { State } from './state.ts'
@@ -30,7 +31,10 @@ export function noticesOf(before: State, after: State): Notice[] {
   if (after.log.last > before.log.last) {
     // Individual votes are too many to announce, and tallies and results have their own notices.
     const lines = linesAfter(after.log, before.log.last).filter(
-      ({ from, kind }) => from !== after.you?.id && !['vote', 'poll', 'tally'].includes(kind),
+      (line) =>
+        line.from !== after.you?.id &&
+        !['vote', 'poll', 'tally'].includes(line.kind) &&
+        (!after.assembly || belongsInTalk(line)),
     )
     if (lines.length > 0) notices.push({ type: 'lines', lines })
   }

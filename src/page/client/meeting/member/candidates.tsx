@@ -70,7 +70,9 @@ export function OwnNominations({ state }: { state: State }): JSX.Element {
     <>
       {asking.map(({ id, title }) => (
         <div key={id} class="notice">
-          <p class="strong whole" dir="auto">{t('names.nominated', { title })}</p>
+          <p class="strong whole" dir="auto">
+            {t('names.nominated', { title })}
+          </p>
           {[true, false].map((accept) => {
             const answer = give({ type: 'stand', item: id, accept })
             return (

@@ -33,7 +33,13 @@ export function HandButton({ state, floor, isSlim, isSecond }: HandProps): JSX.E
       : floor.open
         ? [t('floor.raise'), { type: 'raise', kind: 'speak', note: '' }]
         : [t('floor.closed'), null]
-  const look = isSlim ? (hasFloor(state) ? 'slim' : 'quiet') : isSecond || command?.type === 'lower' ? 'other' : 'main'
+  const look = isSlim
+    ? hasFloor(state)
+      ? 'slim'
+      : 'quiet'
+    : isSecond || command?.type === 'lower'
+      ? 'other'
+      : 'main'
   return <MainButton look={look} label={label} onPress={command && give(command)} />
 }
 
@@ -83,7 +89,12 @@ export function ShowOfHands({ state }: { state: State }): JSX.Element | null {
   const { question, yes, no } = floor.hands
   return (
     <div class="notice" role="group" aria-label={t('hands.title')}>
-      <div><p class="strong" dir="auto">{question}</p><p class="hint">{t('hands.soFar', { yes, no })}</p></div>
+      <div>
+        <p class="strong" dir="auto">
+          {question}
+        </p>
+        <p class="hint">{t('hands.soFar', { yes, no })}</p>
+      </div>
       {[true, false].map((isYes) => (
         <button
           key={String(isYes)}

@@ -137,7 +137,7 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
       {item?.outcome && <ItemLine item={item} />}
       {item?.kind === 'election' && (
         <>
-          <h3>{t('names.title')}</h3>
+          <h3>{item.seats === undefined ? t('names.title') : t('names.seats', { n: item.seats })}</h3>
           <Candidates item={item} state={state} />
         </>
       )}

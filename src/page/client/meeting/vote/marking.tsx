@@ -63,7 +63,7 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
             {(isApart ? marked : marked.slice(0, 1)).map((one) => (
               <li key={one.for} class="step-text" dir="auto">
                 <span class="hint">{isApart ? whoseOf(one) : allOf(voters)}</span>
-                
+
                 <b>{choiceText(poll, one.choice)}</b>
               </li>
             ))}

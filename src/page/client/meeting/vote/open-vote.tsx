@@ -89,7 +89,7 @@ export function OpenVote({ state, poll, isCompact }: VoteProps): JSX.Element {
           {taken}
         </Standing>
       )}
-      
+
       {!isCompact && <SoFar state={state} poll={poll} />}
       {voters.length > 0 && (
         <div class="step-foot">

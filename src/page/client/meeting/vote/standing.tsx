@@ -31,7 +31,11 @@ export function SoFar({ state, poll }: { state: State; poll: Poll }): JSX.Elemen
       <Gauge value={n} of={of} />
       <span>{t(isPapers ? 'soFar.papers' : 'soFar.voted', { n, of })}</span>
       {tally && !poll.election && n > 0 && (
-        <span dir="auto">{answersOf(poll).map((answer, index) => `${answer} ${t.number(tally[index] ?? 0)}`).join(' · ')}</span>
+        <span dir="auto">
+          {answersOf(poll)
+            .map((answer, index) => `${answer} ${t.number(tally[index] ?? 0)}`)
+            .join(' · ')}
+        </span>
       )}
     </p>
   )

@@ -80,7 +80,11 @@ export function ClippedText({
       <div ref={text} class={isWhole ? '' : 'clipped'} style={{ '--lines': lines }} dir="auto">
         {children}
       </div>
-      {isLong && <Link onPress={() => showWhole(!isWhole)}>{t(isWhole ? 'text.less' : isLine ? 'text.rest' : 'text.more')}</Link>}
+      {isLong && (
+        <Link onPress={() => showWhole(!isWhole)}>
+          {t(isWhole ? 'text.less' : isLine ? 'text.rest' : 'text.more')}
+        </Link>
+      )}
     </div>
   )
 }

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { Meter } from '../meeting/assembly/meter.tsx'
-import { sumsOf, turnoutOf } from '../meeting/assembly/outcome-view.tsx'
+import { sumsOf, turnoutOf } from './outcome.ts'
 import type { Assembly } from '../meeting/assembly/protocol.ts'
 import { hereOf } from '../meeting/assembly/sentences.ts'
 import { words } from '../meeting/assembly/words.ts'
@@ -8,7 +8,7 @@ import { ruleOf, verdictSentence } from '../meeting/election/rule.ts'
 import { words as ofElections } from '../meeting/election/words.ts'
 import type { Poll, Result } from '../meeting/protocol.ts'
 
-export { spokenResult } from '../meeting/assembly/outcome-view.tsx'
+export { spokenResult } from './outcome.ts'
 
 export const { numbered } = words
 export const candidatesTitle = ofElections.candidates.title

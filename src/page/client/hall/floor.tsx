@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import type { Floor } from '../meeting/floor/floor.ts'
-import { TimeLeft } from '../meeting/floor/floor-bar.tsx'
+import { TimeLeft } from '../meeting/member/time-left.tsx'
 import { words } from '../meeting/floor/words.ts'
 
 type SpeakerProps = { floor: Floor; speaker: Exclude<Floor['speaker'], null> }

@@ -56,17 +56,18 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   useEffect(() => {
     if (isAssembly) knowAssembly(true)
   }, [isAssembly])
-  const { part, isMissing } = useAssembly(isAssembly || hasBallots || wasAssembly)
 
   const { meeting, you, phase, poll, people } = state
   const result = currentResult(state)
   const chair = isChair(state)
   const isGone = phase.type === 'ended' || phase.type === 'left'
   const isOver = wasAssembly && phase.type === 'ended' && phase.code === finishedCode
+  const { part, isMissing } = useAssembly(isGone ? hasBallots || wasAssembly : isAssembly && !isAtDesk(state))
   const { desk, isMissing: isDeskMissing } = useDesk(isAtDesk(state) || wantsRules)
   const Page = isAtDesk(state) ? desk?.Desk : part?.MemberPage
-  const isIn = state.wasIn && !(isAssembly && !Page)
-  const canWrite = state.wasIn && !isGone && meeting?.state !== 'closed'
+  // Until an assembly's own page is loaded, and once the member is out of it, this one shows neither talk nor polls.
+  const isIn = state.wasIn && !isAssembly
+  const canWrite = isIn && !isGone && meeting?.state !== 'closed'
   const switchSound = (on: boolean): void => {
     setSound(on)
     onSound(on)
@@ -74,11 +75,11 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const around = (page: JSX.Element): JSX.Element => (
     <>
       {page}
-      <Announcer readsLines={readsLines} spokenResult={part?.spokenResult} />
+      <Announcer readsLines={readsLines} spokenResult={(part ?? desk)?.spokenResult} />
       {ask && !isGone && <Asking ask={ask} state={state} onClose={() => setAsk(null)} />}
     </>
   )
-  if (isAssembly && Page && isIn && !isGone)
+  if (isAssembly && Page && state.wasIn && !isGone)
     return around(
       <MemberFrame
         state={state}
@@ -145,7 +146,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   )
 
   return around(
-    <div class={`page${isIn ? '' : ' outside'}${chair && isWide ? ' with-desk' : ''}`}>
+    <div class={`page${isIn ? '' : ' outside'}`}>
       {canWrite && (isWide || shown === 'talk') && (
         <a
           class="skip"
@@ -200,13 +201,9 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
         )}
         <HowConnected phase={phase} wasIn={state.wasIn} />
       </Header>
-      {part && state.assembly && !isGone && <part.Strips state={state} assembly={state.assembly} />}
       <main>
         {part && isGone && <part.Afterwards state={state} isOver={isOver} />}
         {isGone && !(part && isOver) && <Gone phase={phase} wasIn={state.wasIn} />}
-        {part && state.seal && !isGone && meeting?.state !== 'open' && (
-          <part.SealView state={state} seal={state.seal} />
-        )}
         {!isGone && !isIn && (
           <p class="empty">
             {state.isOriginRefused
@@ -222,7 +219,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
             {t('partMissing')}
           </p>
         )}
-        {!isGone && isIn && poll && poll.number === undefined && (
+        {!isGone && isIn && poll && (
           <PollView
             key={poll.id}
             poll={poll}
@@ -232,16 +229,6 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
             showsSums={chair}
             isConnected={phase.type === 'in'}
             isStuck={isVoteStuck}
-            takesScreen={state.assembly !== null}
-          />
-        )}
-        {!isGone && part && poll && poll.number !== undefined && (
-          <part.QuestionView
-            key={poll.id}
-            state={state}
-            poll={poll}
-            showsSums={chair}
-            isStuck={isVoteStuck}
           />
         )}
         {!isGone && isIn && !poll && result && result.id !== hiddenResult && (
@@ -249,11 +236,10 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
             key={result.id}
             result={result}
             spoken={lastSaid(state.log)}
-            Verdict={result.outcome ? part?.OutcomeView : undefined}
             onClose={() => hideResult(result.id)}
           />
         )}
-        {isIn && !isOver && (
+        {isIn && (
           <div class="parts">
             {isWide ? [talk, tabs] : [tabs, talk]}
             <div
@@ -269,13 +255,11 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
                     onAsk={setAsk}
                     refused={refused}
                     onTaken={() => setRefused(null)}
-                    assembly={part}
                     onRules={() => wantRules(true)}
                   />
                 </section>
               ) : (
                 <section aria-label={t('present')}>
-                  {part && state.assembly && <part.MemberViews state={state} onAsk={setAsk} />}
                   <PeopleView
                     people={people}
                     here={state.here}

@@ -25,7 +25,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
           onYes={() => client.give({ type: 'open' })}
           onClose={onClose}
         >
-          <p>{state.assembly ? t('ask.openByRules') : t('ask.openMore')}</p>
+          <p>{t('ask.openMore')}</p>
           <WhoIsHere state={state} />
         </AskDialog>
       )
@@ -83,21 +83,6 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
             <strong dir="auto">{ask.question}</strong>
           </p>
           <p>{t('ask.removeMore')}</p>
-        </AskDialog>
-      )
-    case 'own':
-      return ask.dialog(state, onClose)
-    case 'act':
-      return (
-        <AskDialog
-          title={ask.title}
-          yes={ask.yes}
-          no={t('cancel')}
-          isHarmless={ask.isHarmless ?? false}
-          onYes={ask.onYes}
-          onClose={onClose}
-        >
-          <p dir="auto">{ask.more}</p>
         </AskDialog>
       )
     case 'kick':

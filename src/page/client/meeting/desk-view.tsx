@@ -2,7 +2,6 @@ import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Bin, Down, Pen, Up } from '../kit/icons.tsx'
 import { hallAddress } from './addresses.ts'
-import type { AssemblyPart } from './assembly/load.ts'
 import { useFocusAfter, useKept, useStart } from './hooks.ts'
 import { MissingView } from './missing-view.tsx'
 import { PollForm } from './poll-form.tsx'
@@ -13,7 +12,6 @@ import { randomId } from '../kit/id.ts'
 import { isUnderWay, missingVoters } from './state.ts'
 import type { State } from './state.ts'
 import { t } from './texts.ts'
-import { refusalText } from './refusals.ts'
 
 /** An irreversible action that the chair must confirm. */
 export type Ask =
@@ -23,10 +21,6 @@ export type Ask =
   | { type: 'leave' }
   | { type: 'kick'; user: number; name: string }
   | { type: 'remove'; question: string; onYes: () => void }
-  /** A dialog that the caller draws. */
-  | { type: 'own'; dialog: (state: State, onClose: () => void) => JSX.Element }
-  /** A confirmation whose texts the caller supplies. */
-  | { type: 'act'; title: string; more: string; yes: string; isHarmless?: boolean; onYes: () => void }
 
 type DeskProps = {
   state: State
@@ -34,23 +28,18 @@ type DeskProps = {
   /** A refused poll to edit. `onTaken` is called when the form has taken it over. */
   refused: Draft | null
   onTaken: () => void
-  /** The assembly module, or null if it is not loaded. */
-  assembly: AssemblyPart | null
   /** The chair wants rules for this meeting, which has none. */
   onRules: () => void
 }
 
 /** The chair's desk. */
 export function DeskView(props: DeskProps): JSX.Element {
-  const { state, onAsk, assembly, onRules } = props
+  const { state, onAsk, onRules } = props
   const { meeting, poll } = state
   const isConnected = state.phase.type === 'in'
   const meetingState = meeting?.state ?? 'pending'
   const canOpen = isConnected && !isUnderWay(state, 'open')
-  // The question could end in a tie, which must be resolved before the meeting is finished.
-  const isAsking = poll?.kind !== undefined
-  const canFinish = isConnected && !isAsking && !isUnderWay(state, 'finish')
-  const ofAssembly = assembly && <assembly.AssemblyDesk state={state} onAsk={onAsk} />
+  const canFinish = isConnected && !isUnderWay(state, 'finish')
   return (
     <div class="desk">
       {meetingState === 'pending' && (
@@ -71,7 +60,7 @@ export function DeskView(props: DeskProps): JSX.Element {
         </p>
         {meetingState === 'open' ? (
           <>
-            <p class="hint">{(isAsking && refusalText({ code: 'voteUnderWay' })) || t('openMore')}</p>
+            <p class="hint">{t('openMore')}</p>
             <button
               type="button"
               aria-disabled={!canFinish}
@@ -96,20 +85,13 @@ export function DeskView(props: DeskProps): JSX.Element {
           </>
         )}
       </section>
-      {poll && <PollUnderWay state={state} onAsk={onAsk} assembly={assembly} />}
-      {/* Rules come first before the opening; afterwards questions matter most. */}
-      {meetingState === 'pending' && ofAssembly}
+      {poll && <PollUnderWay state={state} onAsk={onAsk} />}
       <PollDesk {...props} />
-      {meetingState !== 'pending' && ofAssembly}
     </div>
   )
 }
 
-function PollUnderWay({
-  state,
-  onAsk,
-  assembly,
-}: Pick<DeskProps, 'state' | 'onAsk' | 'assembly'>): JSX.Element {
+function PollUnderWay({ state, onAsk }: Pick<DeskProps, 'state' | 'onAsk'>): JSX.Element {
   const section = useRef<HTMLElement>(null)
   useFocusAfter(section, () => document.getElementById('desk-prepared'))
   const isConnected = state.phase.type === 'in'
@@ -127,7 +109,6 @@ function PollUnderWay({
           )}
         </>
       )}
-      {assembly && <assembly.QuestionDesk state={state} onAsk={onAsk} />}
       <button
         type="button"
         aria-disabled={!isConnected}
@@ -139,7 +120,7 @@ function PollUnderWay({
   )
 }
 
-function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.Element {
+function PollDesk({ state, onAsk, refused, onTaken }: DeskProps): JSX.Element {
   const [polls, keepPolls] = useKept<PreparedPolls>('prepared', [])
   const [edited, setEdited] = useState<Prepared | null>(null)
   /** Each poll has its own form: opening or finishing one moves the focus to the first field. */
@@ -165,24 +146,9 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
     state.meeting?.state === 'open' &&
     !state.poll &&
     !isUnderWay(state, 'newpoll')
-  const give = useStart()
-  const start = (draft: Draft): void => {
-    if (assembly) assembly.startQuestion(state, draft, { onAsk, start: give })
-    else give(draft)
-  }
+  const start = useStart()
   return (
     <>
-      {assembly && (
-        <assembly.ResultDesk
-          state={state}
-          onAsk={onAsk}
-          onPrepare={(draft) => {
-            const poll = { ...draft, id: randomId(), held: false }
-            keepPolls(keep(polls, poll))
-            edit(poll)
-          }}
-        />
-      )}
       <section aria-labelledby="desk-prepared">
         <h3 id="desk-prepared" ref={heading} tabIndex={-1}>
           {t('prepared')}
@@ -197,7 +163,6 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
               <p class="hint">
                 {t.list(poll.answers)} · {t('minutes', { n: poll.minutes })}
               </p>
-              {assembly && <assembly.TermsView state={state} draft={poll} />}
               <div class="row">
                 <button
                   type="button"
@@ -261,7 +226,6 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
           ))}
         </ol>
         {!canStart && polls.length > 0 && <p class="hint">{t('whyNoStart')}</p>}
-        {assembly && <assembly.Upload state={state} polls={polls} onKeep={keepPolls} />}
       </section>
       <PollForm
         key={edited?.id ?? 'new'}
@@ -272,15 +236,8 @@ function PollDesk({ state, onAsk, refused, onTaken, assembly }: DeskProps): JSX.
           keepPolls(keep(polls, { ...draft, id: edited?.id ?? randomId(), held: edited?.held ?? false }))
           if (edited) edit(null)
         }}
-        onStart={(draft) => {
-          // Keep the draft: the form is cleared by then, and the chair may decline to confirm.
-          if (assembly?.needsReview(state, draft))
-            keepPolls(keep(polls, { ...draft, id: randomId(), held: false }))
-          start(draft)
-        }}
+        onStart={start}
         onCancel={() => edit(null)}
-        state={state}
-        assembly={assembly}
       />
     </>
   )

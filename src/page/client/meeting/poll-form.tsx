@@ -1,11 +1,9 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { AssemblyPart } from './assembly/load.ts'
 import { useKept } from './hooks.ts'
 import { excess, faultOf, tidy } from './prepared.ts'
 import type { Fault, Prepared } from './prepared.ts'
 import type { Draft, Limits } from './protocol.ts'
-import type { State } from './state.ts'
 import { t } from './texts.ts'
 import { usualAnswers } from './words.ts'
 
@@ -28,19 +26,16 @@ type FormProps = {
   onKeep: (draft: Draft) => void
   onStart: (draft: Draft) => void
   onCancel: () => void
-  state: State
-  /** The assembly module, which adds fields to the form. */
-  assembly: AssemblyPart | null
 }
 
 /** The form in which the chair writes a poll or edits a prepared one (`edited`). */
 export function PollForm(props: FormProps): JSX.Element {
-  const { edited, limits, canStart, onKeep, onStart, onCancel, state, assembly } = props
+  const { edited, limits, canStart, onKeep, onStart, onCancel } = props
   const empty: Draft = { question: '', answers: usualAnswers(), minutes: 5 }
   const [fresh, keepFresh] = useKept<Draft>('newPoll', empty)
   const [last, keepLast] = useKept<string[]>('lastAnswers', usualAnswers())
   const [changed, setChanged] = useState<Draft | null>(edited)
-  const draft = changed ?? (state.assembly ? { ...assembly?.firstQuestion, ...fresh } : fresh)
+  const draft = changed ?? fresh
   const [fault, setFault] = useState<Fault | null>(null)
   const question = useRef<HTMLInputElement>(null)
   const form = useRef<HTMLFormElement>(null)
@@ -92,12 +87,7 @@ export function PollForm(props: FormProps): JSX.Element {
           limit={limits.question}
           fault={fault?.type === 'question' ? t('faults.question') : null}
         />
-        {assembly && draft.kind === 'election' ? (
-          <assembly.NamesField state={state} draft={draft} fault={fault} onChange={change} />
-        ) : (
-          <AnswerFields draft={draft} limits={limits} fault={fault} onChange={change} />
-        )}
-        {assembly && <assembly.QuestionFields state={state} draft={draft} onChange={change} />}
+        <AnswerFields draft={draft} limits={limits} fault={fault} onChange={change} />
         {!edited && canRepeat && (
           <button type="button" class="link" onClick={() => change({ ...draft, answers: last })}>
             <span>{t('sameAnswers', { answers: t.list(last) })}</span>
@@ -186,11 +176,9 @@ function AnswerFields({ draft, limits, fault, onChange }: AnswerFieldsProps): JS
                 (_, at) => answers[at] ?? '',
               )
               setAdded(shown - Math.max(firstFields, all.length))
-              // The roles of a repeated motion belong to its answers as they were.
               onChange({
                 ...draft,
                 answers: all.with(index, currentTarget.value),
-                ...(draft.roles && { roles: null }),
               })
             }}
           />

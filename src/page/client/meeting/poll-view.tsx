@@ -1,10 +1,9 @@
-import type { ComponentChildren, ComponentType, JSX, RefObject } from 'preact'
+import type { ComponentChildren, JSX, RefObject } from 'preact'
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Cross, Down, Up } from '../kit/icons.tsx'
-import { MoreBelow, useFront } from './front.tsx'
 import { useFocusAfter, useKey, useNow, useTools } from './hooks.ts'
 import type { Poll, Result } from './protocol.ts'
-import { ballotKey, clockText, cutPart, secondsLeft, sharesOf, sumOf } from './results.ts'
+import { ballotKey, clockText, secondsLeft, sharesOf, sumOf } from './results.ts'
 import { t } from './texts.ts'
 
 type PollViewProps = {
@@ -18,7 +17,6 @@ type PollViewProps = {
   isConnected: boolean
   /** Whether several attempts to send the vote have failed. */
   isStuck: boolean
-  takesScreen: boolean
 }
 
 /** Answers are stacked if they are longer or more numerous than this. */
@@ -53,7 +51,6 @@ export function PollView(props: PollViewProps): JSX.Element {
       endsAt={endsAt}
       isOpen={own === null}
       isDone={own !== null && pending === null}
-      takesScreen={props.takesScreen}
       status={status}
       onVote={() => {
         if (canVote) client.give({ type: 'vote', poll: poll.id, question: poll.question, vote: choice })
@@ -96,10 +93,6 @@ type BallotCardProps = {
   isOpen: boolean
   /** Whether all of the user's votes are stored. */
   isDone: boolean
-  /** Whether the ballot has the whole screen while it is unfolded. */
-  takesScreen: boolean
-  /** A ballot that was folded unfolds when this changes. */
-  stage?: string | undefined
   /** The status of the user's vote. */
   status: string
   onVote: () => void
@@ -108,16 +101,10 @@ type BallotCardProps = {
 }
 
 /** Shows a question with its ballot. */
-export function BallotCard(props: BallotCardProps): JSX.Element {
-  const { question, eyebrow, endsAt, isOpen, isDone, takesScreen, stage, status, onVote, button, children } =
-    props
+function BallotCard(props: BallotCardProps): JSX.Element {
+  const { question, eyebrow, endsAt, isOpen, isDone, status, onVote, button, children } = props
   const section = useRef<HTMLElement>(null)
   const { isSmall, setSmall } = useFolding(section, isDone)
-  const isFront = takesScreen && !isSmall
-  useFront(section, isFront)
-  useLayoutEffect(() => {
-    if (takesScreen && !isDone) setSmall(false)
-  }, [takesScreen, stage])
   useFocusAfter(section, () => document.getElementById('result-question'))
   useKey(ballotKey, () => {
     setSmall(false)
@@ -135,7 +122,7 @@ export function BallotCard(props: BallotCardProps): JSX.Element {
   )
   return (
     <section
-      class={`poll${isOpen ? ' asks' : ''}${isSmall ? ' small' : ''}${isFront ? ' front' : ''}`}
+      class={`poll${isOpen ? ' asks' : ''}${isSmall ? ' small' : ''}`}
       aria-labelledby="poll-eyebrow"
       ref={section}
     >
@@ -144,28 +131,20 @@ export function BallotCard(props: BallotCardProps): JSX.Element {
           {eyebrow}
         </p>
         {endsAt !== null && <Countdown endsAt={endsAt} />}
-        <FoldButton
-          isSmall={isSmall}
-          names={[t('smaller'), t('larger')]}
-          onFold={setSmall}
-          text={isFront ? t('aside') : null}
-        />
+        <FoldButton isSmall={isSmall} names={[t('smaller'), t('larger')]} onFold={setSmall} />
       </div>
       {isSmall && heading}
-      {/* A ballot that is put aside keeps its marks, and a teller's page goes on signing. */}
-      {(!isSmall || takesScreen) && (
+      {!isSmall && (
         <form
-          hidden={isSmall}
           onSubmit={(event) => {
             event.preventDefault()
             onVote()
           }}
         >
           <div class="ballot">
-            {!isSmall && heading}
+            {heading}
             {children}
           </div>
-          {isFront && <MoreBelow within={section} />}
           {button && <div class="row">{button}</div>}
         </form>
       )}
@@ -207,7 +186,7 @@ type AnswersProps = {
   onChoose: (index: number) => void
 }
 
-export function Answers({ name, poll, current, choice, showsSums, onChoose }: AnswersProps): JSX.Element {
+function Answers({ name, poll, current, choice, showsSums, onChoose }: AnswersProps): JSX.Element {
   const { answers } = poll
   const isInRows = answers.length > fewAnswers || answers.some(({ length }) => length > shortAnswer)
   return (
@@ -234,21 +213,19 @@ type FoldProps = {
   isSmall: boolean
   /** The button's labels when expanded and when collapsed. */
   names: readonly [fold: string, unfold: string]
-  /** Words in place of the icon, where the button is the only way to the rest of the page. */
-  text?: string | null
   onFold: (isSmall: boolean) => void
 }
 
-function FoldButton({ isSmall, names: [fold, unfold], text = null, onFold }: FoldProps): JSX.Element {
+function FoldButton({ isSmall, names: [fold, unfold], onFold }: FoldProps): JSX.Element {
   return (
     <button
       type="button"
-      class={text ? 'fold' : 'bare fold'}
+      class="bare fold"
       aria-expanded={!isSmall}
-      aria-label={text ?? (isSmall ? unfold : fold)}
+      aria-label={isSmall ? unfold : fold}
       onClick={() => onFold(!isSmall)}
     >
-      {text ?? (isSmall ? <Down /> : <Up />)}
+      {isSmall ? <Down /> : <Up />}
     </button>
   )
 }
@@ -303,14 +280,12 @@ type ResultViewProps = {
   result: Result
   /** The id of the last message by a person. The result collapses when it changes. */
   spoken: number
-  /** Shows the outcome under an assembly's rules, instead of the leading answer. */
-  Verdict: ComponentType<{ result: Result; isSmall: boolean }> | undefined
   onClose: () => void
 }
 
 /** The result of the last poll: the leading answer in words, then bars with their numbers. */
-export function ResultView({ result, spoken, Verdict, onClose }: ResultViewProps): JSX.Element {
-  const { question, answers, tally, ending, present, outcome } = result
+export function ResultView({ result, spoken, onClose }: ResultViewProps): JSX.Element {
+  const { question, answers, tally, ending, present } = result
   const [isSmall, setSmall] = useState(false)
   const spokenBefore = useRef(spoken)
   const section = useRef<HTMLElement>(null)
@@ -338,23 +313,19 @@ export function ResultView({ result, spoken, Verdict, onClose }: ResultViewProps
       <h2 id="result-question" class={questionClass(question)} dir="auto" tabIndex={-1}>
         {question}
       </h2>
-      {Verdict ? (
-        <Verdict result={result} isSmall={isSmall} />
-      ) : (
-        <p class="verdict">
-          {verdictOf(result)} {!isSmall && turnoutOf(result)}
-        </p>
-      )}
+      <p class="verdict">
+        {verdictOf(result)} {!isSmall && turnoutOf(result)}
+      </p>
       {!isSmall && tally && (
         <>
-          <ul class="bars" hidden={Verdict !== undefined && result.kind !== 'choice'}>
-            {sharesOf(result.election ? [] : answers, tally).map(({ answer, votes, part }, index) => (
+          <ul class="bars">
+            {sharesOf(answers, tally).map(({ answer, votes, part }, index) => (
               <li key={index}>
                 <span class="answer-text" dir="auto">
                   {answer}
                 </span>{' '}
                 <span class="answer-votes">
-                  {t('votes', { n: votes })} · {t.percent(outcome ? cutPart(votes, sumOf(tally)) : part)}
+                  {t('votes', { n: votes })} · {t.percent(part)}
                 </span>
                 <span class="bar" aria-hidden="true">
                   <span style={{ width: `${part * 100}%` }} />

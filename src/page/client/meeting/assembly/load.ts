@@ -9,9 +9,6 @@ export type AssemblyPart = typeof part
 let loaded: AssemblyPart | null = null
 let loading: Promise<void> | null = null
 
-/** Returns null until the module is loaded. */
-export const assemblyPart = (): AssemblyPart | null => loaded
-
 /** After this many failures the page suggests a reload. */
 const manyTimes = 3
 

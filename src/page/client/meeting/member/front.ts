@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { hasUnmarked, useSecretChanges } from '../assembly/secret.ts'
+import { hasUnmarked, useSecretChanges } from '../vote/secret.ts'
 import { useKey } from '../hooks.ts'
 import { ballotKey } from '../results.ts'
 import { isAsked, type State } from '../state.ts'

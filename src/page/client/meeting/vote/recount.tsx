@@ -4,13 +4,7 @@ import { isRanked } from '../../../../meeting/election/ranks.ts'
 import { loadPart } from '../../kit/part.ts'
 import type { Vault } from '../../kit/vault.ts'
 import { checkAddress } from '../addresses.ts'
-import {
-  lastEnded,
-  listAddress,
-  redrawSecretViews,
-  useSecretChanges,
-  useSpentSecrets,
-} from '../assembly/secret.ts'
+import { lastEnded, listAddress, redrawSecretViews, useSecretChanges, useSpentSecrets } from './secret.ts'
 import { type KeptVote, keptVotes, type Recount, votePrefix } from '../ballot/types.ts'
 import * as hooks from '../hooks.ts'
 import type * as part from '../parts/ballot.ts'

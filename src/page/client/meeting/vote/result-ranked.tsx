@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import type { RankedCount } from '../../../../meeting/assembly/data.ts'
-import { bltAddress } from '../assembly/secret.ts'
+import { bltAddress } from './secret.ts'
 import type { Result } from '../protocol.ts'
 import { needsSentence } from './terms.ts'
 import { t } from './texts.ts'

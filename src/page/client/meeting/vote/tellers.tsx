@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useTeller } from '../assembly/teller.ts'
+import { useTeller } from './teller.ts'
 import type { Poll } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { Alarm } from './step.tsx'

@@ -1,5 +1,5 @@
 import type { LogLine } from '../../kit/talk/log.ts'
-import type { Seal } from './protocol.ts'
+import type { Seal } from '../assembly/protocol.ts'
 
 /** A line as it is sealed (docs/member/verify.md). `t` is more exact than the time that a page is sent. */
 export type SealedLine = Readonly<{ id: number; t: number; sender: number | null; text: string }>
